@@ -126,7 +126,9 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
   }
 
   /** Whether the cluster version allows a {@link ReplicaHold}. */
-  public boolean holdsReplicas() { return versions.cluster() >= Feature.REPLICA_COUNT_CHANGES.since(); }
+  public boolean holdsReplicas() {
+    return versions.cluster() >= Feature.REPLICA_COUNT_CHANGES.since();
+  }
 
   /** Whether the command would leave some keys, or the placement group, with fewer replicas. */
   public boolean isLoweredBy(ClusterCommand command) {
@@ -256,10 +258,14 @@ public record ClusterState(IdWindow ids, SortedMap<Long, StoreRecord> stores, Pl
   }
 
   /** The value of {@link PlacementSetting#REPLICAS}. */
-  public int replicas() { return (int) config.get(PlacementSetting.REPLICAS); }
+  public int replicas() {
+    return (int) config.get(PlacementSetting.REPLICAS);
+  }
 
   /** The default number of replicas, or as many as there are stores for. */
-  public int replicasAdvised() { return (int) Math.min(staying(), PlacementSetting.REPLICAS.standard()); }
+  public int replicasAdvised() {
+    return (int) Math.min(staying(), PlacementSetting.REPLICAS.standard());
+  }
 
   /** The voters that its rule or the setting asks for, in a range within which no rule begins or ends. */
   int voters(Bytes start, Bytes end) {

@@ -155,10 +155,14 @@ public final class PlacementQueries {
   }
 
   /** Where data has too few copies, or soon will. Visits every region. */
-  public List<ReplicaWarning> warnings() { return ReplicaWarning.of(this); }
+  public List<ReplicaWarning> warnings() {
+    return ReplicaWarning.of(this);
+  }
 
   /** The time until replicas are deleted because their number was lowered; 0: none wait for that. */
-  public long removalLeftMillis() { return removalLeftMillis; }
+  public long removalLeftMillis() {
+    return removalLeftMillis;
+  }
 
   /** How many replicas the region shall have, by its rule or the settings, with those that are held. */
   public int demanded(RegionEntry region) {

@@ -61,7 +61,9 @@ public final class ClusterView {
   }
 
   /** {@link ClusterState#replicasAdvised}, which visits every store. */
-  public int replicasAdvised() { return replicasAdvised; }
+  public int replicasAdvised() {
+    return replicasAdvised;
+  }
 
   public boolean standardPlacesDiffer() { return standardPlacesDiffer; }
 
@@ -113,7 +115,9 @@ public final class ClusterView {
   }
 
   /** Whether the region has voters that go when the record's hold ends. */
-  public boolean holdsReplicas(RegionEntry region) { return held(region, asked(region)) > 0; }
+  public boolean holdsReplicas(RegionEntry region) {
+    return held(region, asked(region)) > 0;
+  }
 
   /** Voters beyond those that are asked for. A hold adds none that the region did not have. */
   private int held(RegionEntry region, List<Demand> asked) {

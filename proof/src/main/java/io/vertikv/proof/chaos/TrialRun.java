@@ -44,11 +44,14 @@ final class TrialRun implements AutoCloseable {
   TrialRun(TrialPlan plan, int spares, PrintWriter out) throws IOException {
     this.plan = plan;
     this.out = out;
-    this.cluster = ChaosCluster.of(plan.shape(), plan.nodes(), spares, plan.mainClass(), plan.folder(), plan.settings());
+    this.cluster = ChaosCluster.of(plan.shape(), plan.nodes(), spares, plan.mainClass(), plan.folder(),
+        plan.settings());
   }
 
   /** Starts the nodes that found the cluster, then the clients. */
-  void open() throws IOException, InterruptedException { open(Feature.NEWEST); }
+  void open() throws IOException, InterruptedException {
+    open(Feature.NEWEST);
+  }
 
   /** The same for an earlier program: waits only for this cluster version. */
   void open(int clusterVersion) throws IOException, InterruptedException {

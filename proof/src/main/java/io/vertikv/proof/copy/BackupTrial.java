@@ -94,12 +94,15 @@ public final class BackupTrial {
   }
 
   /** The tools run in this process, and the backups take their own lease. */
-  private Shape shape() { return Shape.OPEN.withRegions(plan.regions).withoutLease(); }
+  private Shape shape() {
+    return Shape.OPEN.withRegions(plan.regions).withoutLease();
+  }
 
   private String storage() { return folder.resolve("backups").toString(); }
 
   private ChaosCluster start(int size, String name) throws IOException, InterruptedException {
-    ChaosCluster cluster = ChaosCluster.of(shape(), size, Main.class, Files.createDirectories(folder.resolve(name)), FAST);
+    ChaosCluster cluster = ChaosCluster.of(shape(), size, Main.class, Files.createDirectories(folder.resolve(name)),
+        FAST);
     cluster.start();
     return cluster;
   }

@@ -38,7 +38,8 @@ public final class Match {
 
   /** Whether the server that the others are compared with has a command. */
   public boolean firstKnows(String command, int patienceMillis) throws IOException {
-    try (ServerClients clients = new ServerClients(servers.getFirst().doors(), servers.getFirst().login(), patienceMillis)) {
+    try (ServerClients clients = new ServerClients(servers.getFirst().doors(), servers.getFirst().login(),
+        patienceMillis)) {
       Pipeline question = new Pipeline(0, List.of(TestCommand.of("COMMAND", "DOCS", command)), 1, false, "");
       return !clients.send(question).getFirst().items().isEmpty();
     }

@@ -44,7 +44,8 @@ public final class Nodes implements AutoCloseable {
    *
    * @param wanted settings that are not as they ship
    */
-  public static Nodes start(Shape shape, int count, Map<String, String> wanted) throws IOException, InterruptedException {
+  public static Nodes start(Shape shape, int count, Map<String, String> wanted)
+      throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory("vertikv-differential");
     List<ChaosPorts> ports = ChaosPorts.free(count);
     String join = count == 1

@@ -52,7 +52,8 @@ final class GrowthTrial {
     out.println("         build    walk  middle  remove  expire     first     last   ratio");
     for (Grown each : Grown.values()) {
       try (
-          NodeProcess node = NodeProcess.start(shape, List.of(), folder.resolve(each.title()), folder.resolve("node.log"),
+          NodeProcess node = NodeProcess.start(shape, List.of(), folder.resolve(each.title()),
+              folder.resolve("node.log"),
               List.of("--sync", "never"));
           RespWire wire = Credentials.APP.connect(node.awaitPort(), PATIENCE_MILLIS)) {
         new GrowthTrial(wire, each).report(plan, out);

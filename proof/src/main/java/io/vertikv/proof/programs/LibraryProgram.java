@@ -41,7 +41,8 @@ record LibraryProgram(String name, String source, List<String> interpreter, List
   private static LibraryProgram djangoChannels() {
     return new LibraryProgram("django-channels", "django-channels.py", List.of("env", "PYTHONPATH=lib", "python3"),
         List.of("requirements.txt"),
-        List.of("python3", "-m", "pip", "install", "--quiet", "--no-deps", "--target", "lib", "-r", "requirements.txt"));
+        List.of("python3", "-m", "pip", "install", "--quiet", "--no-deps", "--target", "lib", "-r",
+            "requirements.txt"));
   }
 
   private static LibraryProgram java(String name, String source) {

@@ -48,7 +48,8 @@ public final class ProgramsCommand extends TrialCommand {
       throws IOException, InterruptedException {
     ProgramsTrial trial = new ProgramsTrial(CacheFolder.of("programs"), folder, out);
     if (redis != null) return trial.run(programs, List.of(redis), List.of());
-    try (ChaosCluster cluster = ChaosCluster.of(shape.shape(), NODES, Main.class, folder, List.of("--sync", "always"))) {
+    try (
+        ChaosCluster cluster = ChaosCluster.of(shape.shape(), NODES, Main.class, folder, List.of("--sync", "always"))) {
       List<String> sql = cluster.serveSql().stream().map(cluster.login()::address).toList();
       cluster.start();
       out.println(NODES + " nodes serve " + cluster.shape());

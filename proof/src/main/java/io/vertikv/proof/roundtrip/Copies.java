@@ -76,7 +76,9 @@ final class Copies implements AutoCloseable {
   private SmallNode replica() { return nodes.getLast(); }
 
   /** Applies the feed to the copy. */
-  void applyFeed(Consumer<WriteCommand> each) throws IOException { feed.catchUp(each); }
+  void applyFeed(Consumer<WriteCommand> each) throws IOException {
+    feed.catchUp(each);
+  }
 
   /** Sends a command to the original, and returns whether the feed has a change from that time. */
   boolean takesEffect(RespWire client, List<String> command) throws IOException {
@@ -144,7 +146,9 @@ final class Copies implements AutoCloseable {
 
   private void mark() throws IOException { original().call("SET", MARKER, Long.toString(++markers)); }
 
-  private boolean isLinkUp() throws IOException { return replica().info("replication", "master_link_status").equals("up"); }
+  private boolean isLinkUp() throws IOException {
+    return replica().info("replication", "master_link_status").equals("up");
+  }
 
   /** @param wasUp a broken link is then a fault, because a new full copy would hide what was wrong with the stream */
   private void awaitReplica(boolean wasUp) throws IOException {
@@ -153,7 +157,8 @@ final class Copies implements AutoCloseable {
     while (!replica().wire().ask("GET", MARKER).equals(marker) || !isLinkUp()) {
       boolean broke = wasUp && !isLinkUp();
       if (broke || !original().isAlive() || System.nanoTime() - beganNanos > TIMEOUT_NANOS)
-        throw new IOException("the replica does not catch up: " + replica().info("replication", "vertikv_master_problem"));
+        throw new IOException(
+            "the replica does not catch up: " + replica().info("replication", "vertikv_master_problem"));
       ClusterLink.pause(POLL_MILLIS);
     }
   }

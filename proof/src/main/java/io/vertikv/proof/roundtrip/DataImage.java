@@ -170,8 +170,10 @@ final class DataImage {
       return;
     }
     for (int i = 0; i < items.size(); i++) {
-      boolean skipped = items.get(i) instanceof WireReply.Text(String field) && (STREAM_FIELDS_OF_ONE_NODE.contains(field)
-          || STREAM_DEFAULTS.containsKey(field) && items.get(i + 1).equals(new WireReply.Number(STREAM_DEFAULTS.get(field))));
+      boolean skipped = items.get(i) instanceof WireReply.Text(String field)
+          && (STREAM_FIELDS_OF_ONE_NODE.contains(field)
+              || STREAM_DEFAULTS.containsKey(field)
+                  && items.get(i + 1).equals(new WireReply.Number(STREAM_DEFAULTS.get(field))));
       if (skipped) i++;
       else addStreamState(items.get(i), into);
     }

@@ -44,7 +44,9 @@ public enum GrownValue {
   boolean isWide() { return name().startsWith("WIDE_"); }
 
   /** The value on whose samples the commands for this one are chosen. */
-  GrownValue sampledAs() { return isWide() && !type.isEmpty() ? valueOf(name().substring("WIDE_".length())) : this; }
+  GrownValue sampledAs() {
+    return isWide() && !type.isEmpty() ? valueOf(name().substring("WIDE_".length())) : this;
+  }
 
   @Override
   public String toString() { return name().toLowerCase(Locale.ROOT).replace('_', '-'); }

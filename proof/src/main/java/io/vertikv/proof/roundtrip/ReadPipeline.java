@@ -26,7 +26,9 @@ final class ReadPipeline {
   void ask(List<String> command, Consumer<WireReply> whole) { waiting.add(new Read(command, false, whole)); }
 
   /** The reply is not kept, so it may be larger than this process' memory. */
-  void stream(List<String> command, Consumer<WireReply> eachItem) { waiting.add(new Read(command, true, eachItem)); }
+  void stream(List<String> command, Consumer<WireReply> eachItem) {
+    waiting.add(new Read(command, true, eachItem));
+  }
 
   /** Returns when all reads are answered. @throws IOException also if the node refuses one */
   void run() throws IOException {
@@ -48,7 +50,8 @@ final class ReadPipeline {
 
   private void receive(Read read, WireReply reply) {
     if (reply instanceof WireReply.Failure(String message))
-      refusal = node + " refuses " + ReplyDigest.printable(String.join(" ", read.command), SHOWN_CHARS_MAX) + ": " + message;
+      refusal = node + " refuses " + ReplyDigest.printable(String.join(" ", read.command), SHOWN_CHARS_MAX) + ": "
+          + message;
     else read.receiver.accept(reply);
   }
 }

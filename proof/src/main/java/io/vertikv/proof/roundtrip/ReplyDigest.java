@@ -19,7 +19,9 @@ final class ReplyDigest implements Consumer<WireReply> {
   private long sum;
 
   /** @param itemsPerElement so many items form an element, and the order of elements does not count; 0: it counts */
-  ReplyDigest(int itemsPerElement) { this.itemsPerElement = itemsPerElement; }
+  ReplyDigest(int itemsPerElement) {
+    this.itemsPerElement = itemsPerElement;
+  }
 
   @Override
   public void accept(WireReply item) {

@@ -28,7 +28,9 @@ public final class RoundTripTrial {
   public record Plan(long seed, int heapMegabytes, int rounds, List<GrownValue> values, int variants, int megabytes,
       int blockCommands, int costly) {
     /** Only then must every writing command take effect. */
-    boolean isComplete() { return rounds > 0 && variants > 0 && values.containsAll(List.of(GrownValue.values())); }
+    boolean isComplete() {
+      return rounds > 0 && variants > 0 && values.containsAll(List.of(GrownValue.values()));
+    }
   }
 
   /** A node that is out of memory writes a heap dump before it ends. */
@@ -59,7 +61,9 @@ public final class RoundTripTrial {
     log.announce("commands that the generator cannot draw");
     new UndrawnWrites(copies, coverage).run();
     SampledWrites samples = new SampledWrites(copies, coverage, log);
-    Map<GrownValue, List<Effect>> effects = plan.variants == 0 ? Map.of() : samples.run(plan.seed, plan.values, plan.variants);
+    Map<GrownValue, List<Effect>> effects = plan.variants == 0
+        ? Map.of()
+        : samples.run(plan.seed, plan.values, plan.variants);
     if (plan.rounds > 0) {
       Set<String> types = new TreeSet<>(new SmallWrites(copies, coverage, log).run(plan.seed, plan.rounds));
       Stream.of(GrownValue.values()).map(GrownValue::type).forEach(types::remove);

@@ -73,7 +73,8 @@ final class SampledWrites {
   /** Tries more variants of the commands that have had no effect so far, also those that reply with 0. */
   void retryMissing(Collection<GrownValue> values) throws IOException {
     for (GrownValue value : values) {
-      List<String> names = templates.keySet().stream().filter(name -> coverage.missing().contains(name.split(" ", 2)[0]))
+      List<String> names = templates.keySet().stream()
+          .filter(name -> coverage.missing().contains(name.split(" ", 2)[0]))
           .toList();
       if (names.isEmpty()) break;
       log.step("further samples of " + value);

@@ -76,7 +76,9 @@ final class SmallNode implements AutoCloseable {
   }
 
   /** Returns a reply for each command, errors included. */
-  List<WireReply> pipeline(List<List<String>> commands) throws IOException { return pipeline(wire, commands); }
+  List<WireReply> pipeline(List<List<String>> commands) throws IOException {
+    return pipeline(wire, commands);
+  }
 
   static List<WireReply> pipeline(RespWire wire, List<List<String>> commands) throws IOException {
     List<WireReply> replies = new ArrayList<>();
@@ -93,7 +95,9 @@ final class SmallNode implements AutoCloseable {
   }
 
   /** Returns a field of INFO; empty if there is none. */
-  String info(String section, String field) throws IOException { return field(call("INFO", section), field); }
+  String info(String section, String field) throws IOException {
+    return field(call("INFO", section), field);
+  }
 
   private static String field(WireReply info, String name) {
     return text(info).lines().filter(line -> line.startsWith(name + ":")).map(line -> line.substring(name.length() + 1))
@@ -108,7 +112,9 @@ final class SmallNode implements AutoCloseable {
   }
 
   /** Waits that long for the process to end. */
-  boolean endsWithin(Duration time) throws InterruptedException { return process.endsWithin(time.toNanos() / 1_000); }
+  boolean endsWithin(Duration time) throws InterruptedException {
+    return process.endsWithin(time.toNanos() / 1_000);
+  }
 
   boolean isAlive() { return process.isAlive(); }
 

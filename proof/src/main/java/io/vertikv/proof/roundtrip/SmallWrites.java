@@ -58,7 +58,8 @@ final class SmallWrites {
   private void sendMissing(Round round) throws IOException {
     for (Pipeline pipeline : round.pipelines()) {
       for (TestCommand request : pipeline.requests())
-        if (coverage.missing().contains(coverage.nameOf(request.words()))) alone(copies.original().wire(), request.words());
+        if (coverage.missing().contains(coverage.nameOf(request.words())))
+          alone(copies.original().wire(), request.words());
     }
   }
 

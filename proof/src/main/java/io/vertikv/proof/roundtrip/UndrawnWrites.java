@@ -35,7 +35,7 @@ final class UndrawnWrites {
     node.call("RPUSH", "list", "a", "b");
     send(List.of("RESTORE-PART", "part", "NEW", "4000000000000", text(node.call("DUMP", "list"))));
     ByteWriter batch = new ByteWriter();
-    new BatchedKey(new byte[] {'k'}, 0, false, new byte[] {'v'}).writeTo(batch);
+    new BatchedKey(new byte[]{'k'}, 0, false, new byte[]{'v'}).writeTo(batch);
     send(List.of("RESTORE-KEYS", new String(batch.toByteArray(), StandardCharsets.ISO_8859_1)));
     send(List.of("REPLAY", "round-trip", "", "done", "0", "3", "SET", "replayed", "v"));
     node.call("REPLAY", "round-trip", "done", "");

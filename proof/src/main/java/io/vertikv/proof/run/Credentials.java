@@ -22,10 +22,14 @@ public record Credentials(String user, String password) {
   public boolean isNeeded() { return !password.isEmpty(); }
 
   /** The command that logs in. */
-  public List<String> auth() { return user.equals("default") ? List.of("AUTH", password) : List.of("AUTH", user, password); }
+  public List<String> auth() {
+    return user.equals("default") ? List.of("AUTH", password) : List.of("AUTH", user, password);
+  }
 
   /** Opens a connection and logs in. @throws IOException also if the server refuses the login */
-  public RespWire connect(int port) throws IOException { return connect(port, RespWire.TIMEOUT_MILLIS); }
+  public RespWire connect(int port) throws IOException {
+    return connect(port, RespWire.TIMEOUT_MILLIS);
+  }
 
   /** The same, with a timeout for each reply. */
   public RespWire connect(int port, int timeoutMillis) throws IOException {
@@ -41,10 +45,14 @@ public record Credentials(String user, String password) {
   }
 
   /** Such as {@code redis://app:secret@127.0.0.1:6379}. */
-  public String url(int port) { return "redis://" + address(port); }
+  public String url(int port) {
+    return "redis://" + address(port);
+  }
 
   /** The same without the scheme. */
-  public String address(int port) { return (isNeeded() ? user + ":" + password + "@" : "") + "127.0.0.1:" + port; }
+  public String address(int port) {
+    return (isNeeded() ? user + ":" + password + "@" : "") + "127.0.0.1:" + port;
+  }
 
   /** Begins a request to an admin port. @param path with its query */
   public HttpRequest.Builder request(int adminPort, String path) {

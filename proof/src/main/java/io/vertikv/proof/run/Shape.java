@@ -45,10 +45,14 @@ public record Shape(int loops, int regions, boolean lease, boolean password, int
   public Shape withDelay(int millis) { return new Shape(loops, regions, lease, password, millis); }
 
   /** What clients log in with, once the shape is established. */
-  public Credentials login() { return password ? Credentials.APP : Credentials.NONE; }
+  public Credentials login() {
+    return password ? Credentials.APP : Credentials.NONE;
+  }
 
   /** The default user, which can log in as soon as a node has started. */
-  public Credentials defaultLogin() { return password ? Credentials.DEFAULT : Credentials.NONE; }
+  public Credentials defaultLogin() {
+    return password ? Credentials.DEFAULT : Credentials.NONE;
+  }
 
   /** The settings of a node, by their names in the configuration file. Those in {@code further} take precedence. */
   public Map<String, String> settings(Map<String, String> further) {
@@ -87,7 +91,8 @@ public record Shape(int loops, int regions, boolean lease, boolean password, int
     for (int port : redisPorts) retry(defaultLogin(), port, wire -> requireVersion(wire, clusterVersion));
     if (password) {
       retry(defaultLogin(), first,
-          wire -> call(wire, "ACL", "SETUSER", Credentials.APP.user(), "on", ">" + Credentials.APP.password(), "~*", "&*", "+@all"));
+          wire -> call(wire, "ACL", "SETUSER", Credentials.APP.user(), "on", ">" + Credentials.APP.password(), "~*",
+              "&*", "+@all"));
       for (int port : redisPorts) retry(Credentials.APP, port, wire -> call(wire, "PING"));
     }
     if (regions > 1) EvenSplit.into(regions, adminPort, defaultLogin());
@@ -96,7 +101,8 @@ public record Shape(int loops, int regions, boolean lease, boolean password, int
 
   @Override
   public String toString() {
-    return "%d regions, %d loops on each node, %s, %s%s".formatted(regions, loops, lease ? "a backup's lease" : "no lease",
+    return "%d regions, %d loops on each node, %s, %s%s".formatted(regions, loops,
+        lease ? "a backup's lease" : "no lease",
         password ? "the user " + Credentials.APP.user() + " with a password" : "no password",
         delayMillis == 0 ? "" : ", " + delayMillis + " ms between nodes");
   }

@@ -36,7 +36,9 @@ final class SilentLog extends TurboFilter {
   public FilterReply decide(Marker marker, Logger logger, Level level, String format, Object[] arguments,
       Throwable failure) {
     if (DEFECTS.get() == null) return FilterReply.NEUTRAL;
-    Object last = failure != null || arguments == null || arguments.length == 0 ? failure : arguments[arguments.length - 1];
+    Object last = failure != null || arguments == null || arguments.length == 0
+        ? failure
+        : arguments[arguments.length - 1];
     if (level.isGreaterOrEqual(Level.ERROR) && last instanceof Throwable defect) DEFECTS.get().accept(defect);
     return FilterReply.DENY;
   }

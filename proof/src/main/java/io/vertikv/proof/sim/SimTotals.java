@@ -67,7 +67,8 @@ final class SimTotals {
   }
 
   private List<String> commandsNotRun() {
-    return new CommandLines().all().stream().map(CommandLines.CommandLine::name).filter(name -> !commands.contains(name))
+    return new CommandLines().all().stream().map(CommandLines.CommandLine::name)
+        .filter(name -> !commands.contains(name))
         .toList();
   }
 

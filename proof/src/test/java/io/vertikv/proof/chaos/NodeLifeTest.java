@@ -51,7 +51,8 @@ class NodeLifeTest {
 
   @BeforeAll
   static void found() throws Exception {
-    cluster = ChaosCluster.of(Shape.BARE, 3, 1, Main.class, folder, List.of("--sync", "never", "--store-rejoin", "true"));
+    cluster = ChaosCluster.of(Shape.BARE, 3, 1, Main.class, folder,
+        List.of("--sync", "never", "--store-rejoin", "true"));
     for (ChaosNode node : cluster.nodes()) node.configure("--store-name", "kv-" + node.index());
     cluster.startFounders();
     for (ChaosNode node : cluster.nodes().subList(0, 3)) awaitReady(node);

@@ -38,7 +38,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
     int nodes() { return ports.size(); }
 
     /** Each call gives the next node, so that clients are at all of them. */
-    int port() { return ports.get(turn.getAndIncrement() % ports.size()); }
+    int port() {
+      return ports.get(turn.getAndIncrement() % ports.size());
+    }
   }
 
   final class Runs implements ClassTemplateInvocationContextProvider {
@@ -49,7 +51,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
     public Stream<Run> provideClassTemplateInvocationContexts(ExtensionContext context) {
       if (context.getTags().contains(DELAYED)) return Stream.of(cluster("a cluster with delay", Shape.DELAYED));
       return Stream.of(
-          new Run("one node", new NodeExtension(), test -> List.of(NodeExtension.node(test).port()), new AtomicInteger()),
+          new Run("one node", new NodeExtension(), test -> List.of(NodeExtension.node(test).port()),
+              new AtomicInteger()),
           cluster("a cluster", Shape.PRODUCTION));
     }
 

@@ -28,11 +28,13 @@ class PipelinedBeginTest {
   void aTransactionReadsWhatWasSentBeforeItAndWaitsForTheDisk(@TempDir Path data)
       throws IOException {
     Map<String, String> settings = Map.of("data", data.toString());
-    try (RunningNode node = RunningNode.start(Shape.BARE, settings); TcpTarget server = new TcpTarget(node.host(), node.port())) {
+    try (RunningNode node = RunningNode.start(Shape.BARE, settings);
+        TcpTarget server = new TcpTarget(node.host(), node.port())) {
       for (int i = 0; i < HASHES; i++) server.send(1, hash(i));
     }
     // Now nothing is in memory.
-    try (RunningNode node = RunningNode.start(Shape.BARE, settings); Socket socket = new Socket(node.host(), node.port())) {
+    try (RunningNode node = RunningNode.start(Shape.BARE, settings);
+        Socket socket = new Socket(node.host(), node.port())) {
       BufferedReader replies = new BufferedReader(
           new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
       for (int i = 0; i < HASHES; i++) {

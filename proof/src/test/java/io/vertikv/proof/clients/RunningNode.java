@@ -22,7 +22,9 @@ public final class RunningNode implements AutoCloseable {
   }
 
   /** In the production shape. The settings are by name as in the configuration file. */
-  public static RunningNode start(Map<String, String> settings) { return start(Shape.PRODUCTION, settings); }
+  public static RunningNode start(Map<String, String> settings) {
+    return start(Shape.PRODUCTION, settings);
+  }
 
   public static RunningNode start(Shape shape, Map<String, String> settings) {
     Vertikv node = Vertikv.start(VertikvOptions.defaults().with("sync", "never").with(shape.settings(settings)));
@@ -58,10 +60,14 @@ public final class RunningNode implements AutoCloseable {
   }
 
   /** A new connection that is logged in. */
-  public RespWire connect() throws IOException { return login().connect(port()); }
+  public RespWire connect() throws IOException {
+    return login().connect(port());
+  }
 
   /** Numbered connections that are logged in, with replies as redis-cli prints them. */
-  public TcpTarget target() throws IOException { return target(login(), port()); }
+  public TcpTarget target() throws IOException {
+    return target(login(), port());
+  }
 
   /** The same for any node on this machine. */
   public static TcpTarget target(Credentials login, int port) throws IOException {

@@ -65,7 +65,8 @@ class TcpClientTest {
   TcpClientTest(Address node) { this.node = node; }
 
   private VertikvClient connect(String... addresses) {
-    ClientOptions options = ClientOptions.defaults().withUser(node.login().user()).withPassword(node.login().password());
+    ClientOptions options = ClientOptions.defaults().withUser(node.login().user())
+        .withPassword(node.login().password());
     return VertikvClient.connect(vertx, TcpOptions.of(addresses), options).await();
   }
 

@@ -98,8 +98,9 @@ class TracingTest {
   @Test
   void aCommandHasASpanForEachStageAndShowsNoData() throws Exception {
     try (TraceCollector collector = new TraceCollector(this::receive);
-        RunningNode node = RunningNode.start(Shape.BARE, Map.of("tracing.endpoint", collector.endpoint(), "tracing.one-in", "1",
-            "tracing.headers", "x-api-key=a=b"));
+        RunningNode node = RunningNode.start(Shape.BARE,
+            Map.of("tracing.endpoint", collector.endpoint(), "tracing.one-in", "1",
+                "tracing.headers", "x-api-key=a=b"));
         Jedis client = new Jedis(node.host(), node.port())) {
       long before = epochNanos();
       client.set("secret-key", "secret-value");
@@ -153,7 +154,8 @@ class TracingTest {
       return 503;
     };
     try (TraceCollector collector = new TraceCollector(hanging);
-        RunningNode node = RunningNode.start(Shape.BARE, Map.of("tracing.endpoint", collector.endpoint(), "tracing.one-in", "1"));
+        RunningNode node = RunningNode.start(Shape.BARE,
+            Map.of("tracing.endpoint", collector.endpoint(), "tracing.one-in", "1"));
         Jedis client = new Jedis(node.host(), node.port())) {
       try {
         read(client, 40_000);

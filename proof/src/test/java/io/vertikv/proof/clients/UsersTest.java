@@ -129,7 +129,8 @@ class UsersTest {
   @Test
   void whoDoesNotComeOverTheLoopbackIsTurnedAwayUntilThereIsAPassword() throws IOException {
     String outer = outerAddress();
-    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of("bind", "0.0.0.0")); Jedis operator = client(node.port())) {
+    try (RunningNode node = RunningNode.start(Shape.BARE, Map.of("bind", "0.0.0.0"));
+        Jedis operator = client(node.port())) {
       try (Socket stranger = new Socket(outer, node.port())) {
         stranger.setSoTimeout(ANSWER_MILLIS);
         assertEquals("-" + Login.PROTECTED + "\r\n",

@@ -48,7 +48,8 @@ class BackupUnderDeletionsTest {
     link.call("RAW.SET", "row" + step % 10, step);
     String line = disturbances.get(step % disturbances.size());
     link.call(WriteCommand.of(1, line.equals("FUNCTION")
-        ? List.of(line, "LOAD", "REPLACE", "#!lua name=l\nredis.register_function('f', function() return " + step + " end)")
+        ? List.of(line, "LOAD", "REPLACE",
+            "#!lua name=l\nredis.register_function('f', function() return " + step + " end)")
         : List.of(line.split(" "))));
   }
 

@@ -80,7 +80,8 @@ class BulkLoaderTest {
   @Test
   void aClusterOfAnOlderVersionGetsOneCommandForEachKey(@TempDir Path data) throws IOException {
     Files.writeString(data.resolve(DataFolder.VERSION), "vertikv data 8\n");
-    try (RunningNode older = RunningNode.start(Shape.BARE, Map.of("cluster-version-max", "8", "data", data.toString()))) {
+    try (RunningNode older = RunningNode.start(Shape.BARE,
+        Map.of("cluster-version-max", "8", "data", data.toString()))) {
       LocalServer server = new LocalServer(older.port());
       try (BulkLoader loader = new BulkLoader(server, 3, 16 << 10, lost::add)) {
         for (int i = 0; i < KEYS; i++)

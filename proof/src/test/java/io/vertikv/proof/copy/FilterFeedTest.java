@@ -71,7 +71,8 @@ class FilterFeedTest {
 
   @Test
   void aLargeFilterThatIsChangedAndRenamedInOneBlockReachesAReplica() throws IOException {
-    try (RunningNode one = RunningNode.start(Shape.OPEN, Map.of()); RunningNode other = RunningNode.start(Shape.OPEN, Map.of())) {
+    try (RunningNode one = RunningNode.start(Shape.OPEN, Map.of());
+        RunningNode other = RunningNode.start(Shape.OPEN, Map.of())) {
       LocalServer master = new LocalServer(one.port());
       LocalServer replica = new LocalServer(other.port());
       master.call("BF.INSERT", "a", "CAPACITY", 100_000_000, "ITEMS", IntStream.range(0, 5_000).boxed().toList());

@@ -56,7 +56,9 @@ class LeftOutDataTest {
   }
 
   private void sql(String... statements) throws SQLException {
-    try (Connection connection = DriverManager.getConnection("jdbc:postgresql://" + HOST + ":" + sqlPort + "/vertikv?user=default");
+    try (
+        Connection connection = DriverManager
+            .getConnection("jdbc:postgresql://" + HOST + ":" + sqlPort + "/vertikv?user=default");
         Statement statement = connection.createStatement()) {
       for (String each : statements) statement.execute(each);
     }
@@ -66,7 +68,8 @@ class LeftOutDataTest {
 
   private static ToolRun compare(LocalServer source, LocalServer target, Object... options) {
     return ToolRun.of(new CompareCommand(),
-        Stream.concat(Stream.of(source.address(), target.address(), "--recheck-pause", 0), Stream.of(options)).toArray());
+        Stream.concat(Stream.of(source.address(), target.address(), "--recheck-pause", 0), Stream.of(options))
+            .toArray());
   }
 
   @AfterEach
@@ -107,7 +110,8 @@ class LeftOutDataTest {
     RunningNode master = RunningNode.start(Map.of());
     running.add(master);
     running.add(started = RunningNode
-        .start(Map.of("replication.masteruser", Credentials.APP.user(), "replication.masterauth", Credentials.APP.password())));
+        .start(Map.of("replication.masteruser", Credentials.APP.user(), "replication.masterauth",
+            Credentials.APP.password())));
     try (RespWire source = master.connect(); RespWire target = started.connect()) {
       target.ask("REPLICAOF", HOST, "" + master.port());
       MoveTrial.await(() -> target.ask("INFO", "replication").toString().contains("master_link_status:up"));

@@ -32,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RestoreTest {
   /** So that limits.bulk-length also binds the tools, as it does at a node of an earlier release. */
-  private static final String WITHOUT_LONG_ARGUMENTS = "ACL SETUSER " + BackedUpNode.OPERATOR + " -allow-long-arguments";
+  private static final String WITHOUT_LONG_ARGUMENTS = "ACL SETUSER " + BackedUpNode.OPERATOR
+      + " -allow-long-arguments";
   private static final String VALUE = "v".repeat(1_000);
   private static final String REFUSED = "Nothing was deleted";
   private static final Shape SMALL = Shape.ONE_REGION;
@@ -91,7 +92,8 @@ class RestoreTest {
     }
     Path data = Files.createDirectory(folder.resolve("data"));
     Files.writeString(data.resolve(DataFolder.VERSION), "vertikv data 11\n");
-    Map<String, String> limits = Map.of("server.databases", "4", "limits.bulk-length", "16KiB", "limits.multibulk-count",
+    Map<String, String> limits = Map.of("server.databases", "4", "limits.bulk-length", "16KiB",
+        "limits.multibulk-count",
         "64", "cluster-version-max", "11", "data", data.toString());
     try (BackedUpNode target = new BackedUpNode(Shape.BARE, limits)) {
       target.run("SET precious 1", WITHOUT_LONG_ARGUMENTS);
@@ -111,7 +113,8 @@ class RestoreTest {
       node.run("HSET hash field 1");
       node.backUp(folder, "--incremental").expect(0);
       node.run("ACL DELUSER ann", "CONFIG UNSET maxmemory-samples", "SET precious 1", "RAW.SET precious 1");
-      node.call(0, "FUNCTION", "LOAD", "REPLACE", "#!lua name=lib\nredis.register_function('f', function() return 2 end)");
+      node.call(0, "FUNCTION", "LOAD", "REPLACE",
+          "#!lua name=lib\nredis.register_function('f', function() return 2 end)");
       List<String> before = node.contents();
       assertEquals("2", node.run("FCALL f 0"));
       for (String rule : List.of("-restore-part", "-replay", "-hset", "-raw.delrange", "-function|restore",

@@ -42,7 +42,8 @@ class ScriptComparisonTest {
         RespWire wire = RespWire.connect(withoutSadd.port())) {
       wire.ask("ACL", "SETUSER", "default", "-sadd");
       ScriptComparison.Plan plan = new ScriptComparison.Plan(1, PROGRAMS, 1);
-      assertEquals(1, ScriptComparison.run(plan, redis.address(), withoutSadd.address(), Credentials.NONE, out).differences());
+      assertEquals(1,
+          ScriptComparison.run(plan, redis.address(), withoutSadd.address(), Credentials.NONE, out).differences());
       String report = printed.toString();
       assertTrue(report.contains("redis.call('sadd'") && report.lines().count() < 25, report);
     }

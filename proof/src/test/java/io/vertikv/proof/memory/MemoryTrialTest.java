@@ -27,7 +27,8 @@ class MemoryTrialTest {
   @Timeout(200)
   void aNodeWithLittleMemoryLivesAndKeepsWhatItHasAcknowledged() throws IOException, InterruptedException {
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-    assertTrue(MemoryTrial.run(Shape.PRODUCTION, folder, new MemoryTrial.Plan(SECONDS, CLIENTS, HEAP_MEGABYTES, SEED), out),
+    assertTrue(
+        MemoryTrial.run(Shape.PRODUCTION, folder, new MemoryTrial.Plan(SECONDS, CLIENTS, HEAP_MEGABYTES, SEED), out),
         "see above");
   }
 }

@@ -197,7 +197,8 @@ class EvictionTest {
 
   @Test
   void aClusterEvictsOnlyWhenItsNodesAgreeAndCountsUsesThroughAnyNode() throws IOException, InterruptedException {
-    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, data, List.of("--eviction-policy", "allkeys-lfu"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, data,
+        List.of("--eviction-policy", "allkeys-lfu"))) {
       for (ChaosNode each : cluster.nodes()) each.configure("--eviction-maxmemory", 100 + each.index() + "KiB");
       cluster.start();
       client = new Jedis("127.0.0.1", cluster.node(0).redisPort(), 60_000);

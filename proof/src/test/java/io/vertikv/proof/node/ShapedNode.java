@@ -49,17 +49,21 @@ final class ShapedNode implements AutoCloseable {
   void splitAtRawKey(String key) throws IOException, InterruptedException {
     String path = "/placement/regions/split?raw=" + URLEncoder.encode(key, StandardCharsets.UTF_8);
     try (HttpClient http = HttpClient.newHttpClient()) {
-      HttpRequest request = Credentials.APP.request(node.adminPort(), path).POST(HttpRequest.BodyPublishers.noBody()).build();
+      HttpRequest request = Credentials.APP.request(node.adminPort(), path).POST(HttpRequest.BodyPublishers.noBody())
+          .build();
       HttpResponse<String> answer;
       // A region that has just been split is busy.
-      do answer = http.send(request, HttpResponse.BodyHandlers.ofString());
+      do
+        answer = http.send(request, HttpResponse.BodyHandlers.ofString());
       while (answer.statusCode() == 503);
       assertEquals(200, answer.statusCode(), answer::body);
     }
   }
 
   /** The reply's scalars with spaces between them; an error is its message. */
-  static String ask(RespWire wire, String... command) throws IOException { return flat(wire.ask(command)); }
+  static String ask(RespWire wire, String... command) throws IOException {
+    return flat(wire.ask(command));
+  }
 
   static String flat(WireReply reply) {
     return switch (reply) {

@@ -72,7 +72,8 @@ class SimRunTest {
     System.out.println(totals.text());
     assertEquals(List.of(), totals.pairs().empty());
     assertEquals(List.of(), SimulatedCommandsTest.OF_OTHER_WORKLOADS.stream()
-        .filter(name -> totals.commands().stream().map(SimulatedCommandsTest::container).noneMatch(name::equals)).toList());
+        .filter(name -> totals.commands().stream().map(SimulatedCommandsTest::container).noneMatch(name::equals))
+        .toList());
     Set<String> happened = totals.happened().keySet();
     assertTrue(happened.containsAll(HAPPENS), () -> "in all seeds together there was only " + happened);
     for (RequestKind kind : RequestKind.values())
@@ -129,7 +130,8 @@ class SimRunTest {
   @Tag("slow")
   void severalThreadsDoNotDisturbEachOther() throws InterruptedException {
     SeedSearch search = search(
-        LongStream.rangeClosed(1, 20).mapToObj(seed -> new SimPlan(seed, SimPlan.STEPS, Mutation.REQUEST_IDS_IGNORED, false)));
+        LongStream.rangeClosed(1, 20)
+            .mapToObj(seed -> new SimPlan(seed, SimPlan.STEPS, Mutation.REQUEST_IDS_IGNORED, false)));
     SeedSearch.Failure noticed = search.run(2).orElseThrow();
     assertEquals(noticed.result(), SimRun.run(noticed.plan()));
   }

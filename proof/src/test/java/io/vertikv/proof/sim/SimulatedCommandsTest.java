@@ -17,9 +17,10 @@ import org.junit.jupiter.api.Test;
 class SimulatedCommandsTest {
   private static final int DRAWS_MAX = 100_000;
   /** Sent by other workloads than that of generated commands. {@code SimRunTest} checks that they succeed in its seeds. */
-  static final List<String> OF_OTHER_WORKLOADS = names("""
-      ACL AUTH BEGIN CHANGES COMMIT CONFIG DBSIZE FCALL FLUSHDB FUNCTION HELLO PSUBSCRIBE PUBLISH RAW.LOCK RELEASE RETENTION
-      ROLLBACK SAVEPOINT SNAPSHOT SPUBLISH SSUBSCRIBE SUBSCRIBE SWAPDB WAITAOF WATCH""");
+  static final List<String> OF_OTHER_WORKLOADS = names(
+      """
+          ACL AUTH BEGIN CHANGES COMMIT CONFIG DBSIZE FCALL FLUSHDB FUNCTION HELLO PSUBSCRIBE PUBLISH RAW.LOCK RELEASE RETENTION
+          ROLLBACK SAVEPOINT SNAPSHOT SPUBLISH SSUBSCRIBE SUBSCRIBE SWAPDB WAITAOF WATCH""");
   private static final Map<String, List<String>> NOT_SIMULATED = Map.of(
       "they report or change the process, its sockets or its files, which a simulated store lacks", names("""
           ASKING BGSAVE CLUSTER COMMAND DEBUG INFO LASTSAVE LATENCY LOLWUT MEMORY MODULE PLACEMENT ROLE SAVE SENTINEL

@@ -26,7 +26,8 @@ class SwarmTest {
   @Test
   void aFeatureLessChangesNoOtherDraw() {
     for (long seed = 1; seed <= 100; seed++) {
-      SimPlan without = new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, false, Set.of(), Set.of(SimFeature.QUEUES));
+      SimPlan without = new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, false, Set.of(),
+          Set.of(SimFeature.QUEUES));
       Set<SimFeature> expected = new HashSet<>(drawn(SimPlan.of(seed)));
       expected.remove(SimFeature.QUEUES);
       assertEquals(expected, drawn(without));

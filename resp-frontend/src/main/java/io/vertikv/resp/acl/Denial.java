@@ -18,7 +18,9 @@ public record Denial(Reason reason, int position) {
     AUTH, COMMAND, KEY, SQL_KEY, CHANNEL;
 
     /** Clients know only the reasons of Redis. */
-    String word() { return (this == SQL_KEY ? KEY : this).name().toLowerCase(Locale.ROOT); }
+    String word() {
+      return (this == SQL_KEY ? KEY : this).name().toLowerCase(Locale.ROOT);
+    }
   }
 
   /** Of several selectors, the one that came furthest says why. */

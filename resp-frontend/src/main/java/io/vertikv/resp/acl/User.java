@@ -207,7 +207,9 @@ public final class User {
   }
 
   /** False if the raw key belongs to SQL, and the user has no right to SQL. */
-  public boolean mayUseRawKey(byte[] key) { return usesSql || !SqlRange.contains(key); }
+  public boolean mayUseRawKey(byte[] key) {
+    return usesSql || !SqlRange.contains(key);
+  }
 
   /** For a command that makes up the names of keys. */
   boolean readsAllKeys(BoundCommand command, Args args) {

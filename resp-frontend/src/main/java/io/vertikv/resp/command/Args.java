@@ -113,7 +113,9 @@ public final class Args {
   public ScriptListener listener() { return listener; }
 
   /** Marks the arguments of a command that a script is about to run. */
-  public void markFromScript() { fromScript = true; }
+  public void markFromScript() {
+    fromScript = true;
+  }
 
   public boolean isFromScript() { return fromScript; }
 

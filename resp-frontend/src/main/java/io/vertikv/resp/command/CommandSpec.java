@@ -215,10 +215,14 @@ public final class CommandSpec {
   public CommandSpec denyOom() { return with(Flag.DENYOOM); }
 
   /** Exempts some calls of a {@link Flag#DENYOOM} command, because space cannot be freed without them. */
-  public CommandSpec allowedOnFullDisk(Predicate<Args> when) { return changed(copy -> copy.allowedOnFullDisk = when); }
+  public CommandSpec allowedOnFullDisk(Predicate<Args> when) {
+    return changed(copy -> copy.allowedOnFullDisk = when);
+  }
 
   /** True if a node with a full disk refuses the call. */
-  public boolean needsRoom(Args args) { return is(Flag.DENYOOM) && !allowedOnFullDisk.test(args); }
+  public boolean needsRoom(Args args) {
+    return is(Flag.DENYOOM) && !allowedOnFullDisk.test(args);
+  }
 
   /** What it does with all of its keys. */
   public CommandSpec uses(KeyUse use) { return uses(use, use); }

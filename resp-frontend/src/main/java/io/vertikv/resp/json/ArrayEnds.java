@@ -29,7 +29,9 @@ record ArrayEnds(long series, List<End> arrays) {
   record End(String path, int at, int elements, int appendedBytes) {}
 
   /** Null: it is not listed. */
-  End find(String path) { return arrays.stream().filter(each -> each.path.equals(path)).findFirst().orElse(null); }
+  End find(String path) {
+    return arrays.stream().filter(each -> each.path.equals(path)).findFirst().orElse(null);
+  }
 
   /** After an append to an array, listed or not. */
   ArrayEnds grown(End array, int elements, int bytes) {
@@ -37,7 +39,8 @@ record ArrayEnds(long series, List<End> arrays) {
     next.add(new End(array.path, array.at + bytes, array.elements + elements, array.appendedBytes + bytes));
     for (End other : arrays) {
       if (other.path.equals(array.path) || next.size() == ARRAYS_MAX) continue;
-      next.add(other.at < array.at ? other : new End(other.path, other.at + bytes, other.elements, other.appendedBytes));
+      next.add(
+          other.at < array.at ? other : new End(other.path, other.at + bytes, other.elements, other.appendedBytes));
     }
     return new ArrayEnds(series, next);
   }

@@ -35,7 +35,9 @@ record JsonCall(Tx tx, Args args, JsonWork work) {
   }
 
   /** @throws CommandError if a new child of this height would lie too deep */
-  static void checkDepth(JsonValue parent, int height) { checkDepth(parent.depth(), height); }
+  static void checkDepth(JsonValue parent, int height) {
+    checkDepth(parent.depth(), height);
+  }
 
   static void checkDepth(int parentDepth, int height) {
     if (parentDepth + 1 + height > CanonicalText.DEPTH_MAX) throw TOO_DEEP;

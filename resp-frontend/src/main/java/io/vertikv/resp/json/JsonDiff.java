@@ -101,7 +101,8 @@ final class JsonDiff {
       ArrayEnds.End old = before.ends().find(array.path());
       int bytes = array.appendedBytes() - (old == null ? 0 : old.appendedBytes());
       if (bytes == 0) continue;
-      if (edits.stream().anyMatch(other -> other.steps.startsWith(array.path()) || array.path().startsWith(other.steps)))
+      if (edits.stream()
+          .anyMatch(other -> other.steps.startsWith(array.path()) || array.path().startsWith(other.steps)))
         return false;
       edits.add(new Edit(true, array.path(), array.at() - bytes, array.at(), bytes, 0));
       explained += bytes;

@@ -72,7 +72,9 @@ public final class RespDecoder {
   }
 
   /** Whether an argument may be as long as a request. */
-  public void allowLongArguments(boolean allowed) { longArguments = allowed; }
+  public void allowLongArguments(boolean allowed) {
+    longArguments = allowed;
+  }
 
   /** Bytes that came and do not belong to a command handed out. */
   public int pendingBytes() {

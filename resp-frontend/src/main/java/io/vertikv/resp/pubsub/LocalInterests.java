@@ -75,7 +75,9 @@ final class LocalInterests {
   }
 
   /** Whether a call of {@link #whenKnown} still waits. Any thread. */
-  boolean hasUnconfirmed() { return unconfirmed.get() > 0; }
+  boolean hasUnconfirmed() {
+    return unconfirmed.get() > 0;
+  }
 
   /** As {@link #whenKnown}, for some of the stores. */
   void whenKnownAt(LongPredicate stores, Loop loop, Runnable then) {

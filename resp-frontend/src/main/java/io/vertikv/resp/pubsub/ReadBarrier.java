@@ -30,7 +30,9 @@ public final class ReadBarrier {
   }
 
   /** @param executor runs a task, on any thread, after pending connections have been handed to their loops */
-  public void acceptWith(Executor executor) { afterAccepting = executor; }
+  public void acceptWith(Executor executor) {
+    afterAccepting = executor;
+  }
 
   /** Runs the task later, on this loop, after a round that begins after this call. */
   public void await(Runnable task) {

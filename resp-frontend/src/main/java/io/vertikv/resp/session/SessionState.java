@@ -147,7 +147,9 @@ public final class SessionState {
   public Lane lane() { return lane; }
 
   /** Its commands neither wait for eviction nor are refused above {@code maxmemory}. */
-  public boolean allowsOom() { return allowsOom; }
+  public boolean allowsOom() {
+    return allowsOom;
+  }
 
   public void allowsOom(boolean wanted) { allowsOom = wanted; }
 

@@ -53,7 +53,9 @@ public final class Tracking {
   }
 
   /** False for SQL's raw keys: they contain the values of indexed columns, and BCAST would show them to any user. */
-  public static boolean announces(Bytes key) { return !SqlRange.contains(key.array()); }
+  public static boolean announces(Bytes key) {
+    return !SqlRange.contains(key.array());
+  }
 
   void add(TrackingLoop loop) { loops.add(loop); }
 

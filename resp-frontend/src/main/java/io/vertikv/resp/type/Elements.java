@@ -92,7 +92,9 @@ public final class Elements {
   }
 
   /** True if walks may have to step over rows of a large removal. */
-  public boolean hasHidden() { return removals.hidesRows(); }
+  public boolean hasHidden() {
+    return removals.hidesRows();
+  }
 
   /** Removes the members of a sorted set that lie in a range of places, without writing their rows. */
   public void hide(KeyRange places, long count) {

@@ -92,7 +92,9 @@ public final class KeyChange {
   }
 
   /** True: {@link #elements} lacks rows that the copy needs, and the value may be larger than memory. */
-  public boolean isStaged() { return staged; }
+  public boolean isStaged() {
+    return staged;
+  }
 
   /** The rows of {@link #elements}, or all of a value that {@link #isStaged}, one at a time. A hidden row counts as deleted. */
   public void eachElement(BiConsumer<byte[], byte[]> visitor) {
@@ -127,7 +129,9 @@ public final class KeyChange {
   }
 
   /** @param fixed the arguments that follow the key in each piece */
-  public Pieces inPieces(String command, Object... fixed) { return new Pieces(command, List.of(fixed)); }
+  public Pieces inPieces(String command, Object... fixed) {
+    return new Pieces(command, List.of(fixed));
+  }
 
   /** Emits a command on the key whenever it has enough words, and never between the two of a pair. */
   public final class Pieces {
@@ -162,7 +166,7 @@ public final class KeyChange {
     }
   }
 
-    /** The large removals that the commit adds to a value that keeps its parts, oldest first. */
+  /** The large removals that the commit adds to a value that keeps its parts, oldest first. */
   public List<Removal> removals() {
     Removals all = Removals.of(after);
     return all.hidesRows() && hasSameParts() ? all.after(Removals.of(before).last()).pending() : List.of();

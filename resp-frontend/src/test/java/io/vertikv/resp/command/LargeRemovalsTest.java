@@ -282,7 +282,7 @@ class LargeRemovalsTest {
     });
   }
 
-    @Test
+  @Test
   void halfOfASortedSetIsRemovedWithAFewRowsAndSweptWithoutAChangeOfItsVersion() {
     run(tx, "ZADD k " + words(10_000, i -> i + " m" + i));
     int rows = tx.data().size();

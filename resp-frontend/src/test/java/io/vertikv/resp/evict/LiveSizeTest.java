@@ -44,7 +44,8 @@ class LiveSizeTest {
   }
 
   private void fill(Key key) {
-    RedisSet.replace(tx, key, IntStream.range(0, 1000).mapToObj(i -> Slice.of(Bytes.utf8("member " + i).array())).toList());
+    RedisSet.replace(tx, key,
+        IntStream.range(0, 1000).mapToObj(i -> Slice.of(Bytes.utf8("member " + i).array())).toList());
   }
 
   private long leastBytes(List<Batch.Reminder> tasks) {

@@ -106,7 +106,8 @@ class JsonChangesTest {
   @Test
   void commandsDoTheSameInLargeContainersAsInSmallOnes() {
     String document = "{\"a\":[%1$s,[1],{\"a\":[2]},3],\"\\n\":{\"p\":%1$s,\"a\":[],\"n\":4},\"n\":5}";
-    for (String command : List.of("JSON.NUMINCRBY k $.a[3,1,3] 1", "JSON.DEL k $.a[1]", "JSON.DEL k $.a", "JSON.DEL k $.*.a",
+    for (String command : List.of("JSON.NUMINCRBY k $.a[3,1,3] 1", "JSON.DEL k $.a[1]", "JSON.DEL k $.a",
+        "JSON.DEL k $.*.a",
         "JSON.SET k $.new 1", "JSON.SET k $.a[4] 1", "JSON.SET k $.a[-1] 1", "JSON.SET k $.a[2].b 1",
         "JSON.MSET k $.a[1] 1 k $.b 2 k $.a[3] 3 k $.a [] k $.a[2] 4", "JSON.ARRAPPEND k $[?@[1]] 6",
         "JSON.ARRAPPEND k $..[1] 6", "JSON.ARRINSERT k $[?@[3]==3] 1 6", "JSON.ARRPOP k $[?@[3]==3]",

@@ -45,7 +45,8 @@ class ScriptCoverageTest {
       "CLUSTER|REPLICAS", "CLUSTER|SLAVES", "CLUSTER|COUNT-FAILURE-REPORTS", "SCRIPT|KILL", "FUNCTION|KILL", "ACL|LOAD",
       "ACL|SAVE", "SAVE", "BGSAVE", "PSYNC", "SYNC", "REPLICAOF", "SLAVEOF", "RETENTION|CREATE", "RETENTION|RENEW",
       "RETENTION|DROP", "CHANGES",
-      "SNAPSHOT|CURSORS", "SNAPSHOT|SCAN", "SNAPSHOT|DATABASES", "SNAPSHOT|SCAN-KEPT", "PLACEMENT|GET", "PLACEMENT|SET");
+      "SNAPSHOT|CURSORS", "SNAPSHOT|SCAN", "SNAPSHOT|DATABASES", "SNAPSHOT|SCAN-KEPT", "PLACEMENT|GET",
+      "PLACEMENT|SET");
   /** All their arguments are taken as they are; what could be wrong is said by other errors than of the syntax. */
   private static final Set<Argument.Type> FREE = EnumSet.of(Argument.Type.KEY, Argument.Type.STRING,
       Argument.Type.PATTERN);

@@ -82,7 +82,9 @@ public final class CommandStream {
   }
 
   /** True: the commands that were read last are a piece of a block, and more follow. */
-  public boolean isInBlock() { return inBlock; }
+  public boolean isInBlock() {
+    return inBlock;
+  }
 
   /** Such as the times in an append only file. */
   private void skipNotes() throws IOException {

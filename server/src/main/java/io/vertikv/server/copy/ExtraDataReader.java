@@ -62,7 +62,9 @@ public final class ExtraDataReader {
   private static byte[] objectName(byte[] catalogKey) {
     try {
       Tuple fields = Tuple.unpack(Buffer.buffer(catalogKey));
-      return fields.size() == CATALOG_FIELDS ? Buffer.buffer(fields.get(3) + "." + fields.get(4)).getBytes() : catalogKey;
+      return fields.size() == CATALOG_FIELDS
+          ? Buffer.buffer(fields.get(3) + "." + fields.get(4)).getBytes()
+          : catalogKey;
     } catch (IllegalArgumentException noTuple) {
       return catalogKey;
     }

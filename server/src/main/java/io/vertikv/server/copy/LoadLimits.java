@@ -54,7 +54,8 @@ public record LoadLimits(long wordBytesMax, long commandBytesMax) {
   /** Why the command cannot be sent; null: it can. */
   String objection(WriteCommand command) {
     for (byte[] word : command.words())
-      if (word.length > wordBytesMax) return "an element of " + word.length + " bytes is too large (limits.bulk-length)";
+      if (word.length > wordBytesMax)
+        return "an element of " + word.length + " bytes is too large (limits.bulk-length)";
     return command.bytes() > commandBytesMax
         ? "a command of " + command.bytes() + " bytes is too large (limits.pipeline-bytes)"
         : null;

@@ -22,10 +22,14 @@ public final class PastReader {
    */
   public record Changes(long untilTs, List<Commit> commits, String cursor) {
     /** The start of a consumer that has everything up to the timestamp. */
-    public static Changes upTo(long ts) { return new Changes(ts, List.of(), CommitCursor.NONE); }
+    public static Changes upTo(long ts) {
+      return new Changes(ts, List.of(), CommitCursor.NONE);
+    }
 
     /** True: the next changes begin with more of the last commit. */
-    public boolean endsWithinCommit() { return !cursor.equals(CommitCursor.NONE); }
+    public boolean endsWithinCommit() {
+      return !cursor.equals(CommitCursor.NONE);
+    }
   }
 
   @FunctionalInterface

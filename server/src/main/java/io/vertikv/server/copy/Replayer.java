@@ -136,7 +136,8 @@ public final class Replayer implements Closeable {
       String objection = BulkLoader.objection(command, link, limits);
       // REPLAY takes the whole batch as one request, with two more words for each command.
       long requestBytes = bytes + command.bytes() + WRAPPING_BYTES * batch.size();
-      if (alone || bytes > TRANSACTION_BYTES_MAX || !batch.isEmpty() && requestBytes > limits.commandBytesMax()) flush();
+      if (alone || bytes > TRANSACTION_BYTES_MAX || !batch.isEmpty() && requestBytes > limits.commandBytesMax())
+        flush();
       next = i == transaction.size() - 1 ? checkpoint : checkpoint + PARTLY + i;
       if (!link.hasDatabase(command.db())) {
         observer.lost(BulkLoader.shown(command) + ": " + objection);

@@ -93,7 +93,9 @@ final class OmissionWatch {
       return check();
     } catch (IOException failure) {
       if (accepted.size() == ExtraData.values().length) return "";
-      return found.isEmpty() ? "the master's raw keys and users could not be checked: " + failure.getMessage() : summary();
+      return found.isEmpty()
+          ? "the master's raw keys and users could not be checked: " + failure.getMessage()
+          : summary();
     }
   }
 

@@ -21,7 +21,9 @@ public final class ApplyMarksFile implements AutoCloseable {
   private final ApplyMarks marks;
 
   /** Blocks. A node must start on a full disk, so it does without the file if that cannot be written. */
-  public ApplyMarksFile(Path data) { marks = map(data.resolve(NAME)); }
+  public ApplyMarksFile(Path data) {
+    marks = map(data.resolve(NAME));
+  }
 
   private ApplyMarks map(Path file) {
     try {

@@ -77,7 +77,9 @@ public final class StoreTransaction {
   public boolean hasUsed(TableLayout table) { return usedTables.contains(table.rows().id()); }
 
   /** True the first time for each counter. */
-  boolean beginsToUse(StoredCounters.Counter counter) { return usedCounters.add(counter.id()); }
+  boolean beginsToUse(StoredCounters.Counter counter) {
+    return usedCounters.add(counter.id());
+  }
 
   long writtenBytes() { return writtenBytes; }
 

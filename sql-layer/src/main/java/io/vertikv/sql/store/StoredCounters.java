@@ -45,7 +45,9 @@ public final class StoredCounters {
   private final long process;
 
   /** @param random names this process among all that ever use the cluster */
-  public StoredCounters(RandomGenerator random) { process = random.nextLong(); }
+  public StoredCounters(RandomGenerator random) {
+    process = random.nextLong();
+  }
 
   /** The counters as one connection reaches them. */
   public final class Access {

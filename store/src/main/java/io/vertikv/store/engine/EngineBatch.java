@@ -62,7 +62,9 @@ public final class EngineBatch {
   }
 
   /** Runs the task once, at the next {@link #clear}. */
-  public void whenCleared(Runnable task) { whenCleared.add(task); }
+  public void whenCleared(Runnable task) {
+    whenCleared.add(task);
+  }
 
   /** Changes of so many bytes will follow, about. */
   public void expect(int bytes) {

@@ -57,7 +57,9 @@ public final class ApplyMarks {
   }
 
   /** Marks that end with the process. */
-  public static ApplyMarks inHeap() { return new ApplyMarks(MemorySegment.ofArray(new long[BYTES / Long.BYTES]), ""); }
+  public static ApplyMarks inHeap() {
+    return new ApplyMarks(MemorySegment.ofArray(new long[BYTES / Long.BYTES]), "");
+  }
 
   /** The single entries in which the last two runs have ended. */
   public List<Mark> fatal() { return fatal; }

@@ -119,7 +119,9 @@ public final class ApplyWorker {
   }
 
   /** Applies the entries; the target hears of it on the loop. No entries: only a chance to collect garbage. */
-  public void submit(ApplyTarget target, Loop loop, List<LogEntry> entries) { submit(0, target, loop, entries); }
+  public void submit(ApplyTarget target, Loop loop, List<LogEntry> entries) {
+    submit(0, target, loop, entries);
+  }
 
   /** The same for a group whose entries get {@link ApplyMarks}. */
   public void submit(long group, ApplyTarget target, Loop loop, List<LogEntry> entries) {

@@ -137,7 +137,8 @@ final class BackupContents {
       requestWords = requestWords.atLeast(Math.max(batchWords, command.words().size()), command);
     }
     WriteCommand sample = samples.get(command.name());
-    if (sample == null || sample.words().size() > command.words().size()) samples.put(command.name(), shortened(command));
+    if (sample == null || sample.words().size() > command.words().size())
+      samples.put(command.name(), shortened(command));
   }
 
   private static WriteCommand shortened(WriteCommand command) {
@@ -168,7 +169,9 @@ final class BackupContents {
   long bytes() { return bytes; }
 
   /** The command of each name that has the fewest words, with its arguments cut short. */
-  List<WriteCommand> samples() { return List.copyOf(samples.values()); }
+  List<WriteCommand> samples() {
+    return List.copyOf(samples.values());
+  }
 
   /** The last FUNCTION RESTORE. */
   Optional<WriteCommand> functions() { return Optional.ofNullable(functions); }

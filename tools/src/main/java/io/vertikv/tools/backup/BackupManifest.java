@@ -105,7 +105,9 @@ record BackupManifest(String id, long untilTs, Source source, List<Part> parts, 
   }
 
   /** Reads and checks each part. */
-  void read(BackupStorage storage, PastReader.Sink each) throws IOException { read(parts, storage, each); }
+  void read(BackupStorage storage, PastReader.Sink each) throws IOException {
+    read(parts, storage, each);
+  }
 
   void readCatchUp(BackupStorage storage, PastReader.Sink each) throws IOException { read(catchUp, storage, each); }
 

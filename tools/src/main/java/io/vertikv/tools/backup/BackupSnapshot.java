@@ -79,7 +79,9 @@ final class BackupSnapshot implements Closeable {
   }
 
   /** A page may have lacked a deleted range, so the backup needs a {@link SnapshotCatchUp}. */
-  boolean isPartial() { return partial; }
+  boolean isPartial() {
+    return partial;
+  }
 
   @Override
   public void close() { lease.close(); }

@@ -16,7 +16,9 @@ record NodeInfo(Map<String, String> fields) {
   }
 
   /** 0 if the node has no such field. */
-  long number(String name) { return Long.parseLong(fields.getOrDefault(name, "0")); }
+  long number(String name) {
+    return Long.parseLong(fields.getOrDefault(name, "0"));
+  }
 
   long clusterVersion() { return number("vertikv_cluster_version"); }
 }

@@ -81,7 +81,8 @@ final class RestoredSettings {
         obstacles.add("the cluster does not know the directive " + name);
     if (!placement.isEmpty()) {
       Set<String> unknown = new TreeSet<>(placement.keySet());
-      ClusterSettings.placementRows(link, "CONFIG", "settings").forEach(row -> unknown.remove(row.getString("setting")));
+      ClusterSettings.placementRows(link, "CONFIG", "settings")
+          .forEach(row -> unknown.remove(row.getString("setting")));
       unknown.forEach(name -> obstacles.add("the cluster does not know the placement setting " + name));
     }
     return obstacles;

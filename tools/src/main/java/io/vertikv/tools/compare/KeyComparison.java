@@ -239,7 +239,8 @@ public final class KeyComparison {
     found.forEach(this::report);
   }
 
-  private static List<String> differing(String kind, Map<String, byte[]> one, Map<String, byte[]> other, String unequal) {
+  private static List<String> differing(String kind, Map<String, byte[]> one, Map<String, byte[]> other,
+      String unequal) {
     Set<String> names = new TreeSet<>(one.keySet());
     names.addAll(other.keySet());
     return names.stream().filter(name -> !Arrays.equals(one.get(name), other.get(name)))

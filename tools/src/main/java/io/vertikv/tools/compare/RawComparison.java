@@ -67,13 +67,15 @@ final class RawComparison {
     for (int i = 0; i < keys.size(); i++) {
       String how = valueDifference(one.values.get(keys.get(i)), other.values.get(keys.get(i)));
       boolean inBoth = how == null && one.values.containsKey(keys.get(i));
-      outcomes.add(new Outcome(keys.get(i), inBoth ? ttlDifference(ttls.get(i), otherTtls.get(i), allowedMillis) : how));
+      outcomes
+          .add(new Outcome(keys.get(i), inBoth ? ttlDifference(ttls.get(i), otherTtls.get(i), allowedMillis) : how));
     }
     return outcomes;
   }
 
   private static String valueDifference(RespReply one, RespReply other) {
-    if (one == null || other == null) return one != null ? "only at the source" : other != null ? "only at the target" : null;
+    if (one == null || other == null)
+      return one != null ? "only at the source" : other != null ? "only at the target" : null;
     return ReplyValues.areEqual(one, other)
         ? null
         : "the value is " + ReplyValues.shown(one) + " at the source, " + ReplyValues.shown(other) + " at the target";

@@ -93,6 +93,7 @@ class BackupContentsTest {
     assertTrue(RestoreCheck.lackOfDisk(List.of(large, large, store("serving", 40, 60)), 3, 100).isEmpty());
     assertTrue(RestoreCheck.lackOfDisk(List.of(large, large, store("serving", 40, 59)), 3, 100).isPresent());
     assertTrue(RestoreCheck.lackOfDisk(List.of(large), 3, 100).isEmpty());
-    assertTrue(RestoreCheck.lackOfDisk(List.of(store("removed", 1_000, 0), store("serving", 1, 0)), 1, 100).isPresent());
+    assertTrue(
+        RestoreCheck.lackOfDisk(List.of(store("removed", 1_000, 0), store("serving", 1, 0)), 1, 100).isPresent());
   }
 }

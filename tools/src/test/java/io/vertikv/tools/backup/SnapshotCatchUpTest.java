@@ -23,7 +23,8 @@ class SnapshotCatchUpTest {
     }
     commits.forEach(catchUp::survey);
     List<String> needed = new ArrayList<>();
-    for (int i = 0; i < lines.length; i++) if (!catchUp.needed(commits.get(i)).commands().isEmpty()) needed.add(lines[i]);
+    for (int i = 0; i < lines.length; i++)
+      if (!catchUp.needed(commits.get(i)).commands().isEmpty()) needed.add(lines[i]);
     return needed;
   }
 
@@ -35,13 +36,15 @@ class SnapshotCatchUpTest {
 
   @Test
   void itEndsWithTheLastDeletion() throws IOException {
-    assertEquals(List.of("0 LSET l 0 a", "-1 RAW.DELRANGE a b"), needed("0 LSET l 0 a", "-1 RAW.DELRANGE a b", "0 DEL l"));
+    assertEquals(List.of("0 LSET l 0 a", "-1 RAW.DELRANGE a b"),
+        needed("0 LSET l 0 a", "-1 RAW.DELRANGE a b", "0 DEL l"));
     assertEquals(2, catchUp.untilTs());
   }
 
   @Test
   void commandsOnADatabaseThatIsFlushedUnderAnotherNumberAreLeftOut() throws IOException {
-    assertEquals(List.of("2 LSET kept 0 a", "-1 SWAPDB 1 2", "1 LSET kept 0 b", "2 FLUSHDB", "2 SET new 1", "3 FLUSHDB"),
+    assertEquals(
+        List.of("2 LSET kept 0 a", "-1 SWAPDB 1 2", "1 LSET kept 0 b", "2 FLUSHDB", "2 SET new 1", "3 FLUSHDB"),
         needed("1 LSET lost 0 a", "2 LSET kept 0 a", "-1 SWAPDB 1 2", "1 LSET kept 0 b", "2 LSET lost 0 b", "2 FLUSHDB",
             "2 SET new 1", "3 FLUSHDB"));
   }

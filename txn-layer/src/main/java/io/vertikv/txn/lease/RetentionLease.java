@@ -31,7 +31,9 @@ public record RetentionLease(Bytes name, Set<Kind> kinds, long fromTs, long mill
   }
 
   /** Its snapshot may be read without the ranges that were deleted since, because its changes name those. */
-  public boolean outlastsDeletions() { return kinds.contains(Kind.SNAPSHOT) && kinds.contains(Kind.CHANGES); }
+  public boolean outlastsDeletions() {
+    return kinds.contains(Kind.SNAPSHOT) && kinds.contains(Kind.CHANGES);
+  }
 
   /** @param ts it never goes back */
   public RetentionLease renewed(long ts, long nowMillis) {

@@ -87,7 +87,9 @@ public final class ChaosCluster implements AutoCloseable {
   }
 
   /** Until they serve, have a leader, and have their shape. */
-  public void startFounders() throws IOException, InterruptedException { startFounders(Feature.NEWEST); }
+  public void startFounders() throws IOException, InterruptedException {
+    startFounders(Feature.NEWEST);
+  }
 
   /** The same for an earlier program: waits only for this cluster version. */
   public void startFounders(int clusterVersion) throws IOException, InterruptedException {

@@ -58,14 +58,18 @@ public final class ChaosNode implements AutoCloseable {
   }
 
   /** A new connection, logged in as the cluster's {@link Shape} says. */
-  public RespWire connect() throws IOException { return launcher.shape().login().connect(ports.redis()); }
+  public RespWire connect() throws IOException {
+    return launcher.shape().login().connect(ports.redis());
+  }
 
   Credentials defaultLogin() { return launcher.defaultLogin(); }
   public int adminPort() { return ports.admin(); }
   public String adminAddress() { return "127.0.0.1:" + ports.admin(); }
 
   /** For operators; close it. */
-  public AdminPort admin() { return new AdminPort(ports.admin(), launcher.defaultLogin()); }
+  public AdminPort admin() {
+    return new AdminPort(ports.admin(), launcher.defaultLogin());
+  }
 
   public FaultProxy proxy() { return proxy; }
 

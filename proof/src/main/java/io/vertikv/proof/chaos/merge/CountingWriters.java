@@ -98,7 +98,8 @@ public final class CountingWriters implements AutoCloseable {
     @Override
     public void run() {
       for (int node = index; !stopped; node++) {
-        try (RespWire wire = Credentials.APP.connect(cluster.node(node % cluster.nodes().size()).redisPort(), ANSWER_MILLIS)) {
+        try (RespWire wire = Credentials.APP.connect(cluster.node(node % cluster.nodes().size()).redisPort(),
+            ANSWER_MILLIS)) {
           while (!stopped) write(wire);
         } catch (IOException broken) {
           fail(broken.toString());

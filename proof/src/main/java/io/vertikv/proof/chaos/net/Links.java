@@ -36,7 +36,9 @@ public final class Links {
   public void delay(int from, int to, int millis) { change(() -> delayMillis[from][to] = millis); }
 
   /** The delay of all links between nodes while they have no fault. */
-  public void usualDelay(int millis) { change(() -> usualDelayMillis = millis); }
+  public void usualDelay(int millis) {
+    change(() -> usualDelayMillis = millis);
+  }
 
   /** Everything passes again, with the usual delay. */
   public void heal() {

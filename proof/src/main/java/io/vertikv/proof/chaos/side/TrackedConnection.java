@@ -38,7 +38,8 @@ final class TrackedConnection implements AutoCloseable {
   static TrackedConnection open(int port, Way way, Consumer<WireReply> told) throws IOException {
     RespWire wire = Credentials.APP.connect(port, ANSWER_MILLIS);
     try {
-      return new TrackedConnection(wire, way == Way.REDIRECT ? Credentials.APP.connect(port, ANSWER_MILLIS) : wire, told);
+      return new TrackedConnection(wire, way == Way.REDIRECT ? Credentials.APP.connect(port, ANSWER_MILLIS) : wire,
+          told);
     } catch (IOException nobodyThere) {
       wire.close();
       throw nobodyThere;

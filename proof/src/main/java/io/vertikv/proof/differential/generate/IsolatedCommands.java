@@ -112,11 +112,13 @@ public final class IsolatedCommands {
   }
 
   private boolean isIsolated(TestCommand command) {
-    if (!keyTtls && GIVES_TTL.matcher(String.join(" ", command.words()).toUpperCase(Locale.ROOT)).matches()) return false;
+    if (!keyTtls && GIVES_TTL.matcher(String.join(" ", command.words()).toUpperCase(Locale.ROOT)).matches())
+      return false;
     if (!command.word(0).startsWith("EVAL")) return true;
     // A slow script takes real time, and the simulator has its own. Without its key, an argument would be taken for one.
     String script = command.words().get(1);
-    boolean keyed = command.word(2).equals("0") || command.word(3).startsWith(isolated.key("").toUpperCase(Locale.ROOT));
+    boolean keyed = command.word(2).equals("0")
+        || command.word(3).startsWith(isolated.key("").toUpperCase(Locale.ROOT));
     return keyed && !script.contains("dbsize") && !script.contains("1e6");
   }
 }

@@ -122,7 +122,8 @@ record SortedTree(byte[] key, byte[] value, boolean overwritten, int priority, l
     CRC32C crc = new CRC32C();
     crc.update(key);
     crc.update(value);
-    long h = (crc.getValue() << 32 ^ Integer.toUnsignedLong(priority(key) + Arrays.hashCode(value))) * 0x9E3779B97F4A7C15L;
+    long h = (crc.getValue() << 32 ^ Integer.toUnsignedLong(priority(key) + Arrays.hashCode(value)))
+        * 0x9E3779B97F4A7C15L;
     return h ^ h >>> 29;
   }
 

@@ -74,7 +74,8 @@ public final class PlacementFaults {
     if (!up.isEmpty() && random.nextInt(LOOKS_BEFORE_TRANSFER) == 0)
       up.get(random.nextInt(up.size())).store().placement().transferLeaders(anyStore());
     if (profile.losesAStore() && random.nextInt(LOOKS_BEFORE_LOSS) == 0) loseOne();
-    if (cluster.has(SimFeature.GRACEFUL_STOPS) && random.nextInt(LOOKS_BEFORE_STOP) == 0) stop(cluster.node(anyStore()));
+    if (cluster.has(SimFeature.GRACEFUL_STOPS) && random.nextInt(LOOKS_BEFORE_STOP) == 0)
+      stop(cluster.node(anyStore()));
     if (chance(upgrades)) upgrade(cluster.node(anyStore()));
   }
 

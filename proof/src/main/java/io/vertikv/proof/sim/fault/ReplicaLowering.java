@@ -53,7 +53,8 @@ public final class ReplicaLowering {
     this.random = random;
     delayMillis = 4_000 + random.nextInt(20_000);
     delayNanos = (long) (DELAY_SHARE_MIN * delayMillis * SimScheduler.MILLI / PlacementLoop.SPEED);
-    boolean possible = cluster.profile().placement().alone() && cluster.rule().isEmpty() && !cluster.programs().present();
+    boolean possible = cluster.profile().placement().alone() && cluster.rule().isEmpty()
+        && !cluster.programs().present();
     boolean drawn = cluster.mutation() == Mutation.NONE && random.nextBoolean();
     if (possible && (drawn || cluster.mutation() == Mutation.REPLICAS_NOT_HELD)) later();
   }

@@ -135,7 +135,8 @@ public final class SimFront {
       Set<String> handled = sessionCommands().keySet().stream().map(name -> name.split("\\|", -1)[0])
           .collect(Collectors.toSet());
       return ServerCommands.table(databases).stream().filter(
-          command -> handled.contains(command.name()) || command.name().matches("SWAPDB|ACL|CONFIG|REPLAY|RESTORE-PART"))
+          command -> handled.contains(command.name())
+              || command.name().matches("SWAPDB|ACL|CONFIG|REPLAY|RESTORE-PART"))
           .toList();
     }
 

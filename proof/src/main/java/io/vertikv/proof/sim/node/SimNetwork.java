@@ -116,7 +116,8 @@ public final class SimNetwork {
   }
 
   private long delayNanos() {
-    long usual = DELAY_NANOS_MIN + random.nextLong((calm ? healedDelayMicros : profile.delayMicros()) * SimScheduler.MICRO);
+    long usual = DELAY_NANOS_MIN
+        + random.nextLong((calm ? healedDelayMicros : profile.delayMicros()) * SimScheduler.MICRO);
     boolean tail = !calm && random.nextInt(TAIL_ONE_OF) == 0;
     return tail ? usual * (2 + random.nextInt(TAIL_MAX - 1)) : usual;
   }

@@ -121,7 +121,8 @@ public final class SimPrograms {
   /** Once true, it stays so. */
   public boolean isUpgraded() {
     if (!upgraded)
-      upgraded = !present || cluster.living().stream().allMatch(node -> stores.get(node.id()).remembered == Feature.NEWEST);
+      upgraded = !present
+          || cluster.living().stream().allMatch(node -> stores.get(node.id()).remembered == Feature.NEWEST);
     return upgraded;
   }
 

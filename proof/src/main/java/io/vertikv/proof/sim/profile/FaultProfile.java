@@ -218,9 +218,7 @@ public final class FaultProfile {
   }
 
   /** See {@link Focus#PLAIN}. */
-  public boolean isPlain() {
-    return focus == Focus.PLAIN;
-  }
+  public boolean isPlain() { return focus == Focus.PLAIN; }
 
   /** Other clients are few, so that the steps of the run go to transactions over ranges. */
   public boolean onlyRanges() {

@@ -73,7 +73,8 @@ public final class Swarm {
   }
 
   private boolean isVariant(SimFeature feature) {
-    return has(feature) && forced.isEmpty() && random.of("variant of " + feature.option()).nextInt(RUNS_PER_VARIANT) == 0;
+    return has(feature) && forced.isEmpty()
+        && random.of("variant of " + feature.option()).nextInt(RUNS_PER_VARIANT) == 0;
   }
 
   public boolean has(SimFeature feature) { return present.contains(feature); }

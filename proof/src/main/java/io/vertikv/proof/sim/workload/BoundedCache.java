@@ -164,7 +164,8 @@ final class BoundedCache implements SimTraffic {
     String key = "cache:" + name;
     String expiring = " " + grownValue + " EX " + TTL_SECONDS;
     if (random.nextBoolean()) return List.of("SET " + key + expiring);
-    return List.of("MULTI", "HSET " + key + " a " + grownValue + " b " + grownValue, "EXPIRE " + key + " " + TTL_SECONDS,
+    return List.of("MULTI", "HSET " + key + " a " + grownValue + " b " + grownValue,
+        "EXPIRE " + key + " " + TTL_SECONDS,
         "SET cache:other" + name + expiring, "EXEC");
   }
 

@@ -181,7 +181,8 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
 
   private void expectAlike(TestCommand command, WireReply reply, WireReply expected) {
     SimViolation.check(SameReplies.alike(command, reply, expected),
-        "%.500s was answered %.1500s, and by a plain server %.1500s; queued: %.1500s", command, reply, expected, queued);
+        "%.500s was answered %.1500s, and by a plain server %.1500s; queued: %.1500s", command, reply, expected,
+        queued);
     cluster.acts(SimFeature.GENERATED_COMMANDS);
     cluster.trace().note(0, "compares a generated command", prefixes, 0);
   }

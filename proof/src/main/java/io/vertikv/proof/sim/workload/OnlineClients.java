@@ -111,7 +111,8 @@ final class OnlineClients implements SimTraffic {
     public void heard(WireReply reply) {
       SimViolation.check(asked != null, "a client was answered what it had not asked: %s", reply);
       List<String> begin = asked.command().subList(0, Math.min(2, asked.command().size()));
-      if (!(reply instanceof WireReply.Failure) && acts.matcher(String.join(" ", begin)).lookingAt()) cluster.acts(feature);
+      if (!(reply instanceof WireReply.Failure) && acts.matcher(String.join(" ", begin)).lookingAt())
+        cluster.acts(feature);
       RequestOutcome.tell(end(), reply);
     }
 

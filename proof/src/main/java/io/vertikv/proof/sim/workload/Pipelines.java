@@ -118,7 +118,7 @@ final class Pipelines implements SimTraffic {
       if (unknown.isEmpty()) return;
       model.doubts(unknown);
       unknown.clear();
-      if ( db + CLIENTS > CLIENTS * DATABASES) return;
+      if (db + CLIENTS > CLIENTS * DATABASES) return;
       db += CLIENTS;
       greeted = false;
       model.leaves();

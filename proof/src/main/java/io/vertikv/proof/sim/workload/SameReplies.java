@@ -40,7 +40,9 @@ final class SameReplies {
 
   /** -1 for nil, -2 for one value. */
   static int size(WireReply reply) {
-    return reply instanceof WireReply.Items(List<WireReply> items) ? items.size() : reply instanceof WireReply.Nil ? -1 : -2;
+    return reply instanceof WireReply.Items(List<WireReply> items)
+        ? items.size()
+        : reply instanceof WireReply.Nil ? -1 : -2;
   }
 
   private static boolean hasTimes(WireReply payload) {
@@ -52,13 +54,15 @@ final class SameReplies {
   private static boolean timesAlike(WireReply one, WireReply other, long apartMax) {
     if (one instanceof WireReply.Number(long left) && other instanceof WireReply.Number(long right))
       return left == right || left >= 0 && right >= 0 && Math.abs(left - right) <= apartMax;
-    return one instanceof WireReply.Items(List<WireReply> left) && other instanceof WireReply.Items(List<WireReply> right)
+    return one instanceof WireReply.Items(List<WireReply> left)
+        && other instanceof WireReply.Items(List<WireReply> right)
         && left.size() == right.size()
         && IntStream.range(0, left.size()).allMatch(i -> timesAlike(left.get(i), right.get(i), apartMax));
   }
 
   private static boolean streamsAlike(TestCommand command, WireReply one, WireReply other) {
-    if (!(one instanceof WireReply.Items(List<WireReply> left) && other instanceof WireReply.Items(List<WireReply> right)))
+    if (!(one instanceof WireReply.Items(List<WireReply> left)
+        && other instanceof WireReply.Items(List<WireReply> right)))
       return one.equals(other);
     return left.size() == right.size() && IntStream.range(0, left.size()).allMatch(i -> isTime(command, left, i)
         ? timesAlike(left.get(i), right.get(i), MILLIS_APART_MAX)

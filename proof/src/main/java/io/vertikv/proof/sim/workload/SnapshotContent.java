@@ -36,9 +36,10 @@ final class SnapshotContent {
       String key = place.split(" ", 2)[1];
       List<String> its = changes.stream().map(SnapshotContent::words).filter(words -> words.contains(key))
           .map("%.200s"::formatted).toList();
-      throw new SimViolation("whole copy: in %s only the original has %.700s, and only the copy %.700s, after %s".formatted(
-          place, without(one.get(place), other.get(place)), without(other.get(place), one.get(place)),
-          its.subList(Math.max(0, its.size() - CHANGES_SHOWN), its.size())));
+      throw new SimViolation(
+          "whole copy: in %s only the original has %.700s, and only the copy %.700s, after %s".formatted(
+              place, without(one.get(place), other.get(place)), without(other.get(place), one.get(place)),
+              its.subList(Math.max(0, its.size() - CHANGES_SHOWN), its.size())));
     }
   }
 

@@ -82,7 +82,8 @@ public final class Workloads implements SimTraffic {
     boolean plain = !cluster.profile().swarm().focused();
     online(STREAMS, "XADD", random -> new StreamWorkload(Workloads::violation, plain && random.nextBoolean()));
     online(CHANGE_FEED, "RETENTION CREATE", _ -> new CopyWorkload(Workloads::violation, endsSnapshots, plain));
-    online(SNAPSHOTS, "(RAW.)?GET", _ -> new SnapshotWorkload(Workloads::violation, cluster.profile().swarm().snapshotsSurvive()));
+    online(SNAPSHOTS, "(RAW.)?GET",
+        _ -> new SnapshotWorkload(Workloads::violation, cluster.profile().swarm().snapshotsSurvive()));
     online(USERS, "ACL", _ -> new UserWorkload(Workloads::violation));
     online(STORED_CONFIG, "CONFIG (REWRITE|UNSET)", _ -> new ConfigWorkload(Workloads::violation));
     online(FILTERS, "EVAL|BF.INSERT", _ -> new FilterWorkload(Workloads::violation));

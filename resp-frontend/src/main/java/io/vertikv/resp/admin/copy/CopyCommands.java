@@ -87,11 +87,12 @@ public final class CopyCommands {
           admin("RENEW", -3).syntax("name [timestamp]").doc(SERVER, SINCE, PER_REGION,
               "Renews a lease, and releases what is older than the timestamp.")))
           .doc(SERVER, SINCE, "Depends on subcommand.", "A container for retention lease commands."),
-      admin("CHANGES", -2).checking(Subject.ALL_KEYS).syntax("timestamp [COUNT count] [BLOCK milliseconds] [CURSOR cursor]").doc(SERVER,
-          SINCE,
-          "O(N+M) with N regions and M changes",
-          "Returns the timestamp up to which the reply is complete, and "
-              + "the commits after the given timestamp as commands."),
+      admin("CHANGES", -2).checking(Subject.ALL_KEYS)
+          .syntax("timestamp [COUNT count] [BLOCK milliseconds] [CURSOR cursor]").doc(SERVER,
+              SINCE,
+              "O(N+M) with N regions and M changes",
+              "Returns the timestamp up to which the reply is complete, and "
+                  + "the commits after the given timestamp as commands."),
       CommandSpec.session("SNAPSHOT", -2).containing(List.of(
           admin("CURSORS", 2).doc(SERVER, SINCE, PER_REGION,
               "Returns a cursor for each region, to scan them in parallel."),
@@ -134,7 +135,8 @@ public final class CopyCommands {
       "Lets the connection send arguments as long as a request, until RESET.");
 
   public static final List<CommandSpec> TABLE = Stream
-      .concat(WITH_RETENTION.stream(), Stream.of(RESTORE_KEYS, ALLOW_OOM, ALLOW_LONG_ARGUMENTS, PlacementCommands.COMMAND))
+      .concat(WITH_RETENTION.stream(),
+          Stream.of(RESTORE_KEYS, ALLOW_OOM, ALLOW_LONG_ARGUMENTS, PlacementCommands.COMMAND))
       .toList();
 
   private CopyCommands() {}
@@ -152,7 +154,8 @@ public final class CopyCommands {
     Map<String, SessionCommand> code = new HashMap<>(Map.of("ALLOW-OOM", CopyCommands::allowOom,
         "ALLOW-LONG-ARGUMENTS", CopyCommands::allowLongArguments,
         "SNAPSHOT|DATABASES", CopyCommands::databases, "SNAPSHOT|SCAN-KEPT", CopyCommands::scanKept));
-    code.putAll(Map.of("RETENTION|CREATE", CopyCommands::create, "RETENTION|RENEW", CopyCommands::renew, "RETENTION|DROP",
+    code.putAll(Map.of("RETENTION|CREATE", CopyCommands::create, "RETENTION|RENEW", CopyCommands::renew,
+        "RETENTION|DROP",
         CopyCommands::drop,
         "RETENTION|LIST", (session, args) -> RegionTour.begin(session, tour -> tour.first(new RegionTask.ListLeases())),
         "CHANGES", CopyCommands::changes, "SNAPSHOT|CURSORS", CopyCommands::cursors, "SNAPSHOT|SCAN",

@@ -115,7 +115,9 @@ final class RegionTour {
   void first(RegionTask task) { one(FIRST, 0, task); }
 
   /** The reply of the key's region is the command's reply. */
-  void one(byte[] key, long asOf, RegionTask task) { one(key, asOf, task, (reply, _) -> reply(reply)); }
+  void one(byte[] key, long asOf, RegionTask task) {
+    one(key, asOf, task, (reply, _) -> reply(reply));
+  }
 
   /** @param then receives the reply of the key's region, and that region's end */
   void one(byte[] key, long asOf, RegionTask task, BiConsumer<RespReply, byte[]> then) {

@@ -53,7 +53,8 @@ final class CanonicalCheck {
   private boolean array(int depth) {
     at++;
     if (take(']')) return true;
-    do if (!value(depth)) return false;
+    do
+      if (!value(depth)) return false;
     while (take(','));
     return take(']');
   }
@@ -62,7 +63,8 @@ final class CanonicalCheck {
     at++;
     if (take('}')) return true;
     int firstName = nameCount;
-    do if (!name() || !take(':') || !value(depth)) return false;
+    do
+      if (!name() || !take(':') || !value(depth)) return false;
     while (take(','));
     return take('}') && closeNames(firstName);
   }

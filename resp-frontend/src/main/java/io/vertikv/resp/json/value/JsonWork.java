@@ -38,7 +38,9 @@ public final class JsonWork {
   }
 
   /** Reports to the same execution, and has limits of its own. For work that is linear in the command's arguments. */
-  JsonWork apart() { return new JsonWork(spend, keep); }
+  JsonWork apart() {
+    return new JsonWork(spend, keep);
+  }
 
   public void step(long count) {
     long rows = (steps + count) / STEPS_PER_ROW - steps / STEPS_PER_ROW;

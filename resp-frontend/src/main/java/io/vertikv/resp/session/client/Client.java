@@ -75,7 +75,9 @@ public final class Client {
   }
 
   /** StackExchange.Redis guesses the kind of a server from the commands that it answers. */
-  public boolean isStackExchange() { return libraryName.startsWith("SE.Redis"); }
+  public boolean isStackExchange() {
+    return libraryName.startsWith("SE.Redis");
+  }
 
   /** RESET: what the client said of itself is forgotten; which library it is stays true. */
   public void reset() {

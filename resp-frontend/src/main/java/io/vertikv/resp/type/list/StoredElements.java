@@ -18,7 +18,9 @@ final class StoredElements extends AbstractList<Slice> {
   private List<Slice> loaded = List.of();
 
   /** @param stored gives the block under a key, or null */
-  StoredElements(Function<byte[], byte[]> stored) { this.stored = stored; }
+  StoredElements(Function<byte[], byte[]> stored) {
+    this.stored = stored;
+  }
 
   /** Appends the block under this key, if there is one. */
   void addBlock(byte[] key) {

@@ -30,7 +30,9 @@ public final class SqlRange {
   public static boolean contains(byte[] key) { return KEYS.contains(key); }
 
   /** True if the range has no room for other keys. An empty {@code to} is beyond the last key. */
-  public static boolean contains(byte[] from, byte[] to) { return contains(from) && endsWithin(to); }
+  public static boolean contains(byte[] from, byte[] to) {
+    return contains(from) && endsWithin(to);
+  }
 
   /**
    * Where a scan goes on if it skips these keys.

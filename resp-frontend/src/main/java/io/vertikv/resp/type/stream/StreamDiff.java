@@ -184,7 +184,7 @@ public final class StreamDiff {
     change.emit("XCFGSET", name, "IDMP-DURATION", is.durationSeconds(), "IDMP-MAXSIZE", is.idsMax());
   }
 
-    /** Those that have changed and are there; the others are destroyed. */
+  /** Those that have changed and are there; the others are destroyed. */
   private List<GroupChange> groups() {
     KeyRange range = after.keys().groups();
     List<byte[]> names = before == null

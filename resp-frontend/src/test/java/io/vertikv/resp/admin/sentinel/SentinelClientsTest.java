@@ -59,7 +59,7 @@ class SentinelClientsTest {
       MasterSwitches switches = new MasterSwitches(List.of("mymaster"), server.frontEnd().channels(), onSentinelPort);
       switches.update(without(0));
       switches.update(without(1));
-      server.frontEnd().channels().publishHere(Bytes.utf8("+switch-master"), new byte[] {'x'}, (_, _) -> true);
+      server.frontEnd().channels().publishHere(Bytes.utf8("+switch-master"), new byte[]{'x'}, (_, _) -> true);
       String first = wire.reply();
       assertTrue(first.endsWith(told ? "\"mymaster host1 6379 host2 6379\"" : "\"x\""), first);
     }

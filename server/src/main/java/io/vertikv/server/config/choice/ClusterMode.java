@@ -7,5 +7,7 @@ public enum ClusterMode {
   DISABLED;
 
   /** Whether a node of a cluster reports that it is one. */
-  public boolean reportsCluster() { return this == AUTO || this == TRUE; }
+  public boolean reportsCluster() {
+    return this == AUTO || this == TRUE;
+  }
 }

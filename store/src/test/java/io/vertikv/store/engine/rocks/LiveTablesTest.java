@@ -32,10 +32,10 @@ class LiveTablesTest {
   void bothApisOfRocksDbGiveTheSameTables() throws RocksDBException {
     try (RocksDB db = RocksDB.open(folder.toString())) {
       db.put(new byte[0], new byte[1]);
-      db.put(new byte[] {1, 0, -1}, new byte[1]);
+      db.put(new byte[]{1, 0, -1}, new byte[1]);
       db.compactRange();
-      db.put(new byte[] {1}, new byte[100]);
-      db.delete(new byte[] {1, 0, -1});
+      db.put(new byte[]{1}, new byte[100]);
+      db.delete(new byte[]{1, 0, -1});
       flush(db);
       List<String> expected = texts(LiveTables.withWholeKeys(db, db.getDefaultColumnFamily()));
       assertEquals(2, expected.size());

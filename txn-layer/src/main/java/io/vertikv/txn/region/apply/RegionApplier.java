@@ -377,7 +377,9 @@ public final class RegionApplier implements RegionWrite.Visitor {
   }
 
   /** Any thread: the time for the next {@link #apply} without entries, so that garbage goes when nothing is written. */
-  public void clock(long ts) { clockTs = ts; }
+  public void clock(long ts) {
+    clockTs = ts;
+  }
 
   @Override
   public void begin(long commitTs, long clockMillis, KeptHistory keep) {
