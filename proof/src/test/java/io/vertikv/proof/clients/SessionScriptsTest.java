@@ -74,7 +74,7 @@ class SessionScriptsTest {
   @MethodSource("sessions")
   void aSessionAnswersAsItDoesInMemory(Path session) throws IOException {
     try (OurServer server = new OurServer(nodeFor(Files.readString(session)).target())) {
-      assertEquals(List.of(), new SessionScript(session).run(server), () -> session + " differs");
+      assertEquals(List.of(), new SessionScript(session).runInRealTime(server), () -> session + " differs");
     }
   }
 

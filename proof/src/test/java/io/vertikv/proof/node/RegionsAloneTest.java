@@ -309,7 +309,7 @@ class RegionsAloneTest {
     Path script = Path.of("../resp-frontend/src/test/resources/session/server-swapdb.txt");
     try (TestNode node = start(); TcpTarget server = new TcpTarget("127.0.0.1", node.port())) {
       ctl(node, "split", "--even", "8");
-      assertEquals(List.of(), new SessionScript(script).run(server));
+      assertEquals(List.of(), new SessionScript(script).runInRealTime(server));
     }
   }
 

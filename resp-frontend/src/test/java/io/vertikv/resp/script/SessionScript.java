@@ -8,6 +8,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A session with a server as a text that reads like one, run and checked line by line.
@@ -48,6 +52,7 @@ public final class SessionScript {
   /** A command, or that a client hears something. */
   private static final List<String> WAITS = List.of("waits");
 
+  private static final Pattern SECONDS = Pattern.compile("(?: *\\d+\\) )?\\(integer\\) (\\d{1,18})");
   private static final String FROM_HERE = " from here]";
   private static final String SAID = "\\d*> .*|\\d*<";
 
@@ -67,7 +72,15 @@ public final class SessionScript {
   }
 
   /** Runs the script; returns what differed, empty when all is as written. */
-  public List<String> run(ScriptTarget target) throws IOException {
+  public List<String> run(ScriptTarget target) throws IOException { return run(target, () -> 0); }
+
+  /** The same for a server with a real clock, whose TTLs may be lower by the time that the script has taken. */
+  public List<String> runInRealTime(ScriptTarget target) throws IOException {
+    long beganNanos = System.nanoTime();
+    return run(target, () -> Math.round((System.nanoTime() - beganNanos) / 1e9));
+  }
+
+  private List<String> run(ScriptTarget target, LongSupplier passedSeconds) throws IOException {
     boolean rewrite = Boolean.getBoolean("rewrite");
     List<String> differences = new ArrayList<>();
     List<String> rewritten = new ArrayList<>();
@@ -87,7 +100,8 @@ public final class SessionScript {
       guard = "";
       i += 1 + step.expected().size();
       List<String> actual = applies(step, target) ? actual(step, target) : null;
-      boolean same = actual == null || matches(step.expected(), actual);
+      boolean same = actual == null || matches(step.expected(), actual)
+          || line.matches("\\d*> H?TTL .*") && hasRunDown(step.expected(), actual, passedSeconds.getAsLong());
       if (!same) {
         differences.add(file.getFileName() + ":" + (step.line() + 1) + ": " + line + "\n  expected " + step.expected()
             + "\n  but got  " + actual);
@@ -141,6 +155,16 @@ public final class SessionScript {
       expected.add(next);
     }
     return new Step(at, client, heard ? List.of() : words(line.substring(mark + 2)), guard, expected);
+  }
+
+  private static boolean hasRunDown(List<String> expected, List<String> actual, long seconds) {
+    return expected.size() == actual.size() && IntStream.range(0, expected.size()).allMatch(i -> {
+      Matcher wanted = SECONDS.matcher(expected.get(i));
+      Matcher got = SECONDS.matcher(actual.get(i));
+      if (!wanted.matches() || !got.matches()) return expected.get(i).equals(actual.get(i));
+      long lower = Long.parseLong(wanted.group(1)) - Long.parseLong(got.group(1));
+      return lower >= 0 && lower <= seconds;
+    });
   }
 
   private static boolean matches(List<String> expected, List<String> actual) {
