@@ -64,9 +64,7 @@ public interface RegionAccess {
    * @return false: no deleted range is missing
    * @throws IllegalStateException if the operation does not read at a timestamp
    */
-  default boolean ignoreDeletions(Bytes lease) {
-    throw new IllegalStateException("only a read at a timestamp can ignore deletions");
-  }
+  boolean ignoreDeletions(Bytes lease);
 
   /** Empty in a transaction over several regions or at a past timestamp. */
   Optional<LeaderDuties> leader();

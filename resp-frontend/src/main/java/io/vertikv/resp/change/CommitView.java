@@ -2,6 +2,7 @@ package io.vertikv.resp.change;
 
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Key;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.BufferedTx;
@@ -126,6 +127,9 @@ final class CommitView extends BufferedTx {
 
   @Override
   public void resetCounter(int counter) { throw onlyKeys(); }
+
+  @Override
+  public boolean ignoreDeletions(Bytes lease) { throw onlyKeys(); }
 
   @Override
   public Cursor changes(ChangePosition from, long afterTs) { throw onlyKeys(); }

@@ -3,6 +3,7 @@ package io.vertikv.resp.session;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.version.Feature;
@@ -276,6 +277,9 @@ public final class SplitKeyspace implements RegionGateway {
 
     @Override
     public RetentionLeases leases() { return RetentionLeases.NONE; }
+
+    @Override
+    public boolean ignoreDeletions(Bytes lease) { return data.ignoreDeletions(lease); }
 
     @Override
     public Cursor changes(ChangePosition from, long afterTs) { return data.changes(from, afterTs); }

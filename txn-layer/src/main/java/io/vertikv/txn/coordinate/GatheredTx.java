@@ -737,6 +737,11 @@ final class GatheredTx extends BufferedTx {
   public long expiryMillis() { return nowMillis(); }
 
   @Override
+  public boolean ignoreDeletions(Bytes lease) {
+    throw new IllegalStateException("only a read at a timestamp can ignore deletions");
+  }
+
+  @Override
   public Cursor changes(ChangePosition from, long afterTs) {
     throw new IllegalStateException("changes are read up to a timestamp");
   }

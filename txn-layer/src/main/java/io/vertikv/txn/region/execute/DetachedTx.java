@@ -261,6 +261,11 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   public boolean settingsMayBeStale() { return false; }
 
   @Override
+  public boolean ignoreDeletions(Bytes lease) {
+    throw new IllegalStateException("only a read at a timestamp can ignore deletions");
+  }
+
+  @Override
   public Cursor changes(ChangePosition from, long afterTs) {
     throw new IllegalStateException("changes are read up to a timestamp");
   }

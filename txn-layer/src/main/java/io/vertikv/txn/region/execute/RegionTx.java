@@ -922,6 +922,11 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   public boolean settingsMayBeStale() { return false; }
 
   @Override
+  public boolean ignoreDeletions(Bytes lease) {
+    throw new IllegalStateException("only a read at a timestamp can ignore deletions");
+  }
+
+  @Override
   public Cursor changes(ChangePosition from, long afterTs) {
     throw new IllegalStateException("changes are read up to a timestamp");
   }
