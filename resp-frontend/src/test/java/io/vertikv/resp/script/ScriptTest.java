@@ -30,8 +30,11 @@ public final class ScriptTest {
     assertEquals(List.of(), new SessionScript(script).run(target), () -> script + " differs on " + what);
   }
 
+  /** Without the notifications that an earlier test has switched on. */
   public static TcpTarget realRedis() throws IOException {
     String[] address = System.getProperty("redis").split(":");
-    return new TcpTarget(address[0], Integer.parseInt(address[1]));
+    TcpTarget real = new TcpTarget(address[0], Integer.parseInt(address[1]));
+    real.send(1, SessionScript.words("CONFIG SET notify-keyspace-events ''"));
+    return real;
   }
 }
