@@ -34,7 +34,9 @@ class FatalEntryTest {
     Path log = folder.resolve("node.log");
     try (NodeProcess node = NodeProcess.start(SHAPE, List.of(), data, log, List.of());
         RespWire wire = SHAPE.login().connect(node.awaitPort())) {
-      assertEquals(new WireReply.Text("OK"), wire.ask("MSET", "b", "left", "a", "right"));
+      // Not one transaction, whose end the left region might have to ask of the right one.
+      assertEquals(new WireReply.Text("OK"), wire.ask("SET", "b", "left"));
+      assertEquals(new WireReply.Text("OK"), wire.ask("SET", "a", "right"));
       node.kill();
     }
     Matcher split = Pattern.compile("region (\\d+) has split off").matcher(Files.readString(log));
