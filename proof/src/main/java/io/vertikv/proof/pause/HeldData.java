@@ -18,7 +18,7 @@ final class HeldData {
       "SINTERCARD 2 set set", "SRANDMEMBER set 189", "SRANDMEMBER set -1000", "SPOP set 189",
       "SORT set ALPHA LIMIT 0 1", "ZUNION 1 set", "ZINTERSTORE copy 1 set AGGREGATE COUNT", "ZRANDMEMBER zset 189",
       "ZPOPMAX zset 189",
-      "ZRANGESTORE copy zset 0 -1", "ZREMRANGEBYRANK zset 1 -1", "SORT list ALPHA LIMIT 0 1", "LRANGE list 1 -1",
+      "ZRANGESTORE copy zset 0 -1", "SORT list ALPHA LIMIT 0 1", "LRANGE list 1 -1",
       "GEOSEARCH zset FROMLONLAT -180 -85 BYRADIUS 50 km DESC COUNT 1", "GEORADIUS zset -180 -85 50 km STORE copy",
       "HRANDFIELD hash 189",
       "EVAL return(#redis.call('LRANGE','list',0,-1)) 0");
@@ -46,6 +46,8 @@ final class HeldData {
         && client.number("EXISTS", "copy") == 0, "what was refused has done nothing");
     trial.measure("a stored union of 200 MB",
         () -> check(client.number("SUNIONSTORE", "copy", "set") == LARGE_MEMBERS, "SUNIONSTORE"));
+    trial.measure("a removal of 200 MB",
+        () -> check(client.number("ZREMRANGEBYRANK", "zset", "1", "-1") == LARGE_MEMBERS - 1, "ZREMRANGEBYRANK"));
   }
 
   static void cold(PauseTrial trial, HeavyClient client) throws IOException, InterruptedException {
@@ -54,10 +56,21 @@ final class HeldData {
     String keys = IntStream.range(0, COLD_KEYS).mapToObj(i -> " k" + i).collect(Collectors.joining());
     HeavyClient later = trial.restart();
     trial.measure("EXISTS, STRLEN, WATCH, DEL of 420 MB on disk", () -> {
-      check(later.number(("EXISTS" + keys).split(" ")) == COLD_KEYS, "EXISTS");
+      countAll(trial, later, "EXISTS" + keys);
       later.askAll(COLD_KEYS, i -> List.of("STRLEN", "k" + i));
-      later.ask(("WATCH" + keys).split(" "));
-      check(later.number(("DEL" + keys).split(" ")) == COLD_KEYS, "DEL");
+      later.send(1, "WATCH" + keys);
+      check(later.receive(_ -> {}) == 0 || !trial.hasOneRegion(), "WATCH");
+      countAll(trial, later, "DEL" + keys);
     });
+  }
+
+  /** A coordinator holds the values that it reads, so over several regions the command is refused at memory.work. */
+  private static void countAll(PauseTrial trial, HeavyClient client, String command) throws IOException {
+    if (trial.hasOneRegion()) {
+      check(client.number(command.split(" ")) == COLD_KEYS, command.split(" ", 2)[0]);
+    } else {
+      client.send(1, command);
+      check(client.receive(_ -> {}) == 1 && client.number("DBSIZE") == COLD_KEYS, "a refusal without effect");
+    }
   }
 }

@@ -11,18 +11,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class HeldDataTest {
   private static final int HEAP_MEGABYTES = 375;
 
   @ParameterizedTest
-  @EnumSource(names = {"GATHERED", "COLD"})
+  @CsvSource({"GATHERED, 16", "COLD, 1", "COLD, 16"})
   @Timeout(200)
-  void aNodeOutlivesCommandsOnMoreDataThanItsHeap(Scenario scenario, @TempDir Path folder)
+  void aNodeOutlivesCommandsOnMoreDataThanItsHeap(Scenario scenario, int regions, @TempDir Path folder)
       throws IOException, InterruptedException {
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-    assertTrue(new PauseTrial(Shape.PRODUCTION, folder, HEAP_MEGABYTES, out).run(scenario), "see above");
+    assertTrue(new PauseTrial(regions == 1 ? Shape.ONE_REGION : Shape.PRODUCTION, folder, HEAP_MEGABYTES, out).run(scenario), "see above");
   }
 }

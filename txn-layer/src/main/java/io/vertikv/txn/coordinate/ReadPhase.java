@@ -4,12 +4,23 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.region.RegionFailure;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.List;
+import java.util.Queue;
 import java.util.function.Consumer;
 
-/** One reading of units from their leaders, all at once, into a transaction. */
+/**
+ * One reading of units from their leaders into a transaction. Regions are asked together, but for a limited number of units at a
+ * time: each answer may have {@link ReadUnits#BYTES_MAX}, and those of many regions would exceed the heap.
+ */
 final class ReadPhase {
+  /** Of the questions in flight, unless there is only one. */
+  private static final int ASKED_UNITS_MAX = 1024;
+
+  /** A question that waits for room. */
+  private record Question(int units, Runnable ask) {}
+
   interface Listener {
     /** @param same nothing that was known before has changed */
     void gathered(boolean same);
@@ -17,15 +28,20 @@ final class ReadPhase {
     void refused(RegionFailure failure);
   }
 
+  private final Queue<Question> waiting = new ArrayDeque<>(0);
+  private final long bytesMax;
   private final GatheredTx tx;
   private final Listener told;
   private int open;
+  private int askedUnits;
+  private long readBytes;
   private boolean same = true;
   /** All units had their values when this phase began. */
   private boolean stable;
   private RegionFailure refusal;
 
-  private ReadPhase(GatheredTx tx, Listener told) {
+  private ReadPhase(Coordinator home, GatheredTx tx, Listener told) {
+    bytesMax = home.work() == null ? Long.MAX_VALUE : Math.max(ReadUnits.BYTES_MAX, home.work().bytesMax());
     this.tx = tx;
     this.told = told;
   }
@@ -33,13 +49,13 @@ final class ReadPhase {
   /** @param reader may have locked them */
   static void of(Coordinator home, GatheredTx tx, TransactionId reader, List<ReadUnits.Wanted> wanted,
       Listener told) {
-    new ReadPhase(tx, told).ask(home, home.byRegion(wanted, ReadUnits.Wanted::unit), reader);
+    new ReadPhase(home, tx, told).ask(home, home.byRegion(wanted, ReadUnits.Wanted::unit), reader);
   }
 
   /** The first reading of an operation that cannot write, of first keys only; see {@link GatheredTx#isSnapshot}. */
   static void first(Coordinator home, GatheredTx tx, TransactionId reader, List<ReadUnits.Wanted> wanted,
       Listener told) {
-    ReadPhase phase = new ReadPhase(tx, told);
+    ReadPhase phase = new ReadPhase(home, tx, told);
     Collection<List<ReadUnits.Wanted>> parts = home.byRegion(wanted, ReadUnits.Wanted::unit);
     phase.stable = true;
     phase.open = parts.size();
@@ -48,17 +64,17 @@ final class ReadPhase {
     for (List<ReadUnits.Wanted> part : parts) {
       long region = home.regionOf(part.getFirst().unit());
       ReadUnits reading = ReadUnits.marked(reader, part, home.marks().of(region));
-      home.steps().ask(reading, tx.settingsNumber(), failure -> {
+      phase.askInTurn(part.size(), () -> home.steps().ask(reading, tx.settingsNumber(), failure -> {
         if (failure == null) home.marks().learn(region, reading.newMark());
-        phase.read(reading, failure);
-      });
+        phase.read(reading, part.size(), failure);
+      }));
     }
   }
 
   /** Reads units as of now, but only for the clocks and unique ids of their regions. */
   static void clocks(Coordinator home, GatheredTx tx, TransactionId reader, List<ReadUnits.Wanted> wanted,
       Listener told) {
-    ReadPhase phase = new ReadPhase(tx, told);
+    ReadPhase phase = new ReadPhase(home, tx, told);
     Collection<List<ReadUnits.Wanted>> parts = home.byRegion(wanted, ReadUnits.Wanted::unit);
     phase.open = parts.size();
     if (parts.isEmpty()) told.gathered(true);
@@ -111,17 +127,40 @@ final class ReadPhase {
         askClock(home, part, reader);
       }
       ReadUnits reading = new ReadUnits(reader, tx.asOf(), part);
-      home.steps().ask(reading, tx.settingsNumber(), failure -> read(reading, failure));
+      askInTurn(part.size(),
+          () -> home.steps().ask(reading, tx.settingsNumber(), failure -> read(reading, part.size(), failure)));
     }
   }
 
-  private void read(ReadUnits reading, RegionFailure failure) {
+  private void askInTurn(int units, Runnable ask) {
+    waiting.add(new Question(units, ask));
+    askWaiting();
+  }
+
+  private void askWaiting() {
+    while (!waiting.isEmpty() && (askedUnits == 0 || askedUnits + waiting.element().units <= ASKED_UNITS_MAX)) {
+      Question next = waiting.remove();
+      askedUnits += next.units;
+      next.ask.run();
+    }
+  }
+
+  private void read(ReadUnits reading, int units, RegionFailure failure) {
+    long bytesBefore = tx.bytes();
     if (failure != null) refusal = failure;
     else if (reading.tooLarge()) refusal = new RegionFailure.TooLarge(ReadUnits.BYTES_MAX + 1, ReadUnits.BYTES_MAX);
     else same &= tx.learn(reading);
     if (tx.largestBytes() > ReadUnits.BYTES_MAX)
       refusal = new RegionFailure.TooLarge(tx.largestBytes(), ReadUnits.BYTES_MAX);
+    readBytes += tx.bytes() - bytesBefore;
+    if (readBytes > bytesMax) refusal = new RegionFailure.TooLarge(readBytes, bytesMax);
     stable &= failure == null && reading.stable();
+    askedUnits -= units;
+    if (refusal != null) {
+      open -= waiting.size();
+      waiting.clear();
+    }
+    askWaiting();
     end();
   }
 

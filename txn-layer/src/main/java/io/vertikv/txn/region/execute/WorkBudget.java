@@ -13,7 +13,7 @@ public final class WorkBudget {
 
   public WorkBudget(long bytesMax) { this.bytesMax = bytesMax; }
 
-  long bytesMax() { return bytesMax; }
+  public long bytesMax() { return bytesMax; }
 
   /** See {@link io.vertikv.txn.Execution#bytesAtOnceMax}. */
   public long bytesAtOnceMax() {
