@@ -477,7 +477,7 @@ public enum Mutation {
     }
   },
   /** A new leader does not know the ranges of prepared transactions. */
-  HELD_RANGES_FORGOTTEN(Focus.RANGE_TRANSACTIONS, LEADER_TRANSFERS, LOOP_MOVES, FALSE_SUSPICIONS) {
+  HELD_RANGES_FORGOTTEN(Focus.RANGE_TRANSACTIONS, LEADER_TRANSFERS, LOOP_MOVES, FALSE_SUSPICIONS, CRASHES, PARTITIONS) {
     @Override
     public byte[] row(byte[] key, byte[] stored) { return RangeSabotage.withoutRanges(key, stored); }
   },

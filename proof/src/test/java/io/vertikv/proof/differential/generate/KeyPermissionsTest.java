@@ -74,12 +74,14 @@ class KeyPermissionsTest {
       Map.entry("CF.RESERVE", "SELECT 1"));
 
   /** They send all data. Only a whole node can run them, so they have to be refused as soon as one key may not be read. */
-  private static final List<String> SENDING_ALL = List.of("SYNC", "PSYNC ? -1", "CHANGES 1", "SNAPSHOT SCAN 1 0");
+  private static final List<String> SENDING_ALL = List.of("SYNC", "PSYNC ? -1", "CHANGES 1", "SNAPSHOT SCAN 1 0",
+      "SNAPSHOT SCAN-KEPT 1 0 lease");
   /** They cannot succeed in this server, and return no data. */
   private static final Set<String> WITHOUT_DATA = Set.of("ACL|LOAD", "ACL|SAVE", "CONFIG|REWRITE", "SHUTDOWN",
       "FUNCTION|KILL", "SCRIPT|KILL", "OBJECT|FREQ", "LATENCY|GRAPH", "RETENTION|CREATE", "RETENTION|RENEW",
       "RETENTION|DROP",
-      "RETENTION|LIST", "SNAPSHOT|CURSORS", "CLUSTER|REPLICAS", "CLUSTER|SLAVES", "CLUSTER|COUNT-FAILURE-REPORTS");
+      "RETENTION|LIST", "SNAPSHOT|CURSORS", "CLUSTER|REPLICAS", "CLUSTER|SLAVES", "CLUSTER|COUNT-FAILURE-REPORTS",
+      "CONFIG|STORE", "PLACEMENT|GET", "PLACEMENT|SET", "SNAPSHOT|DATABASES");
   /** As in Redis, the permission for the command is all that counts. These copy or replace all data, and need a whole node. */
   private static final Set<String> FOR_OPERATORS = Set.of("SAVE", "BGSAVE", "REPLICAOF", "SLAVEOF");
   /** The same for these, which remove all keys. */
