@@ -50,6 +50,10 @@ public final class EngineBatch {
   private static final int COUNT_AT = 8;
   private static final int INITIAL_BYTES = 1024;
   private static final int KEPT_BYTES_MAX = 12 << 20;
+  /** A larger batch holds one large entry, which is in memory twice already. */
+  private static final int COPIED_BYTES_MAX = 16 << 20;
+  private static final byte LOG_DATA = 0x03;
+  private static final int VARINT_BYTES_MAX = 5;
 
   private ByteWriter records;
   private int count;
@@ -165,11 +169,27 @@ public final class EngineBatch {
   }
 
   /**
+   * As {@link #toByteArray} for RocksDB alone. A large batch is not copied: the unused end of its buffer becomes a record of
+   * log data, which RocksDB skips.
+   */
+  public byte[] serialized() {
+    byte[] buffer = records.buffer();
+    int at = records.length();
+    int unused = buffer.length - at - 1 - VARINT_BYTES_MAX;
+    if (at <= COPIED_BYTES_MAX || unused < 0) return toByteArray();
+    U32_LE.set(buffer, COUNT_AT, count);
+    buffer[at++] = LOG_DATA;
+    for (int i = 0; i < VARINT_BYTES_MAX; i++)
+      buffer[at++] = (byte) (unused >>> 7 * i & 0x7F | (i < VARINT_BYTES_MAX - 1 ? 0x80 : 0));
+    return buffer;
+  }
+
+  /**
    * A batch with the same effect that is cheaper to write: only the last put or delete of each key, and those of a family in the order
    * of their keys. A family with other kinds of changes keeps its order. This batch is not changed, and may be the result.
    */
   public EngineBatch sorted() {
-    if (count < 2 || count > FamilyChanges.CHANGES_MAX) return this;
+    if (count < 2 || count > FamilyChanges.CHANGES_MAX || sizeBytes() > COPIED_BYTES_MAX) return this;
     byte[] bytes = records.buffer();
     FamilyChanges[] families = new FamilyChanges[FAMILIES];
     ByteReader in = new ByteReader(bytes, HEADER_BYTES, records.length() - HEADER_BYTES);

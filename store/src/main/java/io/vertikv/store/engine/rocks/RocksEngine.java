@@ -138,7 +138,7 @@ public final class RocksEngine implements Engine {
   public void write(EngineBatch batch) {
     if (batch.isEmpty()) return;
     insideOrStop("write", () -> {
-      try (WriteBatch serialized = new WriteBatch(batch.toByteArray())) {
+      try (WriteBatch serialized = new WriteBatch(batch.serialized())) {
         db.write(options.write(), serialized);
       }
     });

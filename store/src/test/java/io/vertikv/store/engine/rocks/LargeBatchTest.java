@@ -1,0 +1,36 @@
+package io.vertikv.store.engine.rocks;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.HealthListener;
+import io.vertikv.store.engine.ReadTier;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LargeBatchTest {
+  private static final int ROWS = 20;
+
+  @Test
+  void aLargeBatchIsWrittenFromItsOwnBuffer(@TempDir Path folder) {
+    EngineBatch batch = new EngineBatch();
+    batch.expect((ROWS + 1) << 20);
+    for (int row = ROWS; row > 0; row--) batch.put(Family.WRITE, new byte[]{(byte) row}, value(row));
+    batch.delete(Family.WRITE, new byte[]{1});
+    assertSame(batch.serialized(), batch.sorted().serialized());
+    try (RocksEngine engine = RocksEngine.open(folder, RocksConfig.defaults(RocksConfig.MEMORY_BYTES_MIN),
+        HealthListener.DEAF)) {
+      engine.write(batch);
+      assertNull(engine.get(Family.WRITE, new byte[]{1}, ReadTier.DISK));
+      for (int row = 2; row <= ROWS; row++)
+        assertArrayEquals(value(row), engine.get(Family.WRITE, new byte[]{(byte) row}, ReadTier.DISK));
+    }
+  }
+
+  private static byte[] value(int row) { return Arrays.copyOf(new byte[]{(byte) row}, 1 << 20); }
+}
