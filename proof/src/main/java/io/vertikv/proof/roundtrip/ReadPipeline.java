@@ -4,8 +4,10 @@ import io.vertikv.proof.run.WireReply;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Sends reads to a node in pipelines. The receiver of a reply may add further reads. */
@@ -19,6 +21,8 @@ final class ReadPipeline {
 
   private final SmallNode node;
   private final Queue<Read> waiting = new ArrayDeque<>();
+  /** Refused once, because earlier replies of their pipeline filled the node's memory. Each is sent again alone. */
+  private final Set<Read> busy = new HashSet<>();
   private String refusal;
 
   ReadPipeline(SmallNode node) { this.node = node; }
@@ -35,6 +39,7 @@ final class ReadPipeline {
     while (!waiting.isEmpty()) {
       List<Read> sent = new ArrayList<>();
       for (long bytes = 0; !waiting.isEmpty() && sent.size() < COMMANDS_MAX && bytes < BYTES_MAX;) {
+        if (!sent.isEmpty() && (busy.contains(waiting.element()) || busy.contains(sent.getLast()))) break;
         sent.add(waiting.remove());
         node.wire().write(sent.getLast().command);
         for (String word : sent.getLast().command) bytes += word.length();
@@ -49,7 +54,9 @@ final class ReadPipeline {
   }
 
   private void receive(Read read, WireReply reply) {
-    if (reply instanceof WireReply.Failure(String message))
+    if (reply instanceof WireReply.Failure(String text) && text.startsWith("BUSY ") && busy.add(read))
+      waiting.add(read);
+    else if (reply instanceof WireReply.Failure(String message))
       refusal = node + " refuses " + ReplyDigest.printable(String.join(" ", read.command), SHOWN_CHARS_MAX) + ": "
           + message;
     else read.receiver.accept(reply);

@@ -41,7 +41,7 @@ class RoundTripTest {
   }
 
   @Test
-  void aBlockWhoseChangesTakeMoreThanHalfTheHeapIsCopied() throws IOException, InterruptedException {
-    assertHolds(new Plan(SEED, 160, 0, List.of(GrownValue.JSON_STRING), 2, 0, 90, 1));
+  void aBlockAtTheLimitOfATransactionIsCopied() throws IOException, InterruptedException {
+    assertHolds(new Plan(SEED, 375, 0, List.of(GrownValue.JSON_STRING), 2, 0, 200, 1));
   }
 }
