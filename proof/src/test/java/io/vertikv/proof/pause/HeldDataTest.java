@@ -23,6 +23,8 @@ class HeldDataTest {
   void aNodeOutlivesCommandsOnMoreDataThanItsHeap(Scenario scenario, int regions, @TempDir Path folder)
       throws IOException, InterruptedException {
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-    assertTrue(new PauseTrial(regions == 1 ? Shape.ONE_REGION : Shape.PRODUCTION, folder, HEAP_MEGABYTES, out).run(scenario), "see above");
+    assertTrue(
+        new PauseTrial(regions == 1 ? Shape.ONE_REGION : Shape.PRODUCTION, folder, HEAP_MEGABYTES, out).run(scenario),
+        "see above");
   }
 }

@@ -72,7 +72,9 @@ public final class SessionScript {
   }
 
   /** Runs the script; returns what differed, empty when all is as written. */
-  public List<String> run(ScriptTarget target) throws IOException { return run(target, () -> 0); }
+  public List<String> run(ScriptTarget target) throws IOException {
+    return run(target, () -> 0);
+  }
 
   /** The same for a server with a real clock, whose TTLs may be lower by the time that the script has taken. */
   public List<String> runInRealTime(ScriptTarget target) throws IOException {
