@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.run.Shape;
+import io.vertikv.proof.run.Shape;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.Socket;
@@ -34,9 +35,10 @@ class ConsoleGuardTest {
 
   private record Answer(int status, String head, String body) {}
 
+  /** Without a password, because the guard must protect such a node too. */
   @AutoClose
   private final RunningNode node = RunningNode
-      .start(Map.of("console.hosts", "kv.example", "console.command-timeout", "3s"));
+      .start(Shape.BARE, Map.of("console.hosts", "kv.example", "console.command-timeout", "3s"));
   @AutoClose
   private final Jedis redis = new Jedis(node.host(), node.port(), 30_000);
 
