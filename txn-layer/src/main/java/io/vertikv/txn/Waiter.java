@@ -28,6 +28,7 @@ public final class Waiter {
   /** So long after its last run, its keys count as written; {@link Long#MAX_VALUE}: never. */
   public long againMillis = Long.MAX_VALUE;
   private long sinceNanos;
+  private boolean sentLocally;
   private long number;
   /** It stands in the lines of its keys. */
   private boolean stands;
@@ -61,6 +62,12 @@ public final class Waiter {
     return waitedNanos;
   }
 
+  /** Called before it is handed to a region of this process. The region's loop may be busy, and that delay must not cost it its place. */
+  public void sentLocally(long nowNanos) {
+    sinceNanos = nowNanos - waitedNanos;
+    sentLocally = true;
+  }
+
   /** It waits no longer: its operation completes, with nothing unless it was served before. On the region's loop. */
   public void withdraw() {
     withdrawn = true;
@@ -78,7 +85,7 @@ public final class Waiter {
   /** The owner has put it in line. It keeps the time and the number of its first arrival. */
   public void comes(Owner to, long nowNanos, long arrival) {
     if (home == null) {
-      sinceNanos = nowNanos - waitedNanos;
+      if (!sentLocally) sinceNanos = nowNanos - waitedNanos;
       number = arrival;
     }
     home = to;

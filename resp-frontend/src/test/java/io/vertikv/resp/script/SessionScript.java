@@ -101,13 +101,16 @@ public final class SessionScript {
       Step step = step(i, guard.isEmpty() ? lasting : guard);
       guard = "";
       i += 1 + step.expected().size();
-      List<String> actual = applies(step, target) ? actual(step, target) : null;
+      String where = file.getFileName() + ":" + (step.line() + 1) + ": " + line;
+      List<String> actual;
+      try {
+        actual = applies(step, target) ? actual(step, target) : null;
+      } catch (IOException failed) {
+        throw new IOException(where + " got no reply; earlier differences: " + differences, failed);
+      }
       boolean same = actual == null || matches(step.expected(), actual)
           || line.matches("\\d*> H?TTL .*") && hasRunDown(step.expected(), actual, passedSeconds.getAsLong());
-      if (!same) {
-        differences.add(file.getFileName() + ":" + (step.line() + 1) + ": " + line + "\n  expected " + step.expected()
-            + "\n  but got  " + actual);
-      }
+      if (!same) differences.add(where + "\n  expected " + step.expected() + "\n  but got  " + actual);
       rewritten.addAll(same || !rewrite ? step.expected() : actual);
     }
     if (rewrite) Files.write(file, rewritten);

@@ -77,6 +77,7 @@ final class WaitSender {
     if (count >= COUNT_MAX) return refuseMore(operation);
     count++;
     RequestId name = config.requestIds() && operation.mode() != RegionOperation.Mode.READ ? name(operation) : null;
+    operation.waiter().sentLocally(loop.nanoTime());
     LocalWait waiting = new LocalWait(operation, replica, name);
     replica.loop().execute(() -> {
       replica.gateway().submit(waiting);

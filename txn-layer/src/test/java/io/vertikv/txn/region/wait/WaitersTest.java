@@ -143,6 +143,18 @@ class WaitersTest {
   }
 
   @Test
+  void aWaiterThatReachesTheRegionLateKeepsItsPlace() throws Exception {
+    Take first = Take.from("a");
+    first.place.sentLocally(store.loop.nanoTime() - 1_000_000);
+    Take second = Take.from("a");
+    submit(second);
+    submit(first);
+    store.run(put("a", "x"));
+    store.loop.until(() -> first.isDone() || second.isDone());
+    assertEquals("ax", first.result);
+  }
+
+  @Test
   void whoHasWithdrawnGetsNothingAndNothingIsTakenForHim() throws Exception {
     Take gone = Take.from("a");
     submit(gone);
