@@ -4,20 +4,40 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.function.Consumer;
 
 /** A growing byte buffer for codecs. Numbers are big-endian unless the name says otherwise. Not thread-safe. */
 public final class ByteWriter {
+  /** A record above this size is worth {@link #measured}. */
+  public static final int LARGE_BYTES = 1 << 20;
+
   private static final VarHandle U16 = MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.BIG_ENDIAN);
   private static final VarHandle U32 = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
   private static final VarHandle U64 = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
   private static final int DEFAULT_CAPACITY = 64;
+  private static final int VARINT_BYTES_MAX = 10;
 
   private byte[] buffer;
   private int length;
+  /** What {@link #raw} has counted instead of writing it; -1: it writes. */
+  private long measuredBytes = -1;
 
   public ByteWriter() { this(DEFAULT_CAPACITY); }
 
   public ByteWriter(int capacity) { buffer = new byte[Math.max(capacity, 8)]; }
+
+  /**
+   * Runs the codec twice: to measure its record, and to write it into an array of that size. A buffer that grows and is then trimmed
+   * takes over twice as much. The codec must not read back what it writes.
+   */
+  public static byte[] measured(Consumer<ByteWriter> codec) {
+    ByteWriter sizes = new ByteWriter();
+    sizes.measuredBytes = 0;
+    codec.accept(sizes);
+    ByteWriter out = new ByteWriter(Math.toIntExact(sizes.length + sizes.measuredBytes));
+    codec.accept(out);
+    return out.finish();
+  }
 
   public ByteWriter u8(int value) {
     room(1);
@@ -48,7 +68,8 @@ public final class ByteWriter {
 
   /** LEB128, as in protobuf and RocksDB: seven bits a byte, low bits first; for values that are never negative. */
   public ByteWriter varint(long value) {
-    room(10);
+    // Exact near the end, so that a buffer of the right size does not grow.
+    if (buffer.length - length < VARINT_BYTES_MAX) room(varintBytes(value));
     length = putVarint(buffer, length, value);
     return this;
   }
@@ -69,6 +90,10 @@ public final class ByteWriter {
   public ByteWriter raw(byte[] bytes) { return raw(bytes, 0, bytes.length); }
 
   public ByteWriter raw(byte[] bytes, int offset, int count) {
+    if (measuredBytes >= 0) {
+      measuredBytes += count;
+      return this;
+    }
     room(count);
     System.arraycopy(bytes, offset, buffer, length, count);
     length += count;

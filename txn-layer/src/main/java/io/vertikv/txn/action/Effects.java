@@ -42,6 +42,12 @@ public record Effects(List<Write> writes, List<Reminder> reminders, List<Count> 
     return new Effects(writes, reminders, instead, uniqueId, clearance);
   }
 
+  long valueBytes() {
+    long bytes = 0;
+    for (Write write : writes) if (write.value() != null) bytes += write.value().length;
+    return bytes;
+  }
+
   void applyTo(Tx tx, Participant region) {
     clearance.applyTo(tx);
     for (Write write : writes) {

@@ -142,10 +142,15 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
   }
 
   byte[] encode() {
-    ByteWriter out = new ByteWriter().u8(clears() ? CLEARING : ranges.isEmpty() ? VERSION : WITH_RANGES);
-    writeTo(out);
-    if (!ranges.isEmpty()) ActionCodec.ranges(ranges, out);
+    if (effects != null && effects.valueBytes() > ByteWriter.LARGE_BYTES) return ByteWriter.measured(this::encode);
+    ByteWriter out = new ByteWriter();
+    encode(out);
     return out.toByteArray();
+  }
+
+  private void encode(ByteWriter out) {
+    writeTo(out.u8(clears() ? CLEARING : ranges.isEmpty() ? VERSION : WITH_RANGES));
+    if (!ranges.isEmpty()) ActionCodec.ranges(ranges, out);
   }
 
   public static TransactionRecord decode(byte[] bytes) {

@@ -184,13 +184,8 @@ public final class BatchQueue {
       awaitTimestamp();
       return true;
     }
-    long expected = held.loggedBytes();
-    if (expected > ENCODER_BYTES_KEPT) encoder = new ByteWriter(Math.toIntExact(expected));
-    encoder.clear();
-    RegionWrite.encode(held, bounds.region().epoch().version(), clockMillis, keptHistory(), encoder);
-    held.payloadBytes = encoder.length();
-    Bytes payload = encoder.toBytes();
-    if (held.payloadBytes > ENCODER_BYTES_KEPT) encoder = new ByteWriter();
+    Bytes payload = encodeHeld(clockMillis);
+    held.payloadBytes = payload.length();
     return switch (group.propose(new EntryBytes(payload))) {
       case ProposeOutcome.Proposed proposed -> proposed(proposed.index());
       case ProposeOutcome.NotLeader elsewhere -> false;
@@ -199,6 +194,19 @@ public final class BatchQueue {
         yield true;
       }
     };
+  }
+
+  private Bytes encodeHeld(long clockMillis) {
+    long version = bounds.region().epoch().version();
+    KeptHistory kept = keptHistory();
+    long expected = held.loggedBytes();
+    if (expected > ByteWriter.LARGE_BYTES)
+      return Bytes.of(ByteWriter.measured(out -> RegionWrite.encode(held, version, clockMillis, kept, out)));
+    encoder.clear();
+    RegionWrite.encode(held, version, clockMillis, kept, encoder.expect(Math.toIntExact(expected)));
+    Bytes payload = encoder.toBytes();
+    if (payload.length() > ENCODER_BYTES_KEPT) encoder = new ByteWriter();
+    return payload;
   }
 
   private KeptHistory keptHistory() {
