@@ -128,16 +128,20 @@ final class LiveSize {
 
   /** How much a large removal has freed is known only after its sweep, so its whole value is left out until then. */
   private long hiddenBytesMax(RegionView view) {
-    List<byte[]> tasks = new ArrayList<>();
-    view.tasks(Removals.DUE_MILLIS, tasks::add);
     Map<Bytes, Long> known = sweptValueBytes;
     sweptValueBytes = new HashMap<>();
+    // By the value's first row: one value may have several removals.
+    Map<Bytes, Long> values = new HashMap<>();
+    List<byte[]> tasks = new ArrayList<>();
+    view.tasks(Removals.DUE_MILLIS, tasks::add);
     for (byte[] task : tasks) {
-      Long weighed = known.get(Bytes.of(task));
       List<KeyRange> parts = RedisKeys.parts(RedisKeys.keyOf(task), RedisKeys.generationOf(task));
-      sweptValueBytes.put(Bytes.of(task), weighed != null ? weighed : weigh(view, parts, () -> !cancelled));
+      Long weighed = known.get(Bytes.of(task));
+      long bytes = weighed != null ? weighed : weigh(view, parts, () -> !cancelled);
+      sweptValueBytes.put(Bytes.of(task), bytes);
+      values.merge(Bytes.of(parts.getFirst().start()), bytes, Math::max);
     }
-    return sweptValueBytes.values().stream().mapToLong(Long::longValue).sum();
+    return values.values().stream().mapToLong(Long::longValue).sum();
   }
 
   /** @param goesOn asked before each row */

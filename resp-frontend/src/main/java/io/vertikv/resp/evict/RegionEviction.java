@@ -245,6 +245,7 @@ final class RegionEviction {
       busy = false;
       // After an overflow the last size is reported, so that writers are slowed down if it is above the limit.
       boolean known = request != null && size != null && committed && (computed || overflowed);
+      if (known && overflowed) store.eviction().credit().sizeRepeated();
       Measured result = known ? measured(request, round == request.number() - 1 ? leastBytes : 0, sample) : null;
       round = known ? request.number() : 0;
       victims = sample.victims();

@@ -13,6 +13,8 @@ public final class WriteCredit {
   private volatile boolean full;
   private long leftBytes;
   private long spentBytes;
+  private long spentBeforeBytes;
+  private boolean sizeWasRepeated;
   private long delays;
 
   /** False: commands need no credit. */
@@ -52,10 +54,16 @@ public final class WriteCredit {
   synchronized void grant(long bytes, boolean isFull) {
     limited = true;
     full = isFull;
+    if (sizeWasRepeated) spentBytes += spentBeforeBytes;
+    sizeWasRepeated = false;
     leftBytes = bytes - spentBytes;
+    spentBeforeBytes = spentBytes;
     spentBytes = 0;
     wake();
   }
+
+  /** A region has reported its previous size again, so the next grant also lacks what was spent before the last one. */
+  synchronized void sizeRepeated() { sizeWasRepeated = true; }
 
   /** What was spent since the last grant, or is waiting for the next one. */
   synchronized long demandBytes() {
