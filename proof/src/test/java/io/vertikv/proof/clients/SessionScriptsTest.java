@@ -90,8 +90,8 @@ class SessionScriptsTest {
     if (script.contains("> RETENTION LIST")) shape = shape.withoutLease();
     // A Lua script can scan raw keys only while all data is in one region: see docs/transactions.md.
     if (script.contains("redis.call('RAW.SCAN'")) shape = shape.withRegions(1);
-    // With several loops or regions a client may get extra invalidations, which a transcript cannot allow for.
-    if (script.contains("\"invalidate\"")) shape = Shape.BARE;
+    // With several loops or regions a client may get extra invalidations, and a push before its reply. A transcript cannot allow for that.
+    if (script.contains("\"invalidate\"") || script.contains("With one event loop")) shape = Shape.BARE;
     return shape.equals(Shape.PRODUCTION)
         ? node
         : OTHER_NODES.computeIfAbsent(shape, other -> RunningNode.start(other, Map.of()));
