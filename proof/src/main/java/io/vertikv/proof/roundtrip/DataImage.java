@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 final class DataImage {
   /** The kinds of data. Not every copy is meant to have all. */
-  enum Space { KEYS, FUNCTIONS, RAW_KEYS, USERS }
+  enum Space { KEYS, FUNCTIONS, RAW_KEYS, USERS, SETTINGS }
 
   /** The keys that match the pattern, in the databases below that number. */
   record Scope(int databases, String pattern) {
@@ -68,6 +68,7 @@ final class DataImage {
           .accept(items(library).getLast());
     for (WireReply user : items(node.call("ACL", "LIST")))
       image.digest(Space.USERS, "user " + text(user).split(" ", 3)[1], "rules", 0).accept(user);
+    items(node.call("CONFIG", "STORED")).forEach(image.digest(Space.SETTINGS, "the stored settings", "values", 2));
     return image;
   }
 

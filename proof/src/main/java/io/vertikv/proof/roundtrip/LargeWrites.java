@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
@@ -18,6 +20,10 @@ final class LargeWrites {
   /** Puts the values of a block into one region, so that one entry of its log has the whole effect. */
   private static final String TAG = "{block}";
   private static final String KEPT_DATABASE = "5";
+
+  /** They work at any size: see docs/large-keys.md. */
+  private static final Set<String> REMOVALS = Set.of("DEL", "UNLINK", "ZREMRANGEBYSCORE", "ZREMRANGEBYRANK", "LTRIM",
+      "LREM", "XTRIM", "EXPIRE", "PEXPIRE", "EXPIREAT", "PEXPIREAT");
 
   private final Copies copies;
   private final TripLog log;
@@ -34,7 +40,7 @@ final class LargeWrites {
     random = new Random(seed);
   }
 
-  /** A node may refuse any of the commands. What it has accepted must arrive in the copies. */
+  /** A node may refuse a command at a limit. What it has accepted must arrive in the copies. */
   void growAndChange(List<GrownValue> values, int megabytes) throws IOException {
     for (GrownValue value : values) {
       log.step("growing " + value);
@@ -64,9 +70,18 @@ final class LargeWrites {
   private void send(GrownValue value, List<Effect> drawn) throws IOException {
     for (int i = 0; i < drawn.size(); i++) {
       log.step(drawn.get(i).template() + " on a large " + value);
-      copies.original().pipeline(List.of(drawn.get(i).template().on(key(value), key(value) + ":" + i)));
+      List<String> command = drawn.get(i).template().on(key(value), key(value) + ":" + i);
+      if (copies.original().pipeline(List.of(command)).getFirst() instanceof WireReply.Failure(String message)
+          && isFault(command, message))
+        log.fault(message);
       copies.applyFeed(_ -> {});
     }
+  }
+
+  /** Other errors are limits, or follow from the value: a drawn index or field may not exist in it. */
+  private static boolean isFault(List<String> command, String error) {
+    return error.startsWith("ERR internal error") || error.startsWith("UNKNOWN")
+        || error.contains("more than the limit") && REMOVALS.contains(command.getFirst().toUpperCase(Locale.ROOT));
   }
 
   /** @param commands in a block, each with an effect of about a megabyte */
@@ -77,14 +92,14 @@ final class LargeWrites {
           costlyMax - inPlace.size());
       if (value.isWide() || inPlace.isEmpty() && copying.isEmpty()) continue;
       log.step("values for blocks of " + value);
-      copies.original().pipeline(value.commands(key(value), MEGABYTE));
+      copies.original().callAll(value.commands(key(value), MEGABYTE));
       for (Effect effect : copying) block(value, effect, commands, i -> effect.template().on(key(value), "copy:" + i));
       for (int i = 0; i < commands && !inPlace.isEmpty(); i++) copies.original().call("COPY", key(value), TAG + i);
       for (Effect effect : inPlace) block(value, effect, commands, i -> effect.template().on(TAG + i, TAG + i));
       log.step("after the blocks of " + value);
       copies.check(new Scope(1, "*"));
       // One result stays, to be compared after the restores.
-      copies.original().pipeline(List.of(
+      copies.original().callAll(List.of(
           List.of("COPY", TAG + 0, "block:" + value, "DB", KEPT_DATABASE), List.of("FLUSHDB")));
     }
   }
@@ -98,7 +113,10 @@ final class LargeWrites {
       List<List<String>> block = new ArrayList<>(List.of(List.of("MULTI")));
       for (int i = 0; i < commands; i++) block.add(command.apply(i));
       block.add(List.of("EXEC"));
-      if (copies.original().pipeline(block).getLast() instanceof WireReply.Failure) continue;
+      if (copies.original().pipeline(block).getLast() instanceof WireReply.Failure(String message)) {
+        if (isFault(block.get(1), message)) log.fault(message);
+        continue;
+      }
       copies.applyFeed(_ -> {});
       log.say(name);
       return;

@@ -75,6 +75,12 @@ final class SmallNode implements AutoCloseable {
     return reply;
   }
 
+  /** @throws IOException also if the node refuses one of the commands */
+  void callAll(List<List<String>> commands) throws IOException {
+    for (WireReply reply : pipeline(commands))
+      if (reply instanceof WireReply.Failure(String message)) throw new IOException(this + " refuses: " + message);
+  }
+
   /** Returns a reply for each command, errors included. */
   List<WireReply> pipeline(List<List<String>> commands) throws IOException {
     return pipeline(wire, commands);
@@ -107,6 +113,10 @@ final class SmallNode implements AutoCloseable {
   void empty() throws IOException {
     call("FLUSHALL");
     call("FUNCTION", "FLUSH");
+    for (WireReply user : items(call("ACL", "USERS")))
+      if (!List.of("default", LOGIN.user()).contains(text(user))) call("ACL", "DELUSER", text(user));
+    List<WireReply> stored = items(call("CONFIG", "STORED"));
+    for (int i = 0; i < stored.size(); i += 2) call("CONFIG", "UNSET", text(stored.get(i)));
     String from = "";
     while (call("RAW.DELRANGE", from, "") instanceof WireReply.Text(String next)) from = next;
   }

@@ -112,8 +112,8 @@ final class SmallWrites {
       node.call("SELECT", "" + db);
       List<String> keys = DataImage.keys(node, "*");
       String prefix = seed + ":" + db + ":";
-      node.pipeline(keys.stream().map(key -> List.of("COPY", key, prefix + key, "DB", KEPT_DATABASE)).toList());
-      node.pipeline(keys.stream().map(key -> List.of("DEL", key)).toList());
+      node.callAll(keys.stream().map(key -> List.of("COPY", key, prefix + key, "DB", KEPT_DATABASE)).toList());
+      node.callAll(keys.stream().map(key -> List.of("DEL", key)).toList());
     }
   }
 }

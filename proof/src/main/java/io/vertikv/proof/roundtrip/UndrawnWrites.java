@@ -47,6 +47,9 @@ final class UndrawnWrites {
     node.call("JSON.SET", "document", "$", "[\"a\",3]");
     send(List.of("JSON.STRAPPEND", "document", "$[0]", "\"b\""));
     send(List.of("JSON.NUMPOWBY", "document", "$[1]", "2"));
+    node.call("ACL", "SETUSER", "reader", "on", ">secret", "~k*", "+get");
+    node.call("CONFIG", "SET", "slowlog-max-len", "77");
+    node.call("CONFIG", "REWRITE");
     copies.check(DataImage.Scope.ALL);
   }
 

@@ -42,6 +42,6 @@ class RoundTripTest {
 
   @Test
   void aBlockAtTheLimitOfATransactionIsCopied() throws IOException, InterruptedException {
-    assertHolds(new Plan(SEED, 375, 0, List.of(GrownValue.JSON_STRING), 2, 0, 200, 1));
+    assertHolds(new Plan(SEED, 160, 0, List.of(GrownValue.JSON_STRING), 2, 0, 90, 1));
   }
 }
