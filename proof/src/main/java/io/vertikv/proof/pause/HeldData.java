@@ -11,6 +11,8 @@ import java.util.stream.IntStream;
 /** Scenarios in which a command looks at more data than the heap has room for, whatever the length of its reply. */
 final class HeldData {
   private static final int LARGE_MEMBERS = 190;
+  private static final int SETS = 16;
+  private static final int SET_MEGABYTES = 25;
   private static final int COLD_KEYS = 7_000;
   private static final int COLD_BYTES = 60_000;
   /** Each either needs no memory or is refused: none changes what the next one finds. */
@@ -50,27 +52,32 @@ final class HeldData {
         () -> check(client.number("ZREMRANGEBYRANK", "zset", "1", "-1") == LARGE_MEMBERS - 1, "ZREMRANGEBYRANK"));
   }
 
+  /** Each set fits into a coordinator's memory, but all of them exceed the heap. */
+  static void spread(PauseTrial trial, HeavyClient client) throws IOException, InterruptedException {
+    String large = "x".repeat(1 << 20);
+    String keys = IntStream.range(0, SETS).mapToObj(i -> " set" + i).collect(Collectors.joining());
+    for (String key : keys.trim().split(" "))
+      for (int i = 0; i < SET_MEGABYTES; i++) client.ask("SADD", key, i + large);
+    trial.measure("a union of 16 sets of 25 MB", () -> {
+      client.send(1, "SUNION" + keys);
+      client.receive(text -> check(text.endsWith(large), "SUNION"));
+    });
+  }
+
   static void cold(PauseTrial trial, HeavyClient client) throws IOException, InterruptedException {
     String value = "v".repeat(COLD_BYTES);
     for (int i = 0; i < COLD_KEYS; i++) client.ask("SET", "k" + i, value);
     String keys = IntStream.range(0, COLD_KEYS).mapToObj(i -> " k" + i).collect(Collectors.joining());
     HeavyClient later = trial.restart();
-    trial.measure("EXISTS, STRLEN, WATCH, DEL of 420 MB on disk", () -> {
-      countAll(trial, later, "EXISTS" + keys);
+    trial.measure("EXISTS, STRLEN, WATCH, EXEC, DEL of 420 MB on disk", () -> {
+      check(later.number(("EXISTS" + keys).split(" ")) == COLD_KEYS, "EXISTS");
       later.askAll(COLD_KEYS, i -> List.of("STRLEN", "k" + i));
-      later.send(1, "WATCH" + keys);
-      check(later.receive(_ -> {}) == 0 || !trial.hasOneRegion(), "WATCH");
-      countAll(trial, later, "DEL" + keys);
+      later.ask(("WATCH" + keys).split(" "));
+      later.ask("MULTI");
+      later.ask("SET", "k0", "watched");
+      later.ask("EXEC");
+      check(later.number("STRLEN", "k0") == "watched".length(), "EXEC");
+      check(later.number(("DEL" + keys).split(" ")) == COLD_KEYS && later.number("DBSIZE") == 0, "DEL");
     });
-  }
-
-  /** A coordinator holds the values that it reads, so over several regions the command is refused at memory.work. */
-  private static void countAll(PauseTrial trial, HeavyClient client, String command) throws IOException {
-    if (trial.hasOneRegion()) {
-      check(client.number(command.split(" ")) == COLD_KEYS, command.split(" ", 2)[0]);
-    } else {
-      client.send(1, command);
-      check(client.receive(_ -> {}) == 1 && client.number("DBSIZE") == COLD_KEYS, "a refusal without effect");
-    }
   }
 }

@@ -89,8 +89,6 @@ final class PauseTrial {
     return connect();
   }
 
-  boolean hasOneRegion() { return shape.regions() == 1; }
-
   void split(int regions) throws InterruptedException {
     EvenSplit.into(regions, node.adminPort(), Credentials.APP);
   }

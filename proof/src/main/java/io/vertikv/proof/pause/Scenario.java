@@ -11,7 +11,7 @@ enum Scenario {
   DELETED(ManyKeys::deleted), EXPIRY(ManyKeys::expiry), QUEUES(ManyKeys::queues), SORT(ManyKeys::sort), //
   COPIES(ManyKeys::copies), KEYS(ManyKeys::keys), GATHERED(HeldData::gathered), COLD(HeldData::cold), //
   UNLINKED(ManyKeys::unlinked), STREAMS(StreamsAndPlaces::streams), PLACES(StreamsAndPlaces::places), //
-  ENTRIES(StreamsAndPlaces::largeEntries), FIELDS(StreamsAndPlaces::fields);
+  ENTRIES(StreamsAndPlaces::largeEntries), FIELDS(StreamsAndPlaces::fields), SPREAD(HeldData::spread);
 
   private interface Play {
     void on(PauseTrial trial, HeavyClient client) throws IOException, InterruptedException;

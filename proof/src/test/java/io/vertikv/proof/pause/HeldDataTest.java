@@ -18,7 +18,7 @@ class HeldDataTest {
   private static final int HEAP_MEGABYTES = 375;
 
   @ParameterizedTest
-  @CsvSource({"GATHERED, 16", "COLD, 1", "COLD, 16"})
+  @CsvSource({"GATHERED, 16", "COLD, 1", "COLD, 16", "SPREAD, 16"})
   @Timeout(200)
   void aNodeOutlivesCommandsOnMoreDataThanItsHeap(Scenario scenario, int regions, @TempDir Path folder)
       throws IOException, InterruptedException {

@@ -77,8 +77,8 @@ public final class CommandSpec {
     OVERWRITES,
     /** Outside of blocks and transactions, the node runs it on all slices of its range and merges their replies. */
     AGGREGATES,
-    /** May read any number of elements in order to remove them. */
-    REMOVES_MANY
+    /** May read any number of keys or elements, and keeps none of them: it counts or removes them. */
+    READS_MANY
   }
 
   /** What a user needs permission for, beside the command itself. */

@@ -124,6 +124,9 @@ public final class Prewrite extends Action {
     return open != null && open.atOnce();
   }
 
+  /** Of the values that its record keeps until the commit. */
+  public long keptBytes() { return commitsAtOnce() ? 0 : record.effects().valueBytes(); }
+
   public Verdict verdict() { return verdict; }
 
   /** The timestamp at which it was prepared; 0: not known, as in an outcome that was remembered before its batch had one. */

@@ -170,6 +170,8 @@ final class DistributedOperation {
     stages.close();
     end.accept(failure);
     if (failure == null) tx.following().forEach(Runnable::run);
+    // The regions commit after the reply, and decode a copy of their own for that.
+    tx.forgetWrites();
   }
 
   // ---- reading
@@ -331,6 +333,7 @@ final class DistributedOperation {
   private void readOffLoop(List<ReadUnits.Wanted> wanted, Consumer<RegionFailure> then) {
     long changes = tx.changes();
     read(wanted, same -> then.accept(same ? null : CHANGED), failure -> {
+      tx.evictIfFull();
       if (tx.changes() != changes) then.accept(CHANGED);
       else if (failure instanceof RegionFailure.TooLarge && wanted.size() > 1) readOffLoop(wanted.subList(0, 1), then);
       else then.accept(failure);

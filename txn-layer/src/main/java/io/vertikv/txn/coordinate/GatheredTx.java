@@ -356,6 +356,7 @@ final class GatheredTx extends BufferedTx {
       readBytes += bytes;
       cachedBytes += bytes;
       Unit unit = known.computeIfAbsent(Bytes.of(seen.unit()), start -> new Unit(start.array()));
+      if (unit.value != null) cachedBytes -= unit.value.length;
       cached.add(unit);
       // Rows may be read on a worker, which does not know when an absent key was deleted. The comparison at the end is made on the loop.
       boolean staysAbsent = unit.reading != 0 && !unit.there() && seen.value() == null && seen.rows() != null
@@ -413,8 +414,14 @@ final class GatheredTx extends BufferedTx {
     return readBytes + writtenBytes + (ranges == null ? 0 : ranges.bytes());
   }
 
+  /** Of the values and rows that are in memory. */
+  long heldBytes() { return cachedBytes; }
+
   /** What was read of the unit of which most was. */
   long largestBytes() { return largestBytes; }
+
+  /** After the outcome. */
+  void forgetWrites() { clear(); }
 
   /** The operation begins from its start. */
   void begin() {

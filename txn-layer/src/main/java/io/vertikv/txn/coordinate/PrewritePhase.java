@@ -74,6 +74,13 @@ final class PrewritePhase {
   }
 
   private void prewrite() {
+    long bytes = 0;
+    for (Prewrite part : parts) bytes += part.keptBytes();
+    if (home.work() != null && bytes > home.work().preparedBytesMax()) {
+      told.failed(new RegionFailure.TooLarge(bytes, home.work().preparedBytesMax()));
+      told.released();
+      return;
+    }
     open = parts.size();
     for (Prewrite part : parts) home.steps().ask(part, settings, failure -> prewritten(part, failure));
   }

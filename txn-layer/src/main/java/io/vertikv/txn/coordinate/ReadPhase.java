@@ -11,15 +11,17 @@ import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
- * One reading of units from their leaders into a transaction. Regions are asked together, but for a limited number of units at a
+ * One reading of units from their leaders into a transaction. Regions are asked together, but for a limited number of bytes at a
  * time: each answer may have {@link ReadUnits#BYTES_MAX}, and those of many regions would exceed the heap.
  */
 final class ReadPhase {
-  /** Of the questions in flight, unless there is only one. */
-  private static final int ASKED_UNITS_MAX = 1024;
+  /** What the answers to the questions in flight may have. */
+  private static final long ASKED_BYTES_MAX = 2 * ReadUnits.BYTES_MAX;
+  /** What the first key of a unit may hold. */
+  private static final int FIRST_KEY_BYTES = 64 << 10;
 
   /** A question that waits for room. */
-  private record Question(int units, Runnable ask) {}
+  private record Question(long bytes, Runnable ask) {}
 
   interface Listener {
     /** @param same nothing that was known before has changed */
@@ -33,8 +35,7 @@ final class ReadPhase {
   private final GatheredTx tx;
   private final Listener told;
   private int open;
-  private int askedUnits;
-  private long readBytes;
+  private long askedBytes;
   private boolean same = true;
   /** All units had their values when this phase began. */
   private boolean stable;
@@ -64,9 +65,9 @@ final class ReadPhase {
     for (List<ReadUnits.Wanted> part : parts) {
       long region = home.regionOf(part.getFirst().unit());
       ReadUnits reading = ReadUnits.marked(reader, part, home.marks().of(region));
-      phase.askInTurn(part.size(), () -> home.steps().ask(reading, tx.settingsNumber(), failure -> {
+      phase.askInTurn(part, () -> home.steps().ask(reading, tx.settingsNumber(), failure -> {
         if (failure == null) home.marks().learn(region, reading.newMark());
-        phase.read(reading, part.size(), failure);
+        phase.read(reading, part, failure);
       }));
     }
   }
@@ -127,35 +128,38 @@ final class ReadPhase {
         askClock(home, part, reader);
       }
       ReadUnits reading = new ReadUnits(reader, tx.asOf(), part);
-      askInTurn(part.size(),
-          () -> home.steps().ask(reading, tx.settingsNumber(), failure -> read(reading, part.size(), failure)));
+      askInTurn(part, () -> home.steps().ask(reading, tx.settingsNumber(), failure -> read(reading, part, failure)));
     }
   }
 
-  private void askInTurn(int units, Runnable ask) {
-    waiting.add(new Question(units, ask));
+  private static long answerBytesMax(List<ReadUnits.Wanted> part) {
+    long bytes = 0;
+    for (ReadUnits.Wanted unit : part) bytes += Math.max(FIRST_KEY_BYTES, unit.bytes());
+    return Math.min(bytes, ReadUnits.BYTES_MAX);
+  }
+
+  private void askInTurn(List<ReadUnits.Wanted> part, Runnable ask) {
+    waiting.add(new Question(answerBytesMax(part), ask));
     askWaiting();
   }
 
   private void askWaiting() {
-    while (!waiting.isEmpty() && (askedUnits == 0 || askedUnits + waiting.element().units <= ASKED_UNITS_MAX)) {
+    while (!waiting.isEmpty() && askedBytes + waiting.element().bytes <= ASKED_BYTES_MAX) {
       Question next = waiting.remove();
-      askedUnits += next.units;
+      askedBytes += next.bytes;
       next.ask.run();
     }
   }
 
-  private void read(ReadUnits reading, int units, RegionFailure failure) {
-    long bytesBefore = tx.bytes();
+  private void read(ReadUnits reading, List<ReadUnits.Wanted> part, RegionFailure failure) {
     if (failure != null) refusal = failure;
     else if (reading.tooLarge()) refusal = new RegionFailure.TooLarge(ReadUnits.BYTES_MAX + 1, ReadUnits.BYTES_MAX);
     else same &= tx.learn(reading);
     if (tx.largestBytes() > ReadUnits.BYTES_MAX)
       refusal = new RegionFailure.TooLarge(tx.largestBytes(), ReadUnits.BYTES_MAX);
-    readBytes += tx.bytes() - bytesBefore;
-    if (readBytes > bytesMax) refusal = new RegionFailure.TooLarge(readBytes, bytesMax);
+    if (tx.heldBytes() > bytesMax) refusal = new RegionFailure.TooLarge(tx.heldBytes(), bytesMax);
     stable &= failure == null && reading.stable();
-    askedUnits -= units;
+    askedBytes -= answerBytesMax(part);
     if (refusal != null) {
       open -= waiting.size();
       waiting.clear();

@@ -227,6 +227,18 @@ class OffLoopRunTest {
   }
 
   @Test
+  void aTransactionWhoseRecordsWouldExceedTheirLimitIsRefused() {
+    byte[] large = new byte[(int) work.preparedBytesMax() / 2 + 1];
+    TestOperation writer = start(Mode.WRITE, tx -> {
+      for (String key : List.of("a", "z")) tx.put(bytes(key), large);
+      return "OK";
+    });
+    loop.until(writer::isDone);
+    assertInstanceOf(RegionFailure.TooLarge.class, writer.failure);
+    assertEquals("1", result(submit("a", TestOperation.increment("a", null))));
+  }
+
+  @Test
   void aScanReadsItsKeysAheadAndKeepsItsRegionsClosedForAsLongAsItRuns() {
     int count = 3_000;
     for (String prefix : List.of("b", "y")) {

@@ -49,7 +49,7 @@ public final class BlockingCommands {
           .doc(LIST, "2.2.0", "O(1)",
               "Pops the last element of one list and prepends it to another; blocks until there is one."),
       CommandSpec.write("BLMPOP", -5, COUNTED, BlockingCommands::popLists).uses(KeyUse.READ_DELETE)
-          .waiting(new Wait.ForValue(ValueType.LIST, COUNTED, 1)).with(CommandSpec.Trait.REMOVES_MANY)
+          .waiting(new Wait.ForValue(ValueType.LIST, COUNTED, 1)).with(CommandSpec.Trait.READS_MANY)
           .syntax("timeout:double numkeys key... <LEFT | RIGHT> [COUNT count]")
           .doc(LIST, "7.0.0", "O(N+M) with N keys and M elements popped",
               "Pops elements from the first non-empty list; blocks until there is one."),
@@ -64,7 +64,7 @@ public final class BlockingCommands {
           .doc(SORTED_SET, "5.0.0", "O(K+log N) with K keys and N members.",
               "Pops the member with the highest score from the first non-empty sorted set; blocks until there is one."),
       CommandSpec.write("BZMPOP", -5, COUNTED, BlockingCommands::popZsets).uses(KeyUse.READ_DELETE)
-          .waiting(new Wait.ForValue(ValueType.ZSET, COUNTED, 1)).with(CommandSpec.Trait.REMOVES_MANY)
+          .waiting(new Wait.ForValue(ValueType.ZSET, COUNTED, 1)).with(CommandSpec.Trait.READS_MANY)
           .syntax("timeout:double numkeys key... <MIN | MAX> [COUNT count]")
           .doc(SORTED_SET, "7.0.0", "O(K+M*log N) with K keys, N members and M of them popped.",
               "Pops the lowest or highest members from the first non-empty sorted set; blocks until there is one."));

@@ -40,11 +40,11 @@ public final class ListCommands {
           .doc(LIST, "2.2.0", "O(1) for each element", "Appends elements to a list that exists."),
       CommandSpec.write("LPOP", -2, Keys.at(1), (tx, args) -> pop(tx, args, ListEnd.HEAD)).uses(KeyUse.READ_DELETE)
           .syntax("key [count]").fast()
-          .with(Trait.REMOVES_MANY)
+          .with(Trait.READS_MANY)
           .doc(LIST, "1.0.0", "O(N) with N elements popped", "Removes and returns the first elements."),
       CommandSpec.write("RPOP", -2, Keys.at(1), (tx, args) -> pop(tx, args, ListEnd.TAIL)).uses(KeyUse.READ_DELETE)
           .syntax("key [count]").fast()
-          .with(Trait.REMOVES_MANY)
+          .with(Trait.READS_MANY)
           .doc(LIST, "1.0.0", "O(N) with N elements popped", "Removes and returns the last elements."),
       CommandSpec.read("LLEN", 2, Keys.at(1), ListCommands::length).uses(KeyUse.INSPECT).syntax("key").fast()
           .doc(LIST, "1.0.0", "O(1)", "Returns the number of elements."),
@@ -58,11 +58,11 @@ public final class ListCommands {
           .doc(LIST, "1.0.0", "O(S/128+N) with S elements to the nearer end and N returned",
               "Returns the elements between two indexes."),
       CommandSpec.write("LTRIM", 4, Keys.at(1), ListCommands::trim).uses(KeyUse.DELETE).syntax("key start stop")
-          .with(Trait.REMOVES_MANY)
+          .with(Trait.READS_MANY)
           .doc(LIST, "1.0.0", "O(N) with N elements kept or removed, whichever are fewer",
               "Keeps the elements between two indexes and removes the others."),
       CommandSpec.write("LREM", 4, Keys.at(1), ListCommands::remove).uses(KeyUse.DELETE).syntax("key count element")
-          .with(Trait.REMOVES_MANY)
+          .with(Trait.READS_MANY)
           .doc(LIST, "1.0.0", "O(N) with N elements in the list", "Removes elements that are equal to a given one."),
       CommandSpec.write("LINSERT", 5, Keys.at(1), ListCommands::insert).uses(KeyUse.INSERT)
           .syntax("key <BEFORE | AFTER> pivot element")
@@ -81,7 +81,7 @@ public final class ListCommands {
           .doc(LIST, "1.2.0", "O(1)", "Pops the last element of one list and prepends it to another."),
       CommandSpec.write("LMPOP", -4, Keys.counted(1, 0), (tx, args) -> popFirst(tx, args, 1)).uses(KeyUse.READ_DELETE)
           .syntax("numkeys key... <LEFT | RIGHT> [COUNT count]")
-          .with(Trait.REMOVES_MANY)
+          .with(Trait.READS_MANY)
           .doc(LIST, "7.0.0", "O(N+M) with N keys and M elements popped",
               "Pops elements from the first non-empty list."));
 

@@ -44,7 +44,7 @@ public final class SetCommands {
           .doc(SET, "1.0.0", "O(1)", "Counts the members of a set."),
       CommandSpec.write("SPOP", -2, Keys.at(1), SetCommands::spop).uses(KeyUse.READ_DELETE).tips(Tip.NONDETERMINISTIC)
           .syntax("key [count]").fast()
-          .with(Trait.REMOVES_MANY)
+          .with(Trait.READS_MANY)
           .doc(SET, "1.0.0", "O(N) with N members returned.", "Removes and returns random members of a set."),
       CommandSpec.read("SRANDMEMBER", -2, Keys.at(1), SetCommands::srandmember).tips(Tip.NONDETERMINISTIC)
           .syntax("key [count]")

@@ -59,19 +59,19 @@ public final class SortedSetCommands {
       CommandSpec.write("ZPOPMIN", -2, Keys.at(1), (tx, args) -> pop(tx, args, Direction.FORWARD))
           .uses(KeyUse.READ_DELETE).syntax("key [count]")
           .fast()
-          .with(Trait.REMOVES_MANY)
+          .with(Trait.READS_MANY)
           .doc(SORTED_SET, "5.0.0", "O(M*log N) with N members, M of them popped.",
               "Removes and returns the members with the lowest scores."),
       CommandSpec.write("ZPOPMAX", -2, Keys.at(1), (tx, args) -> pop(tx, args, Direction.BACKWARD))
           .uses(KeyUse.READ_DELETE)
           .syntax("key [count]")
           .fast()
-          .with(Trait.REMOVES_MANY)
+          .with(Trait.READS_MANY)
           .doc(SORTED_SET, "5.0.0", "O(M*log N) with N members, M of them popped.",
               "Removes and returns the members with the highest scores."),
       CommandSpec.write("ZMPOP", -4, Keys.counted(1, 0), (tx, args) -> zmpop(tx, args, 1)).uses(KeyUse.READ_DELETE)
           .syntax("numkeys key... <MIN | MAX> [COUNT count]")
-          .with(Trait.REMOVES_MANY)
+          .with(Trait.READS_MANY)
           .doc(SORTED_SET, "7.0.0", "O(K+M*log N) with K keys, N members and M of them popped.",
               "Pops the lowest or highest members from the first non-empty sorted set."),
       CommandSpec.read("ZRANDMEMBER", -2, Keys.at(1), SortedSetCommands::zrandmember).tips(Tip.NONDETERMINISTIC)

@@ -52,17 +52,17 @@ final class SortedSetRangeCommands {
           .doc(SORTED_SET, "2.8.9", COUNT, "Counts the members of one score between two strings."),
       CommandSpec.write("ZREMRANGEBYRANK", 4, Keys.at(1), SortedSetRangeCommands::removeByRank).uses(KeyUse.DELETE)
           .syntax("key start stop")
-          .with(Trait.REMOVES_MANY)
+          .with(Trait.READS_MANY)
           .doc(SORTED_SET, "2.0.0", REMOVAL, "Removes the members between two ranks."),
       CommandSpec.write("ZREMRANGEBYSCORE", 4, Keys.at(1),
           (tx, args) -> remove(tx, args, ScoreBounds.byScore(args, 2, 3), "zremrangebyscore")).uses(KeyUse.DELETE)
           .syntax("key min max")
-          .with(Trait.REMOVES_MANY)
+          .with(Trait.READS_MANY)
           .doc(SORTED_SET, "1.2.0", REMOVAL, "Removes the members between two scores."),
       CommandSpec.write("ZREMRANGEBYLEX", 4, Keys.at(1),
           (tx, args) -> remove(tx, args, ScoreBounds.byMember(args, 2, 3), "zremrangebylex")).uses(KeyUse.DELETE)
           .syntax("key min:string max:string")
-          .with(Trait.REMOVES_MANY)
+          .with(Trait.READS_MANY)
           .doc(SORTED_SET, "2.8.9", REMOVAL, "Removes the members of one score between two strings."));
 
   private SortedSetRangeCommands() {}

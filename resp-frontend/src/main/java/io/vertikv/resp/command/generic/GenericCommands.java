@@ -4,6 +4,7 @@ import static io.vertikv.resp.command.CommandSpec.Group.GENERIC;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.KeyUse;
 import io.vertikv.resp.command.Keys;
 import io.vertikv.resp.command.Tip;
@@ -19,16 +20,16 @@ public final class GenericCommands {
 
   public static final List<CommandSpec> TABLE = List.of(
       CommandSpec.write("DEL", -2, Keys.range(1, -1, 1), GenericCommands::delete).uses(KeyUse.REMOVE)
-          .tips(Tip.MULTI_SHARD, Tip.SUM).syntax("key...")
+          .tips(Tip.MULTI_SHARD, Tip.SUM).syntax("key...").with(Trait.READS_MANY)
           .doc(GENERIC, "1.0.0", "O(N) with N keys, whatever they hold", "Removes keys."),
       CommandSpec.write("UNLINK", -2, Keys.range(1, -1, 1), GenericCommands::delete).uses(KeyUse.REMOVE)
-          .tips(Tip.MULTI_SHARD, Tip.SUM).syntax("key...").fast()
+          .tips(Tip.MULTI_SHARD, Tip.SUM).syntax("key...").fast().with(Trait.READS_MANY)
           .doc(GENERIC, "4.0.0", "O(N) with N keys, whatever they hold", "Removes keys, as DEL does."),
       CommandSpec.read("EXISTS", -2, Keys.range(1, -1, 1), GenericCommands::exists).uses(KeyUse.INSPECT)
-          .tips(Tip.MULTI_SHARD, Tip.SUM).syntax("key...").fast()
+          .tips(Tip.MULTI_SHARD, Tip.SUM).syntax("key...").fast().with(Trait.READS_MANY)
           .doc(GENERIC, "1.0.0", "O(N) with N keys", "Counts which of the named keys exist."),
       CommandSpec.read("TOUCH", -2, Keys.range(1, -1, 1), GenericCommands::touch).uses(KeyUse.INSPECT)
-          .tips(Tip.MULTI_SHARD, Tip.SUM).syntax("key...").fast()
+          .tips(Tip.MULTI_SHARD, Tip.SUM).syntax("key...").fast().with(Trait.READS_MANY)
           .doc(GENERIC, "3.2.1", "O(N) with N keys", "Counts which of the named keys exist, and marks them as used."),
       CommandSpec.read("TYPE", 2, Keys.at(1), GenericCommands::type).uses(KeyUse.INSPECT).syntax("key").fast()
           .doc(GENERIC, "1.0.0", "O(1)", "Returns the data type of a key's value."));

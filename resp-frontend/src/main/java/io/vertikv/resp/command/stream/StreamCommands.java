@@ -45,7 +45,7 @@ public final class StreamCommands {
           .needing(Feature.REDIS_8, TrimOptions::namesProducer)
           .syntax("key [NOMKSTREAM] [KEEPREF | DELREF | ACKED] [IDMPAUTO pid | IDMP pid iid] [" + TRIM
               + "] <* | id> (field value)...")
-          .with(Trait.REMOVES_MANY)
+          .with(Trait.READS_MANY)
           .doc(STREAM, "5.0.0", "O(1); O(log N) with N entries when it trims.",
               "Appends an entry to a stream, and may trim it."),
       CommandSpec.read("XLEN", 2, Keys.at(1), StreamCommands::xlen).uses(KeyUse.INSPECT).syntax("key").fast()
@@ -58,7 +58,7 @@ public final class StreamCommands {
           .doc(STREAM, "5.0.0", RANGE, "Returns the entries between two ids, newest first."),
       CommandSpec.write("XTRIM", -4, Keys.at(1), StreamCommands::xtrim).uses(KeyUse.DELETE).tips(Tip.NONDETERMINISTIC)
           .syntax("key " + TRIM + " [KEEPREF | DELREF | ACKED]")
-          .with(Trait.REMOVES_MANY)
+          .with(Trait.READS_MANY)
           .doc(STREAM, "5.0.0", "O(log N) with N entries; with DELREF or ACKED, for each entry removed.",
               "Removes the oldest entries of a stream."),
       CommandSpec.write("XSETID", -3, Keys.at(1), StreamCommands::xsetid).uses(KeyUse.UPDATE).denyOom().fast()

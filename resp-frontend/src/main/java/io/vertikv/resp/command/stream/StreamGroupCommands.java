@@ -51,7 +51,7 @@ final class StreamGroupCommands {
           .doc(STREAM, "6.2.0", "O(1)", "Adds a consumer to a group."),
       CommandSpec.write("DELCONSUMER", 5, Keys.at(2), StreamGroupCommands::deleteConsumer).uses(KeyUse.DELETE)
           .syntax("key group consumer")
-          .with(Trait.REMOVES_MANY)
+          .with(Trait.READS_MANY)
           .doc(STREAM, "5.0.0", "O(M*log N) with N pending entries, M of them the consumer's.",
               "Removes a consumer, with its pending entries."),
       CommandSpec.write("DESTROY", 4, Keys.at(2), StreamGroupCommands::destroy).uses(KeyUse.DELETE).syntax("key group")

@@ -97,7 +97,9 @@ final class BlockRun implements OperationRun {
   @Override
   public boolean mayRunLong() { return commands.stream().anyMatch(CommandRun::mayRunLong); }
 
-  boolean mayComputeMuch() { return commands.stream().anyMatch(CommandRun::mayComputeMuch); }
+  boolean mayComputeMuch() {
+    return watched.size() > WatchRun.FEW_KEYS_MAX || commands.stream().anyMatch(CommandRun::mayComputeMuch);
+  }
 
   /** @param replyBytesMax of all replies together; a command whose reply has no room any more is refused, and leaves nothing */
   @Override

@@ -173,7 +173,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
   }
 
   boolean mayComputeMuch() {
-    return route.command.doc().group() == Group.MODULE || route.command.is(CommandSpec.Trait.REMOVES_MANY);
+    return route.command.doc().group() == Group.MODULE || route.command.is(CommandSpec.Trait.READS_MANY);
   }
 
   /** Besides scripts and functions, FUNCTION LOAD and RESTORE compile and run Lua. */

@@ -38,6 +38,9 @@ public final class WatchOperation extends RunOperation<WatchRun> implements Port
   }
 
   @Override
+  public boolean mayComputeMuch() { return run.hasManyKeys(); }
+
+  @Override
   public void writeTo(ByteWriter out) { run.writeTo(OperationCodec.begin(OperationCodec.WATCH, out)); }
 
   @Override

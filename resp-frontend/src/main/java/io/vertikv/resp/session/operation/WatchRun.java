@@ -15,12 +15,17 @@ import java.util.function.Consumer;
 
 /** WATCH where it runs: looks at all keys in one read. The versions are certain once it has completed. */
 final class WatchRun implements OperationRun {
+  /** The values of so many keys always fit into a coordinator's memory. */
+  static final int FEW_KEYS_MAX = 64;
+
   private final List<Key> keys;
   private List<WatchedKey> seen = List.of();
 
   WatchRun(List<Key> keys) { this.keys = keys; }
 
   boolean isEmpty() { return keys.isEmpty(); }
+
+  boolean hasManyKeys() { return keys.size() > FEW_KEYS_MAX; }
 
   List<WatchedKey> seen() { return seen; }
 

@@ -8,6 +8,9 @@ public final class WorkBudget {
   /** A stored union may be twice as large, and takes up to three times its rows while it is made. */
   private static final int AT_ONCE_SHARE = 6;
 
+  /** Room for the longest argument, however small the budget is. */
+  private static final long PREPARED_BYTES_MIN = 22 << 20;
+
   private final long bytesMax;
   private final AtomicLong used = new AtomicLong();
 
@@ -19,6 +22,12 @@ public final class WorkBudget {
   public long bytesAtOnceMax() {
     return Math.min(AT_ONCE_BYTES_MAX, bytesMax / AT_ONCE_SHARE);
   }
+
+  /**
+   * Of the values of a transaction over several regions. Until it is committed they are in memory four times: at the coordinator,
+   * in the records, in the log entries and in the engine's batch. The budget is a quarter of the heap, so that takes 70 % of it.
+   */
+  public long preparedBytesMax() { return Math.max(PREPARED_BYTES_MIN, bytesMax / 10 * 7); }
 
   public long usedBytes() { return used.get(); }
 
