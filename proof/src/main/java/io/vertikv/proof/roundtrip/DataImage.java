@@ -1,7 +1,7 @@
 package io.vertikv.proof.roundtrip;
 
-import static io.vertikv.proof.roundtrip.SmallNode.items;
-import static io.vertikv.proof.roundtrip.SmallNode.text;
+import static io.vertikv.proof.run.WireReply.items;
+import static io.vertikv.proof.run.WireReply.text;
 
 import io.vertikv.proof.run.WireReply;
 import java.io.IOException;

@@ -25,7 +25,11 @@ final class FeedConsumer implements AutoCloseable {
   private long batchBytes;
   private long ts;
 
-  /** Begins at the present. @param faults is told of each command that the target refuses */
+  /**
+   * Begins at the present.
+   *
+   * @param faults receives each command that the target refuses
+   */
   FeedConsumer(SmallNode source, SmallNode target, Consumer<String> faults) throws IOException {
     this.source = source.link();
     this.target = target.link();

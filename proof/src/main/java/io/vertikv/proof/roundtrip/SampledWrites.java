@@ -106,7 +106,7 @@ final class SampledWrites {
     }).map(List::copyOf).toList());
     for (int i = 0; i < commands.size(); i++) {
       if (!(replies.get(i) instanceof WireReply.Items(List<WireReply> named))) continue;
-      List<String> keys = named.stream().map(SmallNode::text).distinct().toList();
+      List<String> keys = named.stream().map(WireReply::text).distinct().toList();
       if (!keys.stream().allMatch(PLAIN_KEY.asMatchPredicate())) continue;
       // A third key has the same role as the second.
       for (int subject = 0; subject < Math.min(2, keys.size()); subject++)
@@ -166,7 +166,7 @@ final class SampledWrites {
     boolean[] namesOthers = new boolean[accepted.size()];
     copies.applyFeed(command -> {
       if (command.words().size() < 2) return;
-      // XGROUP has its key behind a subcommand.
+      // XGROUP has its key after a subcommand.
       Matcher key = SAMPLE_KEY.matcher(command.text(command.name().equals("XGROUP") ? 2 : 1));
       if (!key.matches()) return;
       feedBytes[Integer.parseInt(key.group(1))] += command.bytes();

@@ -1,5 +1,7 @@
 package io.vertikv.proof.roundtrip;
 
+import static io.vertikv.proof.run.WireReply.text;
+
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
@@ -129,10 +131,6 @@ final class SmallNode implements AutoCloseable {
   boolean isAlive() { return process.isAlive(); }
 
   Path log() { return log; }
-
-  static String text(WireReply reply) { return ((WireReply.Text) reply).value(); }
-
-  static List<WireReply> items(WireReply reply) { return ((WireReply.Items) reply).values(); }
 
   @Override
   public String toString() { return "the " + name; }

@@ -36,7 +36,7 @@ final class SeedSearch {
   }
 
   /** Before the run: failures do not end the search. The listener gets each, without its trace, on the seed's thread. */
-  void goOn(Consumer<Failure> listener) {
+  void keepGoing(Consumer<Failure> listener) {
     failures = listener;
   }
 

@@ -58,7 +58,7 @@ public final class SimCommand extends TrialCommand {
   private List<String> without = List.of();
 
   @Option(names = "--go-on", description = "Do not stop at a seed that fails; print one line for each.")
-  private boolean goOn;
+  private boolean keepGoing;
 
   @Option(names = "--mutation", paramLabel = "NAME",
       description = "Break the code in a named way and count the seeds until it is noticed; "
@@ -83,12 +83,12 @@ public final class SimCommand extends TrialCommand {
     out.printf("from seed %d on%n", first);
     out.flush();
     SeedSearch search = search(Mutation.NONE, first, count);
-    if (goOn) search.goOn(broken -> {
+    if (keepGoing) search.keepGoing(broken -> {
       out.printf("seed %d: VIOLATION: %s%n", broken.plan().seed(), broken.result().violation());
       out.flush();
     });
     Optional<SeedSearch.Failure> failure = search.run(threads);
-    if (!goOn) failure.ifPresent(broken -> report(broken.plan(), broken.result(), out));
+    if (!keepGoing) failure.ifPresent(broken -> report(broken.plan(), broken.result(), out));
     out.println(search.totals().text());
     return failure.isEmpty();
   }

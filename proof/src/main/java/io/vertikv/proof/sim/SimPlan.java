@@ -26,11 +26,9 @@ public record SimPlan(long seed, long steps, Mutation mutation, boolean text, bo
     if (steps < 1) throw new IllegalArgumentException("steps must be at least 1: " + steps);
   }
 
-  public SimPlan(long seed, long steps, Mutation mutation, boolean text, boolean ranges) {
-    this(seed, steps, mutation, text, ranges, Set.of(), Set.of());
+  public static SimPlan of(long seed, Mutation mutation) {
+    return new SimPlan(seed, STEPS, mutation, false, false, Set.of(), Set.of());
   }
-
-  public SimPlan(long seed, long steps, Mutation mutation, boolean text) { this(seed, steps, mutation, text, false); }
 
   public static SimPlan of(long seed, SimFeature... with) {
     return new SimPlan(seed, STEPS, Mutation.NONE, false, false, Set.of(with), Set.of());

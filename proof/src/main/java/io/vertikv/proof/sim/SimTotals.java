@@ -66,17 +66,12 @@ final class SimTotals {
     return commands;
   }
 
-  private List<String> commandsNotRun() {
-    return new CommandLines().all().stream().map(CommandLines.CommandLine::name)
-        .filter(name -> !commands.contains(name))
-        .toList();
-  }
-
   private String commandsText() {
     List<String> all = new CommandLines().all().stream().map(CommandLines.CommandLine::name).toList();
+    List<String> notRun = all.stream().filter(name -> !commands.contains(name)).toList();
     return "commands that succeeded: %d of %d; with subcommands counted apart, %d of %d%ncommands that did not: %s"
         .formatted(containers(all.stream().filter(commands::contains)), containers(all.stream()),
-            all.size() - commandsNotRun().size(), all.size(), String.join(" ", commandsNotRun()));
+            all.size() - notRun.size(), all.size(), String.join(" ", notRun));
   }
 
   private static long containers(Stream<String> names) {

@@ -85,7 +85,7 @@ class SimRunTest {
   @Tag("slow")
   void snapshotIsolationShowsWriteSkewAndNothingWorse() {
     for (long seed = 1; seed <= WRITE_SKEW_SEEDS_MAX; seed++) {
-      SimPlan plan = new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, true);
+      SimPlan plan = new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, true, Set.of(), Set.of());
       SimResult result = SimRun.run(plan);
       assertTrue(result.held(), () -> result.violation() + "\n" + plan.command());
       if (result.happened().containsKey(RangeTally.WRITE_SKEW.label())) return;
@@ -131,7 +131,7 @@ class SimRunTest {
   void severalThreadsDoNotDisturbEachOther() throws InterruptedException {
     SeedSearch search = search(
         LongStream.rangeClosed(1, 20)
-            .mapToObj(seed -> new SimPlan(seed, SimPlan.STEPS, Mutation.REQUEST_IDS_IGNORED, false)));
+            .mapToObj(seed -> SimPlan.of(seed, Mutation.REQUEST_IDS_IGNORED)));
     SeedSearch.Failure noticed = search.run(2).orElseThrow();
     assertEquals(noticed.result(), SimRun.run(noticed.plan()));
   }
@@ -151,7 +151,7 @@ class SimRunTest {
 
   @Test
   void aRunThatFailsSaysWhatHappenedAndHowToSeeItAgain() {
-    SimPlan plan = new SimPlan(1, SimPlan.STEPS, Mutation.WRITE_BEHIND_LOSES_NEWEST_ROW, false);
+    SimPlan plan = SimPlan.of(1, Mutation.WRITE_BEHIND_LOSES_NEWEST_ROW);
     SimResult result = SimRun.run(plan);
     assertFalse(result.held());
     assertFalse(result.trace().isEmpty());

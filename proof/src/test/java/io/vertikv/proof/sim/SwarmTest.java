@@ -38,7 +38,7 @@ class SwarmTest {
   @Test
   void aMutationHasWhatItNeedsWithItsPrerequisites() {
     for (long seed = 1; seed <= 20; seed++) {
-      Set<SimFeature> features = drawn(new SimPlan(seed, SimPlan.STEPS, Mutation.CLUSTER_VERSION_NOT_ASKED, false));
+      Set<SimFeature> features = drawn(SimPlan.of(seed, Mutation.CLUSTER_VERSION_NOT_ASKED));
       assertTrue(features.containsAll(Set.of(SimFeature.UPGRADE, SimFeature.PLACEMENT, SimFeature.REGIONS)));
       assertFalse(features.contains(SimFeature.STREAMS));
     }

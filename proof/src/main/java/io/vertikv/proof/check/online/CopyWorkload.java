@@ -1,5 +1,8 @@
 package io.vertikv.proof.check.online;
 
+import static io.vertikv.proof.run.WireReply.items;
+import static io.vertikv.proof.run.WireReply.number;
+
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.resp.rdb.KeyPart;
 import io.vertikv.resp.rdb.RdbPayload;
@@ -206,10 +209,6 @@ public final class CopyWorkload implements OnlineWorkload {
     if (!missing.isEmpty()) violation.accept("these were acknowledged and never copied: " + missing);
     compared++;
   }
-
-  private static List<WireReply> items(WireReply reply) { return ((WireReply.Items) reply).values(); }
-
-  private static long number(WireReply reply) { return ((WireReply.Number) reply).value(); }
 
   private static List<String> words(WireReply command) {
     return items(command).stream().skip(1).map(each -> ((WireReply.Text) each).value()).toList();

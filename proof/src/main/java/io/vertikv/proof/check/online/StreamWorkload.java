@@ -1,5 +1,8 @@
 package io.vertikv.proof.check.online;
 
+import static io.vertikv.proof.run.WireReply.items;
+import static io.vertikv.proof.run.WireReply.text;
+
 import io.vertikv.proof.run.WireReply;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -209,10 +212,6 @@ public final class StreamWorkload implements OnlineWorkload {
       stream.drained = stream.claimedUpTo.equals(FIRST);
     }, "XAUTOCLAIM", stream.name, GROUP, "last", "0", stream.claimedUpTo);
   }
-
-  private static List<WireReply> items(WireReply reply) { return ((WireReply.Items) reply).values(); }
-
-  private static String text(WireReply reply) { return ((WireReply.Text) reply).value(); }
 
   @Override
   public void stop() { stopped = true; }

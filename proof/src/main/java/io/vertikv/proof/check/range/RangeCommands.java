@@ -2,6 +2,8 @@ package io.vertikv.proof.check.range;
 
 import static io.vertikv.proof.check.range.RangeStep.ABSENT;
 import static io.vertikv.proof.check.range.RangeStep.PRESENT;
+import static io.vertikv.proof.run.WireReply.items;
+import static io.vertikv.proof.run.WireReply.text;
 
 import io.vertikv.proof.run.WireReply;
 import java.util.ArrayList;
@@ -206,16 +208,6 @@ final class RangeCommands {
   private static boolean isOne(WireReply reply) { return reply.equals(new WireReply.Number(1)); }
 
   private static String value(WireReply reply) { return reply instanceof WireReply.Nil ? ABSENT : text(reply); }
-
-  private static String text(WireReply reply) {
-    expect(reply instanceof WireReply.Text, "a string");
-    return ((WireReply.Text) reply).value();
-  }
-
-  private static List<WireReply> items(WireReply reply) {
-    expect(reply instanceof WireReply.Items, "an array");
-    return ((WireReply.Items) reply).values();
-  }
 
   private static void expect(boolean holds, String what) {
     if (!holds) throw new IllegalStateException("expected " + what);

@@ -42,7 +42,7 @@ final class RangeRound {
     return flickers;
   }
 
-  /** Says in turn to create {@link #flickering} and to delete it. */
+  /** Alternates between creating and deleting the key {@link #flickering}. */
   boolean flickersOn() {
     boolean on = flickerSteps++ % 2 == 0;
     if (on) flickering = lastWritten;

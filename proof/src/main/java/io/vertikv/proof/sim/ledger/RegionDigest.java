@@ -27,7 +27,7 @@ public final class RegionDigest {
     long hash = hasState ? add(BASIS, stateWithoutFloors(engine, region)) : BASIS;
     for (FamilyRange part : ReplicaData.copied(region, range)) {
       if (part.family() == Family.HISTORY || isOfGroup(part)) continue;
-      KeyRange rest = part.family() == Family.META ? behindState(region, part.range()) : part.range();
+      KeyRange rest = part.family() == Family.META ? afterState(region, part.range()) : part.range();
       hash = (hash ^ engine.fingerprint(part.family(), rest)) * PRIME;
     }
     return hash;
@@ -38,7 +38,7 @@ public final class RegionDigest {
   }
 
   /** The applied state is the first of a region's records. */
-  private static KeyRange behindState(long region, KeyRange records) {
+  private static KeyRange afterState(long region, KeyRange records) {
     byte[] state = RegionKeys.appliedState(region);
     return new KeyRange(Arrays.copyOf(state, state.length + 1), records.end());
   }

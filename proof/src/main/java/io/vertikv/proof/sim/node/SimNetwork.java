@@ -28,7 +28,7 @@ public final class SimNetwork {
   /** When the last message arrives that was sent without regard to order. */
   private final long[] lastSent = new long[STORES_MAX * STORES_MAX];
   private final long healedDelayMicros;
-  private long deafToRaft;
+  private long raftDroppedTo;
   private boolean calm;
 
   /** Stores tell each other what they run, and may want no connection then. */
@@ -57,12 +57,12 @@ public final class SimNetwork {
 
   public void heal() {
     cuts.clear();
-    deafToRaft = 0;
+    raftDroppedTo = 0;
   }
 
   /** Until the network heals, no Raft message reaches this one store; requests and answers do. */
   public void dropRaftTo(long store) {
-    deafToRaft = store;
+    raftDroppedTo = store;
   }
 
   public boolean connected(long from, long to) {
@@ -71,7 +71,7 @@ public final class SimNetwork {
 
   /** What it carries may come twice, unless connections are orderly in this fault profile. */
   void send(long from, long to, Runnable arrive) {
-    if (to != deafToRaft) send(from, to, true, arrive, () -> {});
+    if (to != raftDroppedTo) send(from, to, true, arrive, () -> {});
   }
 
   /**

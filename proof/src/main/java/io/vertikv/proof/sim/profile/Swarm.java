@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
  * (Groce et al., "Swarm testing", 2012).
  */
 public final class Swarm {
-  /** In so many runs with eviction, one may evict any key; in so many with snapshots, one must keep them all. */
+  /** One in this many runs with eviction may evict any key; one in this many with snapshots must keep them all. */
   private static final int RUNS_PER_VARIANT = 4;
   /** These end snapshots, or keep a store from hearing of them. */
   private static final Set<SimFeature> END_SNAPSHOTS = Set.of(SimFeature.PARTITIONS, SimFeature.PAUSES,

@@ -67,7 +67,7 @@ final class Broadcasts implements SimTraffic {
   public String complaint() {
     return allHeard()
         ? "PUBLISH does not count the subscribers of all stores"
-        : "a subscriber does not hear what is published";
+        : "a subscriber does not receive what is published";
   }
 
   /** Everybody has, since then. Where a store is lost, the cluster's version may never rise to that of messages between stores. */

@@ -47,11 +47,11 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
   /** The commands of the open block. */
   private final List<TestCommand> queued = new ArrayList<>();
   private SimConnection connection;
-  private int era;
+  private int connectionNumber;
   private int prefixes;
   /** During an audit. */
   private int selected;
-  private boolean doubts;
+  private boolean outcomeUnknown;
   /** What the audit has yet to read; the client writes nothing meanwhile. */
   private final List<Read> unread = new ArrayList<>();
   private boolean auditsLast;
@@ -94,7 +94,7 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
   private boolean connect() {
     SimStore store = cluster.store(1 + random.nextInt(cluster.nodes().size()));
     if (store == null) return false;
-    connection = store.front().connect(new ClientConnection(cluster, this, ++era));
+    connection = store.front().connect(new ClientConnection(cluster, this, ++connectionNumber));
     reference.reconnect();
     return true;
   }
@@ -138,9 +138,9 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
     SimViolation.check(!open.isEmpty(), "generated commands were answered more than was asked: %.300s", reply);
     TestCommand command = open.remove();
     if (command.word(0).equals("SELECT") && !unread.isEmpty()) selected = Integer.parseInt(command.word(1));
-    if (!doubts) follow(command, reply);
+    if (!outcomeUnknown) follow(command, reply);
     if (!open.isEmpty()) return;
-    if (doubts) {
+    if (outcomeUnknown) {
       connection.hangUp();
       lost();
     }
@@ -155,7 +155,7 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
     if (answered) unread.removeIf(read -> read.command().equals(command) && read.database() == selected);
     boolean ends = command.word(0).equals("EXEC");
     if (outcome instanceof RequestOutcome.Unknown) {
-      doubts = true;
+      outcomeUnknown = true;
     } else if (outcome instanceof RequestOutcome.Refused || OVER_A_LIMIT.stream().anyMatch(error::startsWith)) {
       if (ends) reference.ask(DISCARD.words());
     } else if (command.word(1).startsWith(FADING.toUpperCase(Locale.ROOT))) {
@@ -202,7 +202,7 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
   }
 
   @Override
-  public boolean uses(int used) { return used == era && connection != null; }
+  public boolean uses(int used) { return used == connectionNumber && connection != null; }
 
   @Override
   public void ended() { throw new SimViolation("the server has closed the connection of generated commands"); }
@@ -210,12 +210,12 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
   @Override
   public void lost() {
     boolean waited = !open.isEmpty();
-    if (unread.isEmpty() && (doubts || waited)) {
+    if (unread.isEmpty() && (outcomeUnknown || waited)) {
       prefixes++;
       commands.usePrefix(prefix());
     }
     connection = null;
-    doubts = false;
+    outcomeUnknown = false;
     open.clear();
     queued.clear();
     if (waited) later();

@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
  */
 final class Pipelines implements SimTraffic {
   private static final int CLIENTS = FaultProfile.PIPELINE_CLIENTS;
-  /** Each has so many databases, behind that of all others. */
+  /** The databases of each client. They come after the database that other workloads share. */
   private static final int DATABASES = 7;
   /** Garbage is looked for twice a second. */
   private static final long COLLECTION_NANOS = 1_200 * SimScheduler.MILLI;

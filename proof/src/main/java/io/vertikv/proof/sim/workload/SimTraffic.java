@@ -3,7 +3,7 @@ package io.vertikv.proof.sim.workload;
 import io.vertikv.proof.check.Verdict;
 import io.vertikv.store.engine.EngineReader;
 
-/** The clients of one workload, or of several, and what they were told. */
+/** The clients of one workload, or of several, and their replies. */
 public interface SimTraffic {
   /** Writes that clients were told are done. */
   default long acknowledged() {

@@ -1,5 +1,8 @@
 package io.vertikv.proof.sim.workload;
 
+import static io.vertikv.proof.run.WireReply.items;
+import static io.vertikv.proof.run.WireReply.number;
+
 import io.vertikv.proof.check.online.OnlineWorkload;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.proof.sim.kernel.SimViolation;
@@ -24,7 +27,7 @@ import java.util.stream.Stream;
  * The first snapshot must outlast flushes, swaps and deleted ranges.
  */
 final class WholeCopy implements OnlineWorkload {
-  /** The consumer begins at one of so many turns, so that its snapshot finds data. */
+  /** The consumer begins at a turn with a chance of one in this number, so that its snapshot finds data. */
   private static final int TURNS_BEFORE_START = 10;
   /** The first snapshot is read slowly, so that ranges are deleted meanwhile. */
   private static final int TURNS_PER_PAGE = 10;
@@ -201,10 +204,6 @@ final class WholeCopy implements OnlineWorkload {
     SimViolation.check(SameReplies.size(failures) == 0, "whole copy: some changes cannot be applied: %s", failures);
     batch.clear();
   }
-
-  private static List<WireReply> items(WireReply reply) { return ((WireReply.Items) reply).values(); }
-
-  private static long number(WireReply reply) { return ((WireReply.Number) reply).value(); }
 
   @Override
   public void stop() { stopped = true; }

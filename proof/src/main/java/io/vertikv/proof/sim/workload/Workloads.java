@@ -70,13 +70,13 @@ public final class Workloads implements SimTraffic {
     start(BROADCASTS, Broadcasts::new);
     start(CLIENT_CACHES, Caches::new);
     // A store that is lost with an earlier program holds the cluster's version back for ever.
-    if (cluster.has(LOST_STORE)) whenUpgraded(this::startThoseThatRetry);
-    else startThoseThatRetry();
-    whenUpgraded(this::startThoseOfTheNewestVersion);
+    if (cluster.has(LOST_STORE)) whenUpgraded(this::startRetryingWorkloads);
+    else startRetryingWorkloads();
+    whenUpgraded(this::startNewestVersionWorkloads);
   }
 
   /** They are refused until the cluster's version allows them, which checks the refusals too. */
-  private void startThoseThatRetry() {
+  private void startRetryingWorkloads() {
     boolean upgrading = cluster.programs().present();
     boolean endsSnapshots = Stream.of(FLUSHES, RANGES, SNAPSHOTS, GENERATED_COMMANDS).anyMatch(cluster::has);
     boolean plain = !cluster.profile().swarm().focused();
@@ -91,7 +91,7 @@ public final class Workloads implements SimTraffic {
     online(RANGES, "COMMIT", _ -> new RangeWorkload(Workloads::violation, what -> note(what.label()), upgrading));
   }
 
-  private void startThoseOfTheNewestVersion() {
+  private void startNewestVersionWorkloads() {
     start(GENERATED_COMMANDS, GeneratedCommands::new);
     online(CHANGE_FEED, "RETENTION CREATE", _ -> new WholeCopy(this::note));
     start(EVICTION, BoundedCache::new);

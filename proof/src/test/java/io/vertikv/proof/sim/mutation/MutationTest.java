@@ -19,7 +19,7 @@ class MutationTest {
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   void theSimulatorNotices(Mutation mutation) {
     for (long seed = 1; seed <= SEEDS_MAX; seed++) {
-      SimResult result = SimRun.once(new SimPlan(seed, SimPlan.STEPS, mutation, false));
+      SimResult result = SimRun.once(SimPlan.of(seed, mutation));
       if (result.held()) continue;
       System.out.printf("%s: noticed by seed %d: %s%n", mutation.option(), seed,
           result.violation().lines().findFirst().orElse(""));
