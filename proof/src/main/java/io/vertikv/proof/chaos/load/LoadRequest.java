@@ -51,5 +51,11 @@ public record LoadRequest(ClientAction action, List<List<String>> commands,
 
   boolean isOpenTransaction() { return commands.getFirst().getFirst().equals("BEGIN"); }
 
+  /** It is a read-only transaction, or a single read whose reply is streamed if it is long. */
+  boolean mayReadSnapshot() {
+    List<String> first = commands.getFirst();
+    return first.equals(List.of("BEGIN", "READONLY")) || commands.size() == 1 && first.getFirst().matches("GET|LRANGE");
+  }
+
   boolean writes() { return !action.onlyReads(); }
 }

@@ -30,12 +30,14 @@ public sealed interface RequestOutcome {
 
   /** Errors that promise that nothing was done. */
   Set<String> REFUSALS = Set.of("TRYAGAIN", "BUSY", "MISCONF", "LOADING", "EXECABORT", "CONFLICT", "LOCKTIMEOUT",
-      "DEADLOCK", "IDLETIMEOUT", "TOOOLD", "NOSCRIPT");
+      "DEADLOCK", "IDLETIMEOUT", "NOSCRIPT");
+  /** A refusal only for a request that {@linkplain LoadRequest#mayReadSnapshot may read a snapshot}. */
+  String TOO_OLD = "TOOOLD";
   /**
-   * Of these, what has nothing to do with any trouble: somebody else was faster; without history readers are too old then; or the node has not heard of a
-   * script and wants its text.
+   * Refusals that need no fault: another client was faster, the node needs a script's text, or a write has ended a
+   * snapshot, as any write does below cluster version 11.
    */
-  Set<String> ORDINARY = Set.of("CONFLICT", "DEADLOCK", "TOOOLD", "NOSCRIPT");
+  Set<String> ORDINARY = Set.of("CONFLICT", "DEADLOCK", "NOSCRIPT", TOO_OLD);
   /** What promises the same without a code of its own: nodes that do not know each other yet, and a process that stood still within a script. */
   List<String> REFUSING_TEXTS = List.of("ERR some nodes of the cluster run an older program",
       "ERR Scripts can be used when all nodes of the cluster", "ERR The script was ended because it took too long");
@@ -43,7 +45,11 @@ public sealed interface RequestOutcome {
 
   static RequestOutcome of(LoadRequest request, List<io.vertikv.proof.run.WireReply> replies) {
     io.vertikv.proof.run.WireReply last = replies.getLast();
-    if (last instanceof Failure(String message)) return ofError(message);
+    for (io.vertikv.proof.run.WireReply reply : replies)
+      if (reply instanceof Failure(String message) && code(message).equals(TOO_OLD) && !request.mayReadSnapshot())
+        return new Strange(message);
+    if (last instanceof Failure(String message))
+      return code(message).equals(TOO_OLD) ? new Refused(message) : ofError(message);
     for (io.vertikv.proof.run.WireReply reply : replies)
       if (reply instanceof Failure(String message)) return new Strange("done, though a part was refused: " + message);
     if (last instanceof Items(List<io.vertikv.proof.run.WireReply> items)) {
@@ -68,10 +74,7 @@ public sealed interface RequestOutcome {
 
   /** Passes the reply on to who has asked, as an answer or as a failure. */
   static void tell(OnlineWorkload.Question question, io.vertikv.proof.run.WireReply reply) {
-    // What is too old stays so: asking again is of no use.
-    RequestOutcome fate = reply instanceof Failure(String message) && !code(message).equals("TOOOLD")
-        ? ofError(message)
-        : null;
+    RequestOutcome fate = reply instanceof Failure(String message) ? ofError(message) : null;
     if (fate instanceof Refused(String why)) question.refused().accept(why);
     if (fate instanceof Refused || fate instanceof Unknown) question.failed().accept(fate instanceof Unknown);
     else question.answered().accept(reply);

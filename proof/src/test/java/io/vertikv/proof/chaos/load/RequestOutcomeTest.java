@@ -38,6 +38,22 @@ class RequestOutcomeTest {
   }
 
   @Test
+  void onlyARequestThatMayReadASnapshotMayBeTooOld() {
+    Failure tooOld = new Failure("TOOOLD x");
+    assertInstanceOf(RequestOutcome.Refused.class, fate(open("READONLY"), new Number(1), tooOld, tooOld));
+    assertInstanceOf(RequestOutcome.Refused.class, fate(LoadRequest.get("large"), tooOld));
+    assertInstanceOf(RequestOutcome.Strange.class, fate(INCREMENT, tooOld));
+    assertInstanceOf(RequestOutcome.Strange.class, fate(TRANSACTION, OK, QUEUED, tooOld));
+    assertInstanceOf(RequestOutcome.Strange.class, fate(open("OPTIMISTIC"), OK, tooOld, new Failure("EXECABORT x")));
+    assertInstanceOf(RequestOutcome.Strange.class, RequestOutcome.ofError(tooOld.message()));
+  }
+
+  private static LoadRequest open(String kind) {
+    return LoadRequest.openTransaction(kind, new ClientAction.Get("a"), ReplyConversion::textOrNil,
+        List.of(List.of("GET", "a")));
+  }
+
+  @Test
   void unknownIsUnknown() {
     assertInstanceOf(RequestOutcome.Unknown.class, fate(INCREMENT, new Failure("UNKNOWN may have happened")));
     assertInstanceOf(RequestOutcome.Unknown.class,
