@@ -8,7 +8,7 @@ import java.util.Map;
  * same. All pairings of the two choices take their turn.
  *
  * @param splitsAll the single node has several regions, too
- * @param keepsHistory transactions may read the past: without history a write that comes later would make it {@code TOOOLD}
+ * @param keepsHistory transactions may read the past with {@code AT}, which needs {@code gc.retention}
  */
 public record SeedRange(long number, boolean splitsAll, boolean keepsHistory) {
   public static final int SEEDS = 400;

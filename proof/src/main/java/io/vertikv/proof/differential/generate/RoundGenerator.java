@@ -212,7 +212,7 @@ public final class RoundGenerator {
     TestCommand begin = commands.draw(line("BEGIN"));
     // After a split, snapshot isolation may report a conflict that the model has not. The simulator checks it.
     if (begin.has("SNAPSHOT")) return TestCommand.of("BEGIN");
-    return begin.has("READONLY") && !SeedRange.of(seed).keepsHistory() ? TestCommand.of("BEGIN") : begin;
+    return begin.has("AT") && !SeedRange.of(seed).keepsHistory() ? TestCommand.of("BEGIN") : begin;
   }
 
   /** Whoever has watched or read the key finds it absent as before, and it is not as it was. */
