@@ -26,7 +26,9 @@ final class FeaturePairs {
   FeaturePairs() {
     for (SimFeature one : SimFeature.values()) {
       single.put(one, 0L);
-      for (SimFeature other : SimFeature.values()) if (one.compareTo(other) < 0) runs.put(new Pair(one, other), 0L);
+      for (SimFeature other : SimFeature.values())
+        if (one.compareTo(other) < 0 && one.combinesWithAll() && other.combinesWithAll())
+          runs.put(new Pair(one, other), 0L);
     }
   }
 

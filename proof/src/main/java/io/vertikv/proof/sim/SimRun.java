@@ -18,6 +18,7 @@ import io.vertikv.proof.sim.kernel.SimTrace;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.ledger.ReferenceStore;
 import io.vertikv.proof.sim.ledger.RegionLedger;
+import io.vertikv.proof.sim.ledger.WatchedChanges;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
@@ -94,7 +95,10 @@ public final class SimRun {
   /** Runs the plan once, whatever comes of it. */
   public static SimResult once(SimPlan plan) {
     Queue<Throwable> logged = new ConcurrentLinkedQueue<>();
-    return SilentLog.during(logged::add, () -> new SimRun(plan, logged).run());
+    return SilentLog.during(defect -> {
+      // The consumers check what follows from it.
+      if (!WatchedChanges.isOverTheLimit(defect)) logged.add(defect);
+    }, () -> new SimRun(plan, logged).run());
   }
 
   private SimResult run() {
@@ -184,10 +188,9 @@ public final class SimRun {
     return StoredReminder.all(reference().engine()).stream().noneMatch(StoredReminder::isOfDeletedParts);
   }
 
-  /** Without a retention or a lease, nothing needs replaced versions once the snapshots have ended. */
+  /** Without a retention, nothing needs replaced versions once the snapshots have ended and the leases are dropped. */
   private boolean keepsHistory() {
-    if (!cluster.has(SimFeature.SNAPSHOTS) || cluster.has(SimFeature.RETENTION) || cluster.has(SimFeature.CHANGE_FEED))
-      return false;
+    if (!cluster.has(SimFeature.SNAPSHOTS) || cluster.has(SimFeature.RETENTION)) return false;
     for (SimNode node : cluster.living()) {
       try (EngineCursor versions = node.store().held().cursor(Family.HISTORY, KeyRange.ALL, ReadTier.DISK)) {
         if (versions.next()) return true;

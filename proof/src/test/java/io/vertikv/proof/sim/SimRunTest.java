@@ -48,7 +48,8 @@ class SimRunTest {
       "runs the earlier program", "runs the newer program", "refuses earlier programs",
       "knows of a newer cluster version", "moves to another loop its replica of", "has 1 loops", "has 4 loops",
       "returns empty under the name of", "is ready in place of", "has handed over its leaders",
-      "has checked a streamed reply", "compares a generated command", "has compared a whole copy");
+      "has checked a streamed reply", "compares a generated command", "has compared a whole copy",
+      "has lost unrecorded changes", "lowers the replicas");
 
   @Test
   void theFirstSeedsHold() throws InterruptedException { allHold(1, QUICK_SEEDS); }

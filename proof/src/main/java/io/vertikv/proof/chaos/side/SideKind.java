@@ -5,6 +5,7 @@ import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.check.online.CopyWorkload;
 import io.vertikv.proof.check.online.FilterWorkload;
 import io.vertikv.proof.check.online.JsonWorkload;
+import io.vertikv.proof.check.online.LeaseLosses;
 import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
 import io.vertikv.proof.check.range.RangeWorkload;
@@ -21,8 +22,10 @@ public enum SideKind {
   USERS((nodes, plan) -> OnlineLoad.start(nodes, plan, UserWorkload::new)),
   FILTERS((nodes, plan) -> OnlineLoad.start(nodes, plan, FilterWorkload::new)),
   JSON((nodes, plan) -> OnlineLoad.start(nodes, plan, JsonWorkload::new)),
-  COPY((nodes, plan) -> OnlineLoad.start(nodes, plan, violation -> new CopyWorkload(violation, true, true))),
-  RANGES((nodes, plan) -> OnlineLoad.start(nodes, plan, violation -> new RangeWorkload(violation, _ -> {}, false)));
+  COPY((nodes, plan) -> OnlineLoad.start(nodes, plan,
+      violation -> new CopyWorkload(violation, LeaseLosses.OF_SNAPSHOTS, true))),
+  RANGES((nodes, plan) -> OnlineLoad.start(nodes, plan,
+      violation -> new RangeWorkload(violation, _ -> {}, false, true)));
 
   public static final List<SideKind> ALL = List.of(values());
 

@@ -36,7 +36,7 @@ public final class CopyWorkload implements OnlineWorkload {
   private static final int WRITES_PER_DROP = 40;
 
   private final Consumer<String> violation;
-  private final boolean flushed;
+  private final LeaseLosses losses;
   private final boolean drops;
   private final Set<String> acknowledged = new HashSet<>();
   /** Sent, and not refused. */
@@ -60,13 +60,10 @@ public final class CopyWorkload implements OnlineWorkload {
   private long endTs;
   private int compared;
 
-  /**
-   * @param flushed others may flush or swap databases, which ends a snapshot
-   * @param drops   the lease is dropped now and then
-   */
-  public CopyWorkload(Consumer<String> violation, boolean flushed, boolean drops) {
+  /** @param drops the lease is dropped now and then */
+  public CopyWorkload(Consumer<String> violation, LeaseLosses losses, boolean drops) {
     this.violation = violation;
-    this.flushed = flushed;
+    this.losses = losses;
     this.drops = drops;
   }
 
@@ -134,12 +131,12 @@ public final class CopyWorkload implements OnlineWorkload {
     }, _ -> abandoned.add(name));
   }
 
-  /** Nothing but a drop may end the changes. */
+  /** The observer starts over only for a documented cause. */
   private Question ask(Consumer<WireReply> answered, String... command) {
     return new Question(List.of(command), reply -> {
       if (!(reply instanceof WireReply.Failure(String message))) {
         answered.accept(reply);
-      } else if (flushed && command[0].equals("SNAPSHOT") && message.startsWith("TOOOLD")
+      } else if (message.startsWith("TOOOLD") && isLost(command[0])
           || dropped == leases && message.matches("(TOOOLD|NOLEASE) .*")) {
         abandoned.add(lease());
         ts = 0;
@@ -147,6 +144,11 @@ public final class CopyWorkload implements OnlineWorkload {
         violation.accept(String.join(" ", command) + " was answered: " + message);
       }
     }, _ -> {});
+  }
+
+  private boolean isLost(String command) {
+    if (command.equals("SNAPSHOT")) return losses.endSnapshotAt(ts);
+    return command.equals("CHANGES") && losses.endChangesAfter(ts);
   }
 
   private void scanned(WireReply page) {

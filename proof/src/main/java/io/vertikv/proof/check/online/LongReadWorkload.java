@@ -30,6 +30,7 @@ public final class LongReadWorkload implements OnlineWorkload {
   private final Consumer<String> violation;
   private final Runnable checked;
   private final String filler;
+  private final boolean snapshotsMayEnd;
   private final Set<Long> inDoubt = new HashSet<>();
   private long stamps;
   private long acknowledged;
@@ -37,10 +38,15 @@ public final class LongReadWorkload implements OnlineWorkload {
   private int quickWrites;
   private long readsWanted = Long.MAX_VALUE;
 
-  /** @param checked hears of each long reply. @param replyBytesMax longer replies are streamed */
-  public LongReadWorkload(Consumer<String> violation, Runnable checked, int replyBytesMax) {
+  /**
+   * @param checked         called for each long reply
+   * @param replyBytesMax   longer replies are streamed
+   * @param snapshotsMayEnd false: TOOOLD is a violation
+   */
+  public LongReadWorkload(Consumer<String> violation, Runnable checked, int replyBytesMax, boolean snapshotsMayEnd) {
     this.violation = violation;
     this.checked = checked;
+    this.snapshotsMayEnd = snapshotsMayEnd;
     filler = "x".repeat(replyBytesMax / FIELDS);
   }
 
@@ -77,7 +83,7 @@ public final class LongReadWorkload implements OnlineWorkload {
 
   private void check(WireReply reply, long least) {
     if (reply instanceof WireReply.Failure(String message)) {
-      if (!message.startsWith("TOOOLD")) violation.accept("a long read was answered: " + message);
+      if (!snapshotsMayEnd || !message.startsWith("TOOOLD")) violation.accept("a long read was answered: " + message);
       return;
     }
     List<String> flat = flat(reply);

@@ -47,7 +47,7 @@ public final class SnapshotWorkload implements OnlineWorkload {
   }
 
   private final Consumer<String> violation;
-  private final boolean survives;
+  private final boolean mayEnd;
   private final Group deleted = new Group(true, DELETED);
   private final List<Group> groups = List.of(new Group(false, "snapshot:a", "snapshot:b", "snapshot:c"),
       new Group(false, "snapshot:d", "snapshot:e", "snapshot:f"), new Group(true, "a:snapshot", "z:snapshot"), deleted);
@@ -57,10 +57,10 @@ public final class SnapshotWorkload implements OnlineWorkload {
   private long reads;
   private long tooOld;
 
-  /** @param survives nothing happens that may end a snapshot, so TOOOLD is a violation */
-  public SnapshotWorkload(Consumer<String> violation, boolean survives) {
+  /** @param mayEnd false: nothing happens that may end a snapshot, so TOOOLD is a violation */
+  public SnapshotWorkload(Consumer<String> violation, boolean mayEnd) {
     this.violation = violation;
-    this.survives = survives;
+    this.mayEnd = mayEnd;
   }
 
   @Override
@@ -104,7 +104,7 @@ public final class SnapshotWorkload implements OnlineWorkload {
 
   private void read(Reading reading, Group group, WireReply reply) {
     if (reply instanceof WireReply.Failure(String message)) {
-      if (survives || !message.startsWith("TOOOLD"))
+      if (!mayEnd || !message.startsWith("TOOOLD"))
         violation.accept("a snapshot's read of " + group.keys + " was answered: " + message);
       reading.readsLeft = 0;
       tooOld++;

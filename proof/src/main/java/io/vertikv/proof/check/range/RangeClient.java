@@ -19,7 +19,8 @@ final class RangeClient {
       "BEGIN SNAPSHOT RAW", "BEGIN SNAPSHOT RAW", "BEGIN SNAPSHOT RAW", "BEGIN READONLY", "BEGIN READONLY RAW");
 
   /** @param excused the errors, besides those of a node in trouble, that mean that nothing was done */
-  record Reports(Consumer<String> violation, Consumer<RangeTally> tally, Predicate<String> excused) {}
+  record Reports(Consumer<String> violation, Consumer<RangeTally> tally, Predicate<String> excused,
+      boolean snapshotsMayEnd) {}
 
   private enum Phase { SINGLE, BEGIN, OPEN, ROLLBACK, OVER }
 
@@ -167,8 +168,8 @@ final class RangeClient {
   private void end(Ending ending) {
     phase = Phase.OVER;
     committed = ending == Ending.COMMITTED;
-    boolean snapshot = begin.contains("SNAPSHOT") || begin.contains("READONLY");
-    round.add(new RangeTransaction(snapshot, List.copyOf(steps), ending, began, started, committing, round.now()));
+    round.add(
+        new RangeTransaction(readsSnapshot(), List.copyOf(steps), ending, began, started, committing, round.now()));
     if (steps.stream().noneMatch(RangeStep.Page.class::isInstance) || begin.isEmpty()) return;
     reports.tally().accept(switch (ending) {
       case COMMITTED -> RangeTally.COMMITTED;
@@ -177,10 +178,13 @@ final class RangeClient {
     });
   }
 
+  private boolean readsSnapshot() { return begin.contains("SNAPSHOT") || begin.contains("READONLY"); }
+
   private Question ask(List<String> words, Consumer<WireReply> done, Consumer<Boolean> failed) {
     return new Question(words, reply -> {
       if (reply instanceof WireReply.Failure(String message)) {
-        if (!reports.excused().test(message)) reports.violation().accept(words + " was answered: " + message);
+        boolean ended = message.startsWith("TOOOLD") && readsSnapshot() && reports.snapshotsMayEnd();
+        if (!ended && !reports.excused().test(message)) reports.violation().accept(words + " was answered: " + message);
         failed.accept(false);
         return;
       }

@@ -31,12 +31,14 @@ public final class RangeWorkload implements OnlineWorkload {
   private boolean stopped;
 
   /**
-   * @param counted   hears of each thing that the summary counts
-   * @param upgrading some nodes may refuse the commands, because the cluster version is too low
+   * @param counted         called for each thing that the summary counts
+   * @param upgrading       some nodes may refuse the commands, because the cluster version is too low
+   * @param snapshotsMayEnd a transaction that reads a snapshot may get TOOOLD
    */
-  public RangeWorkload(Consumer<String> violation, Consumer<RangeTally> counted, boolean upgrading) {
+  public RangeWorkload(Consumer<String> violation, Consumer<RangeTally> counted, boolean upgrading,
+      boolean snapshotsMayEnd) {
     reports = new RangeClient.Reports(violation, counted.andThen(what -> counts.merge(what, 1L, Long::sum)),
-        error -> error.startsWith("TOOOLD") || upgrading && isTooEarly(error));
+        error -> upgrading && isTooEarly(error), snapshotsMayEnd);
   }
 
   private static boolean isTooEarly(String error) {

@@ -70,6 +70,11 @@ public final class IsolatedCommands {
     return LINES.stream().map(CommandLine::name).toList();
   }
 
+  /** Whether commands give this Unix time as a deadline. No TTL of less than 70 years reaches it. */
+  public static boolean isDrawnMoment(long time, long unitsPerSecond) {
+    return time % unitsPerSecond == 0 && WordGenerator.COMING_SECONDS.contains(time / unitsPerSecond);
+  }
+
   /** All keys begin with this from here on. */
   public void usePrefix(String prefix) {
     isolated.prefix(prefix);

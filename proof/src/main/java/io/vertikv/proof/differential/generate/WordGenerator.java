@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  * commands meet each other's work; a key's first letter says what it mostly holds.
  */
 final class WordGenerator {
+  /** The Unix times that commands give as deadlines. */
+  static final List<Long> COMING_SECONDS = List.of(4_000_000_000L, 4_001_000_000L, 4_002_000_000L, 4_003_000_000L,
+      4_004_000_000L);
   private static final String TYPES = "shltzxgp";
   private static final List<String> PLACES = List.of("%s1", "%s2", "{a}%s", "{b}%s");
   /** What SORT looks up for the elements 1, 2 and 3. */
@@ -328,7 +331,7 @@ final class WordGenerator {
 
   private String comingMoment(long perSecond) {
     if (chance(0.1)) return oneOf("0", "-1", "x", "9223372036854775807");
-    return Long.toString((4_000_000_000L + random.nextInt(5) * 1_000_000L) * perSecond);
+    return Long.toString(COMING_SECONDS.get(random.nextInt(COMING_SECONDS.size())) * perSecond);
   }
 
   private static String libraries(List<String> names) {

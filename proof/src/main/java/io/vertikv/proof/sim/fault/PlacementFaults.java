@@ -68,7 +68,7 @@ public final class PlacementFaults {
     if (chance(profile.joins())) up.forEach(node -> join(node, anyStore()));
     if (chance(profile.commands())) {
       ClusterCommand command = command(anyStore());
-      up.forEach(node -> node.store().placement().propose(command));
+      up.forEach(node -> node.store().placement().propose(command, () -> cluster.acts(SimFeature.DRAINS)));
     }
     if (!up.isEmpty() && random.nextInt(LOOKS_BEFORE_ID) == 0) askForId(up.get(random.nextInt(up.size())).store());
     if (!up.isEmpty() && random.nextInt(LOOKS_BEFORE_TRANSFER) == 0)

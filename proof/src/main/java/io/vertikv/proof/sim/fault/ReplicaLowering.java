@@ -7,10 +7,10 @@ import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.ledger.RegionLedger;
-import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.node.PlacementLoop;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.store.version.Feature;
 import java.util.HashSet;
@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
- * In half of the runs in which placement alone moves replicas, without a rule or an upgrade:
+ * Acts only in runs in which placement alone moves replicas, without a rule or an upgrade:
  * an operator who raises the setting {@code replicas} to four, lowers it to three, and sometimes undoes that in time.
  * A region that had four voters must keep them until the delay has passed in true time, whoever leads placement. That it
  * has three in the end is checked by {@code ReplicaCount}.
@@ -55,8 +55,7 @@ public final class ReplicaLowering {
     delayNanos = (long) (DELAY_SHARE_MIN * delayMillis * SimScheduler.MILLI / PlacementLoop.SPEED);
     boolean possible = cluster.profile().placement().alone() && cluster.rule().isEmpty()
         && !cluster.programs().present();
-    boolean drawn = cluster.mutation() == Mutation.NONE && random.nextBoolean();
-    if (possible && (drawn || cluster.mutation() == Mutation.REPLICAS_NOT_HELD)) later();
+    if (possible && cluster.has(SimFeature.REPLICA_LOWERING)) later();
   }
 
   /** From here on the operator only lowers the number. */
@@ -114,6 +113,7 @@ public final class ReplicaLowering {
     if (loweredNanos == NEVER || isWithinDelay() && newestVersion != loweredVersion) {
       cluster.trace().note(leader.id(), loweredNanos == NEVER ? "lowers the replicas" : "lowers the replicas again",
           guarded.size(), 0);
+      cluster.acts(SimFeature.REPLICA_LOWERING);
       loweredNanos = cluster.time().nowNanos();
       loweredVersion = newestVersion;
     }

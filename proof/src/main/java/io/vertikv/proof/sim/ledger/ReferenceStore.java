@@ -1,6 +1,7 @@
 package io.vertikv.proof.sim.ledger;
 
 import io.vertikv.placement.tso.TimestampSource;
+import io.vertikv.proof.check.online.LeaseLosses;
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.raft.log.EntryKind;
@@ -30,11 +31,13 @@ import io.vertikv.txn.region.cache.CacheBudget;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.execute.WorkBudget;
 import io.vertikv.txn.region.replica.RegionHost;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -48,7 +51,7 @@ public final class ReferenceStore {
   private final Loop idle;
   private final TimestampSource timestamps;
   private final RegionConfig config;
-  private final ChangeFormat format;
+  private final WatchedChanges format;
   private final Map<Long, Copy> copies = new TreeMap<>();
   private final Map<Long, Copy> merged = new TreeMap<>();
   private final Set<SharedSettings> settings = new HashSet<>(Set.of(SharedSettings.NONE));
@@ -87,7 +90,7 @@ public final class ReferenceStore {
     this.idle = idle;
     this.timestamps = timestamps;
     this.config = config;
-    this.format = format;
+    this.format = new WatchedChanges(format);
     EngineBatch batch = new EngineBatch();
     RegionRecord all = new RegionRecord(KeyRange.ALL, RegionEpoch.FIRST);
     all.put(StoreGroups.FIRST_REGION, batch);
@@ -108,7 +111,9 @@ public final class ReferenceStore {
     RegionRecord before = copy.record;
     copy.record = RegionRecord.read(engine, region).orElseThrow();
     copy.look();
-    settings.add(AppliedState.read(engine, region, ReadTier.DISK).settings);
+    AppliedState state = AppliedState.read(engine, region, ReadTier.DISK);
+    settings.add(state.settings);
+    format.applied(state.commitTs);
     return before.range().equals(copy.record.range()) ? List.of() : born();
   }
 
@@ -141,6 +146,15 @@ public final class ReferenceStore {
   }
 
   // ---- what all have agreed on
+
+  public LeaseLosses losses() { return format; }
+
+  /** The name of a lease that some region has. */
+  public Optional<String> anyLease() {
+    return copies.keySet().stream()
+        .flatMap(region -> AppliedState.read(engine, region, ReadTier.DISK).leases.all().stream())
+        .map(lease -> new String(lease.name().array(), StandardCharsets.ISO_8859_1)).findFirst();
+  }
 
   /** What a region's replicas begin with: everything up to here is its parent's. */
   long base(long region) {

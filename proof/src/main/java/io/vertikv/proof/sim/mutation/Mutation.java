@@ -31,6 +31,7 @@ import static io.vertikv.proof.sim.profile.SimFeature.PREDICATES;
 import static io.vertikv.proof.sim.profile.SimFeature.QUEUES;
 import static io.vertikv.proof.sim.profile.SimFeature.REGIONS;
 import static io.vertikv.proof.sim.profile.SimFeature.REORDERING;
+import static io.vertikv.proof.sim.profile.SimFeature.REPLICA_LOWERING;
 import static io.vertikv.proof.sim.profile.SimFeature.REPLICA_MOVES;
 import static io.vertikv.proof.sim.profile.SimFeature.SLOW_DISKS;
 import static io.vertikv.proof.sim.profile.SimFeature.STORED_CONFIG;
@@ -524,7 +525,7 @@ public enum Mutation {
     }
   },
   /** A lower number of replicas deletes copies at once. */
-  REPLICAS_NOT_HELD(PLACEMENT) {
+  REPLICAS_NOT_HELD(REPLICA_LOWERING) {
     @Override
     public long removalDelayMillis(long millis) { return 0; }
   },

@@ -370,6 +370,6 @@ public final class SimCluster implements MutatedReplica.Finder {
   /** With short records, so that many commits have several. */
   static ChangeFormat changeFormat(FaultProfile profile) {
     long stagedBytes = RedisChanges.Limits.of(profile.region()).staged();
-    return RedisChanges.format(new RedisChanges.Limits(256, stagedBytes, Long.MAX_VALUE));
+    return RedisChanges.format(new RedisChanges.Limits(256, stagedBytes, profile.changeBytesMax()));
   }
 }

@@ -58,7 +58,7 @@ public final class SimPlacement {
       String kind = step.getClass().getSimpleName();
       if (done && kind.equals("AddLearner")) store.acts(SimFeature.REPLICA_MOVES);
       // A voter that leaves by a joint change becomes a learner first.
-      if (done && kind.equals("EnterJoint")) store.acts(SimFeature.DEMOTIONS);
+      if (done && kind.equals("EnterJoint") && store.has(SimFeature.DEMOTIONS)) store.acts(SimFeature.DEMOTIONS);
       store.trace((done ? "obeys placement: " : "cannot obey placement: ") + kind, id(), 0);
       return doing;
     }
@@ -93,9 +93,14 @@ public final class SimPlacement {
 
   /** What an operator wants on record; heard where the placement group is led. */
   public void propose(ClusterCommand command) {
+    propose(command, () -> {});
+  }
+
+  /** @param decided runs if the command is committed and accepted */
+  public void propose(ClusterCommand command, Runnable decided) {
     if (host.leads()) host.propose(command, outcome -> {
       String said = outcome.getClass().getSimpleName();
-      if (said.equals("Decided")) cluster.acts(SimFeature.DRAINS);
+      if (said.equals("Decided")) decided.run();
       store.trace("an operator is told " + said, 0, 0);
     });
   }

@@ -165,6 +165,8 @@ public final class SimStore {
 
   void acts(SimFeature feature) { cluster.acts(feature); }
 
+  boolean has(SimFeature feature) { return cluster.has(feature); }
+
   public void trace(String what, long first, long second) { cluster.trace().note(node.id(), what, first, second); }
 
   /** Work off the loop that ends with the incarnation. */

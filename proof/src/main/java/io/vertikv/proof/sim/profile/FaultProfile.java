@@ -67,6 +67,7 @@ public final class FaultProfile {
   public static final int DATABASES = 32;
   /** A page of changes or of a snapshot has a fixed size, which a server's limit on outcomes far exceeds. */
   private static final int PAGE_BYTES_MAX = 8 << 20;
+  private static final int SMALL_CHANGE_BYTES_MAX = 200;
   private static final int HEARTBEAT_MILLIS = 20;
   private static final int DRIFT_PERMILLE = 100;
   private static final int IMPATIENT_MILLIS = 500;
@@ -232,9 +233,31 @@ public final class FaultProfile {
 
   /** The greatest age, since clocks are set by minutes. Where snapshots may end, some stores have little room for them. */
   public CleaningConfig cleaning() {
-    long historyBytesMax = has(SNAPSHOTS) && !swarm.snapshotsSurvive() && oneIn("little history", 2) ? 2_000 : 0;
-    return new CleaningConfig(0, 1_000, TimeUnit.DAYS.toMillis(7), historyBytesMax, 20, 10);
+    return new CleaningConfig(0, 1_000, TimeUnit.DAYS.toMillis(7), keepsLittleHistory() ? 2_000 : 0, 20, 10);
   }
+
+  private boolean keepsLittleHistory() {
+    return has(SNAPSHOTS) && !swarm.snapshotsSurvive() && oneIn("little history", 2);
+  }
+
+  /** The run has a fault or setting that may end the snapshot of a transaction or of a streamed reply. */
+  public boolean snapshotsMayEnd() {
+    return swarm.endsSnapshots() || keepsLittleHistory();
+  }
+
+  /** The memory for recording one key's changes. Some runs have so little that commits go unrecorded. */
+  public long changeBytesMax() {
+    return !swarm.focused() && oneIn("little memory for changes", 4) ? SMALL_CHANGE_BYTES_MAX : region.workBytesMax();
+  }
+
+  /** No reply of at most this size is refused as too long. */
+  public int replyBytesMax() {
+    return limitsReplies() ? REPLY_BYTES_MAX : outcomeBytesMax();
+  }
+
+  private boolean limitsReplies() { return has(PIPELINES) || has(LONG_REPLIES); }
+
+  private int outcomeBytesMax() { return has(CHANGE_FEED) ? PAGE_BYTES_MAX : 1 << 16; }
 
   /** The chance that a client's connection breaks while it waits for an answer. */
   public double reset() {
@@ -262,7 +285,7 @@ public final class FaultProfile {
     RespConfig d = RespConfig.defaults();
     RespConfig usual = new RespConfig(d.host(), d.port(), d.backlog(), DATABASES, d.password(), d.idleSeconds(),
         d.drainMillis(), d.slowMicros(), d.limits());
-    if (!has(PIPELINES) && !has(LONG_REPLIES)) return usual;
+    if (!limitsReplies()) return usual;
     RespConfig.Limits l = usual.limits();
     return usual.withLimits(new RespConfig.Limits(l.connectionsMax(), l.bulkBytesMax(), l.argumentsMax(),
         l.inlineBytesMax(), l.requestBytesMax(), l.blockBytesMax(), l.outstandingMax(), l.inputBytesMax(),
@@ -273,8 +296,7 @@ public final class FaultProfile {
     RandomGenerator draw = random.of("route");
     return new RouteConfig(requestIds, (100 + draw.nextInt(2_000)) * SimScheduler.MILLI,
         (100 + draw.nextInt(2_000)) * SimScheduler.MILLI, 1 + draw.nextInt(20),
-        new RouteConfig.Limits(2 + draw.nextInt(100), 1 << 20, 1 + draw.nextInt(2_000), 1 << 16,
-            has(CHANGE_FEED) ? PAGE_BYTES_MAX : 1 << 16,
+        new RouteConfig.Limits(2 + draw.nextInt(100), 1 << 20, 1 + draw.nextInt(2_000), 1 << 16, outcomeBytesMax(),
             2 + draw.nextInt(100), 1 << 20, Math.max(stores - 1, 1 + draw.nextInt(10))));
   }
 

@@ -19,6 +19,8 @@ public enum SimFeature {
   UPGRADE(Kind.CLUSTER, 45, PLACEMENT),
   GATEWAY(Kind.CLUSTER, 40, PLACEMENT, FRONT_END),
   PLACEMENT_RULE(Kind.CLUSTER, 35, PLACEMENT),
+  /** An operator raises and lowers the number of replicas. */
+  REPLICA_LOWERING(Kind.CLUSTER, 50, PLACEMENT),
   RETENTION(Kind.CLUSTER, 50),
 
   /** Requests that bypass the front end, and are duplicated and reordered. Every run without a front end has them. */
@@ -108,6 +110,11 @@ public enum SimFeature {
   }
 
   public Kind kind() { return kind; }
+
+  /** False: it cannot act beside some other features, so the report counts its seeds, but not its pairs. */
+  public boolean combinesWithAll() {
+    return this != REPLICA_LOWERING;
+  }
 
   int percent() { return percent; }
 

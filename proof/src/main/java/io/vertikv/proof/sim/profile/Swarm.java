@@ -14,10 +14,9 @@ import java.util.random.RandomGenerator;
 public final class Swarm {
   /** One in this many runs with eviction may evict any key; one in this many with snapshots must keep them all. */
   private static final int RUNS_PER_VARIANT = 4;
-  /** These end snapshots, or keep a store from hearing of them. */
+  /** The documented causes of TOOOLD: an unreachable node, SWAPDB, and an old cluster version. */
   private static final Set<SimFeature> END_SNAPSHOTS = Set.of(SimFeature.PARTITIONS, SimFeature.PAUSES,
-      SimFeature.MESSAGE_LOSS, SimFeature.SLOW_NETWORK, SimFeature.STORMS, SimFeature.FLUSHES,
-      SimFeature.LIBRARIES, SimFeature.PLACEMENT);
+      SimFeature.MESSAGE_LOSS, SimFeature.SLOW_NETWORK, SimFeature.STORMS, SimFeature.FLUSHES, SimFeature.UPGRADE);
 
   private final SimRandom random;
   private final Set<SimFeature> forced = EnumSet.noneOf(SimFeature.class);
@@ -43,9 +42,12 @@ public final class Swarm {
     absent.addAll(without);
     absent.addAll(focus.without());
     draw(absent);
-    snapshotsSurvive = focus == Focus.SNAPSHOTS || !focused && isVariant(SimFeature.SNAPSHOTS);
+    snapshotsSurvive = focus == Focus.SNAPSHOTS
+        || !focused && Collections.disjoint(forced, END_SNAPSHOTS) && isVariant(SimFeature.SNAPSHOTS);
     // During an upgrade the cache may never begin.
-    cacheIsAlone = focused ? has(SimFeature.EVICTION) : isVariant(SimFeature.EVICTION) && !has(SimFeature.UPGRADE);
+    cacheIsAlone = focused
+        ? has(SimFeature.EVICTION)
+        : forced.isEmpty() && isVariant(SimFeature.EVICTION) && !has(SimFeature.UPGRADE);
     if (snapshotsSurvive) absent.addAll(END_SNAPSHOTS);
     for (SimFeature each : SimFeature.values()) {
       boolean writes = each.kind() == SimFeature.Kind.HISTORY || each.kind() == SimFeature.Kind.WORKLOAD;
@@ -73,8 +75,7 @@ public final class Swarm {
   }
 
   private boolean isVariant(SimFeature feature) {
-    return has(feature) && forced.isEmpty()
-        && random.of("variant of " + feature.option()).nextInt(RUNS_PER_VARIANT) == 0;
+    return has(feature) && random.of("variant of " + feature.option()).nextInt(RUNS_PER_VARIANT) == 0;
   }
 
   public boolean has(SimFeature feature) { return present.contains(feature); }
@@ -86,10 +87,12 @@ public final class Swarm {
     return focused;
   }
 
-  /** No fault or setting of this run may end a snapshot. */
-  public boolean snapshotsSurvive() {
+  /** The run was drawn without the faults and settings that may end a snapshot. */
+  boolean snapshotsSurvive() {
     return snapshotsSurvive;
   }
+
+  boolean endsSnapshots() { return !Collections.disjoint(present, END_SNAPSHOTS); }
 
   /** Only the workload of eviction writes, so the policy may evict any key, and the size is checked closely. */
   public boolean cacheIsAlone() {

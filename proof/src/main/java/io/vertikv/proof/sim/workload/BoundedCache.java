@@ -90,6 +90,8 @@ final class BoundedCache implements SimTraffic {
 
   @Override
   public void check() {
+    SimViolation.check(exceeded || !cluster.trace().counts().containsKey(ClientConnection.OOM_NOTE),
+        "a client got OOM, though the data has never exceeded %s", limit);
     if (isOver() && !alone && cluster.sizeLimit().equals(limit) && hasEvictedEnough())
       cluster.limitSize(new SizeLimit(RAISED_BYTES, limit.policy()));
     if (entries == cluster.ledger().reference().appliedEntries()) return;
@@ -213,7 +215,8 @@ final class BoundedCache implements SimTraffic {
     private SimConnection connection;
     private int era;
     private int awaited;
-    private boolean onlyReads;
+    /** The name of the first one that was sent. */
+    private String command;
 
     void later() {
       cluster.time().after(random.nextLong(cluster.profile().restMillis * SimScheduler.MILLI), this::ask);
@@ -228,7 +231,7 @@ final class BoundedCache implements SimTraffic {
         return;
       }
       List<String> commands = next();
-      onlyReads = commands.getFirst().startsWith("MGET");
+      command = commands.getFirst().split(" ", 2)[0];
       awaited = commands.size();
       asking++;
       connection.ask(RespClients.encode(commands.stream().map(each -> List.of(each.split(" "))).toList()));
@@ -236,11 +239,14 @@ final class BoundedCache implements SimTraffic {
 
     @Override
     public void heard(WireReply reply) {
-      limited |= reply.equals(ClientConnection.OOM);
+      boolean full = reply.equals(ClientConnection.OOM);
+      SimViolation.check(!full || grows && !command.matches("MGET|RAW.SET"), "%s got OOM with %s bytes and %s", command,
+          bytes, limit);
+      limited |= full;
       if (--awaited > 0) return;
       if (reply instanceof WireReply.Failure(String message))
         cluster.trace().note(0, "refuses, " + message.split(" ", 2)[0], 0, 0);
-      else if (onlyReads) reads++;
+      else if (command.equals("MGET")) reads++;
       else acknowledged++;
       asking--;
       later();

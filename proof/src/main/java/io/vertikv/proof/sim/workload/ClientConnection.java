@@ -22,6 +22,8 @@ final class ClientConnection implements SimConnection.Peer {
 
   /** What a client gets in place of {@code -OOM}. */
   static final WireReply OOM = new WireReply.Failure("TRYAGAIN maxmemory is exceeded");
+  /** In the trace, where {@link BoundedCache} checks that the limit was exceeded. */
+  static final String OOM_NOTE = "refuses, OOM";
 
   private final SimCluster cluster;
   private final Client client;
@@ -46,7 +48,7 @@ final class ClientConnection implements SimConnection.Peer {
     boolean full = reply instanceof WireReply.Failure(String message) && message.startsWith("OOM ");
     if (!full || !cluster.has(SimFeature.EVICTION)) return reply;
     cluster.acts(SimFeature.EVICTION);
-    cluster.trace().note(0, "refuses, OOM", 0, 0);
+    cluster.trace().note(0, OOM_NOTE, 0, 0);
     return OOM;
   }
 

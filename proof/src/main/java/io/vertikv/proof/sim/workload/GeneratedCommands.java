@@ -14,10 +14,13 @@ import io.vertikv.proof.sim.profile.SimFeature;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Queue;
+import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 
 /**
  * One client sends pipelines from the differential test's generator. A {@link PlainServer} repeats each command that the
@@ -32,9 +35,14 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
   private static final int TTL_MILLIS_MAX = 300;
   /** Its TTLs end during the run, at moments that the reference cannot know. {@link WholeCopy} checks the result. */
   private static final String FADING = "fading:";
-  /** The cluster's limits are lower than those of the reference. */
-  private static final List<String> OVER_A_LIMIT = List.of("ERR the reply would be too long",
-      "ERR the command would write or hold");
+  /** Refusals that faults and other clients cause. The reference must give any other error too. */
+  private static final Pattern REFUSED = Pattern.compile("(TRYAGAIN|BUSY|LOCKTIMEOUT|MISCONF|LOADING)\\b");
+  private static final String EXEC_REFUSED = "EXECABORT Transaction discarded because of: ";
+  /** These two limits are lower in the cluster than in the reference. */
+  private static final String TOO_LONG = "ERR the reply would be too long";
+  private static final String TOO_LARGE = "ERR the command would write or hold";
+  /** At most, in RESP or between nodes. */
+  private static final int FRAMING_BYTES = 16;
   private static final TestCommand DISCARD = TestCommand.of("DISCARD");
 
   private record Read(int database, TestCommand command) {}
@@ -52,6 +60,9 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
   /** During an audit. */
   private int selected;
   private boolean outcomeUnknown;
+  private boolean inBlock;
+  /** The cluster has refused a command of the open block, which the reference has not seen. */
+  private boolean spoiled;
   /** What the audit has yet to read; the client writes nothing meanwhile. */
   private final List<Read> unread = new ArrayList<>();
   private boolean auditsLast;
@@ -150,20 +161,54 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
 
   private void follow(TestCommand command, WireReply reply) {
     String error = reply instanceof WireReply.Failure(String message) ? message : "";
-    RequestOutcome outcome = RequestOutcome.ofError(error);
-    boolean answered = !(outcome instanceof RequestOutcome.Refused || outcome instanceof RequestOutcome.Unknown);
-    if (answered) unread.removeIf(read -> read.command().equals(command) && read.database() == selected);
     boolean ends = command.word(0).equals("EXEC");
-    if (outcome instanceof RequestOutcome.Unknown) {
+    boolean unknown = error.startsWith(RequestOutcome.UNKNOWN);
+    boolean refused = isRefusal(error) || ends && spoiled && error.startsWith("EXECABORT");
+    boolean audits = !unread.isEmpty();
+    if (!unknown && !refused) unread.removeIf(read -> read.command().equals(command) && read.database() == selected);
+    SimViolation.check(!(ends && spoiled) || refused, "a block with a refused command was answered %.300s", reply);
+    if (unknown) {
       outcomeUnknown = true;
-    } else if (outcome instanceof RequestOutcome.Refused || OVER_A_LIMIT.stream().anyMatch(error::startsWith)) {
+    } else if (refused || !audits && error.startsWith(TOO_LARGE)) {
+      spoiled |= inBlock;
       if (ends) reference.ask(DISCARD.words());
+    } else if (error.startsWith(TOO_LONG)) {
+      WireReply expected = reference.ask(command.words());
+      SimViolation.check(bytesAtMost(expected) > cluster.profile().replyBytesMax(),
+          "%.500s was answered %s, and by a plain server %.1500s", command, error, expected);
+      // The reference may have written what the cluster has refused, so the client goes on with other keys.
+      outcomeUnknown = !audits;
     } else if (command.word(1).startsWith(FADING.toUpperCase(Locale.ROOT))) {
       SimViolation.check(error.isEmpty(), "%s was answered: %s", command, error);
     } else {
       compare(command, reply);
     }
-    if (ends || command.equals(DISCARD)) queued.clear();
+    inBlock |= command.word(0).equals("MULTI") && error.isEmpty();
+    if (ends || command.equals(DISCARD)) endBlock();
+  }
+
+  private boolean isRefusal(String error) {
+    if (error.startsWith(EXEC_REFUSED)) {
+      String cause = error.substring(EXEC_REFUSED.length());
+      return isRefusal(cause) || isRefusal("ERR " + cause)
+          || cause.startsWith("OOM ") && cluster.has(SimFeature.EVICTION);
+    }
+    return REFUSED.matcher(error).lookingAt() || RequestOutcome.REFUSING_TEXTS.stream().anyMatch(error::startsWith);
+  }
+
+  private static long bytesAtMost(WireReply reply) {
+    return FRAMING_BYTES + switch (reply) {
+      case WireReply.Items(List<WireReply> items) -> items.stream().mapToLong(GeneratedCommands::bytesAtMost).sum();
+      case WireReply.Text(String text) -> text.length();
+      case WireReply.Failure(String message) -> message.length();
+      case WireReply.Number _, WireReply.Nil _ -> Long.BYTES;
+    };
+  }
+
+  private void endBlock() {
+    queued.clear();
+    inBlock = false;
+    spoiled = false;
   }
 
   private void compare(TestCommand command, WireReply reply) {
@@ -176,6 +221,28 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
         expectAlike(queued.get(i), ((WireReply.Items) reply).values().get(i), replies.get(i));
     } else {
       expectAlike(command, reply, expected);
+      if (!inBlock && command.word(0).matches("[SZ]RANDMEMBER|HRANDFIELD")) expectMembers(command, reply);
+    }
+  }
+
+  /** What the cluster has drawn must exist with the value that it gave, and only a negative count allows repeats. */
+  private void expectMembers(TestCommand command, WireReply reply) {
+    if (reply instanceof WireReply.Failure || reply instanceof WireReply.Nil) return;
+    List<WireReply> drawn = reply instanceof WireReply.Items(List<WireReply> items) ? items : List.of(reply);
+    String lookup = command.word(0).startsWith("S") ? "SISMEMBER" : command.word(0).startsWith("H") ? "HGET" : "ZSCORE";
+    boolean withValues = command.word(3).startsWith("WITH");
+    Set<String> seen = new HashSet<>();
+    for (int i = 0; i < drawn.size(); i += withValues ? 2 : 1) {
+      String member = WireReply.text(drawn.get(i));
+      boolean repeated = !seen.add(member);
+      SimViolation.check(!repeated || command.word(2).startsWith("-"), "%.500s has drawn %.300s twice", command, member);
+      if (repeated && !withValues) continue;
+      WireReply found = reference.ask(List.of(lookup, command.words().get(1), member));
+      boolean right = withValues
+          ? found.equals(drawn.get(i + 1))
+          : found instanceof WireReply.Text || found.equals(new WireReply.Number(1));
+      SimViolation.check(right, "%.500s was answered %.1500s, but %s of %.300s is %.300s", command, reply, lookup,
+          member, found);
     }
   }
 
@@ -217,7 +284,7 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
     connection = null;
     outcomeUnknown = false;
     open.clear();
-    queued.clear();
+    endBlock();
     if (waited) later();
   }
 

@@ -298,6 +298,10 @@ final class RespClients implements SimTraffic {
           invocation.ok(answer);
         }
         case RequestOutcome.Refused no -> {
+          // No reply to these clients is long enough to be streamed.
+          SimViolation.check(!no.why().startsWith(RequestOutcome.TOO_OLD)
+              || asked.commands().size() > 1 && cluster.profile().snapshotsMayEnd(), "%s was answered: %s",
+              asked.commands(), no.why());
           cluster.trace().note(home, "refuses, " + no.why().split(" ", 2)[0], number, era);
           invocation.failed();
         }

@@ -29,6 +29,9 @@ import java.util.random.RandomGenerator;
  * whose fate is open only if it has an id, by which the region knows it again. What each was told goes into a history.
  */
 final class SimClients implements SimTraffic {
+  /** These lock whole regions: for a flush or SWAPDB, for FUNCTION LOAD, and for KEYS or SCAN in a block. */
+  private static final List<SimFeature> CLOSE_REGIONS = List.of(SimFeature.FLUSHES, SimFeature.LIBRARIES,
+      SimFeature.GENERATED_COMMANDS);
   private static final int CLIENTS = 6;
   private static final int CLIENTS_BESIDE_OTHERS = 2;
   private static final int PATIENCE_MILLIS = 300;
@@ -238,8 +241,8 @@ final class SimClients implements SimTraffic {
           case RegionFailure.EpochNotMatch moved -> back(() -> refused(0));
           case RegionFailure.SeveralRegions several ->
             throw new SimViolation("an operation of one key met two regions");
-          // A flush of another client closes the whole region.
-          case RegionFailure.LockTimeout _ when profile.front() -> back(() -> refused(store.id()));
+          case RegionFailure.LockTimeout _ when CLOSE_REGIONS.stream().anyMatch(profile::has) ->
+            back(() -> refused(store.id()));
           case RegionFailure.Conflict _, RegionFailure.LockTimeout _, RegionFailure.Deadlock _,
               RegionFailure.IdleTimeout _ ->
             throw new SimViolation("nobody has opened a transaction");

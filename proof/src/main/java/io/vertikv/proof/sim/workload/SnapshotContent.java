@@ -74,7 +74,7 @@ final class SnapshotContent {
         members.stream().map(each -> text(each.member()) + " at " + each.score());
       case RdbValue.Hash(List<byte[]> flat) -> fields(flat, Collections.nCopies(flat.size() / 2, 0L));
       case RdbValue.ExpiringHash(List<byte[]> flat, List<Long> deadlines) -> fields(flat, deadlines);
-      case RdbValue.StreamOf(StreamValue stream) -> stream(stream);
+      case RdbValue.StreamOf(StreamValue stream) -> stream(stream, true);
       case RdbValue.OfModule(ModuleId id, byte[] body) -> Stream.of(id + " " + text(body));
       case RdbValue.ModulePiece(ModuleId id, byte[] bytes) -> Stream.of(id + " " + text(bytes));
     };
@@ -86,7 +86,7 @@ final class SnapshotContent {
   }
 
   /** As in {@code vertikv compare}, without {@code entries-read} and the times at which consumers were seen. */
-  private static Stream<String> stream(StreamValue stream) {
+  static Stream<String> stream(StreamValue stream, boolean withDeliveryTimes) {
     List<String> all = new ArrayList<>();
     all.add("last %s, deleted %s, added %d".formatted(stream.lastId(), stream.maxDeletedId(), stream.entriesAdded()));
     stream.entries().forEach(entry -> all.add("entry " + entry.id() + " " + text(entry.fields().toByteArray())));
@@ -96,7 +96,7 @@ final class SnapshotContent {
       group.consumers().forEach(consumer -> all.add(name + " has " + text(consumer.name())));
       for (PendingEntry each : group.pending())
         all.add("%s gave %s to %s at %d, %d times".formatted(name, each.id(), text(each.consumerOrEmpty()),
-            each.deliveredMillis(), each.deliveries()));
+            withDeliveryTimes ? each.deliveredMillis() : 0, each.deliveries()));
     }
     return all.stream();
   }

@@ -3,6 +3,7 @@ package io.vertikv.proof.sim.workload;
 import static io.vertikv.proof.run.WireReply.items;
 import static io.vertikv.proof.run.WireReply.number;
 
+import io.vertikv.proof.check.online.LeaseLosses;
 import io.vertikv.proof.check.online.OnlineWorkload;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.proof.sim.kernel.SimViolation;
@@ -16,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
@@ -61,6 +63,7 @@ final class WholeCopy implements OnlineWorkload {
   }
 
   private final Consumer<String> note;
+  private final LeaseLosses losses;
   private final Queue<String> abandoned = new ArrayDeque<>();
   private final List<WireReply> changes = new ArrayList<>();
   /** Each of {@link #changes} with its timestamp. */
@@ -74,7 +77,10 @@ final class WholeCopy implements OnlineWorkload {
   private boolean stopped;
   private boolean over;
 
-  WholeCopy(Consumer<String> note) { this.note = note; }
+  WholeCopy(Consumer<String> note, LeaseLosses losses) {
+    this.note = note;
+    this.losses = losses;
+  }
 
   @Override
   public int clients() { return 1; }
@@ -85,23 +91,38 @@ final class WholeCopy implements OnlineWorkload {
     if (!abandoned.isEmpty()) return ask(List.of("RETENTION", "DROP", abandoned.element()), _ -> abandoned.remove());
     if (first == null) return stopped || random.nextInt(TURNS_BEFORE_START) == 0 ? create(scan -> first = scan) : null;
     if (first.databases == null)
-      return unlessEnded(first, List.of("SNAPSHOT", "DATABASES", Long.toString(first.ts)), () -> first = null,
+      return unlessLost(List.of("SNAPSHOT", "DATABASES", Long.toString(first.ts)),
+          () -> losses.endSnapshotAt(first.ts), this::startOver,
           reply -> first.databases = items(reply).stream().map(each -> Long.toString(number(each))).toList());
     if (first.cursor != null)
-      return stopped || random.nextInt(TURNS_PER_PAGE) == 0 ? ask(first.nextPage(), first::add) : null;
+      return stopped || random.nextInt(TURNS_PER_PAGE) == 0
+          ? unlessLost(first.nextPage(), () -> losses.endChangesAfter(first.ts), this::startOver, first::add)
+          : null;
     if (!stopped) return null;
     if (last == null) return create(scan -> last = scan);
-    if (last.cursor != null) return unlessEnded(last, last.nextPage(), () -> last = null, last::add);
+    if (last.cursor != null)
+      return unlessLost(last.nextPage(), () -> losses.endSnapshotAt(last.ts), this::abandonLast, last::add);
     changedTs = Math.max(changedTs, first.ts);
-    if (changedTs < last.ts) return ask(List.of("CHANGES", Long.toString(changedTs)), this::changed);
+    if (changedTs < last.ts)
+      return unlessLost(List.of("CHANGES", Long.toString(changedTs)), () -> losses.endChangesAfter(changedTs),
+          this::startOver, this::changed);
     over = compare();
     if (over) return null;
-    Collections.addAll(abandoned, first.lease, last.lease);
+    startOver();
+    return next(client, node, random);
+  }
+
+  private void startOver() {
+    abandoned.add(first.lease);
     first = null;
-    last = null;
+    if (last != null) abandonLast();
     changes.clear();
     commits.clear();
-    return next(client, node, random);
+  }
+
+  private void abandonLast() {
+    abandoned.add(last.lease);
+    last = null;
   }
 
   private static Question ask(List<String> command, Consumer<WireReply> answered) {
@@ -117,16 +138,17 @@ final class WholeCopy implements OnlineWorkload {
     Scan scan = new Scan("whole" + ++leases);
     List<String> command = List.of("RETENTION", "CREATE", scan.lease, "86400", "CHANGES", "SNAPSHOT");
     return new Question(command, reply -> {
-      scan.ts = ((WireReply.Number) succeeded(command, reply)).value();
+      scan.ts = number(succeeded(command, reply));
       created.accept(scan);
     }, _ -> abandoned.add(scan.lease));
   }
 
-  /** A flush ends a snapshot. {@code CopyWorkload} checks that nothing else does. */
-  private Question unlessEnded(Scan scan, List<String> command, Runnable ended, Consumer<WireReply> answered) {
+  /** @param lost whether TOOOLD has a documented cause when it arrives */
+  private Question unlessLost(List<String> command, BooleanSupplier lost, Runnable ended,
+      Consumer<WireReply> answered) {
     return new Question(command, reply -> {
-      if (reply instanceof WireReply.Failure(String message) && message.startsWith("TOOOLD")) {
-        abandoned.add(scan.lease);
+      if (reply instanceof WireReply.Failure(String message) && message.startsWith("TOOOLD") && lost.getAsBoolean()) {
+        note.accept(command.getFirst().equals("CHANGES") ? "has lost unrecorded changes" : "has lost a snapshot");
         ended.run();
       } else {
         answered.accept(succeeded(command, reply));

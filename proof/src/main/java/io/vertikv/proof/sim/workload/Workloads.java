@@ -6,7 +6,6 @@ import static io.vertikv.proof.sim.profile.SimFeature.CLIENT_CACHES;
 import static io.vertikv.proof.sim.profile.SimFeature.DIRECT_REQUESTS;
 import static io.vertikv.proof.sim.profile.SimFeature.EVICTION;
 import static io.vertikv.proof.sim.profile.SimFeature.FILTERS;
-import static io.vertikv.proof.sim.profile.SimFeature.FLUSHES;
 import static io.vertikv.proof.sim.profile.SimFeature.FRONT_END;
 import static io.vertikv.proof.sim.profile.SimFeature.GENERATED_COMMANDS;
 import static io.vertikv.proof.sim.profile.SimFeature.JSON;
@@ -18,6 +17,7 @@ import static io.vertikv.proof.sim.profile.SimFeature.LOST_STORE;
 import static io.vertikv.proof.sim.profile.SimFeature.PIPELINES;
 import static io.vertikv.proof.sim.profile.SimFeature.QUEUES;
 import static io.vertikv.proof.sim.profile.SimFeature.RANGES;
+import static io.vertikv.proof.sim.profile.SimFeature.RETENTION;
 import static io.vertikv.proof.sim.profile.SimFeature.SNAPSHOTS;
 import static io.vertikv.proof.sim.profile.SimFeature.STORED_CONFIG;
 import static io.vertikv.proof.sim.profile.SimFeature.STREAMS;
@@ -37,6 +37,7 @@ import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
 import io.vertikv.proof.check.range.RangeWorkload;
 import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.ledger.ReferenceStore;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
@@ -59,6 +60,8 @@ public final class Workloads implements SimTraffic {
   private final SimCluster cluster;
   private final List<Running> running = new ArrayList<>();
   private boolean healed;
+  /** The run checks that no replaced version is left, so the leases must go when their consumers are done. */
+  private boolean dropsLeases;
 
   public Workloads(SimCluster cluster) {
     this.cluster = cluster;
@@ -78,29 +81,31 @@ public final class Workloads implements SimTraffic {
   /** They are refused until the cluster's version allows them, which checks the refusals too. */
   private void startRetryingWorkloads() {
     boolean upgrading = cluster.programs().present();
-    boolean endsSnapshots = Stream.of(FLUSHES, RANGES, SNAPSHOTS, GENERATED_COMMANDS).anyMatch(cluster::has);
+    boolean snapshotsMayEnd = cluster.profile().snapshotsMayEnd();
     boolean plain = !cluster.profile().swarm().focused();
     online(STREAMS, "XADD", random -> new StreamWorkload(Workloads::violation, plain && random.nextBoolean()));
-    online(CHANGE_FEED, "RETENTION CREATE", _ -> new CopyWorkload(Workloads::violation, endsSnapshots, plain));
-    online(SNAPSHOTS, "(RAW.)?GET",
-        _ -> new SnapshotWorkload(Workloads::violation, cluster.profile().swarm().snapshotsSurvive()));
+    online(CHANGE_FEED, "CHANGES", _ -> new CopyWorkload(Workloads::violation, reference().losses(), plain));
+    online(SNAPSHOTS, "(RAW.)?GET", _ -> new SnapshotWorkload(Workloads::violation, snapshotsMayEnd));
     online(USERS, "ACL", _ -> new UserWorkload(Workloads::violation));
     online(STORED_CONFIG, "CONFIG (REWRITE|UNSET)", _ -> new ConfigWorkload(Workloads::violation));
     online(FILTERS, "EVAL|BF.INSERT", _ -> new FilterWorkload(Workloads::violation));
     online(JSON, "EVAL", _ -> new JsonWorkload(Workloads::violation));
-    online(RANGES, "COMMIT", _ -> new RangeWorkload(Workloads::violation, what -> note(what.label()), upgrading));
+    online(RANGES, "COMMIT",
+        _ -> new RangeWorkload(Workloads::violation, what -> note(what.label()), upgrading, snapshotsMayEnd));
   }
 
   private void startNewestVersionWorkloads() {
     start(GENERATED_COMMANDS, GeneratedCommands::new);
-    online(CHANGE_FEED, "RETENTION CREATE", _ -> new WholeCopy(this::note));
+    online(CHANGE_FEED, "CHANGES", _ -> new WholeCopy(this::note, reference().losses()));
     start(EVICTION, BoundedCache::new);
     online(LARGE_VALUES, "RENAME|EVAL .*(RENAME|SUNIONSTORE)",
         _ -> new LargeValueWorkload(Workloads::violation, FaultProfile.LARGE_VALUE_BYTES));
     online(LARGE_REMOVALS, "EVAL", _ -> new LargeRemovalWorkload(Workloads::violation));
     online(LONG_REPLIES, "HGETALL|DUMP", _ -> new LongReadWorkload(Workloads::violation,
-        () -> note("has checked a streamed reply"), FaultProfile.REPLY_BYTES_MAX));
+        () -> note("has checked a streamed reply"), FaultProfile.REPLY_BYTES_MAX, cluster.profile().snapshotsMayEnd()));
   }
+
+  private ReferenceStore reference() { return cluster.ledger().reference(); }
 
   private static void violation(String what) { throw new SimViolation(what); }
 
@@ -139,7 +144,14 @@ public final class Workloads implements SimTraffic {
   public long unknown() { return all().mapToLong(SimTraffic::unknown).sum(); }
 
   @Override
-  public void check() { for (Running each : running) each.traffic().check(); }
+  public void check() {
+    for (Running each : running) each.traffic().check();
+    if (!dropsLeases) return;
+    for (Running each : running) if (each.feature() == CHANGE_FEED && !each.traffic().idle()) return;
+    dropsLeases = false;
+    online(CHANGE_FEED, "CHANGES", _ -> new LeaseRemoval(reference()));
+    running.getLast().traffic().stop();
+  }
 
   @Override
   public void heal() {
@@ -148,7 +160,10 @@ public final class Workloads implements SimTraffic {
   }
 
   @Override
-  public void stop() { all().forEach(SimTraffic::stop); }
+  public void stop() {
+    all().forEach(SimTraffic::stop);
+    dropsLeases = cluster.has(CHANGE_FEED) && cluster.has(SNAPSHOTS) && !cluster.has(RETENTION);
+  }
 
   @Override
   public void close() { all().forEach(SimTraffic::close); }
