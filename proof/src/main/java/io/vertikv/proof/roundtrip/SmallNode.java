@@ -1,5 +1,6 @@
 package io.vertikv.proof.roundtrip;
 
+import static io.vertikv.proof.run.WireReply.items;
 import static io.vertikv.proof.run.WireReply.text;
 
 import io.vertikv.proof.run.Credentials;
