@@ -11,8 +11,6 @@
   <artifactId>proof</artifactId>
   <name>VertiKV proof: simulator, chaos and crash tests</name>
   <properties>
-    <!-- The simulator runs for long enough to profit from the optimizing compiler. -->
-    <test.jit>-XX:TieredStopAtLevel=4</test.jit>
     <!-- Nodes of tests live for seconds, three to a machine: an optimizing compiler would take more than it gives. -->
     <node.jit>-XX:TieredStopAtLevel=1</node.jit>
     <node.flags>${node.jit}</node.flags>
@@ -117,6 +115,8 @@
     <profile>
       <id>full</id>
       <properties>
+        <!-- The simulator runs for long enough to profit from the optimizing compiler. -->
+        <test.jit>-XX:TieredStopAtLevel=4</test.jit>
         <node.archive>${project.build.directory}/nodes.jsa</node.archive>
         <node.flags>${node.jit} -XX:SharedArchiveFile=${node.archive}</node.flags>
       </properties>

@@ -144,12 +144,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- The quick tier has made the tarball, and no test uses it. -->
-    <profile>
-      <id>full</id>
-      <properties><vertikv.tarball>false</vertikv.tarball></properties>
-    </profile>
-  </profiles>
 </project>

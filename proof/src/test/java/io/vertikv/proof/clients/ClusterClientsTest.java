@@ -37,6 +37,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** The cluster clients of Jedis and Lettuce with three nodes: they go to the leader, and find the next one. */
+@Tag("slow")
 class ClusterClientsTest {
   /** Of each client. */
   private static final int KEYS = 500;
@@ -51,7 +52,6 @@ class ClusterClientsTest {
   /** With the map of a cluster that has no ports for cluster clients, in which the only leader is the only master. */
   @Test
   @Timeout(240)
-  @Tag("slow")
   void clientsGoStraightToTheLeaderAndFindTheNextOne() throws Exception {
     try (ChaosCluster cluster = ChaosCluster.of(Shape.ONE_REGION, 3, Main.class, folder,
         List.of("--sync", "never", "--server-cluster-mode", "true", "--server-cluster-client-offset", "0"))) {

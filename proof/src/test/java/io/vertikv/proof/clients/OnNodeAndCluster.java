@@ -19,17 +19,15 @@ import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Runs a class of client tests twice: at a single node, and at the nodes of the {@link SharedCluster}. Its constructor takes an {@link Address}. */
+/** Runs a class of client tests at a single node. Its subclass in {@link ClientsOnClusterTest} runs at the nodes of the {@link SharedCluster}. Its constructor takes an {@link Address}. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ClassTemplate
 @ExtendWith(OnNodeAndCluster.Runs.class)
-@ResourceLock(SharedCluster.LOCK)
 @interface OnNodeAndCluster {
-  /** A class with this tag runs only on the cluster, with delay between its nodes. */
-  String DELAYED = "delayed";
+  /** A class with this tag runs on the cluster. */
+  String CLUSTER = "cluster";
 
   /** The Redis ports of the nodes. @param turn counts the calls of {@link #port} */
   record Address(List<Integer> ports, AtomicInteger turn) {
@@ -49,11 +47,10 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
     @Override
     public Stream<Run> provideClassTemplateInvocationContexts(ExtensionContext context) {
-      if (context.getTags().contains(DELAYED)) return Stream.of(cluster("a cluster with delay", Shape.DELAYED));
-      return Stream.of(
-          new Run("one node", new NodeExtension(), test -> List.of(NodeExtension.node(test).port()),
-              new AtomicInteger()),
-          cluster("a cluster", Shape.PRODUCTION));
+      if (context.getTags().contains(CLUSTER))
+        return Stream.of(cluster("a cluster", Shape.PRODUCTION), cluster("a cluster with delay", Shape.DELAYED));
+      return Stream.of(new Run("one node", new NodeExtension(), test -> List.of(NodeExtension.node(test).port()),
+          new AtomicInteger()));
     }
 
     private static Run cluster(String name, Shape shape) {
