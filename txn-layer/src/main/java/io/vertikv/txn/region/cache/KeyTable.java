@@ -189,6 +189,7 @@ public final class KeyTable {
     asked = null;
     if (used.isEmpty()) return;
     for (int i = 0, n = used.size(); i < n; i++) release(used.get(i));
+    if (budget.isFarOver()) evictBulk();
     if (used.size() > USED_ROWS_KEPT) used = new ArrayList<>();
     else used.clear();
     evict();
@@ -259,6 +260,18 @@ public final class KeyTable {
     }
     reclaimCredit = Math.min(reclaimCredit, 0);
     bytesSeen = sizeBytes();
+  }
+
+  /** Many large rows of one batch get no second chance: the region may have no further work, and other regions cannot evict them. */
+  private void evictBulk() {
+    long bytes = 0;
+    for (KeyState state : used) if (isLargeAndClean(state)) bytes += state.heapBytes();
+    if (bytes < GROWN_BYTES) return;
+    for (KeyState state : used) if (isLargeAndClean(state) && budget.isOver()) resized(-objects.evict(state));
+  }
+
+  private boolean isLargeAndClean(KeyState state) {
+    return state.hasEvictableValue() && !cache.accepts(state.key, state.value);
   }
 
   /** Never twice round at once: the row that was just made would go before it is written, and with it what is written then. */

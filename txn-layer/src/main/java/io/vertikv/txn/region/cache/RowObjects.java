@@ -101,7 +101,7 @@ final class RowObjects {
     for (int step = Math.min(steps, buckets.length); step > 0 && freed < wantedBytes; step--) {
       for (KeyState state = buckets[hand], next; state != null; state = next) {
         next = state.next;
-        if (state.evictable() && !state.referenced) freed += evict(state);
+        if (!state.referenced && (state.evictable() || state.hasEvictableValue())) freed += evict(state);
         state.referenced = false;
       }
       hand = hand + 1 & buckets.length - 1;
@@ -109,9 +109,10 @@ final class RowObjects {
     return freed;
   }
 
-  private int evict(KeyState state) {
-    int bytes = state.heapBytes();
-    remove(state);
+  /** It must be in the table. Of a locked row only the value goes. Returns the bytes that are freed. */
+  int evict(KeyState state) {
+    int bytes = state.isLocked() ? KeyState.heapBytes(state.value) : state.heapBytes();
+    if (!state.isLocked()) remove(state);
     if (state.value != null) evicted.accept(state.hash);
     state.leaves();
     evictions++;

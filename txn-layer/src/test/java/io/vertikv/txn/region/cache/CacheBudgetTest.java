@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.txn.mvcc.Versioned;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.batch.KeyState;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class CacheBudgetTest {
@@ -56,6 +58,21 @@ class CacheBudgetTest {
       byte[] key = Arrays.copyOf(TestOperation.bytes("large " + i), 1 << 20);
       table.insert(key, table.hash(key));
       assertTrue(large.usedBytes() < 1.5 * bytesMax, large.usedBytes() + " bytes");
+    }
+  }
+
+  @Test
+  void regionsThatEachReadManyLargeRowsOnceStayNearTheBudget() {
+    long bytesMax = 8 << 20;
+    CacheBudget shared = new CacheBudget(bytesMax);
+    Versioned large = new Versioned(new byte[60_000], 1);
+    for (int region = 0; region < 16; region++) {
+      KeyTable table = new KeyTable(shared, 7, new UnappliedBatches());
+      List<byte[]> keys = IntStream.range(0, 100).mapToObj(i -> TestOperation.bytes("key " + i)).toList();
+      for (byte[] key : keys) table.offer(key, large);
+      for (byte[] key : keys) table.find(key, table.hash(key));
+      table.endBatch();
+      assertTrue(shared.usedBytes() < 2 * bytesMax, shared.usedBytes() + " bytes");
     }
   }
 
