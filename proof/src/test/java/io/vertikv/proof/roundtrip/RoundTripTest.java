@@ -37,11 +37,11 @@ class RoundTripTest {
   @Test
   void valuesAtTheLimitsAreCopied() throws IOException, InterruptedException {
     List<GrownValue> values = List.of(GrownValue.JSON_ARRAY, GrownValue.WIDE_HASH, GrownValue.WIDE_STREAM);
-    assertHolds(new Plan(SEED, 375, 0, values, 0, 16, 0, 0));
+    assertHolds(new Plan(SEED, 375, 0, values, 1, 16, 0, 1));
   }
 
   @Test
-  void aBlockAtTheLimitOfATransactionIsCopied() throws IOException, InterruptedException {
+  void aBlockAtTheLimitOfASmallHeapIsCopied() throws IOException, InterruptedException {
     assertHolds(new Plan(SEED, 160, 0, List.of(GrownValue.JSON_STRING), 2, 0, 90, 1));
   }
 }

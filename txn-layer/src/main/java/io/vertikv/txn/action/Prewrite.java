@@ -124,8 +124,8 @@ public final class Prewrite extends Action {
     return open != null && open.atOnce();
   }
 
-  /** Of the values that its record keeps until the commit. */
-  public long keptBytes() { return commitsAtOnce() ? 0 : record.effects().valueBytes(); }
+  /** Of the values that it writes. */
+  public long valueBytes() { return record.effects().valueBytes(); }
 
   public Verdict verdict() { return verdict; }
 

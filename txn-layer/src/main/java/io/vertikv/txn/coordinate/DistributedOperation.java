@@ -69,6 +69,8 @@ final class DistributedOperation {
   /** On the loop, in this attempt. */
   private int runs;
   private boolean offLoop;
+  /** Its units have not fitted into the last reading, so the next one does not try that again. */
+  private boolean inParts;
   /** What an attempt was about to read when it ended. */
   private List<byte[]> awaited = List.of();
 
@@ -215,7 +217,7 @@ final class DistributedOperation {
   private void refused(RegionFailure failure) {
     if (Coordinator.hasMoved(failure)) again(Coordinator.MOVING);
     else if (failure instanceof RegionFailure.Deadlock || failure == CHANGED) again(failure);
-    else if (failure instanceof RegionFailure.TooLarge && !offLoop && home.mayLeaveLoop(operation)) leaveLoop();
+    else if (failure instanceof RegionFailure.TooLarge && !offLoop && home.mayLeaveLoop(operation)) readInParts();
     else if (failure == ScanPhase.INTERFERENCE)
       again(new RegionFailure.Unavailable("other transactions are scanning all keys too"));
     else over(failure);
@@ -282,6 +284,12 @@ final class DistributedOperation {
     restart();
   }
 
+  private void readInParts() {
+    inParts = true;
+    tx.evictIfFull();
+    leaveLoop();
+  }
+
   private void restart() {
     endAttempt();
     begin();
@@ -329,8 +337,10 @@ final class DistributedOperation {
     });
   }
 
-  /** If the units do not fit into one step it reads the first, and the operation asks for the others when it needs them. */
-  private void readOffLoop(List<ReadUnits.Wanted> wanted, Consumer<RegionFailure> then) {
+  /** If the units do not fit into one reading it reads the first, and the operation asks for the others when it needs them. */
+  private void readOffLoop(List<ReadUnits.Wanted> all, Consumer<RegionFailure> then) {
+    List<ReadUnits.Wanted> wanted = inParts && all.size() > 1 ? all.subList(0, 1) : all;
+    inParts = false;
     long changes = tx.changes();
     read(wanted, same -> then.accept(same ? null : CHANGED), failure -> {
       tx.evictIfFull();

@@ -75,9 +75,9 @@ final class PrewritePhase {
 
   private void prewrite() {
     long bytes = 0;
-    for (Prewrite part : parts) bytes += part.keptBytes();
-    if (home.work() != null && bytes > home.work().preparedBytesMax()) {
-      told.failed(new RegionFailure.TooLarge(bytes, home.work().preparedBytesMax()));
+    for (Prewrite part : parts) bytes += part.valueBytes();
+    if (home.work() != null && bytes > home.work().writeBytesMax()) {
+      told.failed(new RegionFailure.TooLarge(bytes, home.work().writeBytesMax()));
       told.released();
       return;
     }

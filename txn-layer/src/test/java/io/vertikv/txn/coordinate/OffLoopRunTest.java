@@ -228,7 +228,7 @@ class OffLoopRunTest {
 
   @Test
   void aTransactionWhoseRecordsWouldExceedTheirLimitIsRefused() {
-    byte[] large = new byte[(int) work.preparedBytesMax() / 2 + 1];
+    byte[] large = new byte[(int) work.writeBytesMax() / 2 + 1];
     TestOperation writer = start(Mode.WRITE, tx -> {
       for (String key : List.of("a", "z")) tx.put(bytes(key), large);
       return "OK";

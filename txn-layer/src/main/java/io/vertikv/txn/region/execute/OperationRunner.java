@@ -557,7 +557,7 @@ public final class OperationRunner implements MergeIntake {
   /** It has run on the region's transaction: it is refused, or waits for what it rests on. */
   void finish(RegionOperation operation) {
     long written = tx.writtenBytes();
-    RegionFailure refused = written == 0 ? null : refusalOf(written);
+    RegionFailure refused = written == 0 ? null : refusalOf(operation, written);
     if (refused != null) {
       tx.rollbackOperation();
       outcomes.failed(operation, refused);
@@ -580,9 +580,11 @@ public final class OperationRunner implements MergeIntake {
     if (!waiters.isEmpty()) feed(operation);
   }
 
-  private RegionFailure refusalOf(long writtenBytes) {
+  private RegionFailure refusalOf(RegionOperation operation, long writtenBytes) {
     long most = config.entryBytesMax();
     if (writtenBytes > MEMORY_OF_ENTRY * most) return new RegionFailure.TooLarge(writtenBytes, MEMORY_OF_ENTRY * most);
+    // A commit must never be refused, although another node with more memory may have prepared it.
+    if (operation.isOfClient()) most = Math.min(most, memory.writeBytesMax());
     if (writtenBytes > most && tx.loggedBytes() > most) return new RegionFailure.TooLarge(tx.loggedBytes(), most);
     return group.diskFull() ? new RegionFailure.DiskFull("no space left on device") : null;
   }

@@ -9,7 +9,7 @@ public final class WorkBudget {
   private static final int AT_ONCE_SHARE = 6;
 
   /** Room for the longest argument, however small the budget is. */
-  private static final long PREPARED_BYTES_MIN = 22 << 20;
+  private static final long WRITE_BYTES_MIN = 22 << 20;
 
   private final long bytesMax;
   private final AtomicLong used = new AtomicLong();
@@ -24,10 +24,10 @@ public final class WorkBudget {
   }
 
   /**
-   * Of the values of a transaction over several regions. Until it is committed they are in memory four times: at the coordinator,
-   * in the records, in the log entries and in the engine's batch. The budget is a quarter of the heap, so that takes 70 % of it.
+   * Of what one transaction writes. Until that is applied it is in memory up to four times: as rows, in the records of prewrites,
+   * in log entries and in the engine's batch. The budget is a quarter of the heap, so that takes 70 % of the heap.
    */
-  public long preparedBytesMax() { return Math.max(PREPARED_BYTES_MIN, bytesMax / 10 * 7); }
+  public long writeBytesMax() { return Math.max(WRITE_BYTES_MIN, bytesMax / 10 * 7); }
 
   public long usedBytes() { return used.get(); }
 

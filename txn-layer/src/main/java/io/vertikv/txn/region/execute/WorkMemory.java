@@ -71,6 +71,8 @@ public final class WorkMemory {
     keptBytes = 0;
   }
 
+  long writeBytesMax() { return budget.writeBytesMax(); }
+
   long bytesAtOnceMax() { return budget.bytesAtOnceMax(); }
 
   private void ask() {
