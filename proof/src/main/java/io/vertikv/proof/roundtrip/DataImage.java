@@ -23,7 +23,9 @@ import java.util.stream.Stream;
  */
 final class DataImage {
   /** The kinds of data. Not every copy is meant to have all. */
-  enum Space { KEYS, FUNCTIONS, RAW_KEYS, USERS, SETTINGS }
+  enum Space {
+    KEYS, FUNCTIONS, RAW_KEYS, USERS, SETTINGS
+  }
 
   /** The keys that match the pattern, in the databases below that number. */
   record Scope(int databases, String pattern) {

@@ -15,13 +15,19 @@ public sealed interface WireReply {
   record Nil() implements WireReply {}
 
   /** @throws IllegalStateException if the reply is of another type */
-  static String text(WireReply reply) { return as(Text.class, reply).value(); }
+  static String text(WireReply reply) {
+    return as(Text.class, reply).value();
+  }
 
   /** @throws IllegalStateException if the reply is of another type */
-  static long number(WireReply reply) { return as(Number.class, reply).value(); }
+  static long number(WireReply reply) {
+    return as(Number.class, reply).value();
+  }
 
   /** @throws IllegalStateException if the reply is of another type */
-  static List<WireReply> items(WireReply reply) { return as(Items.class, reply).values(); }
+  static List<WireReply> items(WireReply reply) {
+    return as(Items.class, reply).values();
+  }
 
   private static <T> T as(Class<T> type, WireReply reply) {
     if (type.isInstance(reply)) return type.cast(reply);

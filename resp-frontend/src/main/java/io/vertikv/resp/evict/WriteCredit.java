@@ -63,7 +63,9 @@ public final class WriteCredit {
   }
 
   /** A region has reported its previous size again, so the next grant also lacks what was spent before the last one. */
-  synchronized void sizeRepeated() { sizeWasRepeated = true; }
+  synchronized void sizeRepeated() {
+    sizeWasRepeated = true;
+  }
 
   /** What was spent since the last grant, or is waiting for the next one. */
   synchronized long demandBytes() {

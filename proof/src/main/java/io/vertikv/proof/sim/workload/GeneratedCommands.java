@@ -235,7 +235,8 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
     for (int i = 0; i < drawn.size(); i += withValues ? 2 : 1) {
       String member = WireReply.text(drawn.get(i));
       boolean repeated = !seen.add(member);
-      SimViolation.check(!repeated || command.word(2).startsWith("-"), "%.500s has drawn %.300s twice", command, member);
+      SimViolation.check(!repeated || command.word(2).startsWith("-"), "%.500s has drawn %.300s twice", command,
+          member);
       if (repeated && !withValues) continue;
       WireReply found = reference.ask(List.of(lookup, command.words().get(1), member));
       boolean right = withValues

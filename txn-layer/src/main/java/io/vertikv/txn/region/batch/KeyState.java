@@ -92,7 +92,9 @@ public final class KeyState extends LockableKey {
   public boolean evictable() { return batch == null && !isLocked() && knowledge != Knowledge.LOADING; }
 
   /** A locked row stays in the table, but the engine has its value. */
-  public boolean hasEvictableValue() { return batch == null && value != null && !used; }
+  public boolean hasEvictableValue() {
+    return batch == null && value != null && !used;
+  }
 
   /** It is evicted. Whoever still has it in a list, such as {@code PendingIndex}, does not keep the value in memory. */
   public void leaves() {
