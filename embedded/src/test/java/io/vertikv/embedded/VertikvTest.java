@@ -98,6 +98,7 @@ class VertikvTest {
   }
 
   @Test
+  @Tag("slow")
   void aFailedFsyncStopsTheNodeWithoutAcknowledgingAndIsReported() {
     AtomicBoolean broken = new AtomicBoolean();
     Vertikv node = Vertikv.start(DEFAULTS.withData(folder), new NodeAssembly(volume(broken)));

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ class MainProcessTest {
   }
 
   @Test
+  @Tag("slow")
   void aNodeIsReadyThenRefusesASecondOnItsDataAndEndsWithZeroWhenTold() throws Exception {
     Process node = start("start", "--port=0", "--admin-port=0", "--node-port=0", "--data", data.toString());
     BufferedReader out = node.inputReader(StandardCharsets.UTF_8);

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ class CommandCostTest {
   private static final List<String> JAVA_FLAGS = List.of("-XX:TieredStopAtLevel=1");
 
   @Test
+  @Tag("slow")
   void getSetAndHsetStayWithinTheirLimits(@TempDir Path data) throws IOException, InterruptedException {
     String printed = Executables.output(Program.own(CommandCosts.class).command(JAVA_FLAGS, List.of(data.toString())));
     Map<String, Cost> costs = new TreeMap<>();

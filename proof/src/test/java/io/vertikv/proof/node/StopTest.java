@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ class StopTest {
   }
 
   @Test
+  @Tag("slow")
   void aProcessThatIsToldToStopDoesTheSameAndEndsWithZero() throws Exception {
     List<Integer> answered;
     try (NodeProcess node = NodeProcess.launch(Main.class, folder, folder.resolveSibling("node.log"), List.of())) {

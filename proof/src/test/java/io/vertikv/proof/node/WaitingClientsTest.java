@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +60,7 @@ class WaitingClientsTest {
   }
 
   @Test
+  @Tag("slow")
   void theyWaitOnThroughSplitsAndEachGetsWhatIsHis() {
     try (TestNode node = start(); Jedis client = client(node)) {
       List<CompletableFuture<List<String>>> answers = new ArrayList<>();

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -16,6 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -24,6 +26,7 @@ final class Sources {
   private static final List<String> MODULES = List.of("client", "sql-layer", "lua", "raft", "store", "placement",
       "txn-layer", "resp-frontend", "server", "embedded", "tools", "proof");
   private static final Pattern COMMENT = Pattern.compile("^\\s*(/?\\*|//).*");
+  private static final Pattern NO_WORD = Pattern.compile("\\W+");
   private static final Pattern IMPORT = Pattern.compile("^import (?:static )?[\\w.]+\\.(\\w+);");
   private static final Pattern METHOD = Pattern
       .compile("^  (?! )(?!return|throw|new |else)[\\w<>\\[\\],.?@ ]+\\([^;=]*\\)[^;=]*\\{$");
@@ -146,12 +149,11 @@ final class Sources {
   List<String> unusedImports() {
     List<String> unused = new ArrayList<>();
     files.forEach((file, lines) -> {
-      String body = String.join("\n", lines.stream().filter(line -> !line.startsWith("import ")).toList());
+      Set<String> words = lines.stream().filter(line -> !line.startsWith("import ")).flatMap(NO_WORD::splitAsStream)
+          .collect(Collectors.toSet());
       for (String line : lines) {
         Matcher imported = IMPORT.matcher(line);
-        if (imported.matches() && !Pattern.compile("\\b" + imported.group(1) + "\\b").matcher(body).find()) {
-          unused.add(file + ": " + line);
-        }
+        if (imported.matches() && !words.contains(imported.group(1))) unused.add(file + ": " + line);
       }
     });
     return unused;

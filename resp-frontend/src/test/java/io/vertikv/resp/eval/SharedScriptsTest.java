@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three stores in one thread, whose messages are lost, or come late, until their links hold. */
@@ -163,6 +164,7 @@ class SharedScriptsTest {
   }
 
   @Test
+  @Tag("slow")
   void tooManyPushOutWhatWasNotAskedForTheLongest() {
     ScriptTexts texts = new ScriptTexts();
     String text = " ".repeat(16 << 20);

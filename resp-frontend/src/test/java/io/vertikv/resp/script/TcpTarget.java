@@ -52,6 +52,8 @@ public final class TcpTarget implements ScriptTarget {
     while (blocked() == before) {
       if (System.nanoTime() - late > 0) throw new IOException("client " + client + " does not wait");
     }
+    // The client is counted while its command is on the way to another loop. CLIENT LIST follows it to every loop.
+    send(0, List.of(utf8("CLIENT"), utf8("LIST")));
   }
 
   private int blocked() throws IOException {

@@ -16,12 +16,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class WarmUpTrafficTest {
   /** The build only sees that the training ends, so it would not notice commands that never run. */
   @Test
+  @Tag("slow")
   void everyCommandReachesTheNodeAndSucceeds(@TempDir Path data) throws IOException {
     Map<String, String> settings = Map.of("port", "0", "admin-port", "0", "sync", "never", "data", data.toString());
     NodeShell node = NodeShell.embed(

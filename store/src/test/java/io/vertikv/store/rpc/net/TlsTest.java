@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +77,7 @@ class TlsTest {
   }
 
   @Test
+  @Tag("slow")
   void aStoreThatEncryptsWhereItCanTalksToAllAndInPlainTextOnlyToThoseThatCannot() throws IOException {
     SocketStore plain = store(1, Optional.empty());
     SocketStore strict = store(2, Optional.of(ours.writeTo(oneFolder, true)));
@@ -122,6 +124,7 @@ class TlsTest {
   }
 
   @Test
+  @Tag("slow")
   void newCertificatesAreUsedWithoutARestartAndOpenConnectionsGoOn() throws IOException, InterruptedException {
     SocketStore one = store(1, Optional.of(ours.writeTo(oneFolder, true)));
     SocketStore two = store(2, Optional.of(ours.writeTo(twoFolder, true)));
@@ -144,6 +147,7 @@ class TlsTest {
   }
 
   @Test
+  @Tag("slow")
   void filesThatAreNoCertificatesLeaveTheOldOnesInForce() throws IOException {
     SocketStore one = store(1, Optional.of(ours.writeTo(oneFolder, true)));
     Files.writeString(oneFolder.resolve("store.pem"), "half a certif");
