@@ -115,13 +115,35 @@
     <profile>
       <id>full</id>
       <properties>
-        <!-- The simulator runs for long enough to profit from the optimizing compiler. -->
-        <test.jit>-XX:TieredStopAtLevel=4</test.jit>
+        <!-- These tests wait for elections and timers, so two of them leave a third of two processors idle. -->
+        <test.threads>3</test.threads>
+        <test.heap>1536m</test.heap>
         <node.archive>${project.build.directory}/nodes.jsa</node.archive>
         <node.flags>${node.jit} -XX:SharedArchiveFile=${node.archive}</node.flags>
       </properties>
       <build>
         <plugins>
+          <!-- Only the simulator profits from the optimizing compiler. Beside other tests, that compiler took half a processor. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration>
+                  <excludes><exclude>**/sim/**</exclude><exclude>**/*$*</exclude></excludes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>simulator</id>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <argLine>${test.jvm}</argLine>
+                  <includes><include>**/sim/**/*Test.java</include></includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>

@@ -144,4 +144,12 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- No test uses the tarball. -->
+    <profile>
+      <id>full</id>
+      <properties><vertikv.tarball>false</vertikv.tarball></properties>
+    </profile>
+  </profiles>
 </project>

@@ -44,7 +44,7 @@ class ClusterSplitTest {
   private Path folder;
 
   @Test
-  @Timeout(240)
+  @Timeout(480)
   void regionsAreSplitUnderWritesAndHoldEverythingAlsoAfterARestart() throws Exception {
     try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "always"))) {
       cluster.start();

@@ -44,7 +44,7 @@ class PlacementTest {
   private Path folder;
 
   @Test
-  @Timeout(240)
+  @Timeout(480)
   void storesAndRegionsAreShownAndAStoreThatDiesIsDisconnectedAndComesBack() throws Exception {
     try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder,
         List.of("--sync", "always", "--gc-retention", "1m"))) {
@@ -92,7 +92,7 @@ class PlacementTest {
 
   /** Of the region and of the placement group. */
   @Test
-  @Timeout(240)
+  @Timeout(480)
   void theReplicaOfADeadStoreIsReplacedByASpareOneWhichCanLeadAndTheOtherWayRound() throws Exception {
     try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, 1, Main.class, folder, List.of("--sync", "always"))) {
       cluster.start();
@@ -138,7 +138,7 @@ class PlacementTest {
   }
 
   @Test
-  @Timeout(170)
+  @Timeout(480)
   void aGatewayServesWithoutReplicasAndRulesPlaceTheirKeys() throws Exception {
     try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 2, 1, Main.class, folder, List.of())) {
       ChaosNode first = cluster.node(0);

@@ -46,7 +46,7 @@ class CachingClusterTest {
   }
 
   @Test
-  @Timeout(240)
+  @Timeout(480)
   void whatIsCachedAtOneNodeIsInvalidWhenItChangesAtAnother() throws Exception {
     try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "never"))) {
       cluster.start();

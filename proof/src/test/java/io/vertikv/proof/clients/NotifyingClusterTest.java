@@ -45,7 +45,7 @@ class NotifyingClusterTest {
   }
 
   @Test
-  @Timeout(240)
+  @Timeout(480)
   void whatAnyNodeDoesIsHeardAtAnyOther() throws Exception {
     try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "never"))) {
       cluster.start();

@@ -37,7 +37,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.resps.StreamEntry;
 
 /** Import, backup and restore as an operator types them. */
-@Timeout(240)
+@Timeout(480)
 @Tag("slow")
 class CopyToolsTest {
   @TempDir

@@ -25,7 +25,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.ClientKillParams;
 
 /** One node follows another: so the feed of changes, the RDB file and both ends of the replication meet all kinds of writes. */
-@Timeout(240)
+@Timeout(480)
 @Tag("slow")
 class ReplicationTest {
   private static final int PIPELINES = 1_500;

@@ -47,7 +47,7 @@ import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** A node that is a cluster by itself has as many regions as its data needs. */
-@Timeout(120)
+@Timeout(240)
 @Tag("slow")
 class RegionsAloneTest {
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);

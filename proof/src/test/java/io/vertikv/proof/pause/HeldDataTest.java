@@ -19,7 +19,7 @@ class HeldDataTest {
 
   @ParameterizedTest
   @CsvSource({"GATHERED, 16", "COLD, 1", "COLD, 16", "SPREAD, 16"})
-  @Timeout(200)
+  @Timeout(480)
   void aNodeOutlivesCommandsOnMoreDataThanItsHeap(Scenario scenario, int regions, @TempDir Path folder)
       throws IOException, InterruptedException {
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);

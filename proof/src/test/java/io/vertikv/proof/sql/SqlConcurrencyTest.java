@@ -36,7 +36,7 @@ import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
 /** Two SQL servers on one store: the node's own, and one that reaches it over TCP. */
-@Timeout(120)
+@Timeout(240)
 @Tag("slow")
 class SqlConcurrencyTest {
   private static final int WRITERS = 4;

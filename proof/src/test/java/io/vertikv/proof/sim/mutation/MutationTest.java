@@ -6,6 +6,8 @@ import io.vertikv.proof.sim.SimPlan;
 import io.vertikv.proof.sim.SimResult;
 import io.vertikv.proof.sim.SimRun;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -16,6 +18,7 @@ class MutationTest {
 
   @ParameterizedTest
   @Tag("slow")
+  @Execution(ExecutionMode.CONCURRENT)
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   void theSimulatorNotices(Mutation mutation) {
     for (long seed = 1; seed <= SEEDS_MAX; seed++) {
