@@ -19,9 +19,11 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 @ExtendWith(VertxExtension.class)
+@Isolated("the loops of other tests use the same logger")
 class VertxLoopTest {
   private Loop loop;
 

@@ -154,7 +154,7 @@ public final class PendingOperation extends ForwardingOperation {
     boolean unknown = why instanceof RegionFailure.Unknown;
     if (reads()) tell(unknown ? new RegionFailure.Unavailable("no leader has answered") : why);
     else if (uncertain && !unknown)
-      tell(new RegionFailure.Unknown("the answer of a leader was lost, and asking again did not help: " + why));
+      tell(new RegionFailure.Unknown("the answer of a leader was lost, and asking again did not help"));
     else tell(why);
   }
 

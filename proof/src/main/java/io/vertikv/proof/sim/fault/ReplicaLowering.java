@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
 /**
  * Acts only in runs in which placement alone moves replicas, without a rule or an upgrade:
  * an operator who raises the setting {@code replicas} to four, lowers it to three, and sometimes undoes that in time.
- * A region that had four voters must keep them until the delay has passed in true time, whoever leads placement. That it
+ * A region that had four voters must keep them until the delay has passed in true time, also if the placement leader changes. That it
  * has three in the end is checked by {@code ReplicaCount}.
  */
 public final class ReplicaLowering {

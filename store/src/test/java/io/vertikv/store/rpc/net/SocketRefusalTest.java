@@ -32,9 +32,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** Over sockets of this machine: each refusal is one line of the log and one closed connection, and nobody else's business. */
+@Isolated("the stores of other tests use the same logger")
 class SocketRefusalTest {
   private static final int TIMEOUT_MILLIS = 20_000;
   private static final int LAST_FRAME_BYTES_MAX = 1 << 16;
