@@ -229,6 +229,8 @@ public final class ServiceOrder {
     List<RespReply> taken = items.getLast() instanceof RespReply.Array(List<RespReply> several)
         ? several
         : items.subList(1, 2);
+    // Generated commands also wait for streams and sorted sets, whose replies are nested.
+    if (!taken.stream().allMatch(RespReply.Bulk.class::isInstance)) return List.of();
     return taken.stream().map(each -> text((RespReply.Bulk) each)).toList();
   }
 
