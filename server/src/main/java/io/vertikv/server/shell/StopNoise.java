@@ -26,6 +26,8 @@ final class StopNoise {
   /** It reports the failure of a socket without a handler, as those of the event bus are, by the exception's message alone. */
   private static final String SOCKET_LOGGER = "io.vertx.core.net.impl.ConnectionBase";
   private static final Pattern PEER_GONE = Pattern.compile("Connection reset|Broken pipe");
+  /** Vert.x removes a server's event loops before it closes the port, so a connection in between finds none. */
+  private static final String ACCEPTED_LATE = "Failed to register an accepted channel";
 
   private StopNoise() {}
 
@@ -45,6 +47,9 @@ final class StopNoise {
     String message = String.valueOf(event.getFormattedMessage());
     if (event.getLoggerName().equals(SOCKET_LOGGER) && PEER_GONE.matcher(message).find()) return message;
     IThrowableProxy cause = event.getThrowableProxy();
+    if (cause != null && cause.getClassName().equals(IllegalStateException.class.getName())
+        && message.startsWith(ACCEPTED_LATE))
+      return message + ": the port is closing";
     while (cause != null && !CAUSES.contains(cause.getClassName())) cause = cause.getCause();
     return cause == null ? null : message + ": " + Objects.requireNonNullElse(cause.getMessage(), cause.getClassName());
   }

@@ -93,6 +93,14 @@ class LogSetupTest {
     assertEquals("ERROR Direct buffer memory", shown(sockets, "Direct buffer memory", null));
   }
 
+  @Test
+  void aConnectionThatArrivesWhileItsPortClosesIsNoError() {
+    String message = "Failed to register an accepted channel: [id: 1]";
+    logging.getLogger("ROOT").setLevel(Level.INFO);
+    assertEquals("INFO " + message + ": the port is closing",
+        shown("io.netty.bootstrap.ServerBootstrap", message, new IllegalStateException()));
+  }
+
   private String shown(String logger, Throwable failure) { return shown(logger, "failed", failure); }
 
   private String shown(String logger, String message, Throwable failure) {
