@@ -45,8 +45,8 @@ final class DistributedOperation {
   private static final int PAUSE_MILLIS_MAX = 64;
   private static final int LOSSES_MAX = 2;
   private static final int QUICK_UNITS_MAX = 100;
-  /** One attempt of a script may outlast all patience, so time alone does not end it. */
-  private static final int SCRIPT_ATTEMPTS_MIN = 16;
+  /** One attempt of a script, or of any run off the loop, may outlast all patience, so time alone does not end it. */
+  private static final int SLOW_ATTEMPTS_MIN = 16;
   /** Of one step that checks what a long run has read. */
   private static final int PROOF_UNITS_MAX = 4_096;
   private static final RegionFailure CHANGED = new RegionFailure.Unavailable("its keys keep changing");
@@ -224,7 +224,8 @@ final class DistributedOperation {
   }
 
   private boolean isLate() {
-    return home.loop().nanoTime() - deadlineNanos >= 0 && (failures >= SCRIPT_ATTEMPTS_MIN || !operation.mayRunLong());
+    boolean slow = offLoop || operation.mayRunLong();
+    return home.loop().nanoTime() - deadlineNanos >= 0 && (failures >= SLOW_ATTEMPTS_MIN || !slow);
   }
 
   /** Begins anew after a pause that grows: others are in the way. */
