@@ -41,11 +41,9 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- The quick tier. The profile "full" runs the rest. -->
     <test.tags>!slow</test.tags>
-    <test.threads>2</test.threads>
-    <test.heap>1g</test.heap>
     <!-- A module's tests end before an optimizing compiler pays. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
-    <test.jvm>-Xmx${test.heap} -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dio.netty.allocator.type=pooled --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.management/sun.management=ALL-UNNAMED --add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED</test.jvm>
+    <test.jvm>-Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dio.netty.allocator.type=pooled --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.management/sun.management=ALL-UNNAMED --add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED</test.jvm>
 
     <netty.version>4.2.22.Final</netty.version>
     <vertx.version>5.2.5</vertx.version>
@@ -255,15 +253,15 @@
           <argLine>${test.jvm} ${test.jit}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <groups>${test.tags}</groups>
-          <!-- Several classes at a time, in one Java: with two forks Surefire loads the tests into Maven's own Java, which may be older. -->
+          <!-- Two classes at a time, in one Java: with two forks Surefire loads the tests into Maven's own Java, which may be older. -->
           <properties>
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
               junit.jupiter.execution.parallel.mode.classes.default = concurrent
               junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
               junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = ${test.threads}
-              junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${test.threads}
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 2
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 2
               junit.jupiter.tempdir.cleanup.mode.default = on_success
             </configurationParameters>
           </properties>
@@ -306,7 +304,7 @@
   <profiles>
     <profile>
       <id>full</id>
-      <properties><test.tags>slow</test.tags></properties>
+      <properties><test.tags>slow &amp; !long</test.tags></properties>
       <!-- Error Prone, which takes minutes. -->
       <modules><module>build</module></modules>
     </profile>

@@ -115,9 +115,6 @@
     <profile>
       <id>full</id>
       <properties>
-        <!-- These tests wait for elections and timers, so two of them leave a third of two processors idle. -->
-        <test.threads>3</test.threads>
-        <test.heap>1536m</test.heap>
         <node.archive>${project.build.directory}/nodes.jsa</node.archive>
         <node.flags>${node.jit} -XX:SharedArchiveFile=${node.archive}</node.flags>
       </properties>

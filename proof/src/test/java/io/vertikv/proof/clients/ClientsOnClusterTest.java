@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** The client tests on the {@link SharedCluster}: without delay between its nodes, and with that of {@link Shape#DELAYED}. */
+/** The client tests on the {@link SharedCluster}, with the delay of {@link Shape#DELAYED} between its nodes. */
 @Tag("slow")
 @Tag(OnNodeAndCluster.CLUSTER)
 @ResourceLock(SharedCluster.LOCK)

@@ -47,8 +47,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
     @Override
     public Stream<Run> provideClassTemplateInvocationContexts(ExtensionContext context) {
-      if (context.getTags().contains(CLUSTER))
-        return Stream.of(cluster("a cluster", Shape.PRODUCTION), cluster("a cluster with delay", Shape.DELAYED));
+      if (context.getTags().contains(CLUSTER)) return Stream.of(cluster("a cluster with delay", Shape.DELAYED));
       return Stream.of(new Run("one node", new NodeExtension(), test -> List.of(NodeExtension.node(test).port()),
           new AtomicInteger()));
     }

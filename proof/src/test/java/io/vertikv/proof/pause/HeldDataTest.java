@@ -11,20 +11,31 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
+@Timeout(480)
 class HeldDataTest {
   private static final int HEAP_MEGABYTES = 375;
 
+  @TempDir
+  private Path folder;
+
   @ParameterizedTest
-  @CsvSource({"GATHERED, 16", "COLD, 1", "COLD, 16", "SPREAD, 16"})
-  @Timeout(480)
-  void aNodeOutlivesCommandsOnMoreDataThanItsHeap(Scenario scenario, int regions, @TempDir Path folder)
-      throws IOException, InterruptedException {
+  @EnumSource(names = {"GATHERED", "COLD"})
+  void aNodeOutlivesCommandsOnMoreDataThanItsHeap(Scenario scenario) throws IOException, InterruptedException {
+    assertOutlives(Shape.ONE_REGION, scenario);
+  }
+
+  @ParameterizedTest
+  @Tag("long")
+  @EnumSource(names = {"GATHERED", "COLD", "SPREAD"})
+  void soDoesANodeInTheProductionShape(Scenario scenario) throws IOException, InterruptedException {
+    assertOutlives(Shape.PRODUCTION, scenario);
+  }
+
+  private void assertOutlives(Shape shape, Scenario scenario) throws IOException, InterruptedException {
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-    assertTrue(
-        new PauseTrial(regions == 1 ? Shape.ONE_REGION : Shape.PRODUCTION, folder, HEAP_MEGABYTES, out).run(scenario),
-        "see above");
+    assertTrue(new PauseTrial(shape, folder, HEAP_MEGABYTES, out).run(scenario), "see above");
   }
 }

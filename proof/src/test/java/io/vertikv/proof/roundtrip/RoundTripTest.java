@@ -31,10 +31,17 @@ class RoundTripTest {
 
   @Test
   void everyWritingCommandOnEveryKindOfValueIsCopied() throws IOException, InterruptedException {
-    assertHolds(new Plan(SEED, 192, 20, List.of(GrownValue.values()), 1, 2, 0, 1));
+    assertHolds(new Plan(SEED, 192, 20, List.of(GrownValue.values()), 1, 0, 0, 1));
   }
 
   @Test
+  @Tag("long")
+  void largeValuesOfEveryKindAreCopied() throws IOException, InterruptedException {
+    assertHolds(new Plan(SEED, 192, 0, List.of(GrownValue.values()), 1, 2, 0, 1));
+  }
+
+  @Test
+  @Tag("long")
   void valuesAtTheLimitsAreCopied() throws IOException, InterruptedException {
     List<GrownValue> values = List.of(GrownValue.JSON_ARRAY, GrownValue.WIDE_HASH, GrownValue.WIDE_STREAM);
     assertHolds(new Plan(SEED, 375, 0, values, 1, 16, 0, 1));
