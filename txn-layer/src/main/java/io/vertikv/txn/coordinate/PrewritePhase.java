@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 
-/** Prewrites what a transaction has written, all regions at once, and says what came of it. */
+/** Prewrites what a transaction has written, as a rule in all regions at once, and says what came of it. */
 final class PrewritePhase {
   interface Listener {
     /** Whoever finds a part of it will see that. */
@@ -32,6 +32,9 @@ final class PrewritePhase {
     /** After the outcome: the regions have released its units, or could not be reached. */
     default void released() {}
   }
+
+  /** A region loads the units that it checks. If a transaction has read more, its regions prewrite one after the other. */
+  private static final long AT_ONCE_BYTES_MAX = 128L << 20;
 
   private final Coordinator home;
   private final List<Prewrite> parts;
@@ -59,7 +62,7 @@ final class PrewritePhase {
   }
 
   static void of(Coordinator home, GatheredTx tx, List<Prewrite> plan, Listener told) {
-    new PrewritePhase(home, plan, tx.settingsNumber(), told).prewrite();
+    new PrewritePhase(home, plan, tx.settingsNumber(), told).prewrite(tx.bytes() > AT_ONCE_BYTES_MAX);
   }
 
   /** On the thread that has the transaction. @param unique a random number, for the name of its records */
@@ -73,7 +76,7 @@ final class PrewritePhase {
     return new PrewritePlan(home, all, locker, new TransactionId(nowMillis, unique)).prewrites();
   }
 
-  private void prewrite() {
+  private void prewrite(boolean inTurn) {
     long bytes = 0;
     for (Prewrite part : parts) bytes += part.valueBytes();
     if (home.work() != null && bytes > home.work().writeBytesMax()) {
@@ -82,7 +85,15 @@ final class PrewritePhase {
       return;
     }
     open = parts.size();
-    for (Prewrite part : parts) home.steps().ask(part, settings, failure -> prewritten(part, failure));
+    if (inTurn) prewriteFrom(0);
+    else for (Prewrite part : parts) home.steps().ask(part, settings, failure -> prewritten(part, failure));
+  }
+
+  private void prewriteFrom(int next) {
+    home.steps().ask(parts.get(next), settings, failure -> {
+      prewritten(parts.get(next), failure);
+      if (next + 1 < parts.size()) prewriteFrom(next + 1);
+    });
   }
 
   private void prewritten(Prewrite part, RegionFailure failure) {
