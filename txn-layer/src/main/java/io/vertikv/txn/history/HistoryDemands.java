@@ -35,7 +35,8 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
   /** A store honours a demand for so long; its sender relies on half of that. */
   public static final long LEASE_NANOS = TimeUnit.SECONDS.toNanos(20);
   static final long DOUBT_NANOS = TimeUnit.SECONDS.toNanos(5);
-  static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(2);
+  /** A new snapshot waits so long for a store to confirm its demand. */
+  public static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(2);
   private static final HistoryDemand EVERYTHING = new HistoryDemand(HistoryScope.ALL, 0);
 
   /** What it needs of its node. */

@@ -4,18 +4,21 @@ import java.util.List;
 
 /** Draws a Lua script. Most touch keys that nobody names, which lie in several regions; all do the same wherever they run. */
 final class ScriptGenerator {
-  private static final String PREFIX = "local function is(k,t) return redis.call('type',k).ok==t end ";
+  /** {@code try} goes on after a wrong type. It raises a refusal for lack of room, or the reply would hide the missing write. */
+  private static final String PREFIX = "local function is(k,t) return redis.call('type',k).ok==t end "
+      + "local function try(...) local r=redis.pcall(...) local e=type(r)=='table' and r.err or '' "
+      + "if e:find('^MISCONF') or e:find('^OOM') then error(r) end return r end ";
   private static final List<String> STEPS = List.of(
       "redis.call('set','%1$s',(redis.call('strlen',is('%2$s','string') and '%2$s' or 'none')))",
       "if is('%1$s','string') and is('%2$s','string') then redis.call('append','%1$s',redis.call('get','%2$s'):sub(1,3)) end",
-      "redis.pcall('incr','%1$s')",
-      "redis.pcall('rpush','%1$s','a',%3$d)",
-      "local v=redis.pcall('lpop','%1$s') if type(v)=='string' then redis.pcall('rpush','%2$s',v) end",
-      "redis.pcall('hincrby','%1$s','f1',%3$d)",
-      "redis.pcall('zincrby','%1$s',%3$d/2,'m')",
-      "redis.pcall('sadd','%1$s',%3$d)",
+      "try('incr','%1$s')",
+      "try('rpush','%1$s','a',%3$d)",
+      "local v=try('lpop','%1$s') if type(v)=='string' then try('rpush','%2$s',v) end",
+      "try('hincrby','%1$s','f1',%3$d)",
+      "try('zincrby','%1$s',%3$d/2,'m')",
+      "try('sadd','%1$s',%3$d)",
       "redis.call('del','%1$s')",
-      "redis.pcall('rename','%1$s','%2$s')",
+      "try('rename','%1$s','%2$s')",
       "redis.call('persist','%1$s')",
       "if redis.call('exists','%1$s')==0 then redis.call('incr','%2$s') end");
   private static final List<String> ENDS = List.of(

@@ -140,7 +140,8 @@ public final class Checks {
             replica.store().id(), index, replica.region());
         if (!ledger.reference().hasDigestAt(replica.region(), index)) continue;
         KeyRange range = RegionRecord.read(engine, replica.region()).orElseThrow().range();
-        check(RegionDigest.of(engine, replica.region(), range) == ledger.reference().digestAt(replica.region(), index),
+        RegionDigest expected = ledger.reference().digestAt(replica.region(), index);
+        check(RegionDigest.of(engine, replica.region(), range).agreesWith(expected),
             "the engine of store %s does not hold what the log of region %s makes of nothing up to %s",
             replica.store().id(), replica.region(), index);
       }
@@ -241,7 +242,7 @@ public final class Checks {
         }
         long now = cluster.time().nowNanos();
         long since = leaderless.computeIfAbsent(replica, first -> now);
-        check(now - since < PATIENCE_NANOS + cluster.network().delayNanosMax(),
+        check(now - since < PATIENCE_NANOS + cluster.profile().delayNanosMax(),
             "store %s has slept in term %s of region %s without a leader since %s ms", replica.store().id(),
             group.term(),
             replica.region(), since / SimScheduler.MILLI);

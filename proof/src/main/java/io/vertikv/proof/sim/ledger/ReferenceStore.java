@@ -64,7 +64,7 @@ public final class ReferenceStore {
     /** What it had applied when it began. */
     final long base;
     /** By what was applied since. */
-    final List<Long> digests = new ArrayList<>();
+    final List<RegionDigest> digests = new ArrayList<>();
     RegionRecord record;
 
     Copy(long region, RegionRecord record) {
@@ -178,7 +178,7 @@ public final class ReferenceStore {
   }
 
   /** What an engine must hold of the region that has applied that far; somebody has. */
-  public long digestAt(long region, long index) {
+  public RegionDigest digestAt(long region, long index) {
     Copy copy = copy(region);
     return copy.digests.get((int) (index - copy.base));
   }

@@ -16,8 +16,6 @@ public final class SimNetwork {
   private static final int STORES_MAX = 64;
   /** One message of so many takes much longer, up to so many times as long as usual. */
   private static final int TAIL_ONE_OF = 50;
-  private static final int TAIL_MAX = 31;
-  private static final long DELAY_NANOS_MIN = 50 * SimScheduler.MICRO;
 
   private final SimScheduler time;
   private final RandomGenerator random;
@@ -116,20 +114,15 @@ public final class SimNetwork {
   }
 
   private long delayNanos() {
-    long usual = DELAY_NANOS_MIN
+    long usual = FaultProfile.DELAY_NANOS_MIN
         + random.nextLong((calm ? healedDelayMicros : profile.delayMicros()) * SimScheduler.MICRO);
     boolean tail = !calm && random.nextInt(TAIL_ONE_OF) == 0;
-    return tail ? usual * (2 + random.nextInt(TAIL_MAX - 1)) : usual;
+    return tail ? usual * (2 + random.nextInt(FaultProfile.DELAY_TAIL_MAX - 1)) : usual;
   }
 
   /** What is lost of requests and answers was the last of its connection. */
   boolean losesConnections() {
     return profile.keepsOrder();
-  }
-
-  /** What is not lost arrives within this time. */
-  public long delayNanosMax() {
-    return TAIL_MAX * (DELAY_NANOS_MIN + profile.delayMicros() * SimScheduler.MICRO);
   }
 
   private static long link(long from, long to) { return from * STORES_MAX + to; }

@@ -35,6 +35,7 @@ import static io.vertikv.proof.sim.profile.SimFeature.SYNC_FAILURES;
 
 import io.vertikv.proof.sim.kernel.SimRandom;
 import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.node.PlacementLoop;
 import io.vertikv.raft.RaftConfig;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.server.config.CleaningConfig;
@@ -43,6 +44,7 @@ import io.vertikv.store.group.WriteBehind;
 import io.vertikv.store.raftlog.RaftLogConfig;
 import io.vertikv.store.raftlog.writer.LogWriterConfig;
 import io.vertikv.store.raftlog.writer.SyncMode;
+import io.vertikv.txn.history.HistoryDemands;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RequestLimits;
 import io.vertikv.txn.route.RouteConfig;
@@ -65,6 +67,9 @@ public final class FaultProfile {
   public static final int PIPELINE_CLIENTS = 2;
   /** Workloads that see or empty a whole database need their own. */
   public static final int DATABASES = 32;
+  public static final long DELAY_NANOS_MIN = 50 * SimScheduler.MICRO;
+  /** A few messages take up to this many times the usual delay. */
+  public static final int DELAY_TAIL_MAX = 31;
   /** A page of changes or of a snapshot has a fixed size, which a server's limit on outcomes far exceeds. */
   private static final int PAGE_BYTES_MAX = 8 << 20;
   private static final int SMALL_CHANGE_BYTES_MAX = 200;
@@ -242,8 +247,11 @@ public final class FaultProfile {
 
   /** The run has a fault or setting that may end the snapshot of a transaction or of a streamed reply. */
   public boolean snapshotsMayEnd() {
-    return swarm.endsSnapshots() || keepsLittleHistory();
+    return swarm.endsSnapshots() || keepsLittleHistory() || delaysDemands();
   }
+
+  /** A message may be under way for longer than a new snapshot waits for a store, which then counts as unreachable. */
+  private boolean delaysDemands() { return delayNanosMax() * PlacementLoop.SPEED >= HistoryDemands.ANSWER_NANOS; }
 
   /** The memory for recording one key's changes. Some runs have so little that commits go unrecorded. */
   public long changeBytesMax() {
@@ -312,6 +320,9 @@ public final class FaultProfile {
   }
 
   public long delayMicros() { return delayMicros; }
+
+  /** What is not lost arrives within this time. */
+  public long delayNanosMax() { return DELAY_TAIL_MAX * (DELAY_NANOS_MIN + delayMicros * SimScheduler.MICRO); }
 
   /** The network becomes fast if a workload needs hundreds of round trips for its verdict. */
   public long healedDelayMicros() {

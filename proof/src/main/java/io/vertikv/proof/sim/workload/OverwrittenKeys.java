@@ -30,7 +30,11 @@ final class OverwrittenKeys implements Workload {
   private static final int WRITES_PER_TTL = 50;
   private static final String TTL_SECONDS = "100000000";
 
+  private final boolean ttls;
   private long made;
+
+  /** @param ttls false: no key gets a TTL, which would let a volatile policy evict it */
+  OverwrittenKeys(boolean ttls) { this.ttls = ttls; }
 
   @Override
   public String name() { return "overwritten keys"; }
@@ -44,7 +48,7 @@ final class OverwrittenKeys implements Workload {
   LoadRequest write(int number, RandomGenerator random) {
     String register = register(made++ / OPERATIONS_PER_GENERATION, number);
     String value = "v" + made;
-    List<List<String>> commands = random.nextInt(WRITES_PER_TTL) == 0
+    List<List<String>> commands = random.nextInt(WRITES_PER_TTL) == 0 && ttls
         ? setWithTtls(register, value)
         : List.of(setAll(register, value));
     return new LoadRequest(new ClientAction.Set(register, (value + " ").repeat(KEYS)), commands,

@@ -88,7 +88,7 @@ final class RespClients implements SimTraffic {
 
   /** Clients of one node that each write a register of their own, so that their transactions meet in groups. */
   private void addOverwriters() {
-    OverwrittenKeys workload = new OverwrittenKeys();
+    OverwrittenKeys workload = new OverwrittenKeys(!cluster.has(SimFeature.EVICTION));
     Course course = course(SimFeature.OVERWRITES, workload);
     courses.add(course);
     int node = 1 + random.nextInt(cluster.nodes().size());

@@ -42,7 +42,7 @@ public final class AppliedState {
   /** The log of changes has all that was committed behind this timestamp, and nothing else. */
   public long changesFloor;
   /** The greatest timestamp in that log; 0: it is empty. */
-  long lastChangeTs;
+  public long lastChangeTs;
   public long[] counters = new long[0];
 
   void count(int counter, long delta) {
