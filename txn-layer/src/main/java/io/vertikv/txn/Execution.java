@@ -69,8 +69,8 @@ public interface Execution {
   void await(Waiter place, List<byte[]> keys);
 
   /**
-   * Runs the task once the writes of this transaction are committed, in commit order, on the loop that ran the operation.
-   * The task is dropped if the commit fails, if its outcome is unknown, or if the operation runs again.
+   * Runs the task once the writes of this transaction are committed, in commit order, on the loop that ran the operation,
+   * and before the operation completes. The task is dropped if the commit fails, if its outcome is unknown, or if the operation runs again.
    */
   void afterCommit(Runnable task);
 

@@ -135,14 +135,12 @@ public final class KeyspaceEvents {
         lost.increment();
     }
 
-    /** False: too much waits for the loop. Regions on this loop queue behind those of others, to keep the order of commits. */
+    /**
+     * Called before the command's reply leaves, so the events of a later command queue behind these. Regions of this loop queue too: a client
+     * of this loop then gets its reply before its own notification. False: too much waits for the loop.
+     */
     private boolean offer(long bytes, Runnable publishing) {
-      long waiting = queuedBytes.get();
-      if (waiting >= QUEUED_BYTES_MAX) return false;
-      if (waiting == 0 && loop.inLoop()) {
-        publishing.run();
-        return true;
-      }
+      if (queuedBytes.get() >= QUEUED_BYTES_MAX) return false;
       queuedBytes.addAndGet(bytes);
       loop.execute(() -> {
         queuedBytes.addAndGet(-bytes);

@@ -170,8 +170,8 @@ final class DistributedOperation {
   private void over(RegionFailure failure) {
     letGo();
     stages.close();
-    end.accept(failure);
     if (failure == null) tx.following().forEach(Runnable::run);
+    end.accept(failure);
     // The regions commit after the reply, and decode a copy of their own for that.
     tx.forgetWrites();
   }

@@ -262,8 +262,8 @@ final class InteractiveTransaction implements OpenTransaction {
   public void commit(Consumer<RegionFailure> told) {
     end = () -> finish(failure -> {
       release();
-      told.accept(failure);
       if (failure == null) tx.following().forEach(Runnable::run);
+      told.accept(failure);
     });
     flush();
   }

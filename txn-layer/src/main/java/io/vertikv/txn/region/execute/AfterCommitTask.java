@@ -6,7 +6,7 @@ import io.vertikv.txn.region.RegionOperation;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What is done once an operation is committed ({@link io.vertikv.txn.Execution#afterCommit}): it waits for the same as that one, behind it. */
+/** What is done once an operation is committed ({@link io.vertikv.txn.Execution#afterCommit}): it waits for the same batch as that operation. */
 record AfterCommitTask(List<Runnable> tasks) implements RegionOperation {
   @Override
   public Mode mode() { return Mode.READ; }

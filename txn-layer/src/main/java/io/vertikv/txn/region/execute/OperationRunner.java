@@ -571,8 +571,8 @@ public final class OperationRunner implements MergeIntake {
     journal.ran();
     // One that was sent again is remembered even when it wrote nothing: the earlier copy may yet come, and would write.
     Batch gate = remembered ? batches.open() : tx.gate();
-    batches.gate(gate, operation);
     if (tx.following() != null) batches.gate(gate, new AfterCommitTask(tx.following()));
+    batches.gate(gate, operation);
     CommittedChanges.Listener told = changes.listener();
     if (told != null && tx.wrote())
       batches.gate(gate, new AfterCommitTask(List.of(tx.changes(operation.origin(), told))));
@@ -660,8 +660,8 @@ public final class OperationRunner implements MergeIntake {
       outcomes.failed(operation, withoutUncommitted(failure));
     } else {
       Batch gate = batches.gateOf(seen);
-      batches.gate(gate, operation);
       if (!following.tasks().isEmpty()) batches.gate(gate, following);
+      batches.gate(gate, operation);
     }
     resume(operation);
   }

@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What operations want to be done once they are committed. */
 class AfterCommitTest {
@@ -37,7 +39,7 @@ class AfterCommitTest {
   }
 
   @Test
-  void itIsDoneInTheOrderOfCommitsBehindWhoeverIsToldOfThem() throws Exception {
+  void itIsDoneInTheOrderOfCommits() throws Exception {
     TestReplicas replicas = new TestReplicas(folder);
     TestReplica leader = replicas.leader();
     leader.run(put("a", "old"), put("b", "old"), put("c", "old"));
@@ -53,6 +55,20 @@ class AfterCommitTest {
     replicas.loop.until(second::isDone);
     leader.run(telling("c"));
     assertEquals(List.of("a", "b", "c"), done);
+  }
+
+  /** Otherwise the client's next command, in another region, could queue its notification first. */
+  @ParameterizedTest
+  @EnumSource(names = {"READ", "WRITE"})
+  void itIsDoneBeforeTheOperationCompletes(Mode mode) throws Exception {
+    TestOperation[] operation = new TestOperation[1];
+    operation[0] = new TestOperation(mode, null, tx -> {
+      tx.execution().afterCommit(() -> done.add(operation[0].isDone() ? "after" : "before"));
+      if (mode == Mode.WRITE) tx.put(bytes("a"), bytes("1"));
+      return "OK";
+    });
+    new TestReplicas(folder).leader().run(operation[0]);
+    assertEquals(List.of("before"), done);
   }
 
   @Test
