@@ -18,10 +18,12 @@ import io.vertikv.client.VertikvClient;
 import io.vertikv.client.VertikvException;
 import io.vertikv.example.ClusterBus;
 import io.vertikv.example.Shop;
+import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.server.NodeAssembly;
 import io.vertikv.server.config.ConfigReader;
 import io.vertikv.server.config.ConfigSources;
+import io.vertikv.server.config.DiscoveryConfig;
 import io.vertikv.server.config.EffectiveConfig;
 import io.vertikv.server.config.setting.Machine;
 import io.vertikv.server.node.StartRefused;
@@ -36,7 +38,6 @@ import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,17 +69,10 @@ class EventBusTest {
 
   @BeforeAll
   void start() throws Exception {
-    Map<String, String> settings;
-    try (ServerSocket wire = new ServerSocket(0);
-        ServerSocket find = new ServerSocket(0);
-        ServerSocket bus = new ServerSocket(0)) {
-      discovery = "127.0.0.1:" + find.getLocalPort();
-      settings = Map.of("cluster", "shop", "node-port", "" + wire.getLocalPort(), "join",
-          "127.0.0.1:" + wire.getLocalPort(), "discovery.port", "" + find.getLocalPort(), "discovery.bus-port",
-          "" + bus.getLocalPort(), "server.event-bus", "true", "gc.retention", "60s", "limits.output-buffer",
-          "4MiB");
-    }
-    node = RunningNode.start(Shape.BARE, settings);
+    int port = ChaosPorts.free(1).getFirst().node();
+    discovery = "127.0.0.1:" + (port + DiscoveryConfig.PORT_OFFSET);
+    node = RunningNode.start(Shape.BARE, Map.of("cluster", "shop", "node-port", "" + port, "join", "127.0.0.1:" + port,
+        "server.event-bus", "true", "gc.retention", "60s", "limits.output-buffer", "4MiB"));
     vertx = await(ClusterBus.join("shop", "127.0.0.1", List.of(discovery)));
     client = VertikvClient.create(vertx);
     await(served());

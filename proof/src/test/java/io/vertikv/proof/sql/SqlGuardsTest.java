@@ -173,6 +173,8 @@ class SqlGuardsTest {
     try (SqlNode node = new SqlNode("sql.connections-max", "2"); Statement busy = node.connect().createStatement()) {
       Connection other = node.connect();
       assertEquals("53300", refusal(node, ""));
+      // A cancel that arrives before the statement runs is lost, as in PostgreSQL, and the first one is slow to parse.
+      assertEquals("0", ask(busy.getConnection(), endless.replace("1000000000", "2")));
       busy.setQueryTimeout(1);
       FutureTask<String> canceled = inBackground(
           () -> assertThrows(SQLException.class, () -> busy.execute(endless)).getSQLState());

@@ -36,8 +36,8 @@ import java.util.stream.IntStream;
  * 3) (integer) 2
  * 2> BLPOP list 0
  * waits                              there is no reply yet: it comes with 2<
- * > TTL key
- * ~ \(integer\) (99|100)             a regular expression for one line
+ * > RANDOMKEY
+ * ~ "key[12]"                        a regular expression for one line
  * > OBJECT FREQ key
  * ...                                anything
  * [ours]                             before a command: only on VertiKV;   [redis]: only on a real Redis
@@ -52,7 +52,7 @@ public final class SessionScript {
   /** A command, or that a client hears something. */
   private static final List<String> WAITS = List.of("waits");
 
-  private static final Pattern SECONDS = Pattern.compile("(?: *\\d+\\) )?\\(integer\\) (\\d{1,18})");
+  private static final Pattern INTEGER = Pattern.compile("(?: *\\d+\\) )?\\(integer\\) (\\d{1,18})");
   private static final String FROM_HERE = " from here]";
   private static final String SAID = "\\d*> .*|\\d*<";
 
@@ -79,10 +79,10 @@ public final class SessionScript {
   /** The same for a server with a real clock, whose TTLs may be lower by the time that the script has taken. */
   public List<String> runInRealTime(ScriptTarget target) throws IOException {
     long beganNanos = System.nanoTime();
-    return run(target, () -> Math.round((System.nanoTime() - beganNanos) / 1e9));
+    return run(target, () -> Math.ceilDiv(System.nanoTime() - beganNanos, 1_000_000));
   }
 
-  private List<String> run(ScriptTarget target, LongSupplier passedSeconds) throws IOException {
+  private List<String> run(ScriptTarget target, LongSupplier passedMillis) throws IOException {
     boolean rewrite = Boolean.getBoolean("rewrite");
     List<String> differences = new ArrayList<>();
     List<String> rewritten = new ArrayList<>();
@@ -109,7 +109,8 @@ public final class SessionScript {
         throw new IOException(where + " got no reply; earlier differences: " + differences, failed);
       }
       boolean same = actual == null || matches(step.expected(), actual)
-          || line.matches("\\d*> H?TTL .*") && hasRunDown(step.expected(), actual, passedSeconds.getAsLong());
+          || line.matches("\\d*> H?TTL .*") && hasRunDown(step.expected(), actual, Math.ceilDiv(passedMillis.getAsLong(), 1000))
+          || line.matches("\\d*> H?PTTL .*") && hasRunDown(step.expected(), actual, passedMillis.getAsLong());
       if (!same) differences.add(where + "\n  expected " + step.expected() + "\n  but got  " + actual);
       rewritten.addAll(same || !rewrite ? step.expected() : actual);
     }
@@ -162,13 +163,13 @@ public final class SessionScript {
     return new Step(at, client, heard ? List.of() : words(line.substring(mark + 2)), guard, expected);
   }
 
-  private static boolean hasRunDown(List<String> expected, List<String> actual, long seconds) {
+  private static boolean hasRunDown(List<String> expected, List<String> actual, long most) {
     return expected.size() == actual.size() && IntStream.range(0, expected.size()).allMatch(i -> {
-      Matcher wanted = SECONDS.matcher(expected.get(i));
-      Matcher got = SECONDS.matcher(actual.get(i));
+      Matcher wanted = INTEGER.matcher(expected.get(i));
+      Matcher got = INTEGER.matcher(actual.get(i));
       if (!wanted.matches() || !got.matches()) return expected.get(i).equals(actual.get(i));
       long lower = Long.parseLong(wanted.group(1)) - Long.parseLong(got.group(1));
-      return lower >= 0 && lower <= seconds;
+      return lower >= 0 && lower <= most;
     });
   }
 

@@ -135,7 +135,7 @@ class LoadTest {
     Load load = Load.start(plan(WorkloadKind.ALL), endpoints, server.honest());
     server.awaitAsked(ENOUGH);
     endpoints.shut(0);
-    server.awaitAsked(ENOUGH);
+    while (endpoints.visitors(0) > 0) server.awaitAsked(ENOUGH);
     int before = server.askedAt(1);
     server.awaitAsked(ENOUGH);
     assertEquals(before, server.askedAt(1));
