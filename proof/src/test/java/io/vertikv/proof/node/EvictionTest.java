@@ -90,6 +90,11 @@ class EvictionTest {
     });
   }
 
+  /** If measuring takes more than half a second, a node lets some writes pass meanwhile. */
+  private void awaitFirstSize() {
+    await(() -> info("used_memory_dataset") > 0);
+  }
+
   private static void assertOom(Runnable command) {
     String error = assertThrows(JedisDataException.class, command::run).getMessage();
     assertTrue(error.contains("OOM command not allowed when used memory > 'maxmemory'."), error);
@@ -157,6 +162,7 @@ class EvictionTest {
     start(0, "allkeys-lru");
     repeat(5, "SET key# $");
     ask("CONFIG SET maxmemory 100");
+    awaitFirstSize();
     assertOom(() -> ask("SET a b"));
     assertOom(() -> client.eval("return redis.call('set', 'a', 'b')"));
     assertOom(() -> client.eval("#!lua\nreturn 1"));
@@ -174,6 +180,7 @@ class EvictionTest {
     repeat(600, "SET key# $");
     ask("RETENTION CREATE import 600000 EXPIRED");
     ask("CONFIG SET maxmemory " + LIMIT);
+    awaitFirstSize();
     assertOom(() -> ask("SET a b"));
     assertEquals(600, client.dbSize());
     ask("RETENTION DROP import");
