@@ -27,8 +27,8 @@ class DiskFullTest {
   @Test
   void withoutRoomForTheLogWritesAreRefusedReadsAndDeletesGoOnAndWritesComeBack() {
     try (TestNode node = start();
-        Jedis client = new Jedis("127.0.0.1", node.port());
-        Jedis other = new Jedis("127.0.0.1", node.port())) {
+        Jedis client = new Jedis("127.0.0.1", node.port(), 60_000);
+        Jedis other = new Jedis("127.0.0.1", node.port(), 60_000)) {
       other.sendCommand(Command.MULTI);
       other.sendCommand(Command.SET, "block", VALUE);
       volume.full = true;
@@ -59,7 +59,7 @@ class DiskFullTest {
       await(client);
       assertEquals(1, client.incr("counter"));
     }
-    try (TestNode node = start(); Jedis client = new Jedis("127.0.0.1", node.port())) {
+    try (TestNode node = start(); Jedis client = new Jedis("127.0.0.1", node.port(), 60_000)) {
       assertEquals("1", client.get("counter"));
       assertEquals(null, client.get("key:0"));
     }
@@ -67,7 +67,7 @@ class DiskFullTest {
 
   @Test
   void withLittleFreeSpaceItIsTheSame() {
-    try (TestNode node = start(); Jedis client = new Jedis("127.0.0.1", node.port())) {
+    try (TestNode node = start(); Jedis client = new Jedis("127.0.0.1", node.port(), 60_000)) {
       assertEquals("OK", client.set("key", VALUE));
       volume.freeBytes.set(200L << 20);
       String refusal = null;

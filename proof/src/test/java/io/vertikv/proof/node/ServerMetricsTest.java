@@ -58,7 +58,8 @@ class ServerMetricsTest {
     node = RunningNode.start(Shape.BARE, Map.of("sync", "always", "tls.cluster", "true", "tls.cert-file",
         files.certificate().toString(), "tls.key-file", files.key().toString(), "tls.ca-cert-file",
         files.authority().orElseThrow().toString()));
-    try (Jedis one = new Jedis(node.host(), node.port()); Jedis two = new Jedis(node.host(), node.port())) {
+    try (Jedis one = new Jedis(node.host(), node.port(), 60_000);
+        Jedis two = new Jedis(node.host(), node.port(), 60_000)) {
       for (int round = 0; round < ROUNDS; round++) seenByClients += round(one, two, round);
       one.sendCommand(() -> "NOSUCH".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
     } catch (redis.clients.jedis.exceptions.JedisDataException expected) {

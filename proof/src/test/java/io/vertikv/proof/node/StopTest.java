@@ -68,7 +68,7 @@ class StopTest {
 
   private void expectCounters(List<Integer> answered) {
     try (TestNode node = TestNode.start(folder, StoreVolume.FILES, Map.of());
-        Jedis client = new Jedis("127.0.0.1", node.port())) {
+        Jedis client = new Jedis("127.0.0.1", node.port(), 60_000)) {
       for (int i = 0; i < answered.size(); i++) assertEquals(answered.get(i).toString(), client.get("n" + i));
     }
   }

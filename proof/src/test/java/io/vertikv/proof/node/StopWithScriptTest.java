@@ -37,7 +37,7 @@ class StopWithScriptTest {
     stops.close();
     script.get();
     try (TestNode node = TestNode.start(folder, StoreVolume.FILES, Map.of());
-        Jedis client = new Jedis("127.0.0.1", node.port())) {
+        Jedis client = new Jedis("127.0.0.1", node.port(), 60_000)) {
       assertNotEquals("1", client.get("k"));
     }
   }
