@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -32,11 +33,15 @@ public final class NodeProcess implements AutoCloseable {
   private static final int STOP_SECONDS = 60;
 
   private final Process process;
+  private final Thread copier;
   private final CompletableFuture<Integer> port = new CompletableFuture<>();
 
   private volatile int adminPort;
 
-  private NodeProcess(Process process) { this.process = process; }
+  private NodeProcess(Process process, Path output) {
+    this.process = process;
+    copier = Thread.ofPlatform().daemon().name("output of " + process.pid()).unstarted(() -> follow(output));
+  }
 
   /** Starts a node on free ports, and blocks until it serves in this shape. The flags are for Java, the settings for the node. */
   public static NodeProcess start(Shape shape, List<String> javaFlags, Path data, Path output, List<String> settings)
@@ -78,8 +83,8 @@ public final class NodeProcess implements AutoCloseable {
 
   /** Runs a command that starts a node in the same process, as {@code taskset} does. */
   public static NodeProcess launch(List<String> command, Path output) throws IOException {
-    NodeProcess node = new NodeProcess(new ProcessBuilder(command).redirectErrorStream(true).start());
-    Thread.ofPlatform().daemon().name("output of " + node.process.pid()).start(() -> node.follow(output));
+    NodeProcess node = new NodeProcess(new ProcessBuilder(command).redirectErrorStream(true).start(), output);
+    node.copier.start();
     return node;
   }
 
@@ -117,7 +122,7 @@ public final class NodeProcess implements AutoCloseable {
   public int awaitEnd() throws InterruptedException {
     if (!process.waitFor(START_SECONDS, TimeUnit.SECONDS))
       throw new TrialFailed("the node has not ended in " + START_SECONDS + " s");
-    return process.exitValue();
+    return exitCode();
   }
 
   /** SIGKILL; returns when the process is gone. */
@@ -132,6 +137,13 @@ public final class NodeProcess implements AutoCloseable {
     process.toHandle().destroy();
     if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS))
       throw new TrialFailed("SIGTERM did not end the node in " + STOP_SECONDS + " s");
+    return exitCode();
+  }
+
+  /** Of a process that has ended. Returns once its last lines are in the file. */
+  private int exitCode() throws InterruptedException {
+    if (!copier.join(Duration.ofSeconds(STOP_SECONDS)))
+      throw new TrialFailed("the output of the node has not ended " + STOP_SECONDS + " s after the node");
     return process.exitValue();
   }
 

@@ -70,7 +70,7 @@ class ReadOnlyTest {
     try (RunningNode node = RunningNode.start(Map.of()); TcpTarget server = node.target()) {
       say(server, 1, "SET a 1", "OK");
       begin(server, 2, "BEGIN READONLY AT -5000");
-      say(server, 2, "GET c", TOO_OLD);
+      say(server, 2, "GET {a}c", TOO_OLD);
     }
   }
 }

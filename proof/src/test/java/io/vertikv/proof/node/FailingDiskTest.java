@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,8 +30,8 @@ class FailingDiskTest {
     try (NodeProcess node = NodeProcess.launch(FailingNode.class, data(), output(), List.of("--sync", "always"))) {
       answered = EndlessClient.counting(node.awaitPort(), "n").answered();
       assertEquals(ExitCode.FAILED, node.terminate());
-      expectLastWords("the test's disk fails");
     }
+    expectLastWords("the test's disk fails");
     try (TestNode node = start(); Jedis client = new Jedis("127.0.0.1", node.port(), 60_000)) {
       int found = Integer.parseInt(client.get("n"));
       assertTrue(found >= answered, answered + " were acknowledged, " + found + " are there");
@@ -52,8 +51,8 @@ class FailingDiskTest {
       Files.move(engine, elsewhere);
       answered = new EndlessClient(port, n -> "SET k" + n + " " + value, n -> "+OK").answered();
       assertEquals(ExitCode.FAILED, node.terminate());
-      expectLastWords("failed"); // the flush itself, or the next write, or the look at the engine: whoever comes first
     }
+    expectLastWords("failed"); // the flush itself, or the next write, or the look at the engine: whoever comes first
     Files.move(elsewhere, engine);
     try (TestNode node = start(); Jedis client = new Jedis("127.0.0.1", node.port(), 60_000)) {
       assertTrue(answered > 0);
@@ -62,14 +61,10 @@ class FailingDiskTest {
     }
   }
 
-  /** Another thread copies the output of a process that has ended, until the process is closed. */
   private void expectLastWords(String reason) throws Exception {
-    long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
     String said = Files.readString(output());
-    while (!said.contains("the node ends at once") || !said.contains(reason)) {
-      assertTrue(System.nanoTime() - untilNanos < 0, said);
-      said = Files.readString(output());
-    }
+    assertTrue(said.contains("the node ends at once"), said);
+    assertTrue(said.contains(reason), said);
   }
 
   private Path data() { return folder.resolve("data"); }

@@ -62,7 +62,6 @@ class JsonLogTest {
   void everyLineIsJsonAndLevelsChangeForThoseWhoMayConfigure() throws Exception {
     ports = ChaosPorts.free(1).getFirst();
     Path output = folder.resolve("node.log");
-    List<JsonObject> events;
     try (NodeProcess node = launch(NoisyNode.class, output);
         Jedis client = new Jedis("127.0.0.1", node.awaitPort(), ANSWER_MILLIS)) {
       changeLevels(client);
@@ -70,11 +69,11 @@ class JsonLogTest {
       Path second = folder.resolve("second.log");
       try (NodeProcess refused = launch(Main.class, second)) {
         assertEquals(ExitCode.NOT_STARTED, refused.awaitEnd());
-        assertEquals("ERROR", find(await(second, "is in use by process"), "is in use by process").getString("level"));
       }
+      assertEquals("ERROR", find(await(second, "is in use by process"), "is in use by process").getString("level"));
       assertEquals(ExitCode.OK, node.terminate());
-      events = await(output, "\"stopped\"");
     }
+    List<JsonObject> events = await(output, "\"stopped\"");
     assertEquals(List.of("shown 1", "shown 2", HOSTILE), events.stream().map(JsonLogTest::message)
         .filter(text -> text.startsWith("a script says: ")).map(text -> text.split(": ", 2)[1]).toList());
     find(events, "from java.util.logging");
@@ -153,7 +152,7 @@ class JsonLogTest {
     }
   }
 
-  /** Another thread copies the output of a process that has ended, until the process is closed. */
+  /** Another thread copies the output of a process that has ended. */
   private static List<JsonObject> await(Path output, String last) throws IOException, InterruptedException {
     while (!Files.exists(output) || !Files.readString(output).contains(last))
       if (Thread.interrupted()) throw new InterruptedException("no " + last + " in " + output);
