@@ -37,6 +37,8 @@ class CachingClusterTest {
   private static final int REGIONS = 8;
   private static final int KEYS = 200;
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+  /** On a busy machine the elections after the kill may take longer than the default wait. */
+  private static final List<String> SETTINGS = List.of("--sync", "never", "--region-leader-wait", "15s");
 
   @TempDir
   private Path folder;
@@ -48,7 +50,7 @@ class CachingClusterTest {
   @Test
   @Timeout(480)
   void whatIsCachedAtOneNodeIsInvalidWhenItChangesAtAnother() throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "never"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, SETTINGS)) {
       cluster.start();
       cluster.awaitLeader();
       cluster.split(REGIONS);

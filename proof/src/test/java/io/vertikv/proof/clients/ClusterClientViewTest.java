@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -146,7 +147,8 @@ class ClusterClientViewTest {
   @Test
   void jedisSeesEachKeyOnce() {
     HostAndPort seed = new HostAndPort("127.0.0.1", cluster.node(1).redisPort());
-    try (redis.clients.jedis.RedisClusterClient jedis = redis.clients.jedis.RedisClusterClient.create(seed)) {
+    try (redis.clients.jedis.RedisClusterClient jedis = redis.clients.jedis.RedisClusterClient.builder()
+        .nodes(Set.of(seed)).clientConfig(ClientLogins.jedisConfig(cluster.login()).build()).build()) {
       assertEquals(KEYS.size(), jedis.dbSize());
       assertEquals(KEYS, sorted(jedis.keys("*")));
       assertEquals(KEYS, sorted(jedis.scanIteration(5, "*").collect(new ArrayList<>())));

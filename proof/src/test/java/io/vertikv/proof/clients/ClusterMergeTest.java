@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
@@ -76,6 +77,7 @@ class ClusterMergeTest {
       try {
         Future<String> backup = inBackground(() -> tool(new BackupCommand(), "create", backups.toString(),
             "--mib-per-second", "0.5", "--threads", "1", "--port", port()));
+        keepLeaders();
         await(() -> backup.isDone() || Objects.requireNonNull(backups.toFile().list()).length > 0);
         Future<WireReply> popped = inBackground(() -> waiter.ask("BLPOP", TAG + "queue", "0"));
         assertEquals(OK, holder.ask("BEGIN", "PESSIMISTIC"));
@@ -123,6 +125,14 @@ class ClusterMergeTest {
     assertFalse(regions().getJsonObject(8).getBoolean("pinned"));
     assertEquals("done\n", ctl("merge", "--region", regions().getJsonObject(7).getString("region")));
     assertEquals(8, regions().size());
+  }
+
+  /** A merge hands locks over. A leader transfer drops them for up to a second, in which the rival could write. */
+  private void keepLeaders() throws IOException, InterruptedException {
+    try (AdminPort admin = cluster.node(0).admin()) {
+      admin.change("schedulers/pause?name=balance-leaders");
+      admin.change("schedulers/pause?name=hot-regions");
+    }
   }
 
   private static void fill(RespWire client) throws IOException {

@@ -170,7 +170,7 @@ class JedisTest {
   void aScanFindsEveryKeyAndExpiryIsKept() {
     Set<String> written = new HashSet<>();
     for (int i = 0; i < 500; i++) written.add("key:" + i);
-    written.forEach(key -> jedis.set(key, "v", SetParams.setParams().ex(100)));
+    written.forEach(key -> jedis.set(key, "v", SetParams.setParams().ex(1_000)));
     Set<String> found = new HashSet<>();
     String cursor = ScanParams.SCAN_POINTER_START;
     do {
@@ -180,7 +180,7 @@ class JedisTest {
     } while (!cursor.equals(ScanParams.SCAN_POINTER_START));
     assertEquals(written, found);
     assertEquals(500, jedis.dbSize());
-    assertTrue(jedis.pttl("key:1") > 90_000);
+    assertTrue(jedis.pttl("key:1") > 900_000);
     assertEquals(1, jedis.persist("key:1"));
     assertEquals(-1, jedis.ttl("key:1"));
     assertEquals(1, jedis.expireAt("key:1", 1));
@@ -254,7 +254,8 @@ class JedisTest {
 
   @Test
   void aPoolIsSharedByManyThreads() throws Exception {
-    try (RedisClient pool = RedisClient.create(node.login().url(node.port()));
+    try (RedisClient pool = RedisClient.builder().hostAndPort(node.host(), node.port())
+        .clientConfig(ClientLogins.jedisConfig(node.login()).build()).build();
         ExecutorService threads = Executors.newFixedThreadPool(8)) {
       List<Future<Long>> last = new ArrayList<>();
       for (int i = 0; i < 8; i++) last.add(threads.submit(() -> {

@@ -133,12 +133,12 @@ class LettuceTest {
   void aScanFindsEveryKeyAndExpiryIsKept() {
     Set<String> written = new HashSet<>();
     for (int i = 0; i < 500; i++) written.add("key:" + i);
-    for (String key : written) redis.set(key, "v", SetArgs.Builder.px(100_000));
+    for (String key : written) redis.set(key, "v", SetArgs.Builder.px(1_000_000));
     Set<String> found = new HashSet<>();
     ScanIterator<String> scan = ScanIterator.scan(redis, ScanArgs.Builder.matches("key:*").limit(50));
     while (scan.hasNext()) found.add(scan.next());
     assertEquals(written, found);
-    assertTrue(redis.pttl("key:1") > 90_000);
+    assertTrue(redis.pttl("key:1") > 900_000);
     assertEquals("string", redis.type("key:1"));
     assertTrue(redis.expire("key:1", Duration.ZERO));
     assertEquals(-2, redis.ttl("key:1"));

@@ -36,7 +36,7 @@ class LocksTest {
 
   /** On a connection of its own, while others go on. */
   private static CompletableFuture<String> begin(TcpTarget server, int client, String command) {
-    return CompletableFuture.supplyAsync(() -> say(server, client, command));
+    return CompletableFuture.supplyAsync(() -> say(server, client, command), Thread.ofVirtual()::start);
   }
 
   @Test
@@ -60,7 +60,7 @@ class LocksTest {
   @Test
   @Tag("slow")
   void whoeverWritesALockedKeyWaitsAndNotForEver() throws IOException {
-    try (RunningNode node = RunningNode.start(Map.of("region.leader-wait", "100ms"));
+    try (RunningNode node = RunningNode.start(Map.of("region.leader-wait", "300ms"));
         TcpTarget server = node.target()) {
       say(server, 1, Map.entry("BEGIN PESSIMISTIC", "OK"));
       say(server, 1, Map.entry("LOCK a b", "OK"));

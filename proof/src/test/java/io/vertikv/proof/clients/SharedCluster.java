@@ -19,6 +19,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 final class SharedCluster extends SharedServer<ChaosCluster> {
   static final String LOCK = "shared cluster";
   static final int NODES = 3;
+  /** On a busy machine an election or a long script may outlast the default five seconds. */
+  private static final List<String> SETTINGS = List.of("--sync", "never", "--region-leader-wait", "15s",
+      "--server-busy-reply-threshold", "30s");
   private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(SharedCluster.class);
 
   /** Closed by JUnit at the end of the run. */
@@ -58,8 +61,7 @@ final class SharedCluster extends SharedServer<ChaosCluster> {
   private static Running start() {
     try {
       Running running = new Running(
-          ChaosCluster.of(NODES, Main.class, TestFolders.create("SharedCluster"),
-              List.of("--sync", "never")));
+          ChaosCluster.of(NODES, Main.class, TestFolders.create("SharedCluster"), SETTINGS));
       boolean ready = false;
       try {
         running.cluster().start();

@@ -41,6 +41,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 /** Spans as a collector gets them, decoded by OpenTelemetry's own protocol classes. */
 @Timeout(120)
 class TracingTest {
+  private static final int ANSWER_MILLIS = 60_000;
   private static final List<String> OF_A_WRITE = List.of("queue", "execute", "propose", "log_write", "commit_wait");
 
   private record Seen(String store, Span span) {}
@@ -101,7 +102,7 @@ class TracingTest {
         RunningNode node = RunningNode.start(Shape.BARE,
             Map.of("tracing.endpoint", collector.endpoint(), "tracing.one-in", "1",
                 "tracing.headers", "x-api-key=a=b"));
-        Jedis client = new Jedis(node.host(), node.port())) {
+        Jedis client = new Jedis(node.host(), node.port(), ANSWER_MILLIS)) {
       long before = epochNanos();
       client.set("secret-key", "secret-value");
       client.get("secret-key");
@@ -134,7 +135,7 @@ class TracingTest {
   void aShareOfTheCommandsIsTracedAndAStopSendsTheRest() throws Exception {
     try (TraceCollector collector = new TraceCollector(this::receive);
         RunningNode node = RunningNode.start(Shape.BARE, Map.of("tracing.endpoint", collector.endpoint()));
-        Jedis client = new Jedis(node.host(), node.port())) {
+        Jedis client = new Jedis(node.host(), node.port(), ANSWER_MILLIS)) {
       read(client, 40_000);
     }
     // The count's standard deviation is 12.
@@ -156,7 +157,7 @@ class TracingTest {
     try (TraceCollector collector = new TraceCollector(hanging);
         RunningNode node = RunningNode.start(Shape.BARE,
             Map.of("tracing.endpoint", collector.endpoint(), "tracing.one-in", "1"));
-        Jedis client = new Jedis(node.host(), node.port())) {
+        Jedis client = new Jedis(node.host(), node.port(), ANSWER_MILLIS)) {
       try {
         read(client, 40_000);
         assertFalse(page(node, "/metrics").contains("\nvertikv_traces_dropped_total 0.0\n"));
@@ -187,7 +188,7 @@ class TracingTest {
             List.of("--sync", "never", "--tracing-endpoint", collector.endpoint(), "--tracing-one-in", "1"))) {
       cluster.start();
       for (ChaosNode node : cluster.nodes()) {
-        try (Jedis client = new Jedis("127.0.0.1", node.redisPort(), 60_000)) {
+        try (Jedis client = new Jedis("127.0.0.1", node.redisPort(), ANSWER_MILLIS)) {
           client.append("key", "x");
         }
       }

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ReadmeTest {
   private static final String READY = "Ready after";
+  /** Its other ports lie up to 12,002 higher, and outgoing connections take ports from 32,768 on. */
+  private static final int PLAYGROUND_PORT_MAX = 20_000;
 
   @TempDir
   private Path folder;
@@ -32,6 +34,8 @@ class ReadmeTest {
     lines = Page.of("README.md").section("Start").commands();
     assertEquals(4, lines.size(), "each of them needs a test: " + lines);
     terminal = new Terminal(folder);
+    // On a busy machine an election may take longer than the default wait.
+    terminal.export("VERTIKV_REGION_LEADER_WAIT", "1m");
   }
 
   @AfterEach
@@ -55,7 +59,7 @@ class ReadmeTest {
     int port;
     do
       port = ChaosPorts.free(1).getFirst().redis();
-    while (Playground.takenPort(new PlaygroundPlan(3, port, folder)).isPresent());
+    while (port > PLAYGROUND_PORT_MAX || Playground.takenPort(new PlaygroundPlan(3, port, folder)).isPresent());
     terminal.use(port, 0);
     Job playground = terminal.start(lines.get(2) + " --port " + port);
     playground.await(READY, 3);
