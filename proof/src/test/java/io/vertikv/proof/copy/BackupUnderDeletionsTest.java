@@ -28,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupUnderDeletionsTest {
   private static final int KEYS = 400;
   private static final int LISTS = 8;
+  /** A page of a snapshot ends after so many rows. */
+  private static final int PAGE_ROWS = 4_000;
 
   @TempDir
   private Path folder;
@@ -89,6 +91,8 @@ class BackupUnderDeletionsTest {
     try (BackedUpNode node = new BackedUpNode()) {
       backUpAndRestore(node, folder.resolve("raw"), caughtUp, "RAW.DELRANGE row rox");
       backUpAndRestore(node, folder.resolve("settings"), "keys as of", "SWAPDB 0 1", "FUNCTION", "SWAPDB 1 2");
+      // The next writers flush the keys that slow the backup down. These stay, and its last page has to wait for them.
+      node.call(0, "RAW.MSET", IntStream.range(0, PAGE_ROWS).mapToObj(i -> List.of("waits" + i, i)).toList());
       backUpAndRestore(node, folder.resolve("database"), caughtUp, "PING", "SWAPDB 1 2", "FUNCTION", "FLUSHDB",
           "SWAPDB 0 3");
       backUpAndRestore(node, folder.resolve("all"), caughtUp, "PING", "RAW.DELRANGE r s", "FLUSHALL", "PING");
