@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +51,7 @@ class PlacementTest {
       int place = cluster.awaitLeader();
       ChaosNode asked = cluster.node((place + 1) % 3);
       ChaosNode dying = cluster.node((place + 2) % 3);
-      long dead = dying.state().orElseThrow().store();
+      long dead = NodeFacts.store(dying);
 
       await(asked, "stores", said -> states(said).equals(List.of("serving", "serving", "serving")));
       JsonObject regions = await(asked, "regions", said -> said.getJsonArray("regions").size() == 1);
@@ -99,7 +98,7 @@ class PlacementTest {
       int place = cluster.awaitLeader();
       ChaosNode asked = cluster.node(place);
       ChaosNode dying = cluster.node((place + 2) % 3);
-      long dead = dying.state().orElseThrow().store();
+      long dead = NodeFacts.store(dying);
       awaitReady(cluster.node(3));
       set(asked, "before");
       await(asked, "stores", said -> states(said).equals(List.of("serving", "serving", "serving", "serving")));
@@ -148,7 +147,7 @@ class PlacementTest {
       gateway.configure("--roles", "gateway");
       cluster.start();
       awaitReady(gateway);
-      long inZoneA = first.state().orElseThrow().store();
+      long inZoneA = NodeFacts.store(first);
       long id = await(gateway, "stores", said -> states(said).size() == 3).getJsonArray("stores").getJsonObject(2)
           .getLong("store");
       assertTrue(ctl(gateway, "stores").contains("serving, gateway"));
@@ -178,7 +177,7 @@ class PlacementTest {
       first.configure("--roles", "gateway");
       first.start();
       assertNotEquals(0, first.awaitEnd());
-      assertTrue(Files.readString(first.output()).contains("cannot become a gateway"));
+      NodeFacts.awaitOutput(first, "cannot become a gateway");
     }
   }
 
