@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.cluster.NodeState;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -28,18 +25,5 @@ final class NodeFacts {
       state = node.state();
     }
     return state.orElseThrow().store();
-  }
-
-  /** Another thread copies the output to its file, so the last lines may arrive after the process has ended. */
-  static void awaitOutput(ChaosNode node, String text) throws IOException {
-    long untilNanos = System.nanoTime() + PATIENCE_NANOS;
-    for (String output = output(node); !output.contains(text); output = output(node)) {
-      assertTrue(System.nanoTime() - untilNanos < 0, text + " is not in:\n" + output);
-      LockSupport.parkNanos(POLL_NANOS);
-    }
-  }
-
-  private static String output(ChaosNode node) throws IOException {
-    return Files.readString(node.output(), StandardCharsets.ISO_8859_1);
   }
 }

@@ -75,7 +75,8 @@ class NodeLifeTest {
     });
     try {
       leader.stop();
-      NodeFacts.awaitOutput(leader, "no leader is left on this store");
+      String log = Files.readString(leader.output());
+      assertTrue(log.contains("no leader is left on this store"), log);
     } finally {
       over.set(true);
     }

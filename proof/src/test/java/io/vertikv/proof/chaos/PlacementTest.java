@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -177,7 +178,7 @@ class PlacementTest {
       first.configure("--roles", "gateway");
       first.start();
       assertNotEquals(0, first.awaitEnd());
-      NodeFacts.awaitOutput(first, "cannot become a gateway");
+      assertTrue(Files.readString(first.output()).contains("cannot become a gateway"));
     }
   }
 
