@@ -137,7 +137,7 @@ public final class AwayTrial {
 
   /** Whoever leads reads from its own copy. */
   private void readFrom(ChaosNode away) throws IOException, InterruptedException {
-    long store = away.state().orElseThrow(() -> new ChaosFailed(away.name() + " does not answer")).store();
+    long store = away.storeId();
     long beganNanos = System.nanoTime();
     try (AdminPort admin = away.admin()) {
       admin.reach("transfer-leader", store);

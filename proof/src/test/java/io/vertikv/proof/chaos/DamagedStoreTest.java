@@ -47,7 +47,7 @@ class DamagedStoreTest {
       int leader = cluster.awaitLeader();
       ChaosNode healthy = cluster.node(leader);
       ChaosNode victim = cluster.node((leader + 1) % 3);
-      long lost = NodeFacts.store(victim);
+      long lost = victim.storeId();
       write(healthy, "before");
       victim.stop();
       Path segment = damage(victim.data().resolve("log"));
@@ -64,7 +64,7 @@ class DamagedStoreTest {
       StoreReset.run(victim.data(), lost);
       victim.start();
       victim.awaitReady();
-      long fresh = NodeFacts.store(victim);
+      long fresh = victim.storeId();
       assertTrue(fresh > 3, "store " + fresh);
       assertTrue(assertThrows(RuntimeException.class, () -> StoreReset.run(victim.data(), lost)).getMessage()
           .contains("is in use"));

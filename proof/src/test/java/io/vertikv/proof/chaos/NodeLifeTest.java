@@ -66,7 +66,7 @@ class NodeLifeTest {
   void aLeaderThatIsToldToStopHandsOverFailsNoWriteAndIsNotDrainedAfterwards() throws Exception {
     ChaosNode leader = cluster.node(cluster.awaitLeader());
     ChaosNode other = cluster.node((leader.index() + 1) % 3);
-    long store = NodeFacts.store(leader);
+    long store = leader.storeId();
     AtomicBoolean over = new AtomicBoolean();
     CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
       try (Jedis client = new Jedis("127.0.0.1", other.redisPort(), ANSWER_MILLIS)) {
@@ -94,7 +94,7 @@ class NodeLifeTest {
     ChaosNode spare = cluster.node(3);
     cluster.startSpares();
     for (ChaosNode node : cluster.nodes()) awaitReady(node);
-    long removed = NodeFacts.store(spare);
+    long removed = spare.storeId();
     assertTrue(ctl(1, "stores", "remove", "kv-3", "kv-4", "--yes").contains("no store kv-4"));
     assertFalse(ctl(0, "stores").contains("remov"));
     for (int i = 0; i < 2; i++) ctl(0, "stores", "remove", "kv-3", "kv-4", "--yes", "--wait", "--missing-ok");
@@ -104,7 +104,7 @@ class NodeLifeTest {
     spare.stop();
     spare.start();
     awaitReady(spare);
-    assertNotEquals(removed, NodeFacts.store(spare));
+    assertNotEquals(removed, spare.storeId());
     assertTrue(Files.exists(spare.data().resolve("aside-1/CLUSTER")));
     ctl(0, "stores", "drain", "kv-3");
   }

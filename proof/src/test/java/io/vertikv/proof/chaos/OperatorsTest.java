@@ -98,7 +98,7 @@ class OperatorsTest {
     }
   }
 
-  private static long store(ChaosNode node) { return NodeFacts.store(node); }
+  private static long store(ChaosNode node) { return node.storeId(); }
 
   private static void expectRefused(ChaosNode node, String action, long store, String why) {
     String said = refusal(node, action, store);

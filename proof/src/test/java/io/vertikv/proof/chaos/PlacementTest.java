@@ -52,7 +52,7 @@ class PlacementTest {
       int place = cluster.awaitLeader();
       ChaosNode asked = cluster.node((place + 1) % 3);
       ChaosNode dying = cluster.node((place + 2) % 3);
-      long dead = NodeFacts.store(dying);
+      long dead = dying.storeId();
 
       await(asked, "stores", said -> states(said).equals(List.of("serving", "serving", "serving")));
       JsonObject regions = await(asked, "regions", said -> said.getJsonArray("regions").size() == 1);
@@ -99,7 +99,7 @@ class PlacementTest {
       int place = cluster.awaitLeader();
       ChaosNode asked = cluster.node(place);
       ChaosNode dying = cluster.node((place + 2) % 3);
-      long dead = NodeFacts.store(dying);
+      long dead = dying.storeId();
       awaitReady(cluster.node(3));
       set(asked, "before");
       await(asked, "stores", said -> states(said).equals(List.of("serving", "serving", "serving", "serving")));
@@ -148,7 +148,7 @@ class PlacementTest {
       gateway.configure("--roles", "gateway");
       cluster.start();
       awaitReady(gateway);
-      long inZoneA = NodeFacts.store(first);
+      long inZoneA = first.storeId();
       long id = await(gateway, "stores", said -> states(said).size() == 3).getJsonArray("stores").getJsonObject(2)
           .getLong("store");
       assertTrue(ctl(gateway, "stores").contains("serving, gateway"));

@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** One node: its folder and ports stay, its processes come and go. Used by one thread at a time. */
 public final class ChaosNode implements AutoCloseable {
@@ -55,6 +57,17 @@ public final class ChaosNode implements AutoCloseable {
   /** What it says of itself; empty when it is not up or does not answer. */
   public Optional<NodeState> state() {
     return isUp() ? NodeState.of(ports.redis(), launcher.defaultLogin()) : Optional.empty();
+  }
+
+  /** Asks for up to a minute, since a busy node may not answer within the second that {@link #state} waits. */
+  public long storeId() {
+    long untilNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+    do {
+      Optional<NodeState> state = state();
+      if (state.isPresent()) return state.get().store();
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+    } while (System.nanoTime() - untilNanos < 0);
+    throw new ChaosFailed(name() + " does not answer");
   }
 
   /** A new connection, logged in as the cluster's {@link Shape} says. */

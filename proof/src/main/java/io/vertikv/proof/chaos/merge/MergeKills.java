@@ -63,7 +63,7 @@ final class MergeKills {
   /** Returns what is wrong. */
   List<String> run() throws IOException, InterruptedException {
     for (ChaosNode node : cluster.nodes())
-      stores.add(node.state().orElseThrow(() -> new ChaosFailed(node.name() + " does not answer")).store());
+      stores.add(node.storeId());
     for (SchedulerName each : List.of(SchedulerName.BALANCE_LEADERS, SchedulerName.HOT_REGIONS))
       placement.change("schedulers/pause?name=" + each.label());
     // An order to a node that is killed is repeated sooner.
