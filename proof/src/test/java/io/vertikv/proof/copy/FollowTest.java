@@ -111,6 +111,21 @@ class FollowTest {
     assertEquals("v", node.text("GET", "k"));
   }
 
+  /** The writes are more than the sockets hold, so the source has not encoded the last ones when it reports its offset. */
+  @Test
+  void aSwitchWaitsForTheCommitsThatAVertikvHasNotSentYet() throws Exception {
+    LocalServer source = node(Map.of());
+    LocalServer node = node(Map.of());
+    try (StalledLink link = new StalledLink(source.port()); RespLink writer = source.open()) {
+      node.follow(new LocalServer(link.port()));
+      link.stall();
+      for (int i = 0; i < 80; i++) writer.call("SET", "key" + i, "v".repeat(300_000));
+      link.resumeAfterOffset();
+      assertEquals("OK", node.text("REPLICAOF", "NO", "ONE"));
+      assertEquals(80, node.number("DBSIZE"));
+    }
+  }
+
   @Test
   void aLoopThatArisesLaterIsFoundAtTheReconnect() throws Exception {
     LocalServer source = redis(PeerProgram.REDIS_7_2);

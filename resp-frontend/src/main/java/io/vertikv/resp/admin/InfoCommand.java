@@ -2,6 +2,7 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.resp.admin.copy.MasterOffset;
 import io.vertikv.resp.command.Args;
+import io.vertikv.resp.replication.ReplicationMarker;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.Session;
@@ -12,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -29,7 +30,7 @@ final class InfoCommand implements SessionCommand {
 
   /** Everything that sections are written from. */
   record Findings(FrontEnd frontEnd, ServerFacts facts, long nowMillis, Port port, List<Database> databases,
-      SortedMap<String, Histogram> latencies, OptionalLong masterOffset) {}
+      SortedMap<String, Histogram> latencies, Optional<ReplicationMarker.Progress> feeds) {}
 
   /** The port on which the question came. */
   record Port(String number, boolean forClusterClients, boolean forReplicaClients) {
@@ -65,7 +66,7 @@ final class InfoCommand implements SessionCommand {
     return write(wanted, new Findings(frontEnd, facts, tx.nowMillis(), port,
         wanted.contains(InfoSection.KEYSPACE) ? KeyspaceFigures.of(frontEnd, tx, args) : List.of(),
         wanted.contains(InfoSection.LATENCYSTATS) ? frontEnd.latencies() : Collections.emptySortedMap(),
-        OptionalLong.empty()));
+        Optional.empty()));
   }
 
   private static RespReply write(Set<InfoSection> wanted, Findings findings) {
@@ -77,9 +78,9 @@ final class InfoCommand implements SessionCommand {
     return text(text.toString());
   }
 
-  private static void offset(Session session, Set<InfoSection> wanted, Consumer<OptionalLong> then) {
+  private static void offset(Session session, Set<InfoSection> wanted, Consumer<Optional<ReplicationMarker.Progress>> then) {
     if (wanted.contains(InfoSection.REPLICATION)) MasterOffset.find(session, then);
-    else then.accept(OptionalLong.empty());
+    else then.accept(Optional.empty());
   }
 
   private static Set<InfoSection> wanted(Args args) {

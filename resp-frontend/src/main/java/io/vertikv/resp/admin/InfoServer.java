@@ -6,8 +6,10 @@ import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.command.RedisVersion;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.replication.ReplicaConnection;
+import io.vertikv.resp.replication.ReplicationMarker;
 import io.vertikv.resp.session.FrontEnd;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The sections of INFO that are about the process and its role. */
 final class InfoServer {
@@ -93,10 +95,13 @@ final class InfoServer {
       lines.put("vertikv_replica_problem",
           replicas.stream().map(RedisReplication.Replica::problem).filter(text -> !text.isEmpty()).findFirst()
               .orElse(""));
+    findings.feeds().ifPresent(feeds -> lines.put("vertikv_marker", feeds.marker()).put("vertikv_sent_markers", feeds
+        .sentMarkers().entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).collect(Collectors.joining(","))));
     lines.put("master_failover_state", "no-failover")
         .put("master_replid", findings.facts().identity().runId())
         .put("master_replid2", NO_REPLICATION_ID)
-        .put("master_repl_offset", findings.masterOffset().orElse(raft.commitIndex())).put("second_repl_offset", -1)
+        .put("master_repl_offset", findings.feeds().map(ReplicationMarker.Progress::offset).orElse(raft.commitIndex()))
+        .put("second_repl_offset", -1)
         .put("repl_backlog_active", 0).put("repl_backlog_size", 0)
         .put("repl_backlog_first_byte_offset", 0).put("repl_backlog_histlen", 0)
         .put("raft_store", raft.store()).put("raft_leader_store", raft.leaderStore())

@@ -1,6 +1,7 @@
 package io.vertikv.resp.replication;
 
-import java.util.OptionalLong;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Follows one moment to the Redis replicas that this node feeds: it stands after all that was committed, anywhere in the cluster, when it was made. Any
@@ -15,9 +16,18 @@ public interface ReplicationMarker {
     return true;
   }
 
-  /** A replica that has exactly this offset has all before the marker. Empty: no replica is fed. */
-  default OptionalLong offset() {
-    return OptionalLong.empty();
+  /**
+   * How far the feeds are.
+   *
+   * @param offset a replica that has exactly this offset has all before the marker
+   * @param marker the number of this marker; later ones have higher numbers
+   * @param sentMarkers by replication id, the newest marker that each feed has sent before {@code offset}
+   */
+  record Progress(long offset, long marker, Map<String, Long> sentMarkers) {}
+
+  /** Empty: no replica is fed. */
+  default Optional<Progress> progress() {
+    return Optional.empty();
   }
 
   /** How many connected replicas have acknowledged all before the marker. */

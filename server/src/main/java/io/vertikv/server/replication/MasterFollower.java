@@ -18,6 +18,7 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -309,31 +310,43 @@ final class MasterFollower {
   /** Waits until all is committed that the master has now; if that does not say, all that has arrived. Blocks. */
   Goal catchUp() throws InterruptedIOException {
     if (partial || !followed || status().state() == LinkState.FAILED) return new Goal(offset, false);
-    long said = masterOffset();
+    Optional<MasterInfo> said = askMaster();
     MasterConnection open = connection;
-    Goal goal = new Goal(Math.max(readOffset(), said),
-        said != 0 || state == LinkState.CONNECTED && open != null && !open.hasEnded());
+    boolean certain = said.isPresent() || state == LinkState.CONNECTED && open != null && !open.hasEnded();
+    long marker = said.map(MasterInfo::marker).orElse(0L);
+    while (true) {
+      long goal = Math.max(readOffset(), said.map(MasterInfo::offset).orElse(0L));
+      // A VertiKV whose feed lags does not know yet at which offset its commits will end.
+      boolean early = said.isPresent() && said.get().sentMarker(replicationId).orElse(marker) < marker;
+      if (!reach(goal) || !early) return new Goal(goal, certain && !early);
+      said = askMaster().filter(info -> info.sentMarker(replicationId).isPresent());
+      certain = said.isPresent();
+    }
+  }
+
+  /** False: the follower is stuck before this offset. */
+  private boolean reach(long goal) throws InterruptedIOException {
     long movedNanos = System.nanoTime();
-    for (long seen = offset; offset < goal.offset && System.nanoTime() - movedNanos < STUCK_NANOS_MAX; ClusterLink
-        .pause(LOOK_MILLIS)) {
+    for (long seen = offset; offset < goal; ClusterLink.pause(LOOK_MILLIS)) {
       // One command, or the copy of one key, may take long.
       boolean working = problem.isEmpty() && abandoned == null && readOffset() > offset;
       if (seen != offset || working) movedNanos = System.nanoTime();
+      else if (System.nanoTime() - movedNanos >= STUCK_NANOS_MAX) return false;
       seen = offset;
     }
-    return goal;
+    return true;
   }
 
-  /** 0: it does not say, or speaks of other data than was followed. */
-  private long masterOffset() {
+  /** Empty: it does not report its offset, or speaks of other data than was followed. */
+  private Optional<MasterInfo> askMaster() {
     try (RespLink link = shard.master().open(QUESTION_MILLIS, QUESTION_MILLIS)) {
       MasterInfo info = MasterInfo.of(link.call("INFO", "replication"));
       boolean same = info.isVertikv() || info.replicationId().equals(replicationId)
           || info.field("master_replid2").equals(replicationId);
-      return same ? info.offset() : 0;
+      return same && info.offset() != 0 ? Optional.of(info) : Optional.empty();
     } catch (IOException silent) {
       LOG.warn("master {} does not report its offset: {}", shard.master(), silent.getMessage());
-      return 0;
+      return Optional.empty();
     }
   }
 

@@ -3,6 +3,8 @@ package io.vertikv.server.replication;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.server.copy.ReplyParts;
 import java.net.ProtocolException;
+import java.util.Arrays;
+import java.util.OptionalLong;
 
 /** A master's reply to INFO. */
 record MasterInfo(String text) {
@@ -17,10 +19,18 @@ record MasterInfo(String text) {
   String replicationId() { return field("master_replid"); }
 
   /** 0 if it is not given. */
-  long offset() {
-    String offset = field("master_repl_offset");
-    return offset.matches("\\d{1,18}") ? Long.parseLong(offset) : 0;
+  long offset() { return number(field("master_repl_offset")); }
+
+  /** The number of the marker that this INFO has set at a VertiKV; 0 if it is not given. */
+  long marker() { return number(field("vertikv_marker")); }
+
+  /** The newest marker that the stream with this id has before {@link #offset}. Empty if the master does not name the stream. */
+  OptionalLong sentMarker(String replicationId) {
+    return Arrays.stream(field("vertikv_sent_markers").split(",", -1)).filter(each -> each.startsWith(replicationId + "="))
+        .mapToLong(each -> number(each.substring(replicationId.length() + 1))).findFirst();
   }
+
+  private static long number(String text) { return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0; }
 
   /** Needs the section "replication". */
   boolean isVertikv() { return !field("raft_store").isEmpty(); }

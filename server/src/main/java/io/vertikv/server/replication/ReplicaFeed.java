@@ -145,7 +145,7 @@ final class ReplicaFeed {
     marker = 0;
     cursor = CommitCursor.NONE;
     out = new FeedEncoder(dialect, replica.isVertikv(), this::noteDroppedTtls, this::noteOmission, node.leaveOut());
-    try (ReplicationOffsets.Position opened = offsets.open(() -> LockSupport.unpark(thread))) {
+    try (ReplicationOffsets.Position opened = offsets.open(id, () -> LockSupport.unpark(thread))) {
       position = opened;
       replica.onAcknowledged(position::acknowledge);
       backlog = new ReplicationBacklog(position.offset());

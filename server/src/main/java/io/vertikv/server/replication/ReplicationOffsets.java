@@ -1,11 +1,14 @@
 package io.vertikv.server.replication;
 
+import io.vertikv.raft.progress.Progress;
 import io.vertikv.resp.replication.ReplicationMarker;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -36,9 +39,9 @@ final class ReplicationOffsets {
     highest = first;
   }
 
-  /** For a new stream. @param wake is run, under a lock, when there is a new marker */
-  synchronized Position open(Runnable wake) {
-    Position position = new Position(++highest, wake);
+  /** For a new stream with this replication id. @param wake is run, under a lock, when there is a new marker */
+  synchronized Position open(String id, Runnable wake) {
+    Position position = new Position(id, ++highest, wake);
     positions.add(position);
     streams++;
     return position;
@@ -75,11 +78,15 @@ final class ReplicationOffsets {
     }
 
     @Override
-    public OptionalLong offset() {
+    public Optional<Progress> progress() {
       synchronized (ReplicationOffsets.this) {
-        // No command has one byte, so a lagging feed passes over this offset.
-        for (Position each : positions) if (each.sentMarker < number) highest = Math.max(highest, each.offset + 1);
-        return positions.isEmpty() ? OptionalLong.empty() : OptionalLong.of(highest);
+        Map<String, Long> sent = new LinkedHashMap<>();
+        for (Position each : positions) {
+          sent.put(each.id, each.sentMarker);
+          // No command has one byte, so a lagging feed passes over this offset.
+          if (each.sentMarker < number) highest = Math.max(highest, each.offset + 1);
+        }
+        return positions.isEmpty() ? Optional.empty() : Optional.of(new Progress(highest, number, sent));
       }
     }
 
@@ -105,6 +112,7 @@ final class ReplicationOffsets {
 
   /** How far one stream is. */
   final class Position implements AutoCloseable {
+    private final String id;
     private final Runnable wake;
     private final Deque<Passed> unacknowledged = new ArrayDeque<>();
     private State state = State.AWAY;
@@ -113,7 +121,8 @@ final class ReplicationOffsets {
     private long sentMarker;
     private long acknowledgedMarker;
 
-    private Position(long offset, Runnable wake) {
+    private Position(String id, long offset, Runnable wake) {
+      this.id = id;
       this.offset = offset;
       this.wake = wake;
     }

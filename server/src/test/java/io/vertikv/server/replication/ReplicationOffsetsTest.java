@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.replication.ReplicationMarker;
+import io.vertikv.resp.replication.ReplicationMarker.Progress;
 import io.vertikv.server.replication.ReplicationOffsets.Position;
 import io.vertikv.server.replication.ReplicationOffsets.State;
-import java.util.OptionalLong;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +19,7 @@ class ReplicationOffsetsTest {
   private int changes;
 
   private Position reading() {
-    Position position = offsets.open(() -> {});
+    Position position = offsets.open("feed" + offsets.streams(), () -> {});
     position.enter(State.READING);
     return position;
   }
@@ -49,7 +51,7 @@ class ReplicationOffsetsTest {
 
   @Test
   void theOffsetIsNotThatOfAFeedWhichHasNotCaughtUp() {
-    assertEquals(OptionalLong.empty(), mark().offset());
+    assertEquals(Optional.empty(), mark().progress());
     Position stalled = reading();
     Position other = reading();
     stalled.advance(3_000);
@@ -58,9 +60,9 @@ class ReplicationOffsetsTest {
     assertFalse(marker.isSent());
     stalled.enter(State.STALLED);
     assertTrue(marker.isSent(), "INFO does not wait for a replica that does not read");
-    assertEquals(OptionalLong.of(3_001), marker.offset());
+    assertEquals(Optional.of(new Progress(3_001, 2, Map.of("feed0", 0L, "feed1", 2L))), marker.progress());
     catchUp(stalled, 4_000);
-    assertEquals(OptionalLong.of(4_000), marker.offset());
+    assertEquals(Optional.of(new Progress(4_000, 2, Map.of("feed0", 2L, "feed1", 2L))), marker.progress());
   }
 
   @Test

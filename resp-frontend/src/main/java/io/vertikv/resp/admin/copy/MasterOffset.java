@@ -3,7 +3,7 @@ package io.vertikv.resp.admin.copy;
 import io.vertikv.resp.replication.ReplicationMarker;
 import io.vertikv.resp.session.Session;
 import io.vertikv.store.loop.Loop;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -14,22 +14,22 @@ public final class MasterOffset {
   /** After that, the offset is one that a lagging replica does not have. */
   private static final long WAIT_MILLIS_MAX = 1_000;
 
-  private final Consumer<OptionalLong> then;
+  private final Consumer<Optional<ReplicationMarker.Progress>> then;
   private final ReplicationMarker marker;
   private final Loop.Cancellable timer;
   private boolean done;
 
-  private MasterOffset(Session session, Consumer<OptionalLong> then) {
+  private MasterOffset(Session session, Consumer<Optional<ReplicationMarker.Progress>> then) {
     this.then = then;
     marker = session.frontEnd().replication().mark(false, () -> session.loop().execute(this::check));
     timer = session.loop().schedule(WAIT_MILLIS_MAX, this::finish);
   }
 
   /** For a session command that answers later. @param then gets an empty value, at once, if no replica is fed */
-  public static void find(Session session, Consumer<OptionalLong> then) {
+  public static void find(Session session, Consumer<Optional<ReplicationMarker.Progress>> then) {
     if (session.frontEnd().replication().feedsReplicas())
       session.whenAnswered(() -> new MasterOffset(session, then).check());
-    else then.accept(OptionalLong.empty());
+    else then.accept(Optional.empty());
   }
 
   private void check() { if (marker.isSent()) finish(); }
@@ -39,6 +39,6 @@ public final class MasterOffset {
     done = true;
     timer.cancel();
     marker.close();
-    then.accept(marker.offset());
+    then.accept(marker.progress());
   }
 }

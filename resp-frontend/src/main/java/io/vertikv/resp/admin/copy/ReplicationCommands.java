@@ -9,6 +9,7 @@ import io.vertikv.resp.command.CommandSpec.Subject;
 import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.replication.ReplicaConnection;
+import io.vertikv.resp.replication.ReplicationMarker;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
@@ -134,7 +135,8 @@ public final class ReplicationCommands {
   private static RespReply role(Session session) {
     if (!of(session).feedsReplicas()) return role(of(session), 0);
     ReplyPromise answer = session.later();
-    MasterOffset.find(session, offset -> answer.reply(role(of(session), offset.orElse(0))));
+    MasterOffset.find(session, 
+        feeds -> answer.reply(role(of(session), feeds.map(ReplicationMarker.Progress::offset).orElse(0L))));
     return SessionCommand.LATER;
   }
 
