@@ -72,6 +72,7 @@ final class UpgradeTrial {
     stage.open(shape.lease() || shape.password() ? Feature.RETENTION.since() : Feature.OLDEST);
     stage.cluster().split(REGIONS);
     int before = version(founders.getFirst());
+    if (before < Feature.HISTORY_ON_DEMAND.since()) stage.meter().allowEndedSnapshots();
     ChaosNode last = founders.getLast();
     for (ChaosNode node : founders.subList(0, founders.size() - 1)) {
       restart(node, newer, "upgraded");

@@ -22,23 +22,28 @@ public final class Meter {
 
   private final LongAdder acknowledged = new LongAdder();
   private final LongAdder refused = new LongAdder();
+  private final LongAdder endedSnapshots = new LongAdder();
   private final LongAdder unknown = new LongAdder();
   private final LongAdder lost = new LongAdder();
   private final AtomicLong lastWriteNanos;
   private final AtomicLong longestSilenceNanos = new AtomicLong();
   private final Map<String, LongAdder> reasons = new ConcurrentHashMap<>();
   private volatile String lastTrouble = "";
+  private volatile boolean writesEndSnapshots;
   private final Queue<String> strange = new ConcurrentLinkedQueue<>();
   private final Queue<Watch> watches = new ConcurrentLinkedQueue<>();
 
   /** Silence counts from this time on. */
   public Meter(long nowNanos) { lastWriteNanos = new AtomicLong(nowNanos); }
 
+  /** Below cluster version 11 any write ends a snapshot, so TOOOLD is an ordinary refusal there. */
+  public void allowEndedSnapshots() { writesEndSnapshots = true; }
+
   public long acknowledged() { return acknowledged.sum(); }
 
-  /** Certainly not done, and not {@linkplain Fate#ORDINARY as it may happen at any time}. */
+  /** Certainly not done, and not {@linkplain RequestOutcome#ORDINARY as it may happen at any time}. */
   public long refused() {
-    return refused.sum();
+    return refused.sum() + (writesEndSnapshots ? 0 : endedSnapshots.sum());
   }
 
   /** What refusals and unknown outcomes said, and how often. */
@@ -87,7 +92,9 @@ public final class Meter {
         if (request.writes()) written(sentNanos, nowNanos);
       }
       case RequestOutcome.Refused no -> {
-        if (!no.isOrdinary()) {
+        if (no.endsSnapshot()) {
+          endedSnapshots.increment();
+        } else if (!no.isOrdinary()) {
           refused.increment();
           lastTrouble = no.why();
         }

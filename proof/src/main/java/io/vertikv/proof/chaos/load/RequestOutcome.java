@@ -16,9 +16,11 @@ public sealed interface RequestOutcome {
     /** A cluster in the best of health may say so. */
     boolean isOrdinary() { return ORDINARY.contains(code(why)); }
 
+    boolean endsSnapshot() { return code(why).equals(TOO_OLD); }
+
     /** The same for all that were refused for the same reason. */
     String reason() {
-      return isOrdinary() ? code(why) : why;
+      return isOrdinary() || endsSnapshot() ? code(why) : why;
     }
   }
 
@@ -33,11 +35,8 @@ public sealed interface RequestOutcome {
       "DEADLOCK", "IDLETIMEOUT", "NOSCRIPT");
   /** A refusal only for a request that {@linkplain LoadRequest#mayReadSnapshot may read a snapshot}. */
   String TOO_OLD = "TOOOLD";
-  /**
-   * Refusals that need no fault: another client was faster, the node needs a script's text, or a write has ended a
-   * snapshot, as any write does below cluster version 11.
-   */
-  Set<String> ORDINARY = Set.of("CONFLICT", "DEADLOCK", "NOSCRIPT", TOO_OLD);
+  /** Refusals that need no fault: another client was faster, or the node needs a script's text. */
+  Set<String> ORDINARY = Set.of("CONFLICT", "DEADLOCK", "NOSCRIPT");
   /** What promises the same without a code of its own: nodes that do not know each other yet, and a process that stood still within a script. */
   List<String> REFUSING_TEXTS = List.of("ERR some nodes of the cluster run an older program",
       "ERR Scripts can be used when all nodes of the cluster", "ERR The script was ended because it took too long");
