@@ -72,6 +72,16 @@ class LargeRemovalsOnNodesTest {
   }
 
   @Test
+  void nearlyAllOfALargeSortedSetIsRemovedWithTheMemoryOfASmallNode() throws IOException {
+    try (RunningNode node = RunningNode.start(Shape.OPEN.withRegions(1), Map.of("memory.work", "32MiB"));
+        RespWire wire = RespWire.connect(node.port(), 60_000)) {
+      for (int from = 0; from < 400_000; from += 500) add(wire, "ZADD zset", from, i -> i + " m" + i);
+      assertEquals(List.of(new WireReply.Number(399_000), new WireReply.Number(1_000), new WireReply.Number(500)),
+          replies(wire, "ZREMRANGEBYSCORE zset 500 (399500; ZCARD zset; ZRANK zset m399500"));
+    }
+  }
+
+  @Test
   void removalsEqualThoseOfRedisReachAReplicaAndFreeTheirRows() throws Exception {
     Path program = Installed.orSkip(PeerProgram.REDIS_8);
     try (RunningNode node = RunningNode.start(Shape.PRODUCTION.withoutPassword(), LITTLE_MEMORY);

@@ -20,6 +20,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -63,6 +65,32 @@ class RestoreTest {
         if (!policy.equals("allkeys-lru")) assertEquals(backedUp, node.contents());
       }
       MoveTrial.await(() -> Long.parseLong(node.run("DBSIZE")) <= 55);
+    }
+  }
+
+  @Test
+  void aFullCacheRestoresTheBackupsThatItTookUnderWrites() throws Exception {
+    try (BackedUpNode node = new BackedUpNode(); ClusterLink writes = node.newLink()) {
+      node.run("RAW.SET raw 1", "CONFIG SET maxmemory 200kb maxmemory-policy allkeys-lru");
+      AtomicBoolean over = new AtomicBoolean();
+      FutureTask<Void> writer = new FutureTask<>(() -> {
+        for (int i = 0; !over.get(); i++) writes.call("SET", "key" + i, VALUE);
+        return null;
+      });
+      Thread.ofVirtual().start(writer);
+      try {
+        for (int evicted : List.of(100, 400)) {
+          awaitInfo(node, "evicted_keys", keys -> keys > evicted || writer.isDone());
+          node.backUp(folder, "--incremental").expect(0);
+        }
+      } finally {
+        over.set(true);
+      }
+      writer.get();
+      node.run("RAW.SET raw 2");
+      node.restore(folder, "--replace").expect(0, "restored");
+      assertEquals("1", node.run("RAW.GET raw"));
+      assertEquals(VALUE, node.run("GET " + node.run("RANDOMKEY")));
     }
   }
 

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.raft.log.EntryKind;
@@ -38,6 +42,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** A small entry with a large effect leaves the apply thread's batch small. */
 class ApplyMemoryTest {
@@ -81,14 +86,22 @@ class ApplyMemoryTest {
   }
 
   @Test
-  void aFormatThatFailsHalfwayLeavesNoRecords() {
+  void aFormatThatFailsHalfwayLeavesNoRecordsAndLogsAnError() {
     RegionApplier applier = filled((write, records) -> {
       describeDeletions(write, records);
       if (write.rows().containsValue(null)) throw new IllegalStateException("expected by this test");
     });
+    Logger logger = (Logger) LoggerFactory.getLogger(ChangeRecorder.class);
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    logger.addAppender(lines);
     apply(applier, entry(0, ROWS, null));
+    logger.detachAppender(lines);
     assertEquals(memory.applied().commitTs, memory.applied().changesFloor);
     assertEquals(List.of(), loggedRows(0));
+    String named = "the changes of entry " + index + " of region 2 cannot be recorded";
+    assertTrue(lines.list.stream()
+        .anyMatch(line -> line.getLevel().equals(Level.ERROR) && line.getFormattedMessage().startsWith(named)));
   }
 
   @Test
