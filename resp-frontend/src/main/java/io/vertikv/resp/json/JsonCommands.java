@@ -13,8 +13,11 @@ final class JsonCommands {
   private static final Keys KEY = Keys.at(1);
 
   static final List<CommandSpec> TABLE = List.of(
-      write("ARRAPPEND", -3, KEY, JsonArrayCommands::append, "1.0.0", "Appends values to the arrays at a path.")
-          .syntax("key path json...").denyOom(),
+      CommandSpec.write("JSON.ARRAPPEND", -3, KEY, handler(JsonArrayCommands::append))
+          .doc(CommandSpec.Group.MODULE, "1.0.0",
+              "O(1) after an append to the same array, otherwise O(N) with N bytes in the document.",
+              "Appends values to the arrays at a path.")
+          .in(Category.JSON).syntax("key path json...").denyOom(),
       read("ARRINDEX", -4, KEY, JsonArrayCommands::index, "Finds a value in the arrays at a path.")
           .syntax("key path json [start:integer [stop:integer]]"),
       write("ARRINSERT", -5, KEY, JsonArrayCommands::insert, "1.0.0", "Inserts values into the arrays at a path.")
