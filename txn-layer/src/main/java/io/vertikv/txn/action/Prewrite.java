@@ -226,8 +226,11 @@ public final class Prewrite extends Action {
       byte[] unit = record.held().get(i).key();
       Expected then = expected.get(i);
       if (!then.read()) continue;
-      boolean there = tx.get(unit) != null;
-      if (there != then.there() || there && tx.version(unit).commitTs() != then.commitTs()) return false;
+      // The values of all units together may not fit into memory.
+      long evictedTs = LeaderDuties.of(tx).evictedVersion(unit);
+      boolean there = evictedTs != 0 || tx.get(unit) != null;
+      if (there != then.there()) return false;
+      if (there && (evictedTs != 0 ? evictedTs : tx.version(unit).commitTs()) != then.commitTs()) return false;
       // An absent unit has no version. If it came and went since the snapshot, another transaction has written it first.
       if (!there && open != null && open.snapshotTs() != 0
           && LeaderDuties.of(tx).mayHaveDeleted(unit, open.snapshotTs()))

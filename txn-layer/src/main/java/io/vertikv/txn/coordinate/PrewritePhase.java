@@ -33,7 +33,10 @@ final class PrewritePhase {
     default void released() {}
   }
 
-  /** A region loads the units that it checks. If a transaction has read more, its regions prewrite one after the other. */
+  /**
+   * A region loads the units that it checks, unless they are locked. A transaction that has closed regions locks nothing, so if it has read more
+   * than this, its regions prewrite one after the other.
+   */
   private static final long AT_ONCE_BYTES_MAX = 128L << 20;
 
   private final Coordinator home;
@@ -62,7 +65,8 @@ final class PrewritePhase {
   }
 
   static void of(Coordinator home, GatheredTx tx, List<Prewrite> plan, Listener told) {
-    new PrewritePhase(home, plan, tx.settingsNumber(), told).prewrite(tx.bytes() > AT_ONCE_BYTES_MAX);
+    new PrewritePhase(home, plan, tx.settingsNumber(), told).prewrite(
+        tx.bytes() > AT_ONCE_BYTES_MAX && !tx.regions().isEmpty());
   }
 
   /** On the thread that has the transaction. @param unique a random number, for the name of its records */
@@ -91,8 +95,11 @@ final class PrewritePhase {
 
   private void prewriteFrom(int next) {
     home.steps().ask(parts.get(next), settings, failure -> {
+      boolean goesOn = failure == null && parts.get(next).verdict() == Verdict.PREPARED && next + 1 < parts.size();
+      // After a loss the remaining parts are not sent.
+      if (!goesOn) open = 1;
       prewritten(parts.get(next), failure);
-      if (next + 1 < parts.size()) prewriteFrom(next + 1);
+      if (goesOn) prewriteFrom(next + 1);
     });
   }
 

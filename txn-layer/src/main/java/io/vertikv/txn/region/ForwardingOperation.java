@@ -44,6 +44,9 @@ public abstract class ForwardingOperation implements RegionOperation {
   public boolean wantsProof() { return operation.wantsProof(); }
 
   @Override
+  public boolean needsValues() { return operation.needsValues(); }
+
+  @Override
   public long asOf() { return operation.asOf(); }
 
   @Override

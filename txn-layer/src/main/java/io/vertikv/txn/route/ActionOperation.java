@@ -70,6 +70,9 @@ public final class ActionOperation implements PortableOperation {
   }
 
   @Override
+  public boolean needsValues() { return !(action instanceof Prewrite); }
+
+  @Override
   public void routingKeys(Consumer<byte[]> each) { action.keys(each); }
 
   @Override

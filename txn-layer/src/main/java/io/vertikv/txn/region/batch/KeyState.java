@@ -33,6 +33,8 @@ public final class KeyState extends LockableKey {
    * but whoever has watched it must not find it unchanged: until the row is evicted, that batch's.
    */
   public long commitTs;
+  /** The version of the value that was evicted while the row was locked; 0: none. Of no meaning once the row is known. */
+  private long evictedTs;
   /** The batch that wrote {@link #value}. Null once the engine has it, unless the object has left the table before. */
   public Batch batch;
   /** The commit_ts of {@link #value} when that is not the batch's; else 0. Of no meaning without a batch. */
@@ -59,6 +61,9 @@ public final class KeyState extends LockableKey {
   }
 
   public boolean known() { return knowledge == Knowledge.NEWEST || knowledge == Knowledge.BLIND; }
+
+  /** The version of a value that only the engine has; 0: the row is known, or nothing is known of it. Any write makes it known. */
+  public long evictedVersion() { return known() ? 0 : evictedTs; }
 
   /** False when the batch created the key and deleted it again: there is nothing to say to the engine. */
   public boolean changes() {
@@ -98,6 +103,7 @@ public final class KeyState extends LockableKey {
 
   /** It is evicted. Whoever still has it in a list, such as {@code PendingIndex}, does not keep the value in memory. */
   public void leaves() {
+    evictedTs = isLocked() && knowledge == Knowledge.NEWEST ? commitTs : 0;
     knowledge = Knowledge.NONE;
     value = null;
     used = false;

@@ -78,7 +78,7 @@ public final class ParkedOperations {
       // Running it again finds out.
       if (!tx.mayHave(key)) return;
       KeyState row = tx.row(key);
-      if (!row.known()) await(row, parked);
+      if (!row.known() && (row.evictedVersion() == 0 || parked.operation.needsValues())) await(row, parked);
     });
     if (parked.awaited == 0) ready.add(parked);
     return true;

@@ -600,6 +600,9 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     return state.batch == batch || deletes.mayHave(state.hash, afterTs);
   }
 
+  @Override
+  public long evictedVersion(byte[] key) { return row(key).evictedVersion(); }
+
   RecentDeletes deletes() { return deletes; }
 
   @Override
