@@ -126,6 +126,20 @@ class FollowTest {
     }
   }
 
+  /** The offsets of the new process are not those of the stream that was followed. */
+  @Test
+  void aSwitchAfterARestartOfAVertikvIsIncomplete() throws Exception {
+    LocalServer node = node(Map.of());
+    try (StalledLink link = new StalledLink(node(Map.of("data", folder.toString())).port())) {
+      node.follow(new LocalServer(link.port()));
+      LocalServer source = restart(Map.of());
+      source.call("SET", "missed", 1);
+      link.stall();
+      link.redirect(source.port());
+      assertHas(node.refusal("REPLICAOF", "NO", "ONE"), "INCOMPLETE ");
+    }
+  }
+
   @Test
   void aLoopThatArisesLaterIsFoundAtTheReconnect() throws Exception {
     LocalServer source = redis(PeerProgram.REDIS_7_2);

@@ -16,7 +16,7 @@ final class StalledLink implements AutoCloseable {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
   private final ServerSocket listener = new ServerSocket(0, 50, LOOPBACK);
-  private final int masterPort;
+  private volatile int masterPort;
   private volatile CompletableFuture<Void> flowing = CompletableFuture.completedFuture(null);
   private volatile boolean endsAtOffset;
 
@@ -27,6 +27,9 @@ final class StalledLink implements AutoCloseable {
 
   int port() { return listener.getLocalPort(); }
 
+  /** For new connections. */
+  void redirect(int port) { masterPort = port; }
+
   void stall() { flowing = new CompletableFuture<>(); }
 
   /** The stream goes on once the master has next reported its offset. */
@@ -36,12 +39,20 @@ final class StalledLink implements AutoCloseable {
     try {
       while (true) {
         Socket replica = listener.accept();
-        Socket master = new Socket(LOOPBACK, masterPort);
-        Thread.ofVirtual().start(() -> carry(replica, master));
-        Thread.ofVirtual().start(() -> carry(master, replica));
+        Thread.ofVirtual().start(() -> connect(replica));
       }
     } catch (IOException closed) {
       LOG.debug("the proxy accepts no more connections", closed);
+    }
+  }
+
+  private void connect(Socket replica) {
+    try (replica) {
+      Socket master = new Socket(LOOPBACK, masterPort);
+      Thread.ofVirtual().start(() -> carry(replica, master));
+      carry(master, replica);
+    } catch (IOException refused) {
+      LOG.debug("the master is down", refused);
     }
   }
 

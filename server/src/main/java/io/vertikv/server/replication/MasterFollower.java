@@ -312,7 +312,9 @@ final class MasterFollower {
     if (partial || !followed || status().state() == LinkState.FAILED) return new Goal(offset, false);
     Optional<MasterInfo> said = askMaster();
     MasterConnection open = connection;
-    boolean certain = said.isPresent() || state == LinkState.CONNECTED && open != null && !open.hasEnded();
+    // Each stream of a VertiKV has offsets of its own, so its offset says nothing about a stream that has ended.
+    boolean certain = state == LinkState.CONNECTED && open != null && !open.hasEnded()
+        || said.filter(info -> !info.isVertikv() || info.sentMarker(replicationId).isPresent()).isPresent();
     long marker = said.map(MasterInfo::marker).orElse(0L);
     while (true) {
       long goal = Math.max(readOffset(), said.map(MasterInfo::offset).orElse(0L));
@@ -369,7 +371,7 @@ final class MasterFollower {
     return goal.certain
         ? ""
         : "the last writes of " + shard.master()
-            + " may be missing: the connection has broken, and the master does not report its offset";
+            + " may be missing: the connection has broken, and the master does not report the offset of its stream";
   }
 
   /** Ends it for good. Does not block. */
