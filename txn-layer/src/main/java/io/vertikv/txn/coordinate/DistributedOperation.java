@@ -307,7 +307,7 @@ final class DistributedOperation {
     }, failure -> {
       if (stages.hasWanted()) restart();
       else if (failure != null) refused(failure);
-      else if (tx.wrote()) PrewritePhase.of(home, tx, plan, new Outcome());
+      else if (tx.wrote()) PrewritePhase.of(home, tx, plan, closures.isEmpty(), new Outcome());
       else prove();
     });
   }

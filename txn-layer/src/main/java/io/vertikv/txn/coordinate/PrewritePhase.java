@@ -33,10 +33,7 @@ final class PrewritePhase {
     default void released() {}
   }
 
-  /**
-   * A region loads the units that it checks, unless they are locked. A transaction that has closed regions locks nothing, so if it has read more
-   * than this, its regions prewrite one after the other.
-   */
+  /** A region loads the units that it checks, unless they are locked. If they take more than this, regions prewrite one after the other. */
   private static final long AT_ONCE_BYTES_MAX = 128L << 20;
 
   private final Coordinator home;
@@ -61,12 +58,12 @@ final class PrewritePhase {
 
   /** @param locker the name under which the transaction has read, and locked if it has */
   static void of(Coordinator home, GatheredTx tx, TransactionId locker, Listener told) {
-    of(home, tx, plan(home, tx, locker, home.random().nextLong()), told);
+    of(home, tx, plan(home, tx, locker, home.random().nextLong()), false, told);
   }
 
-  static void of(Coordinator home, GatheredTx tx, List<Prewrite> plan, Listener told) {
-    new PrewritePhase(home, plan, tx.settingsNumber(), told).prewrite(
-        tx.bytes() > AT_ONCE_BYTES_MAX && !tx.regions().isEmpty());
+  /** @param locked each unit was locked before it was read */
+  static void of(Coordinator home, GatheredTx tx, List<Prewrite> plan, boolean locked, Listener told) {
+    new PrewritePhase(home, plan, tx.settingsNumber(), told).prewrite(!locked && tx.bytes() > AT_ONCE_BYTES_MAX);
   }
 
   /** On the thread that has the transaction. @param unique a random number, for the name of its records */

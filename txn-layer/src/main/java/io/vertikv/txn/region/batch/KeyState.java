@@ -45,6 +45,8 @@ public final class KeyState extends LockableKey {
   public boolean referenced = true;
   /** It is in the table, and was used since the last batch ended. */
   public boolean used;
+  /** A worker reads it from the engine, also if it has been written meanwhile. */
+  public boolean beingRead;
   /** It was written since the last batch ended. */
   public boolean written;
   /** The address of the cache's row from which it was made, and which it hides; 0: none. */
@@ -96,9 +98,12 @@ public final class KeyState extends LockableKey {
 
   public boolean evictable() { return batch == null && !isLocked() && knowledge != Knowledge.LOADING; }
 
-  /** A locked row stays in the table, but the engine has its value. */
+  /**
+   * A locked row stays in the table, but the engine has its value. Not during a read: the row may have been written since
+   * that began, and would take the old version for the answer to a later read.
+   */
   public boolean hasEvictableValue() {
-    return batch == null && value != null && !used;
+    return batch == null && value != null && !used && !beingRead;
   }
 
   /** It is evicted. Whoever still has it in a list, such as {@code PendingIndex}, does not keep the value in memory. */

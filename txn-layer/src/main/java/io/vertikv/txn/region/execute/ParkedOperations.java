@@ -111,6 +111,7 @@ public final class ParkedOperations {
   private void claim(KeyState row) {
     if (row.knowledge != KeyState.Knowledge.NONE) return;
     row.knowledge = KeyState.Knowledge.LOADING;
+    row.beingRead = true;
     toLoad.add(row);
     loading.add(row);
   }
@@ -126,6 +127,7 @@ public final class ParkedOperations {
     for (int i = 0; i < rows.size(); i++) {
       KeyState row = rows.get(i);
       loading.remove(row);
+      row.beingRead = false;
       if (row.knowledge == KeyState.Knowledge.LOADING) {
         if (versions.get(i) == null) row.knowledge = KeyState.Knowledge.NONE;
         else tx.fill(row, versions.get(i));

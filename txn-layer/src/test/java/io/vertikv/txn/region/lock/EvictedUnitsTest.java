@@ -1,6 +1,7 @@
 package io.vertikv.txn.region.lock;
 
 import static io.vertikv.txn.region.TestOperation.bytes;
+import static io.vertikv.txn.region.TestOperation.get;
 import static io.vertikv.txn.region.TestOperation.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -9,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.group.WriteBehind;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
@@ -23,6 +25,8 @@ import io.vertikv.txn.action.TransactionRecord;
 import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
 import io.vertikv.txn.route.ActionOperation;
@@ -32,10 +36,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A transaction has locked and read more than the leader's cache holds. Its prewrite checks the versions without the values. */
+@Tag("slow")
 class EvictedUnitsTest {
   private static final int CACHE_BYTES = 1 << 20;
   private static final String VALUE = "v".repeat(400_000);
@@ -97,6 +103,29 @@ class EvictedUnitsTest {
     leader.run(put(KEYS.getFirst(), VALUE));
     run(new Lock(Lock.Intent.RETAKE, id, KEYS.stream().map(key -> bytes(key)).toList()));
     assertEquals(Verdict.CONFLICT, prewrite());
+  }
+
+  /** The slow read may have found the old version, and must not pass for the answer to a later one. */
+  @Test
+  void aValueThatIsWrittenDuringASlowReadStaysUntilThatEnds() {
+    String key = KEYS.getFirst();
+    List<Runnable> jobs = new ArrayList<>();
+    leader.holdWorkers(jobs);
+    leader.submit(get(key));
+    replicas.loop.until(() -> !jobs.isEmpty());
+    for (String each : KEYS) {
+      leader.run(new TestOperation(Mode.WRITE, null, tx -> {
+        LeaderDuties.of(tx).actFor(id.name());
+        tx.put(bytes(each), bytes("new" + VALUE));
+        return "OK";
+      }));
+      replicas.loop.elapse(10);
+    }
+    leader.engine.chill();
+    TestOperation later = get(key);
+    leader.submit(later);
+    replicas.loop.elapse(10);
+    assertTrue(("new" + VALUE).equals(later.result), "the value was evicted");
   }
 
   private Verdict prewrite() {
