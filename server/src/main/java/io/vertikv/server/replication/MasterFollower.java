@@ -312,9 +312,8 @@ final class MasterFollower {
     if (partial || !followed || status().state() == LinkState.FAILED) return new Goal(offset, false);
     Optional<MasterInfo> said = askMaster();
     MasterConnection open = connection;
-    // Each stream of a VertiKV has offsets of its own, so its offset says nothing about a stream that has ended.
-    boolean certain = state == LinkState.CONNECTED && open != null && !open.hasEnded()
-        || said.filter(info -> !info.isVertikv() || info.sentMarker(replicationId).isPresent()).isPresent();
+    boolean connected = state == LinkState.CONNECTED && open != null && !open.hasEnded();
+    boolean certain = said.map(info -> info.speaksOf(replicationId, connected)).orElse(connected);
     long marker = said.map(MasterInfo::marker).orElse(0L);
     while (true) {
       long goal = Math.max(readOffset(), said.map(MasterInfo::offset).orElse(0L));

@@ -30,6 +30,14 @@ record MasterInfo(String text) {
         .mapToLong(each -> number(each.substring(replicationId.length() + 1))).findFirst();
   }
 
+  /**
+   * Whether {@link #offset} is one of this stream. Each stream of a VertiKV has offsets of its own, and a socket may stay open after its stream
+   * has ended. An earlier release names no streams, so there an open connection and a listed replica have to do.
+   */
+  boolean speaksOf(String replicationId, boolean connected) {
+    return !isVertikv() || sentMarker(replicationId).isPresent() || connected && marker() == 0 && !field("slave0").isEmpty();
+  }
+
   private static long number(String text) { return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0; }
 
   /** Needs the section "replication". */
