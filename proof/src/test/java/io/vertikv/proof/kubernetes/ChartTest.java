@@ -21,12 +21,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Renders the chart without a cluster. {@code vertikv trial kubernetes} validates and runs it. */
+@Tag("slow")
 class ChartTest {
   private static final Path CHART = Path.of("..", KubernetesPlan.CHART);
   private static final String ALL_OPTIONS = "--values=" + CHART.resolve("ci/all-options-values.yaml");

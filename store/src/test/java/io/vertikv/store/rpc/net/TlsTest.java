@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class TlsTest {
   private final Vertx vertx = Vertx.vertx();
   private final List<SocketStore> stores = new ArrayList<>();
@@ -77,7 +78,6 @@ class TlsTest {
   }
 
   @Test
-  @Tag("slow")
   void aStoreThatEncryptsWhereItCanTalksToAllAndInPlainTextOnlyToThoseThatCannot() throws IOException {
     SocketStore plain = store(1, Optional.empty());
     SocketStore strict = store(2, Optional.of(ours.writeTo(oneFolder, true)));
@@ -124,7 +124,6 @@ class TlsTest {
   }
 
   @Test
-  @Tag("slow")
   void newCertificatesAreUsedWithoutARestartAndOpenConnectionsGoOn() throws IOException, InterruptedException {
     SocketStore one = store(1, Optional.of(ours.writeTo(oneFolder, true)));
     SocketStore two = store(2, Optional.of(ours.writeTo(twoFolder, true)));
@@ -147,7 +146,6 @@ class TlsTest {
   }
 
   @Test
-  @Tag("slow")
   void filesThatAreNoCertificatesLeaveTheOldOnesInForce() throws IOException {
     SocketStore one = store(1, Optional.of(ours.writeTo(oneFolder, true)));
     Files.writeString(oneFolder.resolve("store.pem"), "half a certif");
