@@ -47,7 +47,9 @@ public interface LeaderDuties {
   boolean mayHaveDeleted(byte[] key, long afterTs);
 
   /** The commit timestamp of a locked key whose value has been evicted, without loading it; 0 for any other key. */
-  default long evictedVersion(byte[] key) { return 0; }
+  default long evictedVersion(byte[] key) {
+    return 0;
+  }
 
   /** Later writes of the operation became visible at this timestamp, which precedes that of its batch; 0: with its batch. */
   void writeAsOf(long commitTs);

@@ -75,7 +75,8 @@ class ReleasedFolderTest {
   }
 
   private NodeProcess launch(Program program, String log) throws IOException {
-    List<String> flags = NodeProcess.memoryFlags(375, folder).stream().filter(flag -> !flag.contains("HeapDump")).toList();
+    List<String> flags = NodeProcess.memoryFlags(375, folder).stream().filter(flag -> !flag.contains("HeapDump"))
+        .toList();
     return NodeProcess.launch(program, flags, List.of("--port", "0", "--admin-port", "0", "--node-port", "0",
         "--sync", "always", "--data", folder.resolve("data").toString()), folder.resolve(log));
   }

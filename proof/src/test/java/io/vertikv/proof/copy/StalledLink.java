@@ -33,7 +33,9 @@ final class StalledLink implements AutoCloseable {
   void stall() { flowing = new CompletableFuture<>(); }
 
   /** The stream goes on once the master has next reported its offset. */
-  void resumeAfterOffset() { endsAtOffset = true; }
+  void resumeAfterOffset() {
+    endsAtOffset = true;
+  }
 
   private void accept() {
     try {

@@ -78,7 +78,8 @@ final class InfoCommand implements SessionCommand {
     return text(text.toString());
   }
 
-  private static void offset(Session session, Set<InfoSection> wanted, Consumer<Optional<ReplicationMarker.Progress>> then) {
+  private static void offset(Session session, Set<InfoSection> wanted,
+      Consumer<Optional<ReplicationMarker.Progress>> then) {
     if (wanted.contains(InfoSection.REPLICATION)) MasterOffset.find(session, then);
     else then.accept(Optional.empty());
   }

@@ -96,7 +96,8 @@ final class InfoServer {
           replicas.stream().map(RedisReplication.Replica::problem).filter(text -> !text.isEmpty()).findFirst()
               .orElse(""));
     findings.feeds().ifPresent(feeds -> lines.put("vertikv_marker", feeds.marker()).put("vertikv_sent_markers", feeds
-        .sentMarkers().entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).collect(Collectors.joining(","))));
+        .sentMarkers().entrySet().stream().map(each -> each.getKey() + "=" + each.getValue())
+        .collect(Collectors.joining(","))));
     lines.put("master_failover_state", "no-failover")
         .put("master_replid", findings.facts().identity().runId())
         .put("master_replid2", NO_REPLICATION_ID)

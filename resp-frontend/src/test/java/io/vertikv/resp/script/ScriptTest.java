@@ -28,7 +28,8 @@ public final class ScriptTest {
   /** Fails with every difference. */
   public static void check(Path script, ScriptTarget target, String what) throws IOException {
     SessionScript session = new SessionScript(script);
-    assertEquals(List.of(), target instanceof TcpTarget ? session.runInRealTime(target) : session.run(target), () -> script + " differs on " + what);
+    assertEquals(List.of(), target instanceof TcpTarget ? session.runInRealTime(target) : session.run(target),
+        () -> script + " differs on " + what);
   }
 
   /** Without the notifications that an earlier test has switched on. */

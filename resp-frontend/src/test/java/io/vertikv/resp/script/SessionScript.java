@@ -109,7 +109,8 @@ public final class SessionScript {
         throw new IOException(where + " got no reply; earlier differences: " + differences, failed);
       }
       boolean same = actual == null || matches(step.expected(), actual)
-          || line.matches("\\d*> H?TTL .*") && hasRunDown(step.expected(), actual, Math.ceilDiv(passedMillis.getAsLong(), 1000))
+          || line.matches("\\d*> H?TTL .*")
+              && hasRunDown(step.expected(), actual, Math.ceilDiv(passedMillis.getAsLong(), 1000))
           || line.matches("\\d*> H?PTTL .*") && hasRunDown(step.expected(), actual, passedMillis.getAsLong());
       if (!same) differences.add(where + "\n  expected " + step.expected() + "\n  but got  " + actual);
       rewritten.addAll(same || !rewrite ? step.expected() : actual);

@@ -22,11 +22,14 @@ record MasterInfo(String text) {
   long offset() { return number(field("master_repl_offset")); }
 
   /** The number of the marker that this INFO has set at a VertiKV; 0 if it is not given. */
-  long marker() { return number(field("vertikv_marker")); }
+  long marker() {
+    return number(field("vertikv_marker"));
+  }
 
   /** The newest marker that the stream with this id has before {@link #offset}. Empty if the master does not name the stream. */
   OptionalLong sentMarker(String replicationId) {
-    return Arrays.stream(field("vertikv_sent_markers").split(",", -1)).filter(each -> each.startsWith(replicationId + "="))
+    return Arrays.stream(field("vertikv_sent_markers").split(",", -1))
+        .filter(each -> each.startsWith(replicationId + "="))
         .mapToLong(each -> number(each.substring(replicationId.length() + 1))).findFirst();
   }
 
@@ -35,7 +38,8 @@ record MasterInfo(String text) {
    * has ended. An earlier release names no streams, so there an open connection and a listed replica have to do.
    */
   boolean speaksOf(String replicationId, boolean connected) {
-    return !isVertikv() || sentMarker(replicationId).isPresent() || connected && marker() == 0 && !field("slave0").isEmpty();
+    return !isVertikv() || sentMarker(replicationId).isPresent()
+        || connected && marker() == 0 && !field("slave0").isEmpty();
   }
 
   private static long number(String text) { return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0; }

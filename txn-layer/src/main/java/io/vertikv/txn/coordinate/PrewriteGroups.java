@@ -136,7 +136,8 @@ final class PrewriteGroups {
         lineup.inFlight++;
       }
       List<GatheredTx> all = members.stream().map(Member::tx).toList();
-      PrewritePhase.of(home, all.getFirst(), PrewritePhase.plan(home, all, locker, home.random().nextLong()), false, this);
+      PrewritePhase.of(home, all.getFirst(), PrewritePhase.plan(home, all, locker, home.random().nextLong()), false,
+          this);
     }
 
     private void returned() {

@@ -103,7 +103,9 @@ public interface RegionOperation {
   }
 
   /** False: of the keys that it names it needs only the versions, see {@link io.vertikv.txn.LeaderDuties#evictedVersion}. */
-  default boolean needsValues() { return true; }
+  default boolean needsValues() {
+    return true;
+  }
 
   /**
    * One that reads may want the state at a timestamp that was given out before it was submitted; 0: the newest. If it names no {@link #keys}, it

@@ -37,7 +37,9 @@ public final class Meter {
   public Meter(long nowNanos) { lastWriteNanos = new AtomicLong(nowNanos); }
 
   /** Below cluster version 11 any write ends a snapshot, so TOOOLD is an ordinary refusal there. */
-  public void allowEndedSnapshots() { writesEndSnapshots = true; }
+  public void allowEndedSnapshots() {
+    writesEndSnapshots = true;
+  }
 
   public long acknowledged() { return acknowledged.sum(); }
 

@@ -49,7 +49,8 @@ public record RegionDigest(long hash, long changesFloor, long lastChangeTs) {
   /** All but the applied state, which is the first record, and the list of inherited change logs. */
   private static List<KeyRange> otherRecords(long region, KeyRange records) {
     byte[] logs = RegionKeys.inheritedLogs(region);
-    return List.of(new KeyRange(after(RegionKeys.appliedState(region)), logs), new KeyRange(after(logs), records.end()));
+    return List.of(new KeyRange(after(RegionKeys.appliedState(region)), logs),
+        new KeyRange(after(logs), records.end()));
   }
 
   private static byte[] after(byte[] key) { return Arrays.copyOf(key, key.length + 1); }

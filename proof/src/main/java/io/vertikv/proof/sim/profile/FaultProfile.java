@@ -251,7 +251,9 @@ public final class FaultProfile {
   }
 
   /** A message may be under way for longer than a new snapshot waits for a store, which then counts as unreachable. */
-  private boolean delaysDemands() { return delayNanosMax() * PlacementLoop.SPEED >= HistoryDemands.ANSWER_NANOS; }
+  private boolean delaysDemands() {
+    return delayNanosMax() * PlacementLoop.SPEED >= HistoryDemands.ANSWER_NANOS;
+  }
 
   /** The memory for recording one key's changes. Some runs have so little that commits go unrecorded. */
   public long changeBytesMax() {
@@ -322,7 +324,9 @@ public final class FaultProfile {
   public long delayMicros() { return delayMicros; }
 
   /** What is not lost arrives within this time. */
-  public long delayNanosMax() { return DELAY_TAIL_MAX * (DELAY_NANOS_MIN + delayMicros * SimScheduler.MICRO); }
+  public long delayNanosMax() {
+    return DELAY_TAIL_MAX * (DELAY_NANOS_MIN + delayMicros * SimScheduler.MICRO);
+  }
 
   /** The network becomes fast if a workload needs hundreds of round trips for its verdict. */
   public long healedDelayMicros() {

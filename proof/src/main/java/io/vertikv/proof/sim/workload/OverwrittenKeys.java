@@ -34,7 +34,9 @@ final class OverwrittenKeys implements Workload {
   private long made;
 
   /** @param ttls false: no key gets a TTL, which would let a volatile policy evict it */
-  OverwrittenKeys(boolean ttls) { this.ttls = ttls; }
+  OverwrittenKeys(boolean ttls) {
+    this.ttls = ttls;
+  }
 
   @Override
   public String name() { return "overwritten keys"; }

@@ -135,7 +135,7 @@ public final class ReplicationCommands {
   private static RespReply role(Session session) {
     if (!of(session).feedsReplicas()) return role(of(session), 0);
     ReplyPromise answer = session.later();
-    MasterOffset.find(session, 
+    MasterOffset.find(session,
         feeds -> answer.reply(role(of(session), feeds.map(ReplicationMarker.Progress::offset).orElse(0L))));
     return SessionCommand.LATER;
   }

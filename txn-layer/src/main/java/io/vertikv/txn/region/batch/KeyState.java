@@ -65,7 +65,9 @@ public final class KeyState extends LockableKey {
   public boolean known() { return knowledge == Knowledge.NEWEST || knowledge == Knowledge.BLIND; }
 
   /** The version of a value that only the engine has; 0: the row is known, or nothing is known of it. Any write makes it known. */
-  public long evictedVersion() { return known() ? 0 : evictedTs; }
+  public long evictedVersion() {
+    return known() ? 0 : evictedTs;
+  }
 
   /** False when the batch created the key and deleted it again: there is nothing to say to the engine. */
   public boolean changes() {
