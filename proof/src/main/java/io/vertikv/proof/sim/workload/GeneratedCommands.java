@@ -181,10 +181,31 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
     } else if (command.word(1).startsWith(FADING.toUpperCase(Locale.ROOT))) {
       SimViolation.check(error.isEmpty(), "%s was answered: %s", command, error);
     } else {
-      compare(command, reply);
+      compare(command, ends ? withoutRefusedScripts(reply) : reply);
     }
     inBlock |= command.word(0).equals("MULTI") && error.isEmpty();
     if (ends || command.equals(DISCARD)) endBlock();
+  }
+
+  /**
+   * As in Redis, a script of a block is refused alone when its first write finds no room. It has done nothing, so the
+   * reference queues the block again without it.
+   */
+  private WireReply withoutRefusedScripts(WireReply reply) {
+    if (!(reply instanceof WireReply.Items(List<WireReply> all)) || all.size() != queued.size()) return reply;
+    List<WireReply> replies = new ArrayList<>(all);
+    for (int i = all.size() - 1; i >= 0; i--) {
+      if (queued.get(i).word(0).equals("EVAL") && all.get(i) instanceof WireReply.Failure(String error)
+          && (error.startsWith("MISCONF ") || error.startsWith("OOM ") && cluster.has(SimFeature.EVICTION))) {
+        queued.remove(i);
+        replies.remove(i);
+      }
+    }
+    if (replies.size() == all.size()) return reply;
+    reference.ask(DISCARD.words());
+    reference.ask(List.of("MULTI"));
+    for (TestCommand each : queued) reference.ask(each.words());
+    return new WireReply.Items(replies);
   }
 
   private boolean isRefusal(String error) {
