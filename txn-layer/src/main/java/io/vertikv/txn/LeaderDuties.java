@@ -46,10 +46,8 @@ public interface LeaderDuties {
   /** False if this key, which is absent, was certainly not deleted after the timestamp. Only on the loop. */
   boolean mayHaveDeleted(byte[] key, long afterTs);
 
-  /** The commit timestamp of a locked key whose value has been evicted, without loading it; 0 for any other key. */
-  default long evictedVersion(byte[] key) {
-    return 0;
-  }
+  /** The commit timestamp of a locked key whose value has been evicted, without loading it; 0 for any other key. Only on the loop. */
+  long evictedVersion(byte[] key);
 
   /** Later writes of the operation became visible at this timestamp, which precedes that of its batch; 0: with its batch. */
   void writeAsOf(long commitTs);

@@ -157,6 +157,9 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
   @Override
   public boolean mayHaveDeleted(byte[] key, long afterTs) { return false; }
 
+  @Override
+  public long evictedVersion(byte[] key) { return 0; }
+
   /** There is nobody else. */
   @Override
   public Participant participant() {

@@ -1,5 +1,6 @@
 package io.vertikv.proof.sim.node;
 
+import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
@@ -9,7 +10,7 @@ import io.vertikv.store.rpc.Transport;
  * that are away for minutes, and a run lasts seconds.
  */
 public record PlacementLoop(SimLoop loop) implements Loop {
-  public static final int SPEED = 20;
+  public static final int SPEED = FaultProfile.BACKGROUND_SPEED;
 
   @Override
   public void execute(Runnable task) { loop.execute(task); }

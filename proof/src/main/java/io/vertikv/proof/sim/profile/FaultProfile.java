@@ -35,7 +35,6 @@ import static io.vertikv.proof.sim.profile.SimFeature.SYNC_FAILURES;
 
 import io.vertikv.proof.sim.kernel.SimRandom;
 import io.vertikv.proof.sim.kernel.SimScheduler;
-import io.vertikv.proof.sim.node.PlacementLoop;
 import io.vertikv.raft.RaftConfig;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.server.config.CleaningConfig;
@@ -67,6 +66,8 @@ public final class FaultProfile {
   public static final int PIPELINE_CLIENTS = 2;
   /** Workloads that see or empty a whole database need their own. */
   public static final int DATABASES = 32;
+  /** The time of placement and of other background work runs so many times as fast. */
+  public static final int BACKGROUND_SPEED = 20;
   public static final long DELAY_NANOS_MIN = 50 * SimScheduler.MICRO;
   /** A few messages take up to this many times the usual delay. */
   public static final int DELAY_TAIL_MAX = 31;
@@ -252,7 +253,7 @@ public final class FaultProfile {
 
   /** A message may be under way for longer than a new snapshot waits for a store, which then counts as unreachable. */
   private boolean delaysDemands() {
-    return delayNanosMax() * PlacementLoop.SPEED >= HistoryDemands.ANSWER_NANOS;
+    return delayNanosMax() * BACKGROUND_SPEED >= HistoryDemands.ANSWER_NANOS;
   }
 
   /** The memory for recording one key's changes. Some runs have so little that commits go unrecorded. */

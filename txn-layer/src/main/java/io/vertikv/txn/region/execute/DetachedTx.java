@@ -295,6 +295,9 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   public boolean mayHaveDeleted(byte[] key, long afterTs) { throw onlyOnLoop(); }
 
   @Override
+  public long evictedVersion(byte[] key) { throw onlyOnLoop(); }
+
+  @Override
   public void retain(RetentionLeases next) { throw onlyOnLoop(); }
 
   @Override
