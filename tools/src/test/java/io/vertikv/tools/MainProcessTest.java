@@ -38,6 +38,8 @@ class MainProcessTest {
     List<String> banner = new ArrayList<>();
     for (String line = out.readLine(); line != null && !line.startsWith("Ready after "); line = out.readLine())
       banner.add(line);
+    // Lines of the log begin with their date, and one may come before the banner.
+    banner.removeIf(line -> line.matches("\\d{4}-.*"));
     assertTrue(banner.getFirst().endsWith(", process " + node.pid()), banner.toString());
 
     Process second = start("start", "--admin-port=0", "--data", data.toString());
