@@ -1,6 +1,5 @@
 package io.vertikv.proof.chaos;
 
-import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
@@ -57,10 +56,6 @@ final class TrialRun implements AutoCloseable {
   void open(int clusterVersion) throws IOException, InterruptedException {
     cluster.startFounders(clusterVersion);
     say("%d nodes serve after %.1f s, with %s", plan.nodes(), seconds(System.nanoTime() - beganNanos), plan.shape());
-    try (AdminPort admin = cluster.node(0).admin()) {
-      // All nodes share this machine's disk, and what else is on it must not decide a trial.
-      admin.change("config?low-space-permille=0");
-    }
     load = Load.start(plan.load(), cluster.endpoints(), plan.opener());
     shownNanos = System.nanoTime();
     awaitWrite(shownNanos);

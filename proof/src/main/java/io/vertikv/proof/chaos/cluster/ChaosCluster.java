@@ -97,6 +97,10 @@ public final class ChaosCluster implements AutoCloseable {
     start(first);
     awaitLeader();
     shape.establish(first.stream().map(ChaosNode::redisPort).toList(), node(0).adminPort(), clusterVersion);
+    try (AdminPort admin = node(0).admin()) {
+      // The nodes share this machine's disk. If it were nearly full, other programs' files would make placement move replicas.
+      admin.change("config?low-space-permille=0");
+    }
   }
 
   /** Splits into so many regions of equal numbers of slots, and waits for them. Asks the first node that is up. */
