@@ -3,9 +3,12 @@ package io.vertikv.server.core;
 import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.server.feature.NodeFeature;
+import io.vertikv.store.health.PeerProbes;
+import io.vertikv.store.health.StoreStatus;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Mailbox;
+import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.history.HistoryDemands;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -27,6 +30,7 @@ public final class NodeCore {
   private final NodePorts ports;
   private final SharedStore store;
   private final RegionLoops loops;
+  private final PeerProbes probes;
   private final PlacementPeer peer;
   private final StorePlacement placement;
   private final StoreRouting routing;
@@ -44,6 +48,7 @@ public final class NodeCore {
         .map(front -> new ReadTimestamps(front.cleaning().snapshotAgeMillisMax())).orElseGet(ReadTimestamps::new);
     store = new SharedStore(ports, external.isEmpty());
     loops = new RegionLoops(store);
+    probes = openProbes();
     peer = external.isEmpty() ? new PlacementPeer(store, loops.home()) : null;
     Function<Loop, TimestampSource> timestamps = external.orElseGet(() -> peer::timestampsFor);
     for (StoreLoop each : loops.all()) each.takeTimestampsFrom(timestamps.apply(each.loop()));
@@ -55,6 +60,17 @@ public final class NodeCore {
     if (routing == null) return;
     routing.replicas().onNews(this::changed);
     routing.replicas().look(store.host().all());
+  }
+
+  private PeerProbes openProbes() {
+    Loop home = ports.links().home();
+    PeerProbes opened = new PeerProbes(home, ports.links().transport(home), ports.version(),
+        new PeerProbes.Sources(ports.member()::otherStores,
+            () -> new StoreStatus.Clocks(home.wallMillis(), home.wallMillis(), false),
+            () -> StoreStatus.Pace.HEALTHY,
+            () -> routing == null ? 0 : routing.replicas().led()));
+    store.handle(RequestKind.PROBE, opened);
+    return opened;
   }
 
   /** Builds the front end from its features. Once, before the start; may block. */
@@ -94,6 +110,7 @@ public final class NodeCore {
 
   public void everySecond() {
     boolean checksAll = seconds++ % secondsPerPass() == 0;
+    probes.everySecond();
     if (peer != null) peer.followRegion();
     store.quarantine().everySecond();
     long placementTerm = placement == null ? 0 : placement.everySecond();
@@ -155,6 +172,8 @@ public final class NodeCore {
 
   public RegionLoops loops() { return loops; }
 
+  public PeerProbes probes() { return probes; }
+
   public PlacementPeer placementPeer() { return peer; }
 
   public StorePlacement placement() { return placement; }
@@ -177,6 +196,7 @@ public final class NodeCore {
 
     @Override
     public void connected(long other) {
+      probes.probe(other);
       groups.connected(other);
       if (frontEnd != null) frontEnd.connected(other);
       if (history != null) history.connected(other);

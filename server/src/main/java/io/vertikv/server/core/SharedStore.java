@@ -5,6 +5,7 @@ import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.ApplyMarks;
 import io.vertikv.store.group.member.Tombstones;
+import io.vertikv.store.health.StoreConditions;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -24,6 +25,7 @@ public final class SharedStore {
   private final StoreGroups groups;
   private final RegionHost host;
   private final RequestDispatcher dispatcher = new RequestDispatcher();
+  private final StoreConditions conditions = new StoreConditions();
 
   /** Completes what a crash interrupted, and then starts the log writer. Blocks. */
   SharedStore(NodePorts ports, boolean withPlacement) {
@@ -74,6 +76,8 @@ public final class SharedStore {
   public RegionHost host() { return host; }
 
   public ReplicaQuarantine quarantine() { return quarantine; }
+
+  public StoreConditions conditions() { return conditions; }
 
   Tombstones tombstones() { return tombstones; }
 

@@ -4,6 +4,7 @@ import io.vertikv.server.cluster.ClientAddress;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertikv.store.rpc.StoreIdentity;
 import io.vertikv.store.rpc.link.PeerAuthentication;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
@@ -42,6 +43,11 @@ public record StoreMembership(String cluster, StoreIdentity identity, SortedSet<
   public long store() { return identity.store(); }
 
   public boolean isAlone() { return identity.cluster() == NO_CLUSTER; }
+
+  /** All other stores that are known at present. */
+  List<Long> otherStores() {
+    return addresses.get().keySet().stream().filter(id -> id != store()).toList();
+  }
 
   /** Another store each time, of those that are known then. */
   StoreRotation others() {

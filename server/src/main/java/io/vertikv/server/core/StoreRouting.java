@@ -108,9 +108,7 @@ public final class StoreRouting {
     replicas.onLeaving(replica -> dispatchers.get(loops.of(replica).index()).forget(replica.id()));
   }
 
-  List<Long> others() {
-    return ports.member().addresses().get().keySet().stream().filter(id -> id != ports.store()).toList();
-  }
+  List<Long> others() { return ports.member().otherStores(); }
 
   private static List<FullDisk.Led> led(StoreLoop loop) {
     return loop.regions().stream().filter(region -> region.group().leads())

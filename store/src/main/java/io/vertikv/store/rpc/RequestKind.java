@@ -28,7 +28,9 @@ public enum RequestKind {
   /** Whether a region is merged into its left neighbour, or shall be. */
   MERGE(25),
   /** The stored directives of CONFIG. */
-  CONFIG(26);
+  CONFIG(26),
+  /** A store's clocks, progress and links. */
+  PROBE(27);
 
   private final int code;
 

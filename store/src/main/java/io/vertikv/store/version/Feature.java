@@ -110,7 +110,10 @@ public enum Feature {
   REPLICA_COUNT_CHANGES(13),
 
   /** A snapshot can be read after range deletions and changes of settings, without the deleted ranges. */
-  PARTIAL_SNAPSHOTS(13);
+  PARTIAL_SNAPSHOTS(13),
+
+  /** Stores probe each other's clocks, progress and links. */
+  PROBES(14);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

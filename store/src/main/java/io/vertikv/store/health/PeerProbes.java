@@ -1,0 +1,147 @@
+package io.vertikv.store.health;
+
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks every other store for its {@link StoreStatus}, once a second and when a link opens, and answers their probes. Probes use only direct
+ * links. An answer counts for {@link #ROUNDS_VALID} rounds; rounds are counted instead of time, so that a pause of this process is not taken
+ * for the others' silence. Used only on the home loop, except where a method says otherwise.
+ */
+public final class PeerProbes implements RequestDispatcher.RequestHandler {
+  private static final Logger LOG = LoggerFactory.getLogger(PeerProbes.class);
+  private static final int ROUNDS_VALID = 3;
+  private static final long TIMEOUT_NANOS = 3_000_000_000L;
+  private static final long NANOS_PER_MICRO = 1_000;
+  /** A shorter round trip counts at once, and a longer one by an eighth, so that one busy turn of a loop changes little. */
+  private static final int ROUND_TRIP_SMOOTHING = 8;
+
+  /**
+   * A store's latest answer. Times are those of the home loop's monotonic clock.
+   *
+   * @param roundTripNanos smoothed over several probes
+   * @param round in which the probe was sent
+   */
+  public record Answer(StoreStatus status, long sentNanos, long answeredNanos, long roundTripNanos, long round) {}
+
+  /**
+   * What this store reports, each read on the home loop.
+   *
+   * @param others the other stores of the cluster, reachable or not
+   */
+  public record Sources(Supplier<List<Long>> others, Supplier<StoreStatus.Clocks> clocks,
+      Supplier<StoreStatus.Pace> pace, IntSupplier leaders) {}
+
+  private final Loop loop;
+  private final Transport transport;
+  private final ClusterVersion version;
+  private final Sources sources;
+  private final SortedMap<Long, Answer> answers = new ConcurrentSkipListMap<>();
+  private final List<Runnable> listeners = new ArrayList<>();
+  private long round;
+
+  public PeerProbes(Loop loop, Transport transport, ClusterVersion version, Sources sources) {
+    this.loop = loop;
+    this.transport = transport;
+    this.version = version;
+    this.sources = sources;
+  }
+
+  /** Before the start. The listener runs after each answer. */
+  public void onAnswer(Runnable listener) {
+    listeners.add(listener);
+  }
+
+  /** By store, of those that have answered lately. A live view; any thread. */
+  public SortedMap<Long, Answer> answers() {
+    return Collections.unmodifiableSortedMap(answers);
+  }
+
+  /** The number of stores in the cluster, with this one and those that do not answer. */
+  public int stores() {
+    return sources.others().get().size() + 1;
+  }
+
+  /** What this store would answer. */
+  public StoreStatus own() {
+    SortedMap<Long, Integer> roundTrips = new TreeMap<>();
+    answers.forEach((store, answer) -> roundTrips.put(store,
+        Math.clamp(answer.roundTripNanos() / NANOS_PER_MICRO, 0, Integer.MAX_VALUE)));
+    return new StoreStatus(sources.clocks().get(), sources.pace().get(), sources.leaders().getAsInt(), roundTrips);
+  }
+
+  public void everySecond() {
+    round++;
+    answers.values().removeIf(answer -> round - answer.round() > ROUNDS_VALID);
+    sources.others().get().forEach(this::probe);
+  }
+
+  /** Probes the store at once. */
+  public void probe(long store) {
+    if (!version.supports(Feature.PROBES)) return;
+    long nowNanos = loop.nanoTime();
+    transport.request(store, ProbeWire.request(), nowNanos + TIMEOUT_NANOS, new Probe(store, nowNanos, round));
+    transport.flush();
+  }
+
+  @Override
+  public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
+    answer.accept(ProbeWire.encode(own()));
+  }
+
+  @Override
+  public void disconnected(long store) { answers.remove(store); }
+
+  private final class Probe implements Transport.ReplyTarget {
+    private final long store;
+    private final long sentNanos;
+    private final long sentInRound;
+
+    Probe(long store, long sentNanos, long sentInRound) {
+      this.store = store;
+      this.sentNanos = sentNanos;
+      this.sentInRound = sentInRound;
+    }
+
+    @Override
+    public void answered(byte[] payload) {
+      Answer last = answers.get(store);
+      if (last != null && last.sentNanos() - sentNanos > 0) return;
+      StoreStatus status;
+      try {
+        status = ProbeWire.decode(payload);
+      } catch (MalformedBytes malformed) {
+        LOG.warn("the status of store {} cannot be decoded: {}", store, malformed.getMessage());
+        return;
+      }
+      long nowNanos = loop.nanoTime();
+      answers.put(store, new Answer(status, sentNanos, nowNanos, smoothed(last, nowNanos - sentNanos), sentInRound));
+      listeners.forEach(Runnable::run);
+    }
+
+    private static long smoothed(Answer last, long nanos) {
+      if (last == null || nanos <= last.roundTripNanos()) return nanos;
+      return last.roundTripNanos() + (nanos - last.roundTripNanos()) / ROUND_TRIP_SMOOTHING;
+    }
+
+    @Override
+    public void failed(Transport.RequestFailure failure) {
+      LOG.debug("store {} has not answered a probe: {}", store, failure);
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package io.vertikv.store.health;
+
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.rpc.RequestKind;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The bytes of a probe and its answer.
+ *
+ * <pre>
+ * request  kind u8 = PROBE
+ * answer   version u8 = 1 | system ms u64 | cluster ms u64 | confirmed u8 | stalled s u32 | delay ms u32 | slow u8 | leaders u32
+ *          | count u32 | (store u64 | round trip µs u32)*
+ * </pre>
+ */
+final class ProbeWire {
+  private static final int VERSION = 1;
+
+  private ProbeWire() {}
+
+  static byte[] request() { return new byte[]{(byte) RequestKind.PROBE.code()}; }
+
+  static byte[] encode(StoreStatus status) {
+    StoreStatus.Clocks clocks = status.clocks();
+    StoreStatus.Pace pace = status.pace();
+    ByteWriter out = new ByteWriter().u8(VERSION);
+    out.u64(clocks.systemMillis()).u64(clocks.clusterMillis()).u8(clocks.confirmed() ? 1 : 0);
+    out.u32(pace.stalledSeconds()).u32(pace.delayMillis()).u8(pace.slow() ? 1 : 0);
+    out.u32(status.leaders()).u32(status.roundTripMicros().size());
+    status.roundTripMicros().forEach((store, micros) -> out.u64(store).u32(micros));
+    return out.toByteArray();
+  }
+
+  /** @throws MalformedBytes if it is no answer to a probe */
+  static StoreStatus decode(byte[] answer) {
+    ByteReader in = new ByteReader(answer);
+    int version = in.u8();
+    if (version != VERSION) throw new MalformedBytes("a store's status of version " + version);
+    StoreStatus.Clocks clocks = new StoreStatus.Clocks(in.u64(), in.u64(), in.u8() != 0);
+    StoreStatus.Pace pace = new StoreStatus.Pace(in.u32(), in.u32(), in.u8() != 0);
+    int leaders = in.u32();
+    SortedMap<Long, Integer> roundTrips = new TreeMap<>();
+    for (int left = in.u32(); left > 0; left--) roundTrips.put(in.u64(), in.u32());
+    in.expectEnd();
+    return new StoreStatus(clocks, pace, leaders, roundTrips);
+  }
+}

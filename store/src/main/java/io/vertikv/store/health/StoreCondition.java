@@ -1,0 +1,30 @@
+package io.vertikv.store.health;
+
+import java.util.Locale;
+
+/** A fault that a running store can find and report. Each has a metric, an alert and a sentence in the console. */
+public enum StoreCondition {
+  /** A write or sync of the Raft log does not return. */
+  DISK_STALLED,
+  /** An event loop runs no tasks. */
+  LOOP_STALLED,
+  /** The store waits for timestamps. */
+  NO_TIMESTAMPS,
+  /** Its disk or processors are much slower than those of most other stores. */
+  SLOW,
+  /** The machine's wall clock differs from the cluster's time, and is not used. */
+  CLOCK_OFFSET,
+  /** A store that others reach cannot be reached directly, so requests to it are relayed. */
+  LINK_DOWN,
+  /** The round trip to the placement leader is long. */
+  FAR_FROM_PLACEMENT,
+  /** The replicas of a region that it leads have different contents. */
+  REPLICAS_DIFFER,
+  /** Its data folder lacks entries that it had acknowledged, as after a start from an older copy. */
+  DATA_ROLLED_BACK;
+
+  /** {@code disk-stalled}. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}
