@@ -304,7 +304,8 @@ public final class ServerMetrics implements MultiCollector {
   public MetricSnapshots collect() {
     ServerReadings now = readings.get();
     MetricSnapshots.Builder all = MetricSnapshots.builder();
-    Stream.of(FRONT_END, DATA, REGION, TRANSACTIONS, LOG, ENGINE, DISK, CLUSTER, PlacementMetrics.ALL)
+    Stream.of(FRONT_END, DATA, REGION, TRANSACTIONS, LOG, ENGINE, DISK, CLUSTER, HealthMetrics.ALL,
+        PlacementMetrics.ALL)
         .flatMap(List::stream)
         .forEach(family -> all.metricSnapshot(family.snapshot(now)));
     return all.build();

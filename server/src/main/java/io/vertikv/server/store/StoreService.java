@@ -306,7 +306,7 @@ public final class StoreService implements Service {
         disk.writer().queueBytes(), disk.logBytes(), disk.syncs(), forgotten, host.mergeCounters(), wire.counters(),
         core.routing().counters(), host.safePoint().lagMillis(loop.wallMillis()), core.history().readings(),
         version, member.store(),
-        disk.readings(), gauges.placement());
+        disk.readings(), gauges.placement(), core.store().conditions().present().keySet());
   }
 
   /** As of a moment ago. Any thread. */
