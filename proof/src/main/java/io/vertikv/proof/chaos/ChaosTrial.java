@@ -1,7 +1,7 @@
 package io.vertikv.proof.chaos;
 
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
-import io.vertikv.proof.chaos.cluster.SlowDisk;
+import io.vertikv.proof.chaos.cluster.FaultLibrary;
 import io.vertikv.proof.chaos.cluster.SmallDisk;
 import io.vertikv.proof.chaos.fault.FaultKind;
 import io.vertikv.proof.chaos.fault.Nemesis;
@@ -82,9 +82,13 @@ public final class ChaosTrial {
   /** Leaves out what this machine does not allow, and says so. The disk that fills up is that of the last node. */
   private List<FaultKind> possible(TrialRun stage) throws IOException, InterruptedException {
     List<FaultKind> possible = new ArrayList<>(wanted);
-    if (wanted.contains(FaultKind.SLOW_DISK) && !SlowDisk.possible()) {
-      possible.remove(FaultKind.SLOW_DISK);
-      stage.say("left out: slow-disk, strace is not installed or may not trace");
+    if (wanted.contains(FaultKind.SLOW_DISK)) {
+      try {
+        stage.cluster().preloadFaults(FaultLibrary.compile(plan.folder()));
+      } catch (IOException failed) {
+        possible.remove(FaultKind.SLOW_DISK);
+        stage.say("left out: slow-disk, the library cannot be compiled: %s", failed.getMessage());
+      }
     }
     if (wanted.contains(FaultKind.DISK_FULL)) {
       if (SmallDisk.possible(plan.folder())) stage.cluster().giveSmallDisk(plan.nodes() - 1);

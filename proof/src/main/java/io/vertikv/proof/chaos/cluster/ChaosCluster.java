@@ -68,6 +68,11 @@ public final class ChaosCluster implements AutoCloseable {
     nodes.get(node).on(SmallDisk.mount(nodes.get(node).data()));
   }
 
+  /** Lets {@link ChaosNode#faults} delay the syncs and shift the clock of every node. Before {@link #start}. */
+  public void preloadFaults(FaultLibrary library) throws IOException {
+    for (ChaosNode node : nodes) node.preload(library);
+  }
+
   /** Gives each node a SQL port, and returns these in the order of the nodes. Before {@link #start}. */
   public List<Integer> serveSql() throws IOException {
     return givePorts("--sql-port");

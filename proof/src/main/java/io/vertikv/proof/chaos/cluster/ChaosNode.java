@@ -6,8 +6,10 @@ import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.RespWire;
+import io.vertikv.proof.run.Shape;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +28,7 @@ public final class ChaosNode implements AutoCloseable {
   private NodeProcess process;
   private boolean expected;
   private Optional<SmallDisk> disk = Optional.empty();
+  private Optional<FaultSwitches> switches = Optional.empty();
 
   ChaosNode(int index, ChaosPorts ports, Path folder, FaultProxy proxy, NodeLauncher launcher, Program program) {
     this.index = index;
@@ -112,7 +115,9 @@ public final class ChaosNode implements AutoCloseable {
   }
 
   public void start() throws IOException {
-    process = launcher.launch(program, javaFlags, ports, proxy.port(), data, output);
+    List<String> command = new ArrayList<>(switches.map(FaultSwitches::commandPrefix).orElse(List.of()));
+    command.addAll(launcher.command(program, javaFlags, ports, proxy.port(), data));
+    process = NodeProcess.launch(command, output);
     expected = true;
   }
 
@@ -164,7 +169,17 @@ public final class ChaosNode implements AutoCloseable {
 
   public void freeDisk() throws IOException { disk.orElseThrow().release(); }
 
-  public SlowDisk slowDisk(int delayMillis) throws IOException { return SlowDisk.of(process.pid(), delayMillis); }
+  void preload(FaultLibrary library) throws IOException {
+    switches = Optional.of(new FaultSwitches(library, data.resolveSibling(data.getFileName() + ".faults")));
+  }
+
+  /** The faults of its syncs and its clock. Needs {@link ChaosCluster#preloadFaults}. */
+  public FaultSwitches faults() { return switches.orElseThrow(); }
+
+  /** Its present process gets a tenth of a processor, until the result is closed. */
+  public Starvation starve() throws IOException {
+    return Starvation.of(ProcessHandle.of(pid()).orElseThrow(() -> new ChaosFailed(name() + " is not running")));
+  }
 
   /** Without regard for what it is doing. */
   @Override

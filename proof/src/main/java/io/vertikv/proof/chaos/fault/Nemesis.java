@@ -3,7 +3,6 @@ package io.vertikv.proof.chaos.fault;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
-import io.vertikv.proof.chaos.cluster.SlowDisk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -163,13 +162,9 @@ public final class Nemesis implements AutoCloseable {
   }
 
   private void slowDisk(List<ChaosNode> victims, Strike strike) throws IOException, InterruptedException {
-    List<SlowDisk> slow = new ArrayList<>();
-    try {
-      for (ChaosNode victim : victims) slow.add(victim.slowDisk(strike.slowMillis()));
-      left(strike.lastMillis());
-    } finally {
-      slow.forEach(SlowDisk::close);
-    }
+    for (ChaosNode victim : victims) victim.faults().delaySyncs(strike.slowMillis());
+    left(strike.lastMillis());
+    for (ChaosNode victim : victims) victim.faults().heal();
   }
 
   /** A node may stop itself rather than go on without room; it comes back when there is some. */

@@ -21,6 +21,7 @@ public final class Links {
   private final Condition changed = lock.newCondition();
   private final boolean[][] cut;
   private final int[][] delayMillis;
+  private final int[][] latencyMillis;
   private final Map<Long, Integer> nodeOfStore = new HashMap<>();
   private int usualDelayMillis;
   private boolean closed;
@@ -29,11 +30,36 @@ public final class Links {
     this.nodes = nodes;
     this.cut = new boolean[nodes][nodes];
     this.delayMillis = new int[nodes][nodes];
+    this.latencyMillis = new int[nodes][nodes];
   }
 
   public void cut(int from, int to) { change(() -> cut[from][to] = true); }
 
   public void delay(int from, int to, int millis) { change(() -> delayMillis[from][to] = millis); }
+
+  /** Cuts the link between two nodes in both directions. */
+  public void cutBetween(int one, int other) {
+    cut(one, other);
+    cut(other, one);
+  }
+
+  /**
+   * Everything that this node sends or receives takes so long, so a round trip takes twice that. Unlike {@link #delay},
+   * this does not limit how much passes.
+   */
+  public void latency(int node, int oneWayMillis) {
+    change(() -> {
+      for (int other = 0; other < nodes; other++) {
+        if (other == node) continue;
+        latencyMillis[node][other] = oneWayMillis;
+        latencyMillis[other][node] = oneWayMillis;
+      }
+    });
+  }
+
+  int latencyMillis(int from, int to) {
+    return from == STRANGER || to == STRANGER ? 0 : locked(() -> latencyMillis[from][to]);
+  }
 
   /** The delay of all links between nodes while they have no fault. */
   public void usualDelay(int millis) {
@@ -47,6 +73,7 @@ public final class Links {
         for (int to = 0; to < nodes; to++) {
           cut[from][to] = false;
           delayMillis[from][to] = 0;
+          latencyMillis[from][to] = 0;
         }
       }
     });

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.util.Arrays;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -54,12 +55,32 @@ final class ProxiedConnection {
     byte[] bytes = new byte[BUFFER_BYTES];
     int length = in.read(bytes);
     learn(forward, bytes, length);
-    while (length > 0) {
-      int dialing = dialingStore == 0 ? Links.STRANGER : links.nodeOf(dialingStore);
-      if (!(forward ? links.awaitPassage(dialing, targetNode) : links.awaitPassage(targetNode, dialing))) return;
-      out.write(bytes, 0, length);
-      length = in.read(bytes);
+    DelayLine.Receiver receiver = (piece, count) -> {
+      if (!links.awaitPassage(end(forward), end(!forward))) throw new IOException("the links are closed");
+      out.write(piece, 0, count);
+    };
+    DelayLine line = null;
+    try {
+      for (; length > 0; length = in.read(bytes)) {
+        int latencyMillis = links.latencyMillis(end(forward), end(!forward));
+        if (latencyMillis > 0) {
+          if (line == null) line = new DelayLine(receiver, this::close);
+          line.send(Arrays.copyOf(bytes, length), latencyMillis);
+        } else {
+          if (line != null) line.finish();
+          line = null;
+          receiver.receive(bytes, length);
+        }
+      }
+    } finally {
+      if (line != null) line.finish();
     }
+  }
+
+  /** The node at the dialing end of the connection, or at the other end. */
+  private int end(boolean dialing) {
+    if (!dialing) return targetNode;
+    return dialingStore == 0 ? Links.STRANGER : links.nodeOf(dialingStore);
   }
 
   /** A greeting comes in one piece: it is shorter than any packet and nothing is sent before it. */

@@ -96,6 +96,23 @@ class FaultProxyTest {
   }
 
   @Test
+  void aLongLinkKeepsTheOrderAcrossItsHealingAndDeliversBeforeTheEnd() throws IOException {
+    links.latency(0, 20);
+    long sentNanos = System.nanoTime();
+    send(dialer, new byte[]{1});
+    assertEquals(1, receive(target, 1)[0]);
+    assertTrue(System.nanoTime() - sentNanos >= TimeUnit.MILLISECONDS.toNanos(20));
+    for (byte i = 2; i < 100; i++) {
+      if (i == 50) links.heal();
+      if (i == 75) links.latency(1, 20);
+      send(dialer, new byte[]{i});
+    }
+    dialer.close();
+    for (byte i = 2; i < 100; i++) assertEquals(i, receive(target, 1)[0]);
+    assertTrue(ends(target));
+  }
+
+  @Test
   void brokenConnectionsEndOnBothSides() throws IOException {
     proxy.breakConnections();
     assertTrue(ends(dialer));
