@@ -4,6 +4,7 @@ import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.sim.fault.MachineFaults;
 import io.vertikv.proof.sim.fault.PlacementFaults;
 import io.vertikv.proof.sim.fault.ReplicaLowering;
+import io.vertikv.proof.sim.fault.SickNodes;
 import io.vertikv.proof.sim.fault.SimNemesis;
 import io.vertikv.proof.sim.invariant.Check;
 import io.vertikv.proof.sim.invariant.Checks;
@@ -60,6 +61,7 @@ public final class SimRun {
   private final Workloads clients;
   private final SimNemesis nemesis;
   private final MachineFaults accidents;
+  private final SickNodes sick;
   private final PlacementFaults placement;
   private final ReplicaLowering lowering;
   private final ReplicaCount replicas;
@@ -80,6 +82,7 @@ public final class SimRun {
     checks.add(_ -> clients.check());
     nemesis = new SimNemesis(cluster, random.of("nemesis"));
     accidents = new MachineFaults(cluster, random.of("accidents"));
+    sick = new SickNodes(cluster);
     placement = new PlacementFaults(cluster, random.of("placement trouble"));
     lowering = new ReplicaLowering(cluster, random.of("lowering"));
     checks.add(_ -> lowering.check());
@@ -107,6 +110,7 @@ public final class SimRun {
       while (time.steps() < plan.steps()) step();
       nemesis.leave();
       accidents.leave();
+      sick.leave();
       placement.leave();
       lowering.leave();
       cluster.heal();

@@ -60,6 +60,7 @@ public final class SimFront {
     this.cluster = cluster;
     node = cluster.node(store.id());
     loop = new SimLoop(cluster.time(), node.clock(), node.frontRandom(), failed);
+    loop.runOn(node.ailments());
     transport = new SimTransport(node.id(), loop, cluster.network(), cluster::store, cluster.votes());
   }
 

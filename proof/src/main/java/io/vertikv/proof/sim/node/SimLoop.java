@@ -4,6 +4,7 @@ import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.store.loop.Loop;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /** A loop of one incarnation of a node: a turn is an event in which all that waits runs. After {@link #die} nothing does. */
@@ -21,6 +22,7 @@ public final class SimLoop implements Loop {
   private boolean scheduled;
   private boolean dead;
   private long pausedUntil;
+  private LongSupplier processorWaitNanos = () -> 0;
 
   /** @param failed told what a task has thrown, at most once: the loop is dead then */
   public SimLoop(SimScheduler time, SimClock clock, RandomGenerator random, Consumer<Throwable> failed) {
@@ -28,6 +30,11 @@ public final class SimLoop implements Loop {
     this.clock = clock;
     this.random = random;
     this.failed = failed;
+  }
+
+  /** Its turns are late while that machine is starved. */
+  void runOn(SimAilments machine) {
+    processorWaitNanos = machine::processorWaitNanos;
   }
 
   void die() {
@@ -81,7 +88,7 @@ public final class SimLoop implements Loop {
   private void scheduleTurn() {
     if (scheduled) return;
     scheduled = true;
-    long delay = random.nextInt(TURN_MICROS_MAX) * SimScheduler.MICRO;
+    long delay = random.nextInt(TURN_MICROS_MAX) * SimScheduler.MICRO + processorWaitNanos.getAsLong();
     time.after(Math.max(delay, pausedUntil - time.nowNanos()), this::turn);
   }
 

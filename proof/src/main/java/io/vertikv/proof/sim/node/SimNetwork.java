@@ -3,6 +3,7 @@ package io.vertikv.proof.sim.node;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -21,6 +22,11 @@ public final class SimNetwork {
   private final RandomGenerator random;
   private final FaultProfile profile;
   private final Set<Long> cuts = new TreeSet<>();
+  /** Directions of single links that drop all frames, and links whose connections have broken. {@link #heal} leaves both. */
+  private final Set<Long> silent = new TreeSet<>();
+  private final Set<Long> down = new TreeSet<>();
+  /** By store: added to each frame that it sends or receives. */
+  private final long[] extraNanos = new long[STORES_MAX];
   private Greeting greeting = (one, other) -> true;
   private final long[] lastArrival = new long[STORES_MAX * STORES_MAX];
   /** When the last message arrives that was sent without regard to order. */
@@ -63,8 +69,35 @@ public final class SimNetwork {
     raftDroppedTo = store;
   }
 
+  /** Frames in this direction are dropped, which neither end has noticed yet. */
+  public void silence(long from, long to) {
+    silent.add(link(from, to));
+  }
+
+  /** Neither store has a connection to the other, until {@link #bringUp}. */
+  public void takeDown(long one, long other) {
+    List<Long> both = List.of(link(one, other), link(other, one));
+    silent.removeAll(both);
+    down.addAll(both);
+  }
+
+  public void bringUp(long one, long other) { down.removeAll(List.of(link(one, other), link(other, one))); }
+
+  boolean isDown(long from, long to) { return down.contains(link(from, to)); }
+
+  /** Each frame from or to the store takes so much longer. */
+  public void delay(long store, long nanos) {
+    extraNanos[(int) store] = nanos;
+  }
+
+  /** Whether a frame gets through. */
   public boolean connected(long from, long to) {
-    return !cuts.contains(link(from, to)) && greeting.accepts(from, to);
+    return seemsConnected(from, to) && !silent.contains(link(from, to));
+  }
+
+  /** The same as the stores see it: a silent link counts until its connections break. */
+  boolean seemsConnected(long from, long to) {
+    return !cuts.contains(link(from, to)) && !isDown(from, to) && greeting.accepts(from, to);
   }
 
   /** What it carries may come twice, unless connections are orderly in this fault profile. */
@@ -88,7 +121,7 @@ public final class SimNetwork {
       lost.run();
       return;
     }
-    long delay = delayNanos();
+    long delay = delayNanos() + extraNanos[(int) from] + extraNanos[(int) to];
     int link = (int) link(from, to);
     if (profile.orderly() || !doubles && losesConnections()) {
       lastArrival[link] = Math.max(lastArrival[link] + 1, time.nowNanos() + delay);

@@ -16,6 +16,7 @@ public final class SimNode {
   private final RandomGenerator random;
   private final RandomGenerator frontRandom;
   private final SimLogDevice device;
+  private final SimAilments ailments;
   private MemoryEngine engine = new MemoryEngine();
   private SimStore store;
   private int incarnation;
@@ -31,12 +32,13 @@ public final class SimNode {
   private record DamagedBit(long segment, long bit) {}
 
   /** @param frontRandom apart from the rest, which so stays as it is */
-  public SimNode(long id, SimClock clock, RandomGenerator random, RandomGenerator frontRandom) {
+  public SimNode(long id, SimScheduler time, SimClock clock, RandomGenerator random, RandomGenerator frontRandom) {
     this.id = id;
     this.clock = clock;
     this.random = random;
     this.frontRandom = frontRandom;
     device = new SimLogDevice(random);
+    ailments = new SimAilments(time);
   }
 
   public long id() { return id; }
@@ -54,6 +56,10 @@ public final class SimNode {
   public SimClock clock() { return clock; }
 
   public SimLogDevice device() { return device; }
+
+  public SimAilments ailments() { return ailments; }
+
+  public boolean leadsPlacement() { return up() && store.placement() != null && store.replicas().oracle().group().leads(); }
 
   public MemoryEngine engine() { return engine; }
 
@@ -131,7 +137,7 @@ public final class SimNode {
 
   /** How long one access to the disk takes. */
   long diskNanos() {
-    return (20 + random.nextLong(diskMicros)) * SimScheduler.MICRO;
+    return (20 + random.nextLong(diskMicros)) * SimScheduler.MICRO + ailments.processorWaitNanos();
   }
 
   public void diskSpeed(long micros) { diskMicros = micros; }

@@ -17,7 +17,6 @@ import io.vertikv.store.group.LogAdoption;
 import io.vertikv.store.group.LogCompactor;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.loop.SerialWork;
 import io.vertikv.store.loop.SerialWorker;
 import io.vertikv.store.raftlog.CorruptLog;
 import io.vertikv.store.raftlog.RaftLogConfig;
@@ -93,14 +92,18 @@ final class SimStorage implements StoreStorage {
 
   @Override
   public void startWriting() {
-    writer = LogWriter.start(this::startLane, log, cluster.profile().writer(), loop::nanoTime, nanos -> {}, failed);
+    writer = LogWriter.start(lanes(true), log, cluster.profile().writer(), loop::nanoTime, nanos -> {}, failed);
     sink = cluster.mutation().sink(writer, log);
   }
 
-  private SerialWorker startLane(String name, SerialWork work, Consumer<Throwable> laneFailed) {
-    SimWorker lane = new SimWorker(cluster.time(), work, node::diskNanos, laneFailed);
-    lanes.add(lane);
-    return lane;
+  private SerialWorker.Factory lanes(boolean ofLog) {
+    SimAilments machine = node.ailments();
+    return (_, work, laneFailed) -> {
+      SimWorker lane = new SimWorker(cluster.time(), work, () -> node.diskNanos() + (ofLog ? machine.logDelayNanos() : 0),
+          step -> machine.access(ofLog, step), laneFailed);
+      lanes.add(lane);
+      return lane;
+    };
   }
 
   @Override
@@ -112,7 +115,7 @@ final class SimStorage implements StoreStorage {
   @Override
   public ApplyWorker apply(Loop at) {
     return applies.computeIfAbsent(at, absent -> {
-      ApplyWorker apply = new ApplyWorker(this::startLane, engine, cluster.profile().writeBehind(), failed::accept);
+      ApplyWorker apply = new ApplyWorker(lanes(false), engine, cluster.profile().writeBehind(), failed::accept);
       apply.start("apply");
       return apply;
     });
@@ -124,9 +127,9 @@ final class SimStorage implements StoreStorage {
 
   @Override
   public Executor workers() {
-    return task -> cluster.time().after(node.diskNanos(), () -> {
+    return task -> cluster.time().after(node.diskNanos(), () -> node.ailments().access(false, () -> {
       if (!dead) task.run();
-    });
+    }));
   }
 
   @Override

@@ -73,6 +73,7 @@ public final class SimStore {
     engine = new SimEngine(node.engine(), random, cluster.profile(), cluster.mutation());
     for (int i = cluster.drawLoops(); i > 0; i--) {
       SimLoop each = new SimLoop(cluster.time(), node.clock(), random, this::fail);
+      each.runOn(node.ailments());
       loops.add(each);
       transports.put(each, new SimTransport(node.id(), each, cluster.network(), cluster::store, cluster.votes()));
     }
@@ -217,6 +218,13 @@ public final class SimStore {
     if (front != null) front.disconnected(store);
   }
 
+  /** Every loop's connection to the store has ended: its requests fail, and its mailbox is told. */
+  public void connectionsBroke(long store) {
+    for (SimLoop each : loops) each.execute(() -> transports.get(each).close(store));
+    if (front != null) front.loop().execute(() -> front.transport().close(store));
+    disconnected(store);
+  }
+
   /** As the balancer of loops does. */
   public void moveToAnotherLoop(SimReplica leader, RandomGenerator random) {
     if (loops.size() == 1) return;
@@ -262,8 +270,8 @@ public final class SimStore {
   /** A heartbeat goes there and one comes back. */
   public boolean reaches(long store) {
     SimNetwork network = cluster.network();
-    return store != 0 && cluster.store(store) != null && network.connected(id(), store)
-        && network.connected(store, id());
+    return store != 0 && cluster.store(store) != null && network.seemsConnected(id(), store)
+        && network.seemsConnected(store, id());
   }
 
   private void everySecond() {

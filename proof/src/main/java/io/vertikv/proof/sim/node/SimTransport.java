@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.ledger.Votes;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.codec.MessageCodec;
@@ -64,7 +65,7 @@ final class SimTransport implements Transport {
   public void request(long store, byte[] payload, long deadlineNanos, ReplyTarget reply) {
     loop.expectInLoop();
     // Who is still down will stay so, and every link has noticed: it takes nothing.
-    if (network.isCalm() && stores.apply(store) == null) {
+    if (network.isCalm() && stores.apply(store) == null || network.isDown(self, store)) {
       loop.execute(() -> reply.failed(RequestFailure.NOT_SENT));
       return;
     }
@@ -73,10 +74,10 @@ final class SimTransport implements Transport {
     waiting.removeIf(Pending::over);
     waiting.add(pending);
     if (deadlineNanos == NO_DEADLINE) {
-      loop.schedule(CONNECTION_MILLIS, () -> pending.fail(RequestFailure.LOST));
+      pending.timer = loop.schedule(CONNECTION_MILLIS, () -> pending.fail(RequestFailure.LOST));
     } else {
       long millis = Math.max(1, (deadlineNanos - loop.nanoTime()) / SimScheduler.MILLI);
-      loop.schedule(millis, () -> pending.fail(RequestFailure.DEADLINE));
+      pending.timer = loop.schedule(millis, () -> pending.fail(RequestFailure.DEADLINE));
     }
     Connection connection = connections.computeIfAbsent(store, absent -> new Connection(store));
     connection.carry(pending);
@@ -130,6 +131,13 @@ final class SimTransport implements Transport {
     if (lost != null) for (Pending each : lost) each.fail(RequestFailure.LOST);
   }
 
+  /** The same, and the frames that were under way on it are lost. */
+  void close(long store) {
+    Connection connection = connections.remove(store);
+    if (connection != null) connection.broken = true;
+    disconnected(store);
+  }
+
   /** As on the wire, so that nobody shares an object, and the codec is under test. */
   private static ByteBuf encode(List<GroupMessage> messages) {
     ByteBuf frame = Unpooled.buffer();
@@ -149,6 +157,8 @@ final class SimTransport implements Transport {
   /** An answer or a failure, whichever comes first. */
   private static final class Pending {
     private ReplyTarget target;
+    /** Cancelled at the end, or each answered request would cost the run another turn. */
+    private Loop.Cancellable timer;
 
     Pending(ReplyTarget target) { this.target = target; }
 
@@ -167,6 +177,7 @@ final class SimTransport implements Transport {
     private ReplyTarget take() {
       ReplyTarget waiting = target;
       target = null;
+      timer.cancel();
       return waiting;
     }
   }

@@ -3,6 +3,7 @@ package io.vertikv.proof.sim.node;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.store.loop.SerialWork;
 import io.vertikv.store.loop.SerialWorker;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -11,16 +12,19 @@ final class SimWorker implements SerialWorker {
   private final SimScheduler time;
   private final SerialWork work;
   private final LongSupplier stepNanos;
+  private final Executor disk;
   private final Consumer<Throwable> failed;
   /** The event that counts; older ones have been overtaken. */
   private int current;
   private boolean due;
   private boolean dead;
 
-  SimWorker(SimScheduler time, SerialWork work, LongSupplier stepNanos, Consumer<Throwable> failed) {
+  /** @param disk runs a step that is due, unless the disk hangs */
+  SimWorker(SimScheduler time, SerialWork work, LongSupplier stepNanos, Executor disk, Consumer<Throwable> failed) {
     this.time = time;
     this.work = work;
     this.stepNanos = stepNanos;
+    this.disk = disk;
     this.failed = failed;
   }
 
@@ -41,9 +45,9 @@ final class SimWorker implements SerialWorker {
 
   private void schedule(long nanos) {
     int number = ++current;
-    time.after(nanos, () -> {
+    time.after(nanos, () -> disk.execute(() -> {
       if (number == current && !dead) step();
-    });
+    }));
   }
 
   private void step() {

@@ -68,6 +68,10 @@ public final class FaultProfile {
   public static final int DATABASES = 32;
   /** The time of placement and of other background work runs so many times as fast. */
   public static final int BACKGROUND_SPEED = 20;
+  /** The time between two calls of a store's {@code everySecond}. */
+  public static final long ROUND_NANOS = 1_000 * SimScheduler.MILLI / BACKGROUND_SPEED;
+  /** See {@link SimFeature#LONG_DELAYS}. */
+  public static final long LONG_ROUND_TRIP_NANOS_MAX = 400 * SimScheduler.MILLI;
   public static final long DELAY_NANOS_MIN = 50 * SimScheduler.MICRO;
   /** A few messages take up to this many times the usual delay. */
   public static final int DELAY_TAIL_MAX = 31;
@@ -326,7 +330,8 @@ public final class FaultProfile {
 
   /** What is not lost arrives within this time. */
   public long delayNanosMax() {
-    return DELAY_TAIL_MAX * (DELAY_NANOS_MIN + delayMicros * SimScheduler.MICRO);
+    return DELAY_TAIL_MAX * (DELAY_NANOS_MIN + delayMicros * SimScheduler.MICRO)
+        + (has(SimFeature.LONG_DELAYS) ? LONG_ROUND_TRIP_NANOS_MAX / 2 : 0);
   }
 
   /** The network becomes fast if a workload needs hundreds of round trips for its verdict. */

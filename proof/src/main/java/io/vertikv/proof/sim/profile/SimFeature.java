@@ -87,7 +87,20 @@ public enum SimFeature {
   GRACEFUL_STOPS(Kind.FAULT, 70, PLACEMENT),
   /** An operator drains and removes stores. */
   DRAINS(Kind.FAULT, 50, PLACEMENT),
+  HANGING_DISKS(Kind.FAULT, 20),
+  /** One node's log stays slow for long, whereas {@link #SLOW_DISKS} come and go within a few rounds. */
+  DEGRADED_DISKS(Kind.FAULT, 20),
+  /** The link between two nodes, in one direction or both. */
+  CUT_LINKS(Kind.FAULT, 20),
+  /** All links of one node have round trips of a third of the election timeout or more. */
+  LONG_DELAYS(Kind.FAULT, 20),
+  /** A node's threads get a tenth of their time. */
+  STARVED_NODES(Kind.FAULT, 20),
   LOST_STORE(Kind.FAULT, 33, PLACEMENT);
+
+  /** The faults that leave a node half alive. A run that looks for one thing has only those that it names. */
+  public static final List<SimFeature> SICKNESSES = List.of(HANGING_DISKS, DEGRADED_DISKS, CUT_LINKS, LONG_DELAYS,
+      STARVED_NODES);
 
   /** A run that looks for a mutation draws only faults, and histories unless it names a workload. */
   public enum Kind {

@@ -16,7 +16,8 @@ public final class Swarm {
   private static final int RUNS_PER_VARIANT = 4;
   /** The documented causes of TOOOLD: an unreachable node, SWAPDB, and an old cluster version. */
   private static final Set<SimFeature> END_SNAPSHOTS = Set.of(SimFeature.PARTITIONS, SimFeature.PAUSES,
-      SimFeature.MESSAGE_LOSS, SimFeature.SLOW_NETWORK, SimFeature.STORMS, SimFeature.FLUSHES, SimFeature.UPGRADE);
+      SimFeature.MESSAGE_LOSS, SimFeature.SLOW_NETWORK, SimFeature.STORMS, SimFeature.FLUSHES, SimFeature.UPGRADE,
+      SimFeature.CUT_LINKS, SimFeature.LONG_DELAYS);
 
   private final SimRandom random;
   private final Set<SimFeature> forced = EnumSet.noneOf(SimFeature.class);
@@ -41,6 +42,7 @@ public final class Swarm {
     Set<SimFeature> absent = EnumSet.noneOf(SimFeature.class);
     absent.addAll(without);
     absent.addAll(focus.without());
+    if (focused) absent.addAll(SimFeature.SICKNESSES);
     draw(absent);
     snapshotsSurvive = focus == Focus.SNAPSHOTS
         || !focused && Collections.disjoint(forced, END_SNAPSHOTS) && isVariant(SimFeature.SNAPSHOTS);

@@ -1,0 +1,62 @@
+package io.vertikv.proof.sim.node;
+
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The state of a half-alive machine's disk and processors. It outlives restarts of the store. */
+public final class SimAilments {
+  /** A starved machine runs for one of so many parts of each period. */
+  private static final int SHARES = 10;
+
+  /** The accesses that do not return. */
+  public enum Hang {
+    NONE,
+    /** Writes and syncs of the Raft log. */
+    LOG,
+    /** Also the engine's writes, and reads that miss its cache. */
+    DISK
+  }
+
+  private final SimScheduler time;
+  private final List<Runnable> hanging = new ArrayList<>();
+  private Hang hang = Hang.NONE;
+  private long logDelayNanos;
+  private long periodNanos;
+
+  SimAilments(SimScheduler time) { this.time = time; }
+
+  /** Accesses that have hung go on, or hang again. */
+  public void hang(Hang accesses) {
+    hang = accesses;
+    hanging.forEach(access -> time.after(0, access));
+    hanging.clear();
+  }
+
+  public boolean hangs() { return hang != Hang.NONE; }
+
+  /** Each write and each sync of the log takes so much longer. */
+  public void delayLog(long nanos) {
+    logDelayNanos = nanos;
+  }
+
+  /** All threads run only in the first tenth of each period, as under a CPU quota; 0 ends it. */
+  public void starve(long nanos) {
+    periodNanos = nanos;
+  }
+
+  long logDelayNanos() { return logDelayNanos; }
+
+  /** How long a thread that has work waits for a processor. */
+  long processorWaitNanos() {
+    if (periodNanos == 0) return 0;
+    long intoPeriod = time.nowNanos() % periodNanos;
+    return intoPeriod < periodNanos / SHARES ? 0 : periodNanos - intoPeriod;
+  }
+
+  /** Runs the access at once, or when the disk works again. */
+  void access(boolean ofLog, Runnable access) {
+    if (hang == Hang.DISK || hang == Hang.LOG && ofLog) hanging.add(() -> access(ofLog, access));
+    else access.run();
+  }
+}
