@@ -100,7 +100,7 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
     StoreMembership member = core.store().ports().member();
     StoreLinks links = core.store().ports().links();
     Stores stores = new Stores(member.cluster(), member.identity().cluster(), member.store(), member.addresses(),
-        links::reaches);
+        links::canAsk);
     ClusterAdmin admin = new ClusterAdmin(links.home(), links.transport(links.home()), stores,
         core.placement().client(), () -> groupsOf(core), store -> understandsQuestions(core.store().ports(), store));
     core.store().handle(RequestKind.ADMIN, admin);

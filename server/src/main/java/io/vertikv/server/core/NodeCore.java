@@ -4,11 +4,15 @@ import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.server.feature.NodeFeature;
 import io.vertikv.store.health.PeerProbes;
+import io.vertikv.store.health.StoreCondition;
 import io.vertikv.store.health.StoreStatus;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Mailbox;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.store.rpc.relay.RelayRoutes;
+import io.vertikv.store.rpc.relay.RelayServer;
+import io.vertikv.store.rpc.relay.RelayTarget;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.history.HistoryDemands;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -16,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 
 /**
  * A node, built from ports. It has four parts: the {@link SharedStore}, the {@link RegionLoops}, placement ({@link PlacementPeer},
@@ -31,6 +36,7 @@ public final class NodeCore {
   private final SharedStore store;
   private final RegionLoops loops;
   private final PeerProbes probes;
+  private final RelayRoutes relays;
   private final PlacementPeer peer;
   private final StorePlacement placement;
   private final StoreRouting routing;
@@ -41,14 +47,18 @@ public final class NodeCore {
   private long collections;
 
   /** Recovers the store and opens its replicas, but replays nothing yet. Blocks. */
-  public NodeCore(NodePorts ports) {
-    this.ports = ports;
+  public NodeCore(NodePorts given) {
+    StoreLinks direct = given.links();
+    relays = new RelayRoutes(new RelayRoutes.Environment(direct.home(), direct.transport(direct.home()),
+        direct::reaches, given.member()::otherStores, () -> probes().answers(), this::relayFound));
+    ports = given.with(new StoreLinks.Relayed(direct, relays));
     Optional<Function<Loop, TimestampSource>> external = ports.probe().timestampsWithoutPlacement();
     ReadTimestamps reads = ports.config().frontEnd()
         .map(front -> new ReadTimestamps(front.cleaning().snapshotAgeMillisMax())).orElseGet(ReadTimestamps::new);
     store = new SharedStore(ports, external.isEmpty());
     loops = new RegionLoops(store);
     probes = openProbes();
+    serveRelays(direct);
     peer = external.isEmpty() ? new PlacementPeer(store, loops.home()) : null;
     Function<Loop, TimestampSource> timestamps = external.orElseGet(() -> peer::timestampsFor);
     for (StoreLoop each : loops.all()) each.takeTimestampsFrom(timestamps.apply(each.loop()));
@@ -71,6 +81,28 @@ public final class NodeCore {
             () -> routing == null ? 0 : routing.replicas().led()));
     store.handle(RequestKind.PROBE, opened);
     return opened;
+  }
+
+  private void serveRelays(StoreLinks direct) {
+    store.handle(RequestKind.RELAY, new RelayServer(direct.home(), direct.transport(direct.home())));
+    LongConsumer gone = origin -> loops.onEach(loop -> loop.dispatcher().disconnected(origin));
+    for (StoreLoop each : loops.all()) each.handle(RequestKind.RELAYED, new RelayTarget(each.dispatcher(), gone));
+  }
+
+  private void relayFound(long other) {
+    connectFeatures(other);
+    if (routing != null) routing.relayedLeaders().refresh(relays.relayed());
+  }
+
+  private void connectFeatures(long other) {
+    if (frontEnd != null) frontEnd.connected(other);
+    if (history != null) history.connected(other);
+  }
+
+  private void checkRelays() {
+    relays.everySecond();
+    store.conditions().set(StoreCondition.LINK_DOWN, relays.linksDown());
+    if (routing != null) routing.relayedLeaders().refresh(relays.relayed());
   }
 
   /** Builds the front end from its features. Once, before the start; may block. */
@@ -111,6 +143,7 @@ public final class NodeCore {
   public void everySecond() {
     boolean checksAll = seconds++ % secondsPerPass() == 0;
     probes.everySecond();
+    checkRelays();
     if (peer != null) peer.followRegion();
     store.quarantine().everySecond();
     long placementTerm = placement == null ? 0 : placement.everySecond();
@@ -198,11 +231,13 @@ public final class NodeCore {
     public void connected(long other) {
       probes.probe(other);
       groups.connected(other);
-      if (frontEnd != null) frontEnd.connected(other);
-      if (history != null) history.connected(other);
+      connectFeatures(other);
     }
 
     @Override
-    public void disconnected(long other) { groups.disconnected(other); }
+    public void disconnected(long other) {
+      groups.disconnected(other);
+      relays.disconnected(other);
+    }
   }
 }

@@ -56,7 +56,7 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
     store.handle(RequestKind.EVICTION, eviction);
     FeatureHost host = new FeatureHost(ports.member().identity(), ports.member().isAlone(), ports.version(),
         links.home(),
-        links.background(links.home()), links::transport, routing.home(), routing::others, links::reaches,
+        links.background(links.home()), links::transport, routing.home(), routing::others, links::canAsk,
         probe.changes(store.host().changes()),
         ports.storage().scriptWorkers());
     for (NodeFeature feature : features) {

@@ -22,4 +22,9 @@ public record NodePorts(StoreMembership member, ClusterVersion version, StoreSto
     Consumer<RuntimeException> fatal, Function<Loop, RegionTimings> timings, CoreConfig config, CoreProbe probe) {
 
   long store() { return member.store(); }
+
+  NodePorts with(StoreLinks others) {
+    return new NodePorts(member, version, storage, others, snapshots, secureRandom, fastRandom, fatal, timings, config,
+        probe);
+  }
 }

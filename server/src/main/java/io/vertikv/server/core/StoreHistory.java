@@ -46,7 +46,7 @@ final class StoreHistory implements HistoryDemands.Host {
   public List<Long> others() { return routing.others(); }
 
   @Override
-  public boolean reaches(long store) { return ports.links().reaches(store); }
+  public boolean reaches(long store) { return ports.links().canAsk(store); }
 
   @Override
   public boolean keepsInDoubt() { return ports.probe().performs(CoreProbe.Duty.KEEP_HISTORY_IN_DOUBT); }

@@ -2,6 +2,8 @@ package io.vertikv.server.core;
 
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.rpc.relay.RelayRoutes;
+import io.vertikv.store.rpc.relay.RelayedTransport;
 import io.vertikv.store.version.NodeVersion;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +27,7 @@ public interface StoreLinks {
   /** The transport of a loop, to be used only on that loop. Requests and answers may be lost. */
   Transport transport(Loop loop);
 
-  /** Whether the loop has a connection to the store. Call it on that loop. */
+  /** Whether the loop has a direct connection to the store, which Raft messages need. Call it on that loop. */
   boolean reaches(Loop loop, long store);
 
   /** The same for the home loop. */
@@ -33,9 +35,41 @@ public interface StoreLinks {
     return reaches(home(), store);
   }
 
+  /** Whether the home loop's requests reach the store, directly or through a relay. Call it on that loop. */
+  default boolean canAsk(long store) {
+    return reaches(store);
+  }
+
   /** The processor time that the loop has used so far. Call it on that loop. */
   long busyNanos(Loop loop);
 
   /** The program version that a store has announced; empty until it has connected. */
   Optional<NodeVersion> versionOf(long store);
+
+  /** The same links, whose requests go through a relay while a direct connection is down. */
+  record Relayed(StoreLinks direct, RelayRoutes routes) implements StoreLinks {
+
+    @Override
+    public List<Loop> loops() { return direct.loops(); }
+
+    @Override
+    public Loop background(Loop loop) { return direct.background(loop); }
+
+    @Override
+    public Transport transport(Loop loop) {
+      return new RelayedTransport(loop, direct.transport(loop), store -> direct.reaches(loop, store), routes);
+    }
+
+    @Override
+    public boolean reaches(Loop loop, long store) { return direct.reaches(loop, store); }
+
+    @Override
+    public boolean canAsk(long store) { return reaches(store) || routes.relayTo(store) != 0; }
+
+    @Override
+    public long busyNanos(Loop loop) { return direct.busyNanos(loop); }
+
+    @Override
+    public Optional<NodeVersion> versionOf(long store) { return direct.versionOf(store); }
+  }
 }

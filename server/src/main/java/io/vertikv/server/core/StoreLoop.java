@@ -246,6 +246,8 @@ public final class StoreLoop {
 
   boolean holds(long region) { return regions.containsKey(region); }
 
+  RequestDispatcher dispatcher() { return dispatcher; }
+
   LoopGroups groups() { return groups; }
 
   SnapshotTransfer snapshots() { return snapshots; }

@@ -9,6 +9,7 @@ import io.vertikv.txn.route.RegionLeader;
 import io.vertikv.txn.route.Replicas;
 import io.vertikv.txn.route.RoutedGateway;
 import io.vertikv.txn.route.cache.RouteCache;
+import io.vertikv.txn.route.cache.RouteMap;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -20,6 +21,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * The replicas of regions on this store, as the front ends reach them, and what they tell of where the regions are. They come and
@@ -123,6 +125,24 @@ public final class StoreReplicas implements Replicas {
     return (int) held.values().stream().filter(each -> each.leader.leaderStore() == store).count();
   }
 
+  /** The regions that are led here, as last announced. */
+  List<RegionRoute> ledRoutes() {
+    return held.values().stream().map(each -> each.told).filter(told -> told != null && told.leaderStore() == store)
+        .toList();
+  }
+
+  /** Takes the regions that are led behind a relay. They are matched by key, since a replica here may have missed a merge. */
+  void ledBehindRelay(RouteMap led) {
+    for (Held each : held.values()) {
+      RegionRoute route = led.find(each.hosted.region().range().start());
+      each.leader.relayed(route == null ? 0 : route.leaderStore());
+    }
+    routes.put(IntStream.range(0, led.count()).mapToObj(led::at).filter(route -> {
+      Held replica = held.get(route.region());
+      return replica == null || replica.leader.isRelayed();
+    }).toList());
+  }
+
   /** The regions of which no leader is known. A replica that holds nothing yet need not know. */
   public List<Long> leaderless() {
     return held.values().stream().filter(each -> each.leader.leaderStore() == 0 && !each.hosted.group().isEmpty())
@@ -182,7 +202,8 @@ public final class StoreReplicas implements Replicas {
     private final RegionLeader leader = new RegionLeader();
     private final RoutedGateway.Replica replica;
     private final Set<Held> news;
-    private RegionRoute told;
+    private volatile RegionRoute told;
+    private long knownLeader;
 
     Held(RegionHost.Hosted hosted) {
       this.hosted = hosted;
@@ -192,9 +213,10 @@ public final class StoreReplicas implements Replicas {
 
     @Override
     public void leader(long leads) {
-      boolean changed = leads != leader.leaderStore();
+      if (leads == knownLeader) return;
+      knownLeader = leads;
       leader.is(leads);
-      if (changed) changed();
+      changed();
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.vertikv.txn.route.RegionRouter;
 import io.vertikv.txn.route.RouteConfig;
 import io.vertikv.txn.route.RoutedGateway;
 import io.vertikv.txn.route.StoreSyncs;
+import io.vertikv.txn.route.cache.RelayedLeaders;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteLookup;
 import io.vertikv.txn.route.remote.OperationDispatcher;
@@ -42,6 +43,7 @@ public final class StoreRouting {
   /** By loop. */
   private final List<OfLoop> ofLoops = new ArrayList<>();
   private final RemoteRoutes remote;
+  private final RelayedLeaders relayedLeaders;
   private Runnable learned = () -> {};
 
   StoreRouting(SharedStore store, RegionLoops loops, RouteConfig config, ReadTimestamps reads) {
@@ -57,8 +59,10 @@ public final class StoreRouting {
             hosted.executor()::readHere, leader),
         leader));
     for (StoreLoop each : loops.all()) ofLoops.add(ofLoop(each));
-    remote = new RemoteRoutes(routes, replicas, new RouteLookup(loop, transport, this::others), ports.links()::reaches,
+    remote = new RemoteRoutes(routes, replicas, new RouteLookup(loop, transport, this::others), ports.links()::canAsk,
         () -> learned.run());
+    relayedLeaders = new RelayedLeaders(loop, transport, replicas::ledRoutes, replicas::ledBehindRelay);
+    store.handle(RequestKind.LEADERS, relayedLeaders);
     store.handle(RequestKind.ROOM, ofLoops.getFirst().fullDisk);
     store.handle(RequestKind.ROUTES, RouteLookup.dispatcher(routes, transport));
     store.handle(RequestKind.SYNCED, StoreSyncs.handler(loop, transport, ports.storage()::whenSynced));
@@ -133,6 +137,8 @@ public final class StoreRouting {
       own.cleaner.clean(region.id(), region.executor().steps(), own.router.whereLed(region.id()));
     }
   }
+
+  RelayedLeaders relayedLeaders() { return relayedLeaders; }
 
   void refreshRemoteRoutes() {
     if (!ports.member().isAlone()) remote.look();

@@ -65,7 +65,7 @@ final class StoreGauges {
     store = ports.member().store();
     loop = ports.links().home();
     replicas = core.routing().replicas();
-    reaches = ports.links()::reaches;
+    reaches = ports.links()::canAsk;
     core.loops().all().forEach(this::read);
   }
 

@@ -125,7 +125,7 @@ public final class StoreService implements Service {
     gauges = new StoreGauges(core, snapshots::get);
     slots = new SlotLeaders(member, new ClientAddress(config.listen().bind(), config.listen().port(), 0));
     StorePlacement placement = core.placement();
-    departed = new DepartedStores(member, wire::reaches, placement.client());
+    departed = new DepartedStores(member, core.store().ports().links()::canAsk, placement.client());
     placement.answerWith(new PlacementAdmin(placement.host(), member.store(), placement.clusterUpgrade(),
         new HistoryRetention(config.cleaning(), host.safePoint()), loop::wallMillis));
     core.onRegionsChanged(this::regionsChanged);
@@ -137,7 +137,7 @@ public final class StoreService implements Service {
     if (!member.isAlone()) context.readiness().check("store", memberCheck);
     context.readiness().check("replicas", this::whole);
     core.loops().all().forEach(slots::read);
-    slots.look(routes().routes(), wire::reaches);
+    slots.look(routes().routes(), core.store().ports().links()::canAsk);
   }
 
   /** Opens log and engine: blocks. */
@@ -255,7 +255,7 @@ public final class StoreService implements Service {
   private void lookAtSlots() {
     slotsMoved = false;
     core.loops().onEach(slots::read);
-    slots.look(routes().routes(), wire::reaches);
+    slots.look(routes().routes(), core.store().ports().links()::canAsk);
   }
 
   @Override

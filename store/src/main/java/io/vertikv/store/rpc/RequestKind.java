@@ -29,6 +29,12 @@ public enum RequestKind {
   MERGE(25),
   /** The stored directives of CONFIG. */
   CONFIG(26),
+  /** A request that the receiver shall forward to a third store. */
+  RELAY(19),
+  /** A request of a third store, which the sender has forwarded. */
+  RELAYED(20),
+  /** Which regions a store leads. */
+  LEADERS(21),
   /** A store's clocks, progress and links. */
   PROBE(27);
 

@@ -5,17 +5,29 @@ import io.vertikv.txn.region.RegionWatcher;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The view of a replica that is told by its Raft group; the replica's loop writes, all loops look. */
+/** The view of a replica that is told by its Raft group; the replica's loop and the home loop write, all loops read. */
 public final class RegionLeader implements LeaderView {
   private record Listener(Loop loop, Runnable changed) {}
 
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
   private volatile long leaderStore;
+  private volatile long relayedStore;
 
   /** On the replica's loop, as often as wanted: with every change of roles, or with every tick. */
   public void is(long store) {
     if (store == leaderStore) return;
     leaderStore = store;
+    changed();
+  }
+
+  /** A store that is reached through a relay says that it leads; 0: none does. The replica's own knowledge comes first. */
+  public void relayed(long store) {
+    if (store == relayedStore) return;
+    relayedStore = store;
+    changed();
+  }
+
+  private void changed() {
     for (Listener each : listeners) each.loop().execute(each.changed());
   }
 
@@ -37,7 +49,16 @@ public final class RegionLeader implements LeaderView {
   }
 
   @Override
-  public long leaderStore() { return leaderStore; }
+  public long leaderStore() {
+    long known = leaderStore;
+    return known == 0 ? relayedStore : known;
+  }
+
+  @Override
+  public boolean isRelayed() {
+    long relayed = relayedStore;
+    return relayed != 0 && relayed == leaderStore();
+  }
 
   @Override
   public Runnable listen(Loop loop, Runnable changed) {

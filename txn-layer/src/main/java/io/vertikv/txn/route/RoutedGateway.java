@@ -196,7 +196,7 @@ public final class RoutedGateway implements RegionGateway {
   private void place(PendingOperation pending, boolean reads) {
     // A replica that came after the last look tells this gateway nothing, and what is refused here never bounces.
     if (replica == null && !pending.travels()) look();
-    boolean readsHere = reads && replica != null && (!pending.travels() || pending.anyReplica());
+    boolean readsHere = reads && replica != null && (!pending.travels() || pending.anyReplica() && !isCutOff());
     if (!leadsHere() && !pending.travels() && !readsHere) {
       refuse(pending, new RegionFailure.NotLeader(tracker.target()));
       return;
@@ -212,6 +212,9 @@ public final class RoutedGateway implements RegionGateway {
       else refuse(pending, refused);
     }
   }
+
+  /** The replica here neither gets entries nor can have a read confirmed. */
+  private boolean isCutOff() { return replica != null && replica.leader().isRelayed(); }
 
   private void enter(PendingOperation pending) {
     pending.enters(sender);
@@ -343,7 +346,7 @@ public final class RoutedGateway implements RegionGateway {
   private void cameBackHere(PendingOperation pending, RegionFailure failure) {
     boolean again = bounces(failure);
     // A replica that waits for its snapshot may do so for long.
-    boolean holdsNothing = failure instanceof RegionFailure.Unavailable && pending.travels();
+    boolean holdsNothing = (failure instanceof RegionFailure.Unavailable || isCutOff()) && pending.travels();
     pending.leaderOnly |= holdsNothing;
     boolean stays = !leaving && sender != null && !holdsNothing;
     if (again && stays && pending.deadlineNanos - loop.nanoTime() > 0) {

@@ -301,7 +301,7 @@ public final class SimStore {
 
     @Override
     public boolean reaches(Loop at, long store) {
-      ((SimLoop) at).expectInLoop();
+      (at instanceof PlacementLoop paced ? paced.loop() : (SimLoop) at).expectInLoop();
       return SimStore.this.reaches(store);
     }
 
