@@ -225,6 +225,12 @@ final class Leader implements Role {
     for (int row = 0; row < table.size(); row++) table.at(row).markActive(false);
   }
 
+  /** Sleeping followers would not notice that the heartbeats have stopped. */
+  void resign() {
+    wake();
+    stepDown();
+  }
+
   private void stepDown() { transitions.becomeFollower(replica.ballot.term(), 0); }
 
   @Override

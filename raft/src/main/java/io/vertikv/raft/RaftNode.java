@@ -154,6 +154,11 @@ public final class RaftNode {
     if (replica.ballot.term() == term && replica.isElectable()) transitions.becomeCandidate(true);
   }
 
+  /** A leader becomes a follower, so that the others elect a new one after their timeout. Nothing happens in another role. */
+  public void resign() {
+    if (transitions.role() instanceof Leader leader) leader.resign();
+  }
+
   /** Sleep until something happens; false when this node does not lead or something is under way. */
   public boolean quiesce() {
     return transitions.role() instanceof Leader leader && leader.quiesce();

@@ -65,7 +65,7 @@ public final class PlacementDriver {
   }
 
   private ClusterView viewAt(long now) {
-    return new ClusterView(record, new ClusterView.SoftTables(stores, regions, operators), rounds::isSlow, random, now);
+    return new ClusterView(record, new ClusterView.SoftTables(stores, regions, operators), store -> rounds.leaderShare(store, now), random, now);
   }
 
   /** What the log holds has changed. */

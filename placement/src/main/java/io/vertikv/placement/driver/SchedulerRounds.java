@@ -38,7 +38,7 @@ final class SchedulerRounds {
 
   SchedulerRounds(long now) { patrol = new Patrol(now); }
 
-  boolean isSlow(long store) { return slowStores.isSlow(store); }
+  double leaderShare(long store, long now) { return slowStores.leaderShare(store, now); }
 
   SchedulerCounts tally() { return tally; }
 

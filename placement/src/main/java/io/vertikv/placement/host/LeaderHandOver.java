@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 
 /**
- * Hands the groups that a stopping store leads on one loop to other voters. It needs no placement leader and records nothing. Each peer
+ * Hands the groups that a stopping or sick store leads on one loop to other voters. It needs no placement leader and records nothing. Each peer
  * is tried once, so it ends even if all stores stop together and hand their groups to each other. Used only on that loop.
  */
 public final class LeaderHandOver {
@@ -39,7 +39,7 @@ public final class LeaderHandOver {
   private Map<Long, Attempt> underWay = Map.of();
   private OptionalLong beganNanos = OptionalLong.empty();
 
-  /** @param reaches whether the loop has a connection to a store */
+  /** @param reaches whether a store may take leaders; the loop must have a connection to it */
   public LeaderHandOver(LongPredicate reaches) {
     this.reaches = reaches;
   }

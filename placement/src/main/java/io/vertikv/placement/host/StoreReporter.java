@@ -130,7 +130,8 @@ public final class StoreReporter {
     long oldestRead = facts.history.oldestRead();
     boolean moved = client.leaderStore() != 0 && client.leaderStore() != lastLeader;
     boolean changed = moved || lastStore == null || lastStore.regions() != now.regions()
-        || lastStore.leaders() != now.leaders() || lastRead == 0 && oldestRead != 0;
+        || lastStore.leaders() != now.leaders() || lastStore.condition().slowScore() != now.condition().slowScore()
+        || lastRead == 0 && oldestRead != 0;
     // Below cluster version 10, a member whose new address is refused still does its part.
     boolean settled = registered || refused && !named;
     boolean waiting = settled && standing instanceof StoreStanding.Waiting;

@@ -16,7 +16,7 @@ public record StoreReport(long store, Disk disk, int regions, int leaders, Condi
   }
 
   /**
-   * @param slowScore 1 (quick) to 100, by how long the syncs of its log take
+   * @param slowScore 1 (quick) to 100, beside the other stores
    * @param busySnapshots being sent, received or applied
    * @param loops that run regions; reported as 1 before cluster version 8
    */

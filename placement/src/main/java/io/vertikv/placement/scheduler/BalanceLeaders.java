@@ -96,7 +96,7 @@ public final class BalanceLeaders implements Scheduler {
       if (peer.role() != PeerRole.VOTER || view.leaders(from) - view.leaders(to) < least) return false;
       boolean cools = region.load() < view.get(PlacementSetting.HOT_LOAD_MIN)
           || view.leaderLoad(to) + region.load() <= view.leaderLoad(from);
-      return cools && view.wantsLeaders(to) && view.mayLead(region, to);
+      return cools && view.hasRoomForLeader(to) && view.mayLead(region, to);
     }
 
     private Proposal move(RegionEntry region, StoreEntry from, StoreEntry to) {

@@ -20,7 +20,7 @@ import io.vertikv.placement.topology.StoreTable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongPredicate;
+import java.util.function.LongToDoubleFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -36,7 +36,7 @@ public final class ClusterView {
 
   private final ClusterState record;
   private final SoftTables beliefs;
-  private final LongPredicate slow;
+  private final LongToDoubleFunction leaderShare;
   private final RandomGenerator random;
   private final long now;
   private final List<Demand> standard;
@@ -48,11 +48,11 @@ public final class ClusterView {
   /** What is soft. */
   public record SoftTables(StoreTable stores, RegionTable regions, OperatorTable operators) {}
 
-  /** @param slow stores that are being relieved of their leaders because they are slow */
-  public ClusterView(ClusterState record, SoftTables beliefs, LongPredicate slow, RandomGenerator random, long now) {
+  /** @param leaderShare by store; see {@link SlowStores#leaderShare} */
+  public ClusterView(ClusterState record, SoftTables beliefs, LongToDoubleFunction leaderShare, RandomGenerator random, long now) {
     this.record = record;
     this.beliefs = beliefs;
-    this.slow = slow;
+    this.leaderShare = leaderShare;
     this.random = random;
     this.now = now;
     this.standard = List.of(Demand.voters(record.replicas(), record.config().labelLevels()));
@@ -101,7 +101,13 @@ public final class ClusterView {
     return now - store.heardMillis() > get(PlacementSetting.DOWN_AFTER_MILLIS);
   }
 
-  public boolean slow(StoreEntry store) { return slow.test(store.id()); }
+  public boolean slow(StoreEntry store) { return leaderShare.applyAsDouble(store.id()) == 0; }
+
+  /** Whether balancing may give the store one more leader. One that was slow gets them back gradually. */
+  public boolean hasRoomForLeader(StoreEntry store) {
+    double share = leaderShare.applyAsDouble(store.id());
+    return wantsLeaders(store) && (share == 1 || leaders(store) < share * regions().size() / stores().size());
+  }
 
   public boolean busy(RegionEntry region) { return operators().busy(region.id()); }
 

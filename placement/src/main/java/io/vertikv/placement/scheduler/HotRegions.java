@@ -108,7 +108,7 @@ public final class HotRegions implements Scheduler {
       for (RegionPeer peer : region.peers().list()) {
         StoreEntry store = view.store(peer.store());
         boolean can = peer.role() == PeerRole.VOTER && peer.id() != region.leader().id();
-        if (!can || !view.wantsLeaders(store) || !view.mayLead(region, store)) continue;
+        if (!can || !view.hasRoomForLeader(store) || !view.mayLead(region, store)) continue;
         if (best == null || loadOf(store) < loadOf(best)) best = store;
       }
       return best;

@@ -5,39 +5,61 @@ import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
 import io.vertikv.placement.topology.StoreEntry;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
- * Relieves a store whose disk has become slow of its leaders: followers that lag do little harm, a leader that does stops its
- * regions. One store at a time: if several look slow at once it is rather the network, the clock or whoever looks. It gets leaders
- * again when it has become quick, which is far below what made it slow, so that it does not go to and fro.
+ * Moves the leaders off slow stores: a follower that lags does little harm, but a slow leader delays all commands of its regions. If most stores are
+ * slow, the cluster is overloaded, and no further store is relieved. A store gets leaders again when its score is far below the one that made it slow,
+ * and then gradually, because its load may be what made it slow.
  */
 public final class SlowStores implements Scheduler {
-  private static final long NOBODY = 0;
+  private static final long RETURN_MILLIS = 60_000;
+
   private final EvictLeaders evict = EvictLeaders.ofSlow(store -> isSlow(store.id()));
-  private long slow = NOBODY;
+  private final Set<Long> slow = new HashSet<>();
+  /** By store: when it recovered, for {@link #RETURN_MILLIS}. */
+  private final Map<Long, Long> returning = new HashMap<>();
 
   @Override
   public SchedulerName name() { return SchedulerName.EVICT_SLOW_STORE; }
 
-  public boolean isSlow(long store) { return slow != NOBODY && slow == store; }
+  public boolean isSlow(long store) { return slow.contains(store); }
 
-  /** The scheduler is switched off: nobody is slow. */
-  public void forget() { slow = NOBODY; }
+  /** The part of its even share of leaders that balancing may give the store: 0 only for a slow one, and 1 as a rule. */
+  public double leaderShare(long store, long now) {
+    if (isSlow(store)) return 0;
+    Long since = returning.get(store);
+    return since == null ? 1 : Math.min(1, (now - since + 1.0) / RETURN_MILLIS);
+  }
+
+  /** The scheduler is paused, so no store counts as slow. */
+  public void forget() {
+    slow.clear();
+    returning.clear();
+  }
 
   @Override
   public Proposal propose(ClusterView view, SchedulerCounts tally) {
-    StoreEntry relieved = slow == NOBODY ? null : view.store(slow);
-    if (relieved == null || recovered(relieved, view)) slow = NOBODY;
-    for (StoreEntry store : view.stores()) {
-      if (isSlow(store.id()) || !view.state(store).takesMore()) continue;
-      if (store.slowScore() < view.get(PlacementSetting.SLOW_STORE_SCORE)) continue;
-      if (slow != NOBODY) tally.count(name(), Reason.ANOTHER_SLOW_STORE);
-      else slow = store.id();
+    List<StoreEntry> serving = view.stores().stream().filter(store -> view.state(store).takesMore()).toList();
+    Set<Long> found = new HashSet<>();
+    for (StoreEntry store : serving) {
+      if (exceedsThreshold(store, view)) found.add(store.id());
+      else if (isSlow(store.id())) returning.put(store.id(), view.now());
     }
+    returning.values().removeIf(since -> view.now() - since >= RETURN_MILLIS);
+    slow.retainAll(found);
+    if (2 * found.size() <= serving.size()) slow.addAll(found);
+    else if (slow.size() < found.size()) tally.count(name(), Reason.ANOTHER_SLOW_STORE);
     return evict.propose(view, tally);
   }
 
-  private static boolean recovered(StoreEntry store, ClusterView view) {
-    return store.slowScore() <= view.get(PlacementSetting.SLOW_STORE_RECOVERED_SCORE) || !view.state(store).takesMore();
+  private boolean exceedsThreshold(StoreEntry store, ClusterView view) {
+    return isSlow(store.id())
+        ? store.slowScore() > view.get(PlacementSetting.SLOW_STORE_RECOVERED_SCORE)
+        : store.slowScore() >= view.get(PlacementSetting.SLOW_STORE_SCORE);
   }
 }

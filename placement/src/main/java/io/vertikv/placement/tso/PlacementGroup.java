@@ -143,6 +143,8 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
   @Override
   public void whenAvailable(Runnable task) { waiting.add(task); }
 
+  boolean hasWaiting() { return !waiting.isEmpty(); }
+
   /** Gives out ids while this replica leads. */
   public IdSource ids() {
     return ids;

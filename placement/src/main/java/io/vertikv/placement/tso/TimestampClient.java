@@ -3,50 +3,50 @@ package io.vertikv.placement.tso;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.Transport;
-import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Timestamps for the users of one loop, wherever the oracle's leader is: from this store's replica while that leads, by a
- * plain call, and otherwise over the wire.
+ * Timestamps for the users of one loop, wherever the oracle's leader is: by a plain call while this store's replica leads, and otherwise over the wire.
  *
- * <p>A timestamp serves a need only if it was asked for after the need arose: else somebody may meanwhile have been given
- * a greater one, have committed and been told so, and what is then done here, later in real time, would come earlier in
- * the order of timestamps. So nothing is fetched in advance, and nothing is kept:
+ * <p>A timestamp serves a need only if it was asked for after the need arose. Otherwise another store may meanwhile have got a greater one,
+ * committed and replied, and what is done here later in real time would come earlier in the order of timestamps. So nothing is fetched in
+ * advance, and nothing is kept:
  *
  * <ul>
- * <li>A need makes itself known by registering its task. One request is under way at most; it asks for one timestamp for
- * each task registered before it leaves. Tasks that come later wait for the next request.
- * <li>What a request brings belongs to its tasks, one each: it can be had only while the task runs, and what the task does
- * not take is dropped. A second need that the task has while it runs finds nothing, and waits for the next request.
- * <li>A request that failed is made again for the same tasks, so later than their needs; the answer of the one before is
- * not listened to any more.
- * <li>Once this store's replica leads, what is under way is void: else a need that the replica has served would leave its
- * task behind in the request, and a later need with the same task would be served from it.
+ * <li>A need registers its task. A request asks for one timestamp for each task that was registered before it left. Later tasks wait for the next
+ * request, which leaves when this one is answered, has failed or is overdue.
+ * <li>An answer, also a late one, serves the tasks that were registered before its request left and still wait. A task can take its timestamp
+ * only while it runs, and only one.
+ * <li>Once this store's replica leads, no earlier request serves a task. Otherwise a need that the replica has served would leave its task in the
+ * request, and a later need with the same task would be served from it.
  * </ul>
  *
- * Timestamps that are dropped, or lost on their way, harm nobody: there are more.
+ * Timestamps that are dropped or lost do no harm.
  */
 public final class TimestampClient implements TimestampSource {
-  /** An answer takes a round trip; one that takes so long comes from a leader that is paused, cut off or dead. */
+  /** A request is overdue after this time, or after twice the last round trip if that is longer. The leader may be paused, cut off or dead. */
   public static final long PATIENCE_MILLIS = 300;
-  /** After a failure, while somebody waits. */
+  /** A late answer is used for this long. */
+  static final long TIMEOUT_MILLIS = 5_000;
+  /** After a failure, while a task waits. */
   public static final long PAUSE_MILLIS = 10;
+  private static final long PATIENCE_MILLIS_MAX = 2_000;
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final Logger LOG = LoggerFactory.getLogger(TimestampClient.class);
 
   private final Loop loop;
   private final Transport transport;
   private final PlacementGroup oracle;
-  /** No request has left for these; each stands for a user of this loop, so there are few. */
-  private final Set<Runnable> waiting = new LinkedHashSet<>();
-  /** Under way; null: none. */
+  private final LongSupplier others;
+  /** In the order of their registration, each with the number of the first request that may serve it. */
+  private final SequencedMap<Runnable, Long> waiting = new LinkedHashMap<>();
+  private long nextNumber;
+  /** The request that is under way and not overdue; null: none. */
   private Round round;
   /** What the task that runs may take; 0: nothing. */
   private long inHand;
@@ -54,13 +54,14 @@ public final class TimestampClient implements TimestampSource {
   private boolean pausing;
   private boolean askScheduled;
   private boolean complained;
-  private final LongSupplier others;
-  /** Who has given timestamps last, or is asked instead; only for a store whose replica knows of no leader. */
+  private long patienceMillis = PATIENCE_MILLIS;
+  private long answers;
+  /** The store that gave timestamps last, or is asked instead; only used while the replica here knows no leader. */
   private long lastGiver;
 
   /**
    * @param oracle this store's replica, on the same loop
-   * @param others whom to ask where that takes no part in the group: another store each time, 0: nobody
+   * @param others gives the store to ask if that replica knows no leader: another one each time, 0: none
    */
   public TimestampClient(Loop loop, Transport transport, PlacementGroup oracle, LongSupplier others) {
     this.others = others;
@@ -72,7 +73,7 @@ public final class TimestampClient implements TimestampSource {
   @Override
   public long next() {
     if (oracle.leads()) {
-      if (round != null || !waiting.isEmpty()) giveUpRemote();
+      if (!waiting.isEmpty()) giveUpRemote();
       return oracle.next();
     }
     long ts = inHand;
@@ -86,8 +87,18 @@ public final class TimestampClient implements TimestampSource {
       oracle.whenAvailable(task);
       return;
     }
-    if (round == null || !round.tasks.contains(task)) waiting.add(task);
+    waiting.putIfAbsent(task, nextNumber);
     askAtEndOfTurn();
+  }
+
+  /** Whether a task waits for a timestamp. */
+  public boolean isWaiting() {
+    return !waiting.isEmpty() || oracle.hasWaiting();
+  }
+
+  /** Rises whenever this store gets timestamps, or gives them out. */
+  public long received() {
+    return answers + oracle.given();
   }
 
   /** One request serves all regions that run in this turn of the loop. */
@@ -100,17 +111,15 @@ public final class TimestampClient implements TimestampSource {
     });
   }
 
-  /** Everybody asks again, and finds the replica here. */
+  /** All tasks ask again, and find the replica here. */
   private void giveUpRemote() {
-    List<Runnable> all = new ArrayList<>();
-    if (round != null) all.addAll(round.tasks);
-    all.addAll(waiting);
-    round = null;
+    List<Runnable> all = List.copyOf(waiting.keySet());
+    endRound();
     waiting.clear();
     loop.execute(() -> all.forEach(Runnable::run));
   }
 
-  /** @param hint who is said to lead; 0: as the replica here knows */
+  /** @param hint the store that is said to lead; 0: as the replica here knows */
   private void ask(long hint) {
     if (round != null || delivering || pausing || waiting.isEmpty()) return;
     if (oracle.leads()) {
@@ -123,13 +132,8 @@ public final class TimestampClient implements TimestampSource {
       return;
     }
     round = new Round(store, hint != 0);
-    Iterator<Runnable> first = waiting.iterator();
-    while (first.hasNext() && round.tasks.size() < TimestampWire.TIMESTAMPS_MAX) {
-      round.tasks.add(first.next());
-      first.remove();
-    }
-    long deadline = loop.nanoTime() + PATIENCE_MILLIS * NANOS_PER_MILLI;
-    transport.request(store, TimestampWire.request(round.tasks.size()), deadline, round);
+    transport.request(store, TimestampWire.request(Math.min(waiting.size(), TimestampWire.TIMESTAMPS_MAX)),
+        round.sentNanos + TIMEOUT_MILLIS * NANOS_PER_MILLI, round);
     transport.flush();
   }
 
@@ -138,6 +142,11 @@ public final class TimestampClient implements TimestampSource {
     if (known != 0) return known;
     if (lastGiver == 0) lastGiver = others.getAsLong();
     return lastGiver;
+  }
+
+  private void endRound() {
+    if (round != null) round.overdue.cancel();
+    round = null;
   }
 
   private void pause() {
@@ -149,11 +158,13 @@ public final class TimestampClient implements TimestampSource {
     });
   }
 
-  /** One request and whom it is for. */
+  /** One request. */
   private final class Round implements Transport.ReplyTarget {
     private final long store;
     private final boolean redirected;
-    private final Set<Runnable> tasks = new LinkedHashSet<>();
+    private final long number = nextNumber++;
+    private final long sentNanos = loop.nanoTime();
+    private final Loop.Cancellable overdue = loop.schedule(patienceMillis, this::again);
 
     Round(long store, boolean redirected) {
       this.store = store;
@@ -162,7 +173,6 @@ public final class TimestampClient implements TimestampSource {
 
     @Override
     public void answered(byte[] payload) {
-      if (round != this) return;
       try {
         heard(TimestampWire.answer(payload));
       } catch (MalformedBytes e) {
@@ -172,6 +182,8 @@ public final class TimestampClient implements TimestampSource {
     }
 
     private void heard(TimestampWire.Answer answer) {
+      patienceMillis = Math.clamp(2 * (loop.nanoTime() - sentNanos) / NANOS_PER_MILLI, PATIENCE_MILLIS,
+          PATIENCE_MILLIS_MAX);
       switch (answer) {
         case TimestampWire.Answer.Given(TimestampRun run) -> deliver(run);
         case TimestampWire.Answer.Elsewhere elsewhere -> goTo(elsewhere.leaderStore());
@@ -184,22 +196,18 @@ public final class TimestampClient implements TimestampSource {
     }
 
     @Override
-    public void failed(Transport.RequestFailure failure) {
-      if (round == this) again();
-    }
+    public void failed(Transport.RequestFailure failure) { again(); }
 
     private void deliver(TimestampRun run) {
-      round = null;
+      if (round == this) endRound();
+      answers++;
       lastGiver = store;
       complained = false;
       delivering = true;
-      List<Runnable> now = List.copyOf(tasks);
-      int served = Math.min(now.size(), run.count());
-      putBack(now.subList(served, now.size()));
       try {
-        for (int i = 0; i < served; i++) {
+        for (int i = 0; i < run.count() && !waiting.isEmpty() && waiting.firstEntry().getValue() <= number; i++) {
           inHand = run.first() + i;
-          now.get(i).run();
+          waiting.pollFirstEntry().getKey().run();
         }
       } finally {
         inHand = 0;
@@ -210,28 +218,20 @@ public final class TimestampClient implements TimestampSource {
 
     /** Follows a hint at once, but not the next one: two stores may each believe that the other leads. */
     private void goTo(long leaderStore) {
+      if (round != this) return;
       if (leaderStore == 0 || leaderStore == store || redirected) {
         again();
         return;
       }
-      round = null;
-      putBack(tasks);
+      endRound();
       ask(leaderStore);
     }
 
     private void again() {
-      round = null;
+      if (round != this) return;
+      endRound();
       lastGiver = 0;
-      putBack(tasks);
       pause();
-    }
-
-    /** In front of those who came later. */
-    private void putBack(Iterable<Runnable> earlier) {
-      List<Runnable> later = List.copyOf(waiting);
-      waiting.clear();
-      earlier.forEach(waiting::add);
-      waiting.addAll(later);
     }
 
     /** Once, until it goes well again. */

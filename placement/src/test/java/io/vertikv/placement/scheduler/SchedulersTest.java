@@ -184,21 +184,26 @@ class SchedulersTest {
   }
 
   @Test
-  void oneSlowStoreIsRelievedUntilItHasRecovered() {
+  void aMinorityOfSlowStoresIsRelievedUntilItHasRecovered() {
     SlowStores slow = new SlowStores();
     cluster.region(1, 1, 2, 3);
     nothing(Reason.NOTHING_TO_DO, slow);
     cluster.hear(1, 1000 * GIB, 900 * GIB, 80);
     cluster.hear(2, 1000 * GIB, 900 * GIB, 100);
-    assertInstanceOf(OperatorGoal.MoveLeader.class, wish(slow));
-    assertTrue(slow.isSlow(1) && !slow.isSlow(2));
+    cluster.hear(3, 1000 * GIB, 900 * GIB, 100);
+    assertNull(wish(slow), "most are slow");
     assertTrue(tally.of(slow.name(), Reason.ANOTHER_SLOW_STORE) > 0);
+    cluster.hear(3, 1000 * GIB, 900 * GIB, 1);
+    assertInstanceOf(OperatorGoal.MoveLeader.class, wish(slow));
+    assertTrue(slow.isSlow(1) && slow.isSlow(2));
     cluster.hear(1, 1000 * GIB, 900 * GIB, 11);
     assertNotNull(wish(slow), "better, not well");
     cluster.hear(2, 1000 * GIB, 900 * GIB, 1);
     cluster.hear(1, 1000 * GIB, 900 * GIB, 10);
     assertNull(wish(slow));
     assertFalse(slow.isSlow(1));
+    assertEquals(0.5, slow.leaderShare(1, cluster.now + 30_000), 0.01);
+    assertEquals(1, slow.leaderShare(1, cluster.now + 60_000));
   }
 
   @Test

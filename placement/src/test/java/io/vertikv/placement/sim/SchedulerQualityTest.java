@@ -233,14 +233,14 @@ class SchedulerQualityTest {
     int slow = cluster.overview().store(4).orElseThrow().share().leaders();
     int alsoSlow = cluster.overview().store(5).orElseThrow().share().leaders();
     print(
-        "evict leaders, one store drained and one slow: %d transfers for about 2,000 leaders; leaders of the others %s; %.1f minutes",
+        "evict leaders, one store drained and two slow: %d transfers for about 3,000 leaders; leaders of the others %s; %.1f minutes",
         drained, Evenness.of(cluster.overview().stores().stream().filter(store -> store.share().leaders() > 0).toList(),
             store -> store.share().leaders()),
         minutes(millis));
     assertEquals(0, cluster.overview().store(3).orElseThrow().share().leaders());
     assertEquals(0, slow);
-    assertTrue(alsoSlow > 900, "one at a time");
-    assertTrue(drained < 2_400, "more than its leaders moved");
+    assertEquals(0, alsoSlow);
+    assertTrue(drained < 3_600, "more than its leaders moved");
     staysQuiet();
     cluster.apply(new ClusterCommand.DrainStore(3, false));
     cluster.slowScore(4, 1);

@@ -172,7 +172,25 @@ class TimestampClientTest {
   void aRequestIsGivenUpInTime() {
     group.serve(2);
     need();
-    assertEquals(here.loop.nanoTime() + TimestampClient.PATIENCE_MILLIS * 1_000_000, take().deadlineNanos());
+    assertEquals(here.loop.nanoTime() + TimestampClient.TIMEOUT_MILLIS * 1_000_000, take().deadlineNanos());
+  }
+
+  @Test
+  void anOverdueRequestIsRepeatedAndItsLateAnswerServesOnlyEarlierNeeds() {
+    group.serve(2);
+    User early = need();
+    TestTransport.Asked first = take();
+    User later = need();
+    here.loop.pass(TimestampClient.PATIENCE_MILLIS);
+    here.loop.pass(TimestampClient.PAUSE_MILLIS);
+    TestTransport.Asked second = take();
+    first.reply().answered(TimestampWire.encode(new TimestampWire.Answer.Given(new TimestampRun(7, 2))));
+    assertEquals(List.of(7L), early.got);
+    assertEquals(List.of(), later.got);
+    early.need();
+    second.reply().answered(TimestampWire.encode(new TimestampWire.Answer.Given(new TimestampRun(20, 2))));
+    assertEquals(List.of(20L), later.got);
+    assertEquals(List.of(7L), early.got, "its second need is younger than that request");
   }
 
   @Test

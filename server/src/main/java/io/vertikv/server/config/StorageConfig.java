@@ -10,7 +10,7 @@ import java.util.List;
 
 /** Where data lies and when it is safe there. */
 public record StorageConfig(Path data, SyncSetting sync, long syncIntervalMillis, long logSegmentBytes,
-    long logTotalBytes, long freeBytesMin, long leaseBytesMax) {
+    long logTotalBytes, long freeBytesMin, long leaseBytesMax, long stallMillisMax) {
   static final Setting<Path> DATA = Setting.of("data", SettingType.folder(), "./data",
       "Data folder. It is created if it does not exist. Only one process at a time may use it.");
   static final Setting<SyncSetting> SYNC = Setting.of("sync", SettingType.choice(SyncSetting.class), "always",
@@ -30,8 +30,11 @@ public record StorageConfig(Path data, SyncSetting sync, long syncIntervalMillis
   static final Setting<Long> LEASE_MAX = Setting.of("disk.lease-max", SettingType.autoSize(0, 1L << 50, _ -> 0), "auto",
       "A retention lease that retains more on this node, such as the lease of a stopped backup job, is dropped.",
       "auto or 0: the free space above disk.free-min, and at least 64MiB.");
+  static final Setting<Long> STALL_MAX = Setting.of("disk.stall-max", SettingType.time(0, 86_400_000), "60s",
+      "The node exits if a write or fsync of the Raft log takes this long. 0: never.",
+      "It turns unready and hands over its leaders after a few seconds in any case.");
   static final List<Setting<?>> TOP = List.of(DATA, SYNC);
-  static final List<Setting<?>> DISK = List.of(FREE_MIN, LEASE_MAX);
+  static final List<Setting<?>> DISK = List.of(FREE_MIN, LEASE_MAX, STALL_MAX);
   static final List<Setting<?>> LOG = List.of(SYNC_INTERVAL, SEGMENT_SIZE, TOTAL_SIZE);
 
   public StorageConfig {
@@ -42,6 +45,6 @@ public record StorageConfig(Path data, SyncSetting sync, long syncIntervalMillis
 
   static StorageConfig from(SettingValues values) {
     return new StorageConfig(values.get(DATA), values.get(SYNC), values.get(SYNC_INTERVAL), values.get(SEGMENT_SIZE),
-        values.get(TOTAL_SIZE), values.get(FREE_MIN), values.get(LEASE_MAX));
+        values.get(TOTAL_SIZE), values.get(FREE_MIN), values.get(LEASE_MAX), values.get(STALL_MAX));
   }
 }

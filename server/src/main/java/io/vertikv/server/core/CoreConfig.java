@@ -20,11 +20,12 @@ import java.util.function.LongBinaryOperator;
  * @param units the keys that a split must keep together
  * @param registration what the store tells placement about itself
  * @param name the store's name; empty: it has none
+ * @param diskStallSecondsMax a longer stall of the log stops the node; 0: none does
  * @param frontEnd empty only in simulations whose clients call the regions directly
  */
 public record CoreConfig(String build, int tickMillis, RaftConfig raft, GroupLimits limits, RegionConfig region,
     LongBinaryOperator foundingPeer, KeyUnits units, ChangeFormat changeFormat, ClusterCommand.PutStore registration,
-    String name,
+    String name, long diskStallSecondsMax,
     Optional<Front> frontEnd) {
 
   /** The settings of the front end and its routers. */

@@ -38,6 +38,7 @@ public final class NodeCore {
   private final PeerProbes probes;
   private final RelayRoutes relays;
   private final PlacementPeer peer;
+  private final StoreHealth health;
   private final StorePlacement placement;
   private final StoreRouting routing;
   private final HistoryDemands history;
@@ -60,13 +61,14 @@ public final class NodeCore {
     probes = openProbes();
     serveRelays(direct);
     peer = external.isEmpty() ? new PlacementPeer(store, loops.home()) : null;
+    health = new StoreHealth(store, loops, probes, peer);
     Function<Loop, TimestampSource> timestamps = external.orElseGet(() -> peer::timestampsFor);
     for (StoreLoop each : loops.all()) each.takeTimestampsFrom(timestamps.apply(each.loop()));
     routing = ports.config().frontEnd().map(front -> new StoreRouting(store, loops, front.route(), reads)).orElse(null);
     for (StoreLoop each : loops.all()) each.bind(peer, routing == null ? null : routing.replicas());
     history = routing == null ? null : StoreHistory.open(store, loops, routing, reads);
     loops.openFound();
-    placement = peer == null ? null : new StorePlacement(store, loops, peer, reads);
+    placement = peer == null ? null : new StorePlacement(store, loops, peer, reads, health);
     if (routing == null) return;
     routing.replicas().onNews(this::changed);
     routing.replicas().look(store.host().all());
@@ -77,7 +79,7 @@ public final class NodeCore {
     PeerProbes opened = new PeerProbes(home, ports.links().transport(home), ports.version(),
         new PeerProbes.Sources(ports.member()::otherStores,
             () -> new StoreStatus.Clocks(home.wallMillis(), home.wallMillis(), false),
-            () -> StoreStatus.Pace.HEALTHY,
+            () -> health().pace(),
             () -> routing == null ? 0 : routing.replicas().led()));
     store.handle(RequestKind.PROBE, opened);
     return opened;
@@ -142,6 +144,7 @@ public final class NodeCore {
 
   public void everySecond() {
     boolean checksAll = seconds++ % secondsPerPass() == 0;
+    health.everySecond();
     probes.everySecond();
     checkRelays();
     if (peer != null) peer.followRegion();
@@ -206,6 +209,8 @@ public final class NodeCore {
   public RegionLoops loops() { return loops; }
 
   public PeerProbes probes() { return probes; }
+
+  public StoreHealth health() { return health; }
 
   public PlacementPeer placementPeer() { return peer; }
 

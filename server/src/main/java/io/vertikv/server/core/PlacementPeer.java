@@ -1,5 +1,6 @@
 package io.vertikv.server.core;
 
+import io.vertikv.placement.host.LeaderHandOver;
 import io.vertikv.placement.ids.IdClient;
 import io.vertikv.placement.ids.IdServer;
 import io.vertikv.placement.tso.OracleFollowsRegion;
@@ -25,6 +26,7 @@ import io.vertikv.store.raftlog.LogOperation;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.region.replica.RegionHost;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +42,7 @@ public final class PlacementPeer {
   private final Loop loop;
   private final PlacementGroup oracle;
   private final RaftGroup group;
+  private final TimestampClient client;
   private final TimestampSource timestamps;
   private final IdClient ids;
   private final NewPeerIds peerIds;
@@ -67,7 +70,8 @@ public final class PlacementPeer {
         new RaftGroup.Machine(oracle, oracle, snapshots, found.index()),
         storage.log().group(ID), ports.fastRandom().get());
     oracle.bind(probe.placementReplica(new PlacementRaft(group)));
-    timestamps = probe.timestamps(new TimestampClient(loop, transport, oracle, ports.member().others()), oracle);
+    client = new TimestampClient(loop, transport, oracle, ports.member().others());
+    timestamps = probe.timestamps(client, oracle);
     ids = new IdClient(loop, transport, oracle.ids(), ports.member().others());
     peerIds = new NewPeerIds(loop, ids, ports.secureRandom().get());
     clock = new GroupClock(loop, ports.config().tickMillis());
@@ -132,6 +136,13 @@ public final class PlacementPeer {
   public PlacementGroup oracle() { return oracle; }
 
   public RaftGroup group() { return group; }
+
+  /** The placement group, if it is led here. */
+  List<LeaderHandOver.Led> led() {
+    return group.leads() ? List.of(new LeaderHandOver.Led(group, group::transferLeader)) : List.of();
+  }
+
+  TimestampClient timestampClient() { return client; }
 
   public IdClient ids() { return ids; }
 

@@ -1,5 +1,6 @@
 package io.vertikv.server.core;
 
+import io.vertikv.placement.host.LeaderHandOver;
 import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.store.group.GroupClock;
 import io.vertikv.store.group.GroupWire;
@@ -242,6 +243,11 @@ public final class StoreLoop {
   /** The replicas on this loop, including those that are being destroyed. */
   public Collection<RegionHost.Hosted> regions() {
     return regions.values();
+  }
+
+  List<LeaderHandOver.Led> led() {
+    return regions.values().stream().filter(region -> region.group().leads())
+        .map(region -> new LeaderHandOver.Led(region.group(), region.executor()::transferLeader)).toList();
   }
 
   boolean holds(long region) { return regions.containsKey(region); }

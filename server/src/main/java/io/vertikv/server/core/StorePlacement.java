@@ -1,16 +1,13 @@
 package io.vertikv.server.core;
 
-import io.vertikv.placement.host.StoreStanding;
 import io.vertikv.placement.host.LeaderHandOver;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import io.vertikv.placement.host.PlacementClient;
 import io.vertikv.placement.host.PlacementHandler;
 import io.vertikv.placement.host.PlacementHost;
 import io.vertikv.placement.host.PlacementRepair;
 import io.vertikv.placement.host.RegionReporter;
 import io.vertikv.placement.host.StoreReporter;
+import io.vertikv.placement.host.StoreStanding;
 import io.vertikv.placement.operator.Order;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.tso.PlacementGroup;
@@ -28,6 +25,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -41,6 +41,7 @@ public final class StorePlacement {
   private final NodePorts ports;
   private final RegionHost regionHost;
   private final PlacementPeer peer;
+  private final StoreHealth health;
   private final Loop loop;
   private final PlacementHost host;
   private final PlacementClient client;
@@ -54,8 +55,9 @@ public final class StorePlacement {
   private volatile boolean stopped;
 
   /** Before the groups start. Blocks. */
-  StorePlacement(SharedStore store, RegionLoops loops, PlacementPeer peer, ReadTimestamps reads) {
+  StorePlacement(SharedStore store, RegionLoops loops, PlacementPeer peer, ReadTimestamps reads, StoreHealth health) {
     this.peer = peer;
+    this.health = health;
     ports = store.ports();
     regionHost = store.host();
     this.loops = loops;
@@ -131,7 +133,7 @@ public final class StorePlacement {
     LoopReports.Counts sum = reports.stream().map(LoopReports::counts).reduce(LoopReports.Counts::plus).orElseThrow();
     int reportedLoops = ports.version().supports(Feature.BUSY_TIME) ? reports.size() : 1;
     return new StoreReport(ports.store(), ports.storage().space(), sum.held(), sum.led(),
-        new StoreReport.Condition(ports.storage().slowScore(), sum.snapshots(), reportedLoops));
+        new StoreReport.Condition(health.slowScore(), sum.snapshots(), reportedLoops));
   }
 
   public PlacementClient client() { return client; }
@@ -152,18 +154,11 @@ public final class StorePlacement {
   public void handOverLeaders(Runnable done) {
     reporter.stopping();
     Loop home = loops.home().loop();
-    RaftGroup own = peer.group();
     AtomicInteger busyLoops = new AtomicInteger(loops.all().size());
-    Runnable placementGroup = () -> handOver(home,
-        () -> own.leads() ? List.of(new LeaderHandOver.Led(own, own::transferLeader)) : List.of(), done);
-    loops.onEach(each -> handOver(each.loop(), () -> ledOn(each), () -> {
+    Runnable placementGroup = () -> handOver(home, peer::led, done);
+    loops.onEach(each -> handOver(each.loop(), each::led, () -> {
       if (busyLoops.decrementAndGet() == 0) home.execute(placementGroup);
     }));
-  }
-
-  private static List<LeaderHandOver.Led> ledOn(StoreLoop loop) {
-    return loop.regions().stream().filter(region -> region.group().leads())
-        .map(region -> new LeaderHandOver.Led(region.group(), region.executor()::transferLeader)).toList();
   }
 
   private void handOver(Loop at, Supplier<List<LeaderHandOver.Led>> led, Runnable done) {

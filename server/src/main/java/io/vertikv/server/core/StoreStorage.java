@@ -13,6 +13,7 @@ import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.raftlog.writer.LogSink;
+import io.vertikv.store.raftlog.writer.LogWriter;
 import io.vertikv.txn.coordinate.BlockingWorkers;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -67,8 +68,8 @@ public interface StoreStorage {
   /** A recent reading, for placement. */
   StoreReport.Disk space();
 
-  /** For placement: 1 (fast) to 100. */
-  int slowScore();
+  /** Available after {@link #startWriting}. */
+  LogWriter.Progress logProgress();
 
   /** Estimates the size of each range. Blocks. */
   List<RegionSize> sizes(List<KeyRange> ranges);

@@ -110,7 +110,7 @@ final class OperatorsPage {
       case ONE_HOT_KEY -> "The load is on one key or a few, which a split would not divide.";
       case NOT_MERGEABLE -> "The neighbours are too large, too busy or too new to be merged.";
       case PINNED -> "An administrator has split the region from its neighbour.";
-      case ANOTHER_SLOW_STORE -> "Another slow store is being relieved first.";
+      case ANOTHER_SLOW_STORE -> "Most stores are slow, so the cluster is overloaded.";
     };
   }
 }

@@ -1,6 +1,5 @@
 package io.vertikv.server.store;
 
-import io.vertikv.placement.host.SlowScore;
 import io.vertikv.placement.report.RegionSize;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.version.StoreVersion;
@@ -110,9 +109,6 @@ public final class StoreDisk implements StoreStorage {
   private LogWriter writer;
   /** Of the log writer's thread. */
   private final Durations syncs = new Durations();
-  private final SlowScore slowness = new SlowScore();
-  /** Batches of the log when something waited for it at the last check; -1: nothing did. */
-  private long waitedAtBatch = -1;
   private volatile EngineStats engineStats;
   private volatile long logBytes;
   private volatile StoreReport.Disk space = new StoreReport.Disk(0, 0, 0);
@@ -275,7 +271,7 @@ public final class StoreDisk implements StoreStorage {
 
   @Override
   public void startWriting() {
-    writer = LogWriter.start(log, ModuleConfigs.writer(context.config()), System::nanoTime, this::synced,
+    writer = LogWriter.start(log, ModuleConfigs.writer(context.config()), System::nanoTime, syncs::record,
         context.fatal());
     look();
     saveSpace();
@@ -285,11 +281,6 @@ public final class StoreDisk implements StoreStorage {
   private long logBytesMax() {
     StorageConfig storage = context.config().storage();
     return writer.spaceLow() ? Math.min(storage.logSegmentBytes(), storage.logTotalBytes()) : storage.logTotalBytes();
-  }
-
-  private void synced(long nanos) {
-    syncs.record(nanos);
-    slowness.synced(nanos);
   }
 
   @Override
@@ -346,9 +337,6 @@ public final class StoreDisk implements StoreStorage {
   /** Once a second. */
   void check() {
     keeper.check();
-    long waitsAtBatch = writer.queueBytes() > 0 ? writer.counters().batches() : -1;
-    slowness.everySecond(waitsAtBatch >= 0 && waitsAtBatch == waitedAtBatch);
-    waitedAtBatch = waitsAtBatch;
     if (looking.compareAndSet(false, true)) workers.execute(this::look);
     saveSpace();
   }
@@ -407,10 +395,10 @@ public final class StoreDisk implements StoreStorage {
   }
 
   /** As of a moment ago. Any thread. */
-  StoreReadings.OfDisk readings() {
+  StoreReadings.OfDisk readings(int slowScore) {
     StoreReport.Disk now = space;
     return new StoreReadings.OfDisk(now.capacity(), now.used(), lastFreeBytes,
-        context.config().storage().freeBytesMin(), watch.lacking() != null, slowScore());
+        context.config().storage().freeBytesMin(), watch.lacking() != null, slowScore);
   }
 
   /** The engine's gauges, as of a moment ago. */
@@ -442,9 +430,7 @@ public final class StoreDisk implements StoreStorage {
   }
 
   @Override
-  public int slowScore() {
-    return slowness.score();
-  }
+  public LogWriter.Progress logProgress() { return writer.progress(); }
 
   @Override
   public List<RegionSize> sizes(List<KeyRange> ranges) {

@@ -101,7 +101,7 @@ public final class StoreService implements Service {
   private final DepartedStores departed;
   private final DataCheck dataCheck;
   private final MemberCheck memberCheck;
-  private long secondTimer = -1;
+  private volatile boolean stopped;
   private long garbageTimer = -1;
   private boolean slotsMoved;
   private long seconds;
@@ -136,6 +136,8 @@ public final class StoreService implements Service {
     context.readiness().check("data", dataCheck);
     if (!member.isAlone()) context.readiness().check("store", memberCheck);
     context.readiness().check("replicas", this::whole);
+    context.readiness().check("progress",
+        () -> core.health().stall().map(Readiness.Check::fail).orElseGet(() -> Readiness.Check.pass("not stalled")));
     core.loops().all().forEach(slots::read);
     slots.look(routes().routes(), core.store().ports().links()::canAsk);
   }
@@ -166,7 +168,7 @@ public final class StoreService implements Service {
         RedisChanges.format(RedisChanges.Limits.of(ModuleConfigs.region(config))),
         new ClusterCommand.PutStore(member.store(), addresses(config), config.store().storeLabels(),
             config.cluster().gateway()),
-        config.store().name(),
+        config.store().name(), Math.ceilDiv(config.storage().stallMillisMax(), SECOND_MILLIS),
         Optional.of(new CoreConfig.Front(ModuleConfigs.resp(config), route, config.cleaning(),
             config.storage().freeBytesMin())));
   }
@@ -270,9 +272,9 @@ public final class StoreService implements Service {
       if (member.isAlone()) whenAllServe(running::complete);
       else if (!isNew) running.complete();
       core.start();
+      loop.schedule(SECOND_MILLIS, this::everySecond);
       if (!member.isAlone() && isNew) core.awaitFirstVersion(running::complete);
     });
-    secondTimer = vertx.setPeriodic(SECOND_MILLIS, id -> loop.execute(this::everySecond));
     garbageTimer = vertx.setPeriodic(context.config().cleaning().gcIntervalMillis(),
         id -> loop.execute(core::collectGarbage));
     return running.future();
@@ -286,7 +288,10 @@ public final class StoreService implements Service {
     }));
   }
 
+  /** Not at a fixed rate: the calls are counted as seconds, and those that a pause has delayed must not come all at once. */
   private void everySecond() {
+    if (stopped) return;
+    loop.schedule(SECOND_MILLIS, this::everySecond);
     core.everySecond();
     departed.everySecond();
     dataCheck.everySecond();
@@ -306,7 +311,7 @@ public final class StoreService implements Service {
         disk.writer().queueBytes(), disk.logBytes(), disk.syncs(), forgotten, host.mergeCounters(), wire.counters(),
         core.routing().counters(), host.safePoint().lagMillis(loop.wallMillis()), core.history().readings(),
         version, member.store(),
-        disk.readings(), gauges.placement(), core.store().conditions().present().keySet());
+        disk.readings(core.health().slowScore()), gauges.placement(), core.store().conditions().present().keySet());
   }
 
   /** As of a moment ago. Any thread. */
@@ -341,7 +346,7 @@ public final class StoreService implements Service {
   @Override
   public Future<?> stop() {
     Vertx vertx = context.vertx();
-    vertx.cancelTimer(secondTimer);
+    stopped = true;
     vertx.cancelTimer(garbageTimer);
     core.store().quarantine().stop();
     loop.execute(core::stop);

@@ -309,6 +309,13 @@ public final class RaftGroup implements AckTarget {
     return begun;
   }
 
+  /** See {@link RaftNode#resign}. */
+  public void resign() {
+    stir();
+    node.resign();
+    pump();
+  }
+
   /** Hears which stores are lost and found. */
   PeerLiveness liveness() { return liveness; }
 

@@ -12,8 +12,8 @@ import java.util.TreeMap;
  *
  * <pre>
  * request  kind u8 = PROBE
- * answer   version u8 = 1 | system ms u64 | cluster ms u64 | confirmed u8 | stalled s u32 | delay ms u32 | slow u8 | leaders u32
- *          | count u32 | (store u64 | round trip µs u32)*
+ * answer   version u8 = 1 | system ms u64 | cluster ms u64 | confirmed u8 | stalled s u32 | timestamp wait s u32
+ *          | sync ms u32 | lag ms u32 | slow u8 | leaders u32 | count u32 | (store u64 | round trip µs u32)*
  * </pre>
  */
 final class ProbeWire {
@@ -28,7 +28,8 @@ final class ProbeWire {
     StoreStatus.Pace pace = status.pace();
     ByteWriter out = new ByteWriter().u8(VERSION);
     out.u64(clocks.systemMillis()).u64(clocks.clusterMillis()).u8(clocks.confirmed() ? 1 : 0);
-    out.u32(pace.stalledSeconds()).u32(pace.delayMillis()).u8(pace.slow() ? 1 : 0);
+    out.u32(pace.stalledSeconds()).u32(pace.timestampWaitSeconds()).u32(pace.syncMillis()).u32(pace.lagMillis());
+    out.u8(pace.slow() ? 1 : 0);
     out.u32(status.leaders()).u32(status.roundTripMicros().size());
     status.roundTripMicros().forEach((store, micros) -> out.u64(store).u32(micros));
     return out.toByteArray();
@@ -40,7 +41,7 @@ final class ProbeWire {
     int version = in.u8();
     if (version != VERSION) throw new MalformedBytes("a store's status of version " + version);
     StoreStatus.Clocks clocks = new StoreStatus.Clocks(in.u64(), in.u64(), in.u8() != 0);
-    StoreStatus.Pace pace = new StoreStatus.Pace(in.u32(), in.u32(), in.u8() != 0);
+    StoreStatus.Pace pace = new StoreStatus.Pace(in.u32(), in.u32(), in.u32(), in.u32(), in.u8() != 0);
     int leaders = in.u32();
     SortedMap<Long, Integer> roundTrips = new TreeMap<>();
     for (int left = in.u32(); left > 0; left--) roundTrips.put(in.u64(), in.u32());

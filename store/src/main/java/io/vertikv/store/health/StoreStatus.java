@@ -22,12 +22,14 @@ public record StoreStatus(Clocks clocks, Pace pace, int leaders, SortedMap<Long,
   public record Clocks(long systemMillis, long clusterMillis, boolean confirmed) {}
 
   /**
-   * @param stalledSeconds the longest time for which its log, a loop or its timestamps have made no progress
-   * @param delayMillis how long its work has lately waited for the disk or a processor
+   * @param stalledSeconds for how long its log or one of its loops has made no progress
+   * @param timestampWaitSeconds for how long it has waited for timestamps without getting any
+   * @param syncMillis how long syncs of its log have lately taken; 0: there were none
+   * @param lagMillis how late its slowest loop has lately run timers
    * @param slow it is much slower than the other stores, and should lead nothing
    */
-  public record Pace(int stalledSeconds, int delayMillis, boolean slow) {
-    public static final Pace HEALTHY = new Pace(0, 0, false);
+  public record Pace(int stalledSeconds, int timestampWaitSeconds, int syncMillis, int lagMillis, boolean slow) {
+    public static final Pace HEALTHY = new Pace(0, 0, 0, 0, false);
   }
 
   public StoreStatus {

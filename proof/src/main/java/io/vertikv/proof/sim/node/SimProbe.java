@@ -70,6 +70,7 @@ final class SimProbe implements CoreProbe {
   @Override
   public boolean performs(Duty duty) {
     return switch (duty) {
+      case EVACUATE, RESIGN, SCORE_SLOWNESS -> true;
       case RECOVER_SPLITS -> !mutation.forgetsSplits();
       case CHECK_LIVENESS -> !mutation.leavesSleepersAlone();
       case NOTIFY_REMOVED_PEERS -> !mutation.tellsNobodyThatHeLeft();

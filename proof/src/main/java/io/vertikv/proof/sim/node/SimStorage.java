@@ -156,7 +156,7 @@ final class SimStorage implements StoreStorage {
   public StoreReport.Disk space() { return SPACE; }
 
   @Override
-  public int slowScore() { return 1; }
+  public LogWriter.Progress logProgress() { return writer.progress(); }
 
   @Override
   public List<RegionSize> sizes(List<KeyRange> ranges) { return ranges.stream().map(this::size).toList(); }

@@ -108,7 +108,7 @@ public final class SimStore {
         mutation.format(SimCluster.changeFormat(profile)),
         new ClusterCommand.PutStore(id(), new StoreAddresses(node.name(), "", ""),
             profile.placement().labels(id()), cluster.isGateway(id())),
-        node.name(),
+        node.name(), 0,
         profile.front()
             ? Optional.of(new CoreConfig.Front(resp, mutation.route(profile.route()), profile.cleaning(), 0))
             : Optional.empty());

@@ -67,6 +67,7 @@ public final class LogWriter implements LogSink {
   private volatile boolean diskFull;
   private volatile boolean spaceLow;
   private volatile Counters counters = new Counters(0, 0, 0, 0);
+  private final AtomicLong syncNanosSum = new AtomicLong();
 
   private final MpscUnboundedArrayQueue<SyncRequest> syncRequests = new MpscUnboundedArrayQueue<>(QUEUE_CHUNK);
 
@@ -93,6 +94,21 @@ public final class LogWriter implements LogSink {
 
   /** Sums since the start. */
   public record Counters(long bytes, long operations, long batches, long syncs) {}
+
+  /**
+   * For finding a stalled or slow disk. The numbers are sums since the start.
+   *
+   * @param waits operations wait, and not for free space
+   * @param syncNanos of the syncs, with their writes if replies wait for both
+   */
+  public record Progress(boolean waits, long batches, long syncs, long syncNanos) {
+    /** Rounded up; 0 only if there was no sync. */
+    public int meanSyncMillisSince(Progress before) {
+      if (syncs == before.syncs) return 0;
+      return Math.clamp(Math.ceilDiv(syncNanos - before.syncNanos, (syncs - before.syncs) * NANOS_PER_MILLI), 1,
+          Integer.MAX_VALUE);
+    }
+  }
 
   private record Queued(LogOperation operation, long bytes, Loop loop, AckTarget target) {}
 
@@ -202,6 +218,12 @@ public final class LogWriter implements LogSink {
   public long queueBytes() { return queueBytes.get(); }
 
   public Counters counters() { return counters; }
+
+  /** Any thread. */
+  public Progress progress() {
+    Counters now = counters;
+    return new Progress(queueBytes.get() > 0 && !diskFull, now.batches, now.syncs, syncNanosSum.get());
+  }
 
   /** Writes, syncs and acknowledges all that was accepted, closes the log and ends the lane. Blocks. */
   public void close() {
@@ -336,7 +358,9 @@ public final class LogWriter implements LogSink {
     if (!log.unsynced()) return;
     long from = nanoTime.getAsLong();
     log.sync();
-    syncNanos.accept(nanoTime.getAsLong() - from);
+    long until = nanoTime.getAsLong();
+    syncNanos.accept(until - from);
+    syncNanosSum.addAndGet(until - (config.mode() instanceof SyncMode.Always ? unsyncedSince : from));
     Counters now = counters;
     counters = new Counters(now.bytes, now.operations, now.batches, now.syncs + 1);
   }

@@ -42,6 +42,8 @@ public final class KeyTable {
   private final EvictedKeys evicted;
   /** Objects that were used since the last batch ended. */
   private ArrayList<KeyState> used = new ArrayList<>();
+  /** So many of them belong to a batch that has ended and is not proposed yet. */
+  private int held;
   /** A command reads and then writes with the same array. Null: none. */
   private KeyState last;
   /** What {@link #knows} found, until it is taken or the batch ends. */
@@ -186,11 +188,23 @@ public final class KeyTable {
 
   /** Between operations, when all that was written is proposed: objects that are no longer needed become rows of the cache. */
   public void endBatch() {
+    held = 0;
+    endReads();
+  }
+
+  /** The batch has ended, but cannot be proposed yet: its rows stay objects until {@link #endBatch}. */
+  public void holdBatch() {
+    held = used.size();
+  }
+
+  /** Like {@link #endBatch}, but only for the rows that reads have used since {@link #holdBatch}. */
+  public void endReads() {
     asked = null;
-    if (used.isEmpty()) return;
-    for (int i = 0, n = used.size(); i < n; i++) release(used.get(i));
+    if (used.size() == held) return;
+    for (int i = held, n = used.size(); i < n; i++) release(used.get(i));
     if (budget.isFarOver()) evictBulk();
-    if (used.size() > USED_ROWS_KEPT) used = new ArrayList<>();
+    if (held > 0) used.subList(held, used.size()).clear();
+    else if (used.size() > USED_ROWS_KEPT) used = new ArrayList<>();
     else used.clear();
     evict();
   }
@@ -309,6 +323,7 @@ public final class KeyTable {
     objects.clear();
     cache.clear();
     used.clear();
+    held = 0;
     last = null;
     objectBytes = 0;
     asked = null;

@@ -55,7 +55,7 @@ public final class BatchQueue {
   private ByteWriter encoder = new ByteWriter();
   private RaftGroup group;
   private Batch open;
-  /** A batch that has ended but could not be proposed yet; nothing is run meanwhile. */
+  /** A batch that has ended but could not be proposed yet; only clients' reads run meanwhile. */
   private Batch held;
   private final UnappliedBatches pending;
   private final PendingIndex index;
@@ -67,6 +67,8 @@ public final class BatchQueue {
   private long lastVoid;
   /** The batch for which a timestamp was asked; null: none. */
   private Batch awaitsTimestamp;
+  /** The last commit or refusal, or when a batch ended while none was uncommitted. */
+  private long progressNanos;
 
   /**
    * @param reads prove what rests on no batch
@@ -94,7 +96,10 @@ public final class BatchQueue {
   /** The batch that operations write into now. */
   public Batch open() { return open; }
 
-  Batch youngestUncommitted() { return pending.youngestUncommitted(); }
+  /** Of the batches that have ended; null: all are committed. */
+  Batch youngestUncommitted() {
+    return held != null ? held : pending.youngestUncommitted();
+  }
 
   /** True while an ended batch waits to be proposed. */
   boolean blocked() { return held != null; }
@@ -146,6 +151,7 @@ public final class BatchQueue {
       reuseEmpty();
       return true;
     }
+    if (pending.youngestUncommitted() == null) progressNanos = open.startedNanos;
     held = open;
     index.endBatch(held);
     open = new Batch(++sequence);
@@ -257,6 +263,7 @@ public final class BatchQueue {
     done.committed = true;
     done.loggedNanos = group.loggedNanos();
     done.committedNanos = loop.nanoTime();
+    progressNanos = done.committedNanos;
     UnconfirmedReads later = done.readLater;
     int readers = later == null ? 0 : later.count();
     timings.committed(done.gated.size() + readers, done.proposedNanos - done.startedNanos,
@@ -274,6 +281,20 @@ public final class BatchQueue {
     done.readLater = null;
   }
 
+  /** For how long batches have waited while none was committed; 0: none waits. */
+  long stuckNanos() {
+    return youngestUncommitted() == null ? 0 : loop.nanoTime() - progressNanos;
+  }
+
+  boolean lacksTimestamp() { return held != null && held.commitTs == 0; }
+
+  /** Fails the operations that wait for a commit. Their batches stay, and may still commit. */
+  void giveUpWaiting(RegionFailure writers, RegionFailure readers) {
+    progressNanos = loop.nanoTime();
+    for (Batch each : pending.stream().filter(batch -> !batch.committed).toList()) fail(each, writers, readers);
+    if (held != null) fail(held, writers, readers);
+  }
+
   /** R3: what was proposed may or may not take effect, what was not will not. */
   void drop(RegionFailure proposed, RegionFailure notProposed) {
     for (Batch each : pending.drop()) fail(each, proposed, notProposed);
@@ -285,14 +306,15 @@ public final class BatchQueue {
     open = new Batch(++sequence);
   }
 
-  /** Those that have only read it have done nothing, whatever becomes of it. */
+  /** Operations that have only read it have done nothing, whatever becomes of it. Tasks for after its commit stay with it. */
   private void fail(Batch batch, RegionFailure writers, RegionFailure readers) {
     List<RegionOperation> gated = List.copyOf(batch.gated);
     batch.gated.clear();
     UnconfirmedReads later = batch.readLater;
     batch.readLater = null;
     for (RegionOperation each : gated) {
-      outcomes.failed(each, each.mode() == RegionOperation.Mode.READ ? readers : writers);
+      if (each instanceof AfterCommitTask) batch.gated.add(each);
+      else outcomes.failed(each, each.mode() == RegionOperation.Mode.READ ? readers : writers);
     }
     for (int i = 0; later != null && i < later.count(); i++) outcomes.failed(later.operation(i), readers);
   }

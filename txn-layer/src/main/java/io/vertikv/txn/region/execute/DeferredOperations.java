@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * While a worker computes what one operation will write (R8), or too much is unapplied (R10), clients go on reading. What else
+ * While a worker computes what one operation will write (R8), too much is unapplied (R10), or a batch waits for its timestamp, clients go on reading. What else
  * comes meanwhile, and what is behind that in its lane, waits here. Belongs to the region's loop.
  */
 final class DeferredOperations {

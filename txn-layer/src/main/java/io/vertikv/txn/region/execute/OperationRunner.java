@@ -51,6 +51,9 @@ public final class OperationRunner implements MergeIntake {
 
   /** What an operation writes may take so many times its entry's bytes: short keys and values do. */
   private static final int MEMORY_OF_ENTRY = 2;
+  /** Multiples of the wait for a leader. A large entry may take long to commit. */
+  private static final int TIMESTAMP_WAITS = 2;
+  private static final int COMMIT_WAITS = 6;
   /** A turn ends with the operation that brings it to so many rows: some milliseconds. */
   private static final int ROWS_PER_TURN = 4096;
   /** The direct reads of a pipeline share a reading of the wall clock, as the operations of a run do. */
@@ -291,6 +294,16 @@ public final class OperationRunner implements MergeIntake {
     inboxSinceNanos = loop.nanoTime();
   }
 
+  /** Ends all waits if no batch has got its timestamp, or has been committed, for several times the wait for a leader. */
+  void refuseStuck() {
+    boolean lacksTimestamp = batches.lacksTimestamp();
+    if (batches.stuckNanos() < config.leaderWaitNanos() * (lacksTimestamp ? TIMESTAMP_WAITS : COMMIT_WAITS)) return;
+    String reason = lacksTimestamp ? "the leader gets no timestamps" : "the region's log is not written by a majority";
+    RegionFailure unavailable = new RegionFailure.Unavailable(reason);
+    batches.giveUpWaiting(new RegionFailure.Unknown(reason), unavailable);
+    refuseAll(unavailable);
+  }
+
   /** While an operation that takes too long runs alone. Steps of transactions over several regions wait: others wait for them. */
   void refuseBusy() {
     String reason = exclusive.letsNobodyWait();
@@ -307,7 +320,7 @@ public final class OperationRunner implements MergeIntake {
   /** Nothing at all is run. */
   private boolean stalled() {
     // Nobody may see an element before the client that waits for it has taken it.
-    return fenced || batches.blocked() || exclusive.busy() && !exclusive.isRunning() || isFull() && waiters.hasWork();
+    return fenced || exclusive.busy() && !exclusive.isRunning() || (isFull() || batches.blocked()) && waiters.hasWork();
   }
 
   /** R10. */
@@ -315,7 +328,7 @@ public final class OperationRunner implements MergeIntake {
 
   /** Clients read on; all else waits in {@link #deferred}. */
   private boolean readsOnly() {
-    return exclusive.isRunning() || isFull();
+    return exclusive.isRunning() || isFull() || batches.blocked();
   }
 
   // ---- a turn
@@ -331,10 +344,10 @@ public final class OperationRunner implements MergeIntake {
 
   /** See {@link io.vertikv.txn.region.RegionGateway#readNow}; the caller has checked the lease. */
   boolean readNow(DirectRead read) {
-    if (turning || fenced || batches.blocked() || exclusive.busy() || waiters.hasWork()) return false;
+    if (turning || fenced || exclusive.busy() || waiters.hasWork()) return false;
     lookAhead.before(read);
     if (!table.knows(read.key())) {
-      table.endBatch();
+      releaseRows();
       return false;
     }
     if (read.beganNanos() - clockReadNanos >= CLOCK_AGE_NANOS_MAX) {
@@ -351,7 +364,7 @@ public final class OperationRunner implements MergeIntake {
       tx.rollbackOperation();
       return false;
     } finally {
-      table.endBatch();
+      releaseRows();
     }
     if (tx.gate() != null || tx.following() != null) return false;
     traffic.read(read.key(), nanos);
@@ -359,7 +372,10 @@ public final class OperationRunner implements MergeIntake {
   }
 
   private void runTurn() {
-    if (batches.blocked() && !batches.propose(loggedClockMillis())) lost.run();
+    if (batches.blocked()) {
+      if (batches.propose(loggedClockMillis())) releaseRows();
+      else lost.run();
+    }
     refuseBusy();
     runInbox();
     endRun();
@@ -433,8 +449,16 @@ public final class OperationRunner implements MergeIntake {
   }
 
   private void cut() {
-    if (!batches.cut(loggedClockMillis())) lost.run();
-    else if (!batches.blocked()) table.endBatch();
+    if (!batches.blocked()) {
+      if (!batches.cut(loggedClockMillis())) lost.run();
+      else if (batches.blocked()) table.holdBatch();
+    }
+    releaseRows();
+  }
+
+  private void releaseRows() {
+    if (batches.blocked()) table.endReads();
+    else table.endBatch();
   }
 
   /** False when there is nothing to run. */
@@ -734,7 +758,7 @@ public final class OperationRunner implements MergeIntake {
 
   /** True when nothing waits for its commit, and nothing is about to be written. */
   boolean quiet() {
-    return batches.youngestUncommitted() == null && !batches.blocked() && !exclusive.busy();
+    return batches.youngestUncommitted() == null && !exclusive.busy();
   }
 
   RegionExecutor.Stats stats() {

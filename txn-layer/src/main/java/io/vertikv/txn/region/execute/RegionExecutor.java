@@ -689,6 +689,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
       advance();
       runner.refuseHeld(config.leaderWaitNanos());
       runner.refuseBusy();
+      runner.refuseStuck();
       if (isMerging() && runner.waitedNanos() >= config.leaderWaitNanos())
         runner.refuseAll(new RegionFailure.Unavailable("the region is being merged"));
       if (runner.hasWork()) flush();

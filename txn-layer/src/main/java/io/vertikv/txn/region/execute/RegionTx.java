@@ -184,7 +184,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
 
   // For the executor.
 
-  /** @param youngestUncommitted the last batch proposed and not committed, or null */
+  /** @param youngestUncommitted the last batch that has ended and is not committed, or null */
   void beginRun(Batch batch, Batch youngestUncommitted, long nowMillis) {
     this.batch = batch;
     this.youngestUncommitted = youngestUncommitted;
@@ -597,7 +597,8 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   @Override
   public boolean mayHaveDeleted(byte[] key, long afterTs) {
     KeyState state = read(row(key));
-    return state.batch == batch || deletes.mayHave(state.hash, afterTs);
+    // Deletes are noted when their batch is proposed.
+    return state.batch != null && state.batch.index == 0 || deletes.mayHave(state.hash, afterTs);
   }
 
   @Override

@@ -1,0 +1,185 @@
+package io.vertikv.server.core;
+
+import io.vertikv.placement.cluster.PlacementConfig;
+import io.vertikv.placement.cluster.PlacementSetting;
+import io.vertikv.placement.cluster.SchedulerName;
+import io.vertikv.store.health.StoreStatus;
+import io.vertikv.placement.tso.TimestampClient;
+import io.vertikv.placement.tso.TimestampRequest;
+import io.vertikv.store.health.LoopSampler;
+import io.vertikv.store.health.PeerProbes;
+import io.vertikv.store.health.RecentMedian;
+import io.vertikv.store.health.SlowScore;
+import io.vertikv.store.health.StallCounter;
+import io.vertikv.store.health.StoreCondition;
+import io.vertikv.store.health.StoreConditions;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.raftlog.writer.LogWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+
+/**
+ * Finds out whether this store makes progress and keeps up with the others, reports that, and makes a sick store give up its leaders.
+ * A stalled store does so itself, because the placement leader may be on it or out of its reach. Placement moves the regions off a store that is
+ * only slow. Used only on the home loop, except where a method says otherwise.
+ */
+public final class StoreHealth {
+  private static final int STALL_SECONDS = 3;
+  /** Longer, so that the placement group can replace a stalled or dead leader first. */
+  private static final int TIMESTAMP_WAIT_SECONDS = 6;
+  private static final int MILLIS_PER_SECOND = 1000;
+  private static final List<StoreCondition> STALLS = List.of(StoreCondition.DISK_STALLED, StoreCondition.LOOP_STALLED,
+      StoreCondition.NO_TIMESTAMPS);
+
+  private final NodePorts ports;
+  private final StoreConditions conditions;
+  private final Loop home;
+  private final PeerProbes probes;
+  /** Null if the node has no placement. */
+  private final PlacementPeer peer;
+  private final LeaderEvacuation evacuation;
+  private final List<LoopSampler> samplers = new ArrayList<>();
+  private final StallCounter disk = new StallCounter();
+  private final StallCounter timestamps = new StallCounter();
+  private final RecentMedian syncMillis = new RecentMedian();
+  private final RecentMedian lagMillis = new RecentMedian();
+  private final RecentMedian starvedMillis = new RecentMedian();
+  private final SlowScore score = new SlowScore();
+  private LogWriter.Progress logBefore;
+  private volatile StoreStatus.Pace pace = StoreStatus.Pace.HEALTHY;
+  /** The time at which the present stall reached its bound; empty: there is none. */
+  private OptionalLong stalledAtNanos = OptionalLong.empty();
+  /** It is stalled, and most other stores are not. */
+  private volatile boolean evacuates;
+  private long seconds;
+
+  StoreHealth(SharedStore store, RegionLoops loops, PeerProbes probes, PlacementPeer peer) {
+    this.probes = probes;
+    this.peer = peer;
+    ports = store.ports();
+    conditions = store.conditions();
+    home = ports.links().home();
+    evacuation = new LeaderEvacuation(loops, peer, ports.probe());
+    logBefore = ports.storage().logProgress();
+    for (Loop each : ports.links().loops()) samplers.add(new LoopSampler(each, () -> ports.links().busyNanos(each)));
+    probes.onAnswer(this::act);
+  }
+
+  /** Before the probes of this second are sent. */
+  void everySecond() {
+    seconds++;
+    measure();
+    report();
+    if (!isStalled()) stalledAtNanos = OptionalLong.empty();
+    else if (stalledAtNanos.isEmpty()) stalledAtNanos = OptionalLong.of(home.nanoTime());
+    act();
+    long secondsMax = ports.config().diskStallSecondsMax();
+    if (secondsMax > 0 && disk.seconds() >= secondsMax)
+      ports.fatal().accept(new IllegalStateException(diskStall() + " (disk.stall-max)"));
+  }
+
+  private void measure() {
+    LogWriter.Progress log = ports.storage().logProgress();
+    disk.everySecond(log.waits(), log.batches());
+    syncMillis.add(disk.seconds() > 0 ? disk.seconds() * MILLIS_PER_SECOND : log.meanSyncMillisSince(logBefore));
+    logBefore = log;
+    lagMillis.add(ofSlowestLoop(sampler -> sampler.last().lagMillis()));
+    starvedMillis.add(ofSlowestLoop(sampler -> sampler.last().starvedMillis()));
+    samplers.forEach(LoopSampler::everySecond);
+    List<StoreStatus.Pace> others = probes.answers().values().stream().map(each -> each.status().pace()).toList();
+    if (peer != null) measureTimestamps(others);
+    pace = new StoreStatus.Pace(Math.max(disk.seconds(), loopStallSeconds()), timestamps.seconds(),
+        syncMillis.median(), lagMillis.median(), isSlow());
+    if (ports.probe().performs(CoreProbe.Duty.SCORE_SLOWNESS)) score.everySecond(pace, starvedMillis.median(), others);
+  }
+
+  /** An idle store asks for a timestamp while another one waits, so that its answer to a probe says whether it would get any. */
+  private void measureTimestamps(List<StoreStatus.Pace> others) {
+    TimestampClient client = peer.timestampClient();
+    if (!client.isWaiting() && others.stream().anyMatch(other -> other.timestampWaitSeconds() > 0))
+      TimestampRequest.of(client, _ -> {});
+    timestamps.everySecond(client.isWaiting(), client.received());
+  }
+
+  private int ofSlowestLoop(ToIntFunction<LoopSampler> figure) {
+    return samplers.stream().mapToInt(figure).max().orElseThrow();
+  }
+
+  private int loopStallSeconds() { return ofSlowestLoop(LoopSampler::stalledSeconds); }
+
+  /** By placement's two thresholds, as far as this store knows them. */
+  private boolean isSlow() {
+    PlacementConfig config = peer == null ? PlacementConfig.STANDARD : peer.oracle().cluster().config();
+    return pace.slow()
+        ? score.score() > config.get(PlacementSetting.SLOW_STORE_RECOVERED_SCORE)
+        : score.score() >= config.get(PlacementSetting.SLOW_STORE_SCORE);
+  }
+
+  private boolean isStalled() {
+    return pace.stalledSeconds() >= STALL_SECONDS || pace.timestampWaitSeconds() >= TIMESTAMP_WAIT_SECONDS;
+  }
+
+  private void report() {
+    set(StoreCondition.DISK_STALLED, disk.seconds() >= STALL_SECONDS, this::diskStall);
+    set(StoreCondition.LOOP_STALLED, loopStallSeconds() >= STALL_SECONDS,
+        () -> "an event loop has been blocked for " + loopStallSeconds() + " s");
+    set(StoreCondition.NO_TIMESTAMPS, timestamps.seconds() >= TIMESTAMP_WAIT_SECONDS,
+        () -> "it has waited " + timestamps.seconds() + " s for a timestamp");
+    set(StoreCondition.SLOW, pace.slow(), () -> score.cause() + "; its slow score is " + score.score());
+  }
+
+  private String diskStall() { return "a write to the Raft log has not finished for " + disk.seconds() + " s"; }
+
+  private void set(StoreCondition condition, boolean present, Supplier<String> detail) {
+    conditions.set(condition, present ? Optional.of(detail.get()) : Optional.empty());
+  }
+
+  /** Only answers from after the stall count: a fault that all stores share shows in them too. */
+  private void act() {
+    if (stalledAtNanos.isEmpty()) {
+      evacuates = false;
+      boolean leaves = pace.slow() && peer != null
+          && peer.oracle().cluster().config().runs(SchedulerName.EVICT_SLOW_STORE);
+      evacuation.advance(Set.of(), leaves ? healthy(_ -> true) : Set.of(), seconds);
+      return;
+    }
+    Predicate<PeerProbes.Answer> recent = answer -> answer.sentNanos() - stalledAtNanos.getAsLong() >= 0;
+    Set<Long> healthy = healthy(recent);
+    // A store that lacks only timestamps can still serve reads, which a successor that also lacks them could not.
+    Set<Long> better = pace.stalledSeconds() >= STALL_SECONDS
+        ? healthy
+        : healthy(recent.and(answer -> answer.status().pace().timestampWaitSeconds() == 0));
+    evacuates = 2 * better.size() > probes.stores();
+    evacuation.advance(better, healthy, seconds);
+  }
+
+  private Set<Long> healthy(Predicate<PeerProbes.Answer> wanted) {
+    return probes.answers().entrySet().stream()
+        .filter(each -> each.getValue().status().isHealthy() && wanted.test(each.getValue())).map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+
+  /** As of the last second. Any thread. */
+  public StoreStatus.Pace pace() {
+    return pace;
+  }
+
+  /** From 1 to 100. The highest while a stalled store gives up its leaders, so that placement returns none. Any thread. */
+  public int slowScore() {
+    return evacuates ? SlowScore.MAX : score.score();
+  }
+
+  /** Why the store makes no progress, and should get no clients; empty: it does. Any thread. */
+  public Optional<String> stall() {
+    return STALLS.stream().map(conditions.present()::get).filter(Objects::nonNull).findFirst();
+  }
+}

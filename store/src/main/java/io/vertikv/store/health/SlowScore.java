@@ -1,0 +1,66 @@
+package io.vertikv.store.health;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+
+/**
+ * How slow a store is beside the others, from 1 to 100, like TiKV's slow score. It doubles in each second in which the store is much slower than
+ * most others, so a hiccup means nothing, and falls from 100 to 1 in five minutes. Stores that are all slow are overloaded, and keep a score of 1.
+ * Written by one thread.
+ */
+public final class SlowScore {
+  public static final int MAX = 100;
+  private static final double MIN = 1;
+  private static final double RECOVERY_PER_SECOND = MAX / 300.0;
+  private static final int RATIO = 4;
+  private static final int SYNC_MILLIS_MIN = 100;
+  private static final int STARVED_MILLIS_MIN = 10;
+  /** For a store that has no other to compare itself with. */
+  private static final int SYNC_MILLIS_ALONE = 250;
+
+  private volatile double score = MIN;
+  private String cause = "";
+
+  /**
+   * @param starvedMillis the part of its loops' lag that their own work does not explain. It is compared with the others' whole lag, so that
+   *     neither the busiest store nor an idle one on a loaded machine counts as slow
+   * @param others the stores that answer probes
+   */
+  public void everySecond(StoreStatus.Pace own, int starvedMillis, Collection<StoreStatus.Pace> others) {
+    Optional<String> slow = slowness(own, starvedMillis, others);
+    score = slow.isPresent() ? Math.min(MAX, 2 * score) : Math.max(MIN, score - RECOVERY_PER_SECOND);
+    cause = slow.orElse(cause);
+  }
+
+  private static Optional<String> slowness(StoreStatus.Pace own, int starvedMillis,
+      Collection<StoreStatus.Pace> others) {
+    List<StoreStatus.Pace> writing = others.stream().filter(other -> other.syncMillis() > 0).toList();
+    int syncMillis = own.syncMillis();
+    boolean slowDisk = others.isEmpty()
+        ? syncMillis >= SYNC_MILLIS_ALONE
+        : syncMillis >= SYNC_MILLIS_MIN && mostAreQuicker(syncMillis, writing, StoreStatus.Pace::syncMillis);
+    if (slowDisk) return Optional.of("syncs of its log took " + syncMillis + " ms");
+    if (starvedMillis >= STARVED_MILLIS_MIN && mostAreQuicker(starvedMillis, others, StoreStatus.Pace::lagMillis))
+      return Optional.of("its event loops waited " + starvedMillis + " ms for a processor");
+    return Optional.empty();
+  }
+
+  /** Whether the much quicker ones are a majority, counting this store. */
+  private static boolean mostAreQuicker(int millis, Collection<StoreStatus.Pace> others,
+      ToIntFunction<StoreStatus.Pace> figure) {
+    long quicker = others.stream().filter(other -> (long) RATIO * figure.applyAsInt(other) <= millis).count();
+    return 2 * quicker > others.size() + 1;
+  }
+
+  /** Any thread. */
+  public int score() {
+    return (int) score;
+  }
+
+  /** Why the score last rose, as a clause. */
+  public String cause() {
+    return cause;
+  }
+}
