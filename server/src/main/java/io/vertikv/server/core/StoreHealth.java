@@ -180,6 +180,6 @@ public final class StoreHealth {
 
   /** Why the store makes no progress, and should get no clients; empty: it does. Any thread. */
   public Optional<String> stall() {
-    return STALLS.stream().map(conditions.present()::get).filter(Objects::nonNull).findFirst();
+    return STALLS.stream().map(each -> conditions.present().get(each)).filter(Objects::nonNull).findFirst();
   }
 }
