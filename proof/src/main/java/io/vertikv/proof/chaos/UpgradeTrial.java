@@ -4,7 +4,6 @@ import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
-import io.vertikv.proof.chaos.cluster.NodeState;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
@@ -17,7 +16,6 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
@@ -115,7 +113,7 @@ final class UpgradeTrial {
   }
 
   private void restart(ChaosNode node, Program program, String how) throws IOException, InterruptedException {
-    long store = store(node);
+    long store = node.storeId();
     change("stores/drain?store=" + store);
     awaitView(node.name() + " leads nothing", view -> view.shares().containsKey(store)
         && view.shares().get(store).leaders() == 0);
@@ -132,15 +130,6 @@ final class UpgradeTrial {
     stage.say("%s is %s, and was away for %.1f s; %s", node.name(), how,
         TrialRun.seconds(System.nanoTime() - beganNanos),
         failures());
-  }
-
-  private static long store(ChaosNode node) throws InterruptedException {
-    AtomicLong store = new AtomicLong();
-    await(node.name() + " answers", () -> {
-      node.state().map(NodeState::store).ifPresent(store::set);
-      return store.get() != 0;
-    });
-    return store.get();
   }
 
   private String failures() {
@@ -194,7 +183,7 @@ final class UpgradeTrial {
   }
 
   private void leadEverything(ChaosNode node) throws InterruptedException {
-    long store = store(node);
+    long store = node.storeId();
     for (SchedulerName each : BALANCING) change("schedulers/pause?name=" + each.label());
     await(node.name() + " leads all that it has", () -> {
       try (AdminPort admin = node.admin()) {

@@ -1,5 +1,6 @@
 package io.vertikv.proof.run;
 
+import io.vertikv.store.engine.rocks.RocksNatives;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  * @param flags for Java
  */
 public record Program(String classPath, String mainClass, List<String> flags) {
+  private static final String NATIVE_FOLDER = "vertikv.native.dir";
   private static final List<String> START_UP_CACHES = List.of("-XX:AOTCache", "-XX:SharedArchiveFile");
 
   public Program { flags = List.copyOf(flags); }
@@ -26,7 +28,18 @@ public record Program(String classPath, String mainClass, List<String> flags) {
     // Jars come first, because a ClassArchive is valid only for class paths that begin with its own.
     String classPath = Stream.of(System.getProperty("java.class.path").split(":"))
         .sorted(Comparator.comparing(entry -> !entry.endsWith(".jar"))).collect(Collectors.joining(":"));
-    return new Program(classPath, mainClass.getName(), ownFlags());
+    List<String> flags = ownFlags();
+    if (System.getProperty(NATIVE_FOLDER) == null) flags.add("-D" + NATIVE_FOLDER + "=" + unpackedLibrary());
+    return new Program(classPath, mainClass.getName(), flags);
+  }
+
+  /** Otherwise each node unpacks RocksDB's library into the temporary folder, and a killed one leaves those 17 MB there. */
+  private static Path unpackedLibrary() {
+    try {
+      return RocksNatives.extract(CacheFolder.of("native")).getParent();
+    } catch (IOException failed) {
+      throw new UncheckedIOException("RocksDB's library cannot be unpacked", failed);
+    }
   }
 
   Program withoutFolders() {
@@ -41,7 +54,7 @@ public record Program(String classPath, String mainClass, List<String> flags) {
       List<String> flags = new ArrayList<>(ownFlags());
       flags.removeIf(flag -> START_UP_CACHES.stream().anyMatch(flag::startsWith));
       if (Files.isDirectory(lib.resolve("native"))) {
-        for (String path : List.of("vertikv.native.dir", "java.library.path"))
+        for (String path : List.of(NATIVE_FOLDER, "java.library.path"))
           flags.add("-D" + path + "=" + lib.resolve("native"));
       }
       return new Program(String.join(":", jars), "io.vertikv.tools.Main", flags);

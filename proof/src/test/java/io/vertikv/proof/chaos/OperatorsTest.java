@@ -46,8 +46,8 @@ class OperatorsTest {
       ChaosNode leader = cluster.node(place);
       ChaosNode other = cluster.node((place + 1) % 3);
       ChaosNode removed = cluster.node((place + 2) % 3);
-      long leads = store(leader);
-      long lost = store(removed);
+      long leads = leader.storeId();
+      long lost = removed.storeId();
 
       for (String action : List.of("add-peer", "remove-peer", "transfer-leader"))
         expectRefused(other, action, 99, "there is no store 99 in this cluster");
@@ -56,7 +56,7 @@ class OperatorsTest {
 
       removed.kill();
       expectRefused(other, "transfer-leader", lost, "does not answer");
-      expectRefused(other, "remove-peer", store(other), "voters that would remain answer");
+      expectRefused(other, "remove-peer", other.storeId(), "voters that would remain answer");
       for (int i = 0; i < 2; i++) assertEquals("", refusal(other, "remove-peer", lost));
       set(other);
 
@@ -80,7 +80,7 @@ class OperatorsTest {
       cluster.giveSmallDisk(2);
       cluster.start();
       ChaosNode small = cluster.node(2);
-      assertEquals("", refusal(small, "transfer-leader", store(small)));
+      assertEquals("", refusal(small, "transfer-leader", small.storeId()));
       // Nodes say who leads as they saw it within the last second: what they say next must not be of before.
       long ledNanos = System.nanoTime() + PATIENCE_NANOS;
       while (cluster.awaitLeader() != 2) assertTrue(System.nanoTime() - ledNanos < 0, "the node does not lead");
@@ -91,14 +91,12 @@ class OperatorsTest {
       set(small);
       small.freeDisk();
       long roomyNanos = System.nanoTime() + PATIENCE_NANOS;
-      while (!refusal(small, "transfer-leader", store(small)).isEmpty() || cluster.awaitLeader() != 2)
+      while (!refusal(small, "transfer-leader", small.storeId()).isEmpty() || cluster.awaitLeader() != 2)
         assertTrue(System.nanoTime() - roomyNanos < 0, "the node with room again does not lead");
       // A node looks at its disk once a second.
       while (!setAnswer(small).equals(OK)) assertTrue(System.nanoTime() - roomyNanos < 0, "it takes no writes");
     }
   }
-
-  private static long store(ChaosNode node) { return node.storeId(); }
 
   private static void expectRefused(ChaosNode node, String action, long store, String why) {
     String said = refusal(node, action, store);

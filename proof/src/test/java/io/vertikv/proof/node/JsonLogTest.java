@@ -70,10 +70,11 @@ class JsonLogTest {
       try (NodeProcess refused = launch(Main.class, second)) {
         assertEquals(ExitCode.NOT_STARTED, refused.awaitEnd());
       }
-      assertEquals("ERROR", find(await(second, "is in use by process"), "is in use by process").getString("level"));
+      assertEquals("ERROR", find(events(second), "is in use by process").getString("level"));
       assertEquals(ExitCode.OK, node.terminate());
     }
-    List<JsonObject> events = await(output, "\"stopped\"");
+    List<JsonObject> events = events(output);
+    assertTrue(events.stream().map(JsonLogTest::message).anyMatch("stopped"::equals), events::toString);
     assertEquals(List.of("shown 1", "shown 2", HOSTILE), events.stream().map(JsonLogTest::message)
         .filter(text -> text.startsWith("a script says: ")).map(text -> text.split(": ", 2)[1]).toList());
     find(events, "from java.util.logging");
@@ -152,10 +153,7 @@ class JsonLogTest {
     }
   }
 
-  /** Another thread copies the output of a process that has ended. */
-  private static List<JsonObject> await(Path output, String last) throws IOException, InterruptedException {
-    while (!Files.exists(output) || !Files.readString(output).contains(last))
-      if (Thread.interrupted()) throw new InterruptedException("no " + last + " in " + output);
+  private static List<JsonObject> events(Path output) throws IOException {
     return Files.readAllLines(output).stream().map(JsonObject::new).toList();
   }
 
