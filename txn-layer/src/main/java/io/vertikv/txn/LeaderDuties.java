@@ -55,6 +55,9 @@ public interface LeaderDuties {
   /** Replaces {@link RegionAccess#leases}, from the next log entry on. */
   void retain(RetentionLeases next);
 
+  /** The operation waits for a log entry of its own batch, even if that is empty. Only on the loop. */
+  void forceEntry();
+
   /**
    * The stores, possibly including the leader's, that durably have all that the region had committed when the operation first ran.
    * If there are fewer than wanted, the operation waits and runs again when there are enough. As with {@link Execution#await},

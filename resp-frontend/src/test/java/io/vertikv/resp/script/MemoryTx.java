@@ -544,5 +544,8 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
   public void retain(RetentionLeases next) { throw new UnsupportedOperationException(); }
 
   @Override
+  public void forceEntry() { throw new UnsupportedOperationException(); }
+
+  @Override
   public Set<Long> copies(Waiter place, byte[] key, int wanted) { throw new UnsupportedOperationException(); }
 }

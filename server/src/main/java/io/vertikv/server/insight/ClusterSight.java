@@ -16,10 +16,11 @@ import java.util.function.Predicate;
 /**
  * The cluster as one node sees it at one moment: the last known state of placement, corrected by what the nodes say now. Immutable.
  *
+ * @param canaries the answers to {@link CanaryReport#TOPIC}
  * @param stores the rows of /placement/stores by id, with one for each store that only this node knows of
  */
-record ClusterSight(long wallMillis, ClusterPulse pulse, PlacementCopy.Readings placement,
-    SortedMap<Long, JsonObject> stores,
+record ClusterSight(long wallMillis, ClusterPulse pulse, NodeQuestions.Answers canaries,
+    PlacementCopy.Readings placement, SortedMap<Long, JsonObject> stores,
     List<RegionRow> regions) {
   /**
    * What a node knows without asking.
@@ -31,8 +32,9 @@ record ClusterSight(long wallMillis, ClusterPulse pulse, PlacementCopy.Readings 
   record Local(Map<Long, String> addresses, List<RegionRoute> routes, Set<Long> leaderless,
       LongUnaryOperator leaderOf) {}
 
-  static ClusterSight of(long wallMillis, ClusterPulse pulse, PlacementCopy.Readings placement, Local local) {
-    return new ClusterSight(wallMillis, pulse, placement, stores(placement.stores().value(), local.addresses),
+  static ClusterSight of(long wallMillis, ClusterPulse pulse, NodeQuestions.Answers canaries,
+      PlacementCopy.Readings placement, Local local) {
+    return new ClusterSight(wallMillis, pulse, canaries, placement, stores(placement.stores().value(), local.addresses),
         regions(placement.regions(), pulse.down(), local));
   }
 
@@ -88,6 +90,13 @@ record ClusterSight(long wallMillis, ClusterPulse pulse, PlacementCopy.Readings 
     Set<String> silent = placement.stores().isStale() ? Set.of() : Set.of("disconnected", "down");
     return storesWith(
         store -> pulse.down().contains(store.getLong("store")) || silent.contains(store.getString("state")));
+  }
+
+  /** Whether canary writes were committed, and each store that may lead regions has reported on its own. */
+  boolean areWritesConfirmed() {
+    return canaries.given().values().stream().map(CanaryReport::of).anyMatch(CanaryReport::committed)
+        && storesWith(store -> !canaries.given().containsKey(store.getLong("store"))).stream()
+            .allMatch(this::isGateway);
   }
 
   boolean isGateway(long store) { return stores.get(store).getBoolean("gateway", false); }

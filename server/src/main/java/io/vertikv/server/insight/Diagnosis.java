@@ -10,15 +10,21 @@ import io.vertikv.placement.driver.ReplicaWarning.Kind;
 import io.vertikv.resp.session.stats.HotKey;
 import io.vertikv.server.admin.NodeQuestions;
 import io.vertikv.server.admin.PageQuery;
+import io.vertikv.store.health.StoreCondition;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** What is wrong with a cluster, and what to do about it. A fault that only follows from another one is left out. */
 final class Diagnosis {
+  static final String WRITES_STUCK = "writes-stuck";
+  /** An election is over sooner. */
+  private static final long CANARY_WAIT_MILLIS_MAX = 5_000;
   private static final long CERTIFICATE_WARNING_DAYS = 14;
   /** A daily backup, with time to run. */
   private static final long BACKUP_HOURS_MAX = 26;
@@ -49,7 +55,9 @@ final class Diagnosis {
   static List<Symptom> of(ClusterSight sight) {
     Diagnosis diagnosis = new Diagnosis(sight);
     boolean available = diagnosis.checkAvailability();
+    if (available) diagnosis.checkWrites();
     sight.pulse().answering().forEach((store, node) -> {
+      diagnosis.checkConditions(store, node, available);
       if (available) diagnosis.checkReadiness(store, node);
       diagnosis.checkDisk(store, node);
       diagnosis.checkWork(store, node);
@@ -138,8 +146,46 @@ final class Diagnosis {
           "Start the node if clients need it. Placement forgets a gateway after `down-after-millis`.");
   }
 
+  private void checkWrites() {
+    sight.canaries().given().forEach((store, json) -> checkCanaries(store, CanaryReport.of(json)));
+    SortedMap<Long, NodePulse> failing = sight.pulse().answering();
+    failing.values().removeIf(node -> node.number("recentFailures") == 0);
+    if (failing.isEmpty()) return;
+    List<Long> stores = List.copyOf(failing.keySet());
+    long failures = failing.values().stream().mapToLong(node -> node.number("recentFailures")).sum();
+    add("commands-fail", WARNING, "stores", stores,
+        capital(stores(stores, "has", "have")) + " answered " + counted(failures, "command")
+            + " with TRYAGAIN or UNKNOWN in the last 10 s.",
+        "A few are normal when a leader is lost. If this lasts, run `vertikv ctl members` and check the network.");
+  }
+
+  private void checkCanaries(long store, CanaryReport report) {
+    if (report.waitMillis() == 0) return;
+    boolean stuck = report.waitMillis() > CANARY_WAIT_MILLIS_MAX;
+    add(stuck ? WRITES_STUCK : "writes-late", stuck ? CRITICAL : WARNING, "stores", List.of(store),
+        capital(stores(List.of(store), "has", "")) + " not committed a test write"
+            + (report.region() == 0 ? "" : " to region " + report.region()) + " for "
+            + Math.max(1, report.waitMillis() / 1_000) + " s.",
+        "A write needs a timestamp from the placement leader, and the disks of most replicas. "
+            + "Find those nodes with `vertikv ctl members`, and check their disks, load and network.");
+  }
+
+  private void checkConditions(long store, NodePulse node, boolean available) {
+    node.conditions().forEach((label, detail) -> {
+      if (!available && label.equals(StoreCondition.NO_TIMESTAMPS.label())) return;
+      ConditionAdvice advice = ConditionAdvice.of(label);
+      add(label, advice.severity(), "stores", List.of(store),
+          capital(stores(List.of(store), advice.predicate(), "")) + ": " + detail + ".", advice.action());
+    });
+  }
+
+  private static boolean hasAny(NodePulse node, StoreCondition... conditions) {
+    return Stream.of(conditions).anyMatch(each -> node.conditions().containsKey(each.label()));
+  }
+
   private void checkReadiness(long store, NodePulse node) {
-    if (!node.notReady().isEmpty())
+    if (!node.notReady().isEmpty()
+        && !hasAny(node, StoreCondition.DISK_STALLED, StoreCondition.LOOP_STALLED, StoreCondition.NO_TIMESTAMPS))
       add("not-ready", WARNING, "stores", List.of(store),
           "Store " + store + " is not ready (" + String.join("; ", node.notReady()) + ").",
           "A node that starts or stops is not ready for a short time. If this lasts, read its log.");
@@ -157,7 +203,8 @@ final class Diagnosis {
     if (node.number("stalled") > 0)
       add("write-stall", WARNING, "stores", its, disk + " does not keep up, so writes are held back.",
           "Write less, use a faster disk or add a node.");
-    else if (node.number("slowScore") >= PlacementSetting.SLOW_STORE_SCORE.standard())
+    else if (node.number("slowScore") >= PlacementSetting.SLOW_STORE_SCORE.standard()
+        && !hasAny(node, StoreCondition.DISK_STALLED, StoreCondition.SLOW))
       add("disk-slow", WARNING, "stores", its, disk + " syncs slowly.",
           "Check the disk and what else uses it. Drain the store if clients are waiting.");
     if (node.number("engineErrors") > 0)
@@ -269,9 +316,9 @@ final class Diagnosis {
   /** {@code stores 2 and 3 do}, with the store's name if it has one. */
   private String stores(List<Long> ids, String verbOfOne, String verbOfMany) {
     List<String> names = ids.stream().map(id -> {
-      JsonObject store = sight.stores().get(id);
-      return id + " (" + (store.getString("name", "").isEmpty() ? store.getString("address") : store.getString("name"))
-          + ")";
+      JsonObject store = sight.stores().getOrDefault(id, new JsonObject());
+      String name = store.getString("name", "").isEmpty() ? store.getString("address", "") : store.getString("name");
+      return name.isEmpty() ? id.toString() : id + " (" + name + ")";
     }).toList();
     if (names.size() == 1) return "store " + names.getFirst() + " " + verbOfOne;
     return "stores " + String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast() + " "

@@ -45,6 +45,7 @@ final class InsightPages {
   private final InsightService service;
   private final Loop loop;
   private final Map<Request, Future<AdminPage>> shared = new HashMap<>();
+  private final LastKnown<NodeQuestions.Answers> canaries;
   private final LastKnown<NodeQuestions.Answers> slowlog;
   private final Map<ClientPages.Sort, LastKnown<NodeQuestions.Answers>> clients = new EnumMap<>(ClientPages.Sort.class);
 
@@ -54,6 +55,7 @@ final class InsightPages {
     this.frontEnd = frontEnd;
     this.service = service;
     loop = core.store().ports().links().home();
+    canaries = ofAllNodes(CanaryReport.TOPIC, new JsonObject());
     slowlog = ofAllNodes(ClientPages.SLOWLOG, new JsonObject());
     for (ClientPages.Sort sort : ClientPages.Sort.values())
       clients.put(sort, ofAllNodes(ClientPages.CLIENTS, JsonObject.of("sort", sort.name())));
@@ -133,13 +135,13 @@ final class InsightPages {
   }
 
   private void withSight(Consumer<Supplier<JsonObject>> write, Function<ClusterSight, JsonObject> page) {
-    service.placement().all(told -> {
+    canaries.get(SHARED_MILLIS, tested -> service.placement().all(told -> {
       ClusterPulse pulse = service.pulse();
       ClusterSight.Local local = new ClusterSight.Local(addresses(), core.routing().routes().routes(),
           service.leaderless(),
           core.routing().replicas()::leaderOf);
-      write.accept(() -> page.apply(ClusterSight.of(loop.wallMillis(), pulse, told, local)));
-    });
+      write.accept(() -> page.apply(ClusterSight.of(loop.wallMillis(), pulse, tested.value(), told, local)));
+    }));
   }
 
   private Map<Long, String> addresses() {

@@ -1,5 +1,6 @@
 package io.vertikv.server.insight;
 
+import io.micrometer.core.instrument.Gauge;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.server.admin.AdminBackend;
 import io.vertikv.server.admin.NodeQuestions;
@@ -18,6 +19,7 @@ public final class InsightService implements Service {
   private final NodeQuestions questions;
   private final OwnPulse own;
   private final PlacementCopy placement;
+  private final StoreCanaries canaries;
   private final LoadHistory history = new LoadHistory();
   private ClusterPulse pulse = ClusterPulse.NONE;
   private Loop.Cancellable timer;
@@ -29,6 +31,11 @@ public final class InsightService implements Service {
     own = new OwnPulse(context, store, frontEnd);
     placement = new PlacementCopy(loop, new PlacementPages(loop, store.core().placement().client())::look);
     questions.serve(NodePulse.TOPIC, (_, answer) -> answer.accept(own.answer()));
+    canaries = new StoreCanaries(loop, store.core().loops().all());
+    questions.serve(CanaryReport.TOPIC, (_, answer) -> canaries.test(answer));
+    Gauge.builder("vertikv.canary.wait.seconds", canaries::scrapeWaitSeconds)
+        .description("For how long a canary write to a region that this store leads has not been committed.")
+        .register(context.meters());
     ClientPages.serve(questions, loop, frontEnd);
   }
 
@@ -54,6 +61,7 @@ public final class InsightService implements Service {
     own.look();
     questions.askAll(NodePulse.TOPIC, new JsonObject(), this::heard);
     placement.keepRecent();
+    canaries.tick();
   }
 
   private void heard(NodeQuestions.Answers answers) {

@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +39,9 @@ record NodePulse(JsonObject json) {
   List<String> notReady() {
     return json.getJsonArray("notReady", new JsonArray()).stream().map(String::valueOf).toList();
   }
+
+  /** The details of the store's conditions, by label; none from an older release. */
+  Map<String, Object> conditions() { return json.getJsonObject("conditions", new JsonObject()).getMap(); }
 
   Stream<HotKey> hotKeys() {
     return objects("hotKeys").stream()

@@ -15,15 +15,17 @@ final class OverviewPage {
     List<Diagnosis.Symptom> symptoms = Diagnosis.of(sight);
     long problems = symptoms.stream().filter(each -> each.severity() != Diagnosis.Severity.INFO).count();
     String status = problems == 0 ? "ok" : PageQuery.word(symptoms.getFirst().severity());
-    return JsonObject.of("status", status, "summary", summary(sight, status, problems), "findings",
+    return JsonObject.of("status", status, "summary", summary(sight, symptoms, status, problems), "findings",
         new JsonArray(symptoms.stream().map(Diagnosis.Symptom::json).toList()), "totals", totals(sight), "placement",
         sight.placement().stores().age(), "missing", sight.pulse().answers().missingJson());
   }
 
-  private static String summary(ClusterSight sight, String status, long problems) {
-    if (problems == 0) return "All is well.";
+  private static String summary(ClusterSight sight, List<Diagnosis.Symptom> symptoms, String status, long problems) {
+    if (problems == 0)
+      return sight.areWritesConfirmed() ? "All is well." : "No problem is known, but not all stores confirm writes.";
     if (sight.leaderless() > 0)
       return sight.leaderless() >= sight.regions().size() ? "Not serving." : "Some keys are not served.";
+    if (symptoms.stream().anyMatch(each -> each.id().equals(Diagnosis.WRITES_STUCK))) return "Writes do not commit.";
     String needed = Diagnosis.counted(problems, "problem") + (problems == 1 ? " needs" : " need") + " attention";
     return status.equals("critical") ? needed + " now." : "Serving, but " + needed + ".";
   }

@@ -21,8 +21,12 @@ import io.vertikv.store.rpc.net.TlsFiles;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -34,6 +38,8 @@ import java.util.stream.Stream;
 /** Writes this node's {@link NodePulse}. Only for the home loop. */
 final class OwnPulse {
   private static final int LEASES_MAX = 32;
+  /** Ten seconds: a client that waits for a leader gets an error only every few seconds. */
+  private static final int FAILURE_LOOKS = 5;
 
   private final NodeContext context;
   private final StoreService store;
@@ -41,6 +47,8 @@ final class OwnPulse {
   private final long startedAt;
   private final Set<String> reading = new HashSet<>();
   private final Set<String> writing = new HashSet<>();
+  /** At the latest looks, the oldest first. */
+  private final Deque<Long> failureTotals = new ArrayDeque<>();
   private JsonObject condition = new JsonObject();
   private Set<Long> leaderlessBefore = Set.of();
   private volatile Set<Long> leaderless = Set.of();
@@ -70,13 +78,27 @@ final class OwnPulse {
     StoreStorage storage = store.core().store().ports().storage();
     condition = new JsonObject().put("notReady", notReady()).put("leaderless", leaderless.size())
         .put("broken", readings.loop().broken()).put("stalled", readings.engine().stall().ordinal())
-        .put("engineErrors", readings.engine().backgroundErrors())
+        .put("recentFailures", countRecentFailures()).put("engineErrors", readings.engine().backgroundErrors())
         .put("slowScripts", frontEnd.scripts().figures().slow())
         .put("busyPercent", Math.round(100 * readings.loop().busyShares().stream().reduce(0.0, Math::max)))
         .put("diskCapacity", storage.space().capacity()).put("diskAvailable", storage.space().available())
         .put("diskFull", Objects.requireNonNullElse(storage.room().lacking(), "")).put("slowScore", store.core().health().slowScore())
         .put("certificateExpiresAt", context.certificates().map(OwnPulse::firstExpiryMillis).orElse(0L));
     putCopies(store.leases(), frontEnd.replication());
+  }
+
+  /** The replies TRYAGAIN and UNKNOWN. CONFIG RESETSTAT lowers their total. */
+  private long countRecentFailures() {
+    Map<String, Long> errors = frontEnd.statistics().byErrorCode();
+    failureTotals.add(errors.getOrDefault("TRYAGAIN", 0L) + errors.getOrDefault("UNKNOWN", 0L));
+    if (failureTotals.size() > FAILURE_LOOKS + 1) failureTotals.remove();
+    return failureTotals.getLast() - Collections.min(failureTotals);
+  }
+
+  private JsonObject conditions() {
+    JsonObject all = new JsonObject();
+    store.core().store().conditions().present().forEach((each, detail) -> all.put(each.label(), detail));
+    return all;
   }
 
   private static long firstExpiryMillis(Certificates certificates) {
@@ -112,13 +134,13 @@ final class OwnPulse {
         .put("following", FollowPage.masters(replication)).put("replicas", new JsonArray(replicas));
   }
 
-  /** The counters and hot keys as of now, and the rest as of the last {@link #look}. */
+  /** The counters, conditions and hot keys as of now, and the rest as of the last {@link #look}. */
   JsonObject answer() {
     Statistics front = frontEnd.statistics();
     Durations latency = frontEnd.stageTimes().whole();
     JsonObject pulse = new JsonObject().mergeIn(condition).put("startedAt", startedAt)
         .put("nanos", store.loop().nanoTime()).put("clients", front.connectedClients()).put("hotKeys", hotKeys())
-        .put("accesses", ofSamplers(KeySampler::accesses));
+        .put("accesses", ofSamplers(KeySampler::accesses)).put("conditions", conditions());
     for (Rates.Counter counter : Rates.Counter.values()) {
       pulse.put(counter.field, switch (counter) {
         case COMMANDS -> JsonArray.of(front.commands());

@@ -27,6 +27,7 @@ final class MadeCluster {
   /** The pulses of the nodes that answer. */
   final SortedMap<Long, JsonObject> nodes = new TreeMap<>();
   final SortedMap<Long, NodeQuestions.Absence> missing = new TreeMap<>();
+  final SortedMap<Long, JsonObject> canaries = new TreeMap<>();
   final List<JsonObject> stores = new ArrayList<>();
   final List<JsonObject> regions = new ArrayList<>();
   final List<RegionRoute> routes = new ArrayList<>();
@@ -45,6 +46,7 @@ final class MadeCluster {
   MadeCluster(int regionCount) {
     for (long store = 1; store <= 3; store++) {
       nodes.put(store, JsonObject.of("lastBackupAt", NOW));
+      canaries.put(store, new CanaryReport(true, 0, 0).json());
       stores.add(JsonObject.of("store", store, "state", "serving", "address", "node" + store));
     }
     for (int i = 0; i < regionCount; i++) {
@@ -88,6 +90,7 @@ final class MadeCluster {
 
   void lose(long store) {
     nodes.remove(store);
+    canaries.remove(store);
     missing.put(store, NodeQuestions.Absence.NOT_CONNECTED);
   }
 
@@ -105,7 +108,7 @@ final class MadeCluster {
     pulse();
     List<PlacementCopy.Readings> told = new ArrayList<>();
     placement.all(told::add);
-    return ClusterSight.of(NOW, pulse, told.getFirst(),
+    return ClusterSight.of(NOW, pulse, new NodeQuestions.Answers(canaries, missing), told.getFirst(),
         new ClusterSight.Local(Map.of(1L, "node1", 2L, "node2", 3L, "node3"), routes, Set.of(), _ -> 0));
   }
 }

@@ -48,6 +48,7 @@ public final class RegionTraffic {
   public void ranFor(long nanos) { runNanos += nanos; }
 
   public void ran(RegionOperation operation, long written) {
+    if (operation instanceof CanaryWrite) return;
     if (operation.mode() == RegionOperation.Mode.READ) reads++;
     else writes++;
     writtenBytes += written;

@@ -301,6 +301,9 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   public void retain(RetentionLeases next) { throw onlyOnLoop(); }
 
   @Override
+  public void forceEntry() { throw onlyOnLoop(); }
+
+  @Override
   public Set<Long> copies(Waiter place, byte[] key, int wanted) { throw onlyOnLoop(); }
 
   private static IllegalStateException onlyOnLoop() {

@@ -624,6 +624,12 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     raiseGate(batch);
   }
 
+  @Override
+  public void forceEntry() {
+    batch.tellsTime = true;
+    raiseGate(batch);
+  }
+
   /** A backdated operation ends its batch: of what a later one overwrote in it there would be no version. */
   @Override
   public void writeAsOf(long commitTs) {
