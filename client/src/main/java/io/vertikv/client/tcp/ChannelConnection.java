@@ -52,6 +52,7 @@ public final class ChannelConnection {
       vertx.cancelTimer(timer);
       if (!confirmed.tryFail(why) && confirmed.future().succeeded()) lost.handle(why);
     });
+    connection.onLeave(connection::loseToCutOff);
     connection.stream().handler(this::received).send(NodeConnection.request(command)).onFailure(connection::lose);
     return confirmed.future();
   }
@@ -78,6 +79,8 @@ public final class ChannelConnection {
 
   /** Anything that arrives counts as the answer: the library may take a push for the reply, and pass the reply on as a push. */
   private void ping() {
+    // A node that is cut off answers PING, but gets no messages from the others.
+    nodes.checks().doubt(connection.node());
     if (unhandled >= UNHANDLED_MAX) pinged = false;
     else if (!pinged) {
       expectAnswer();

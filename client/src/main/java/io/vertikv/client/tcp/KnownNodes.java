@@ -8,15 +8,17 @@ import io.vertx.redis.client.RedisConnection;
 import io.vertx.redis.client.RedisOptions;
 import io.vertx.redis.client.Response;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
  * The nodes of a client: which one is next, which ones to avoid, and how to connect. A node that has failed is avoided until a
- * connection in the background succeeds, so that no call waits for it. Time is counted in the ticks of one timer, which costs a call
- * less than a timer of its own would.
+ * connection in the background succeeds, so that no call waits for it. One that is cut off from its cluster is avoided until it
+ * serves again; see {@link NodeChecks}. Time is counted in the ticks of one timer, which costs a call less than a timer of its own would.
  */
 public final class KnownNodes {
   private static final long TICK_MILLIS_MAX = 100;
@@ -28,7 +30,8 @@ public final class KnownNodes {
   private final long tickMillis;
   private final long timeoutTicks;
   private final long connectMillis;
-  private final boolean[] avoided;
+  private final boolean[] unreachable;
+  private final NodeChecks checks;
   private final Set<NodeConnection> open = new HashSet<>();
   private final List<Runnable> onTick = new ArrayList<>();
   private long ticks;
@@ -50,7 +53,8 @@ public final class KnownNodes {
     timeoutTicks = (timeoutMillis - 1) / tickMillis + 1;
     int socketMillis = options.net().getConnectTimeout();
     connectMillis = socketMillis == 0 ? timeoutMillis : Math.min(timeoutMillis, 2L * socketMillis);
-    avoided = new boolean[options.addresses().size()];
+    unreachable = new boolean[options.addresses().size()];
+    checks = new NodeChecks(this, unreachable.length);
     context.owner().setPeriodic(tickMillis, timer -> tick());
   }
 
@@ -58,7 +62,9 @@ public final class KnownNodes {
 
   TcpOptions options() { return options; }
 
-  int count() { return avoided.length; }
+  NodeChecks checks() { return checks; }
+
+  int count() { return unreachable.length; }
 
   String address(int node) { return options.addresses().get(node); }
 
@@ -68,6 +74,9 @@ public final class KnownNodes {
   long deadline() {
     return ticks + Math.min(timeoutTicks, Long.MAX_VALUE - ticks);
   }
+
+  /** The deadline that is so far away. */
+  long after(long millis) { return ticks + millis / tickMillis; }
 
   boolean isOver(long deadline) { return ticks > deadline; }
 
@@ -83,39 +92,53 @@ public final class KnownNodes {
   int next() {
     for (int i = 0; i < count(); i++) {
       turn = (turn + 1) % count();
-      if (!avoided[turn]) return turn;
+      if (!isAvoided(turn)) return turn;
     }
     turn = (turn + 1) % count();
     return turn;
   }
 
-  boolean isAvoided(int node) { return avoided[node]; }
+  /** All nodes in their order from this one on, the avoided ones last. */
+  List<Integer> preferred(int first) {
+    return IntStream.range(0, count()).mapToObj(i -> (first + i) % count())
+        .sorted(Comparator.comparing(this::isAvoided)).toList();
+  }
+
+  boolean isAvoided(int node) { return unreachable[node] || checks.isCutOff(node); }
+
+  /** Whether this node is avoided and some other is not. */
+  boolean hasBetter(int node) { return isAvoided(node) && !isAvoided(preferred(node).get(0)); }
+
+  /** The node has been found cut off. */
+  void leave(int node) {
+    for (NodeConnection connection : List.copyOf(open)) if (connection.node() == node) connection.leave();
+  }
 
   void avoid(int node) {
-    if (avoided[node]) return;
-    avoided[node] = true;
+    if (unreachable[node]) return;
+    unreachable[node] = true;
     probeLater(node);
   }
 
   private void probeLater(int node) {
     if (closed) return;
     context.owner().setTimer(PROBE_PAUSE_MILLIS, timer -> connect(node).onComplete(probe -> {
-      avoided[node] = false;
+      unreachable[node] = false;
       probe.close();
     }, failure -> probeLater(node)));
   }
 
   /** Connects to the first node that accepts. */
   Future<NodeConnection> connect() {
-    return connectFrom(next(), count());
+    return connectFirst(preferred(next()));
   }
 
-  private Future<NodeConnection> connectFrom(int node, int left) {
-    return connect(node).recover(failure -> {
+  private Future<NodeConnection> connectFirst(List<Integer> left) {
+    return connect(left.get(0)).recover(failure -> {
       if (((TcpFailure) failure).fate() == TcpFailure.Fate.REFUSED) return Future.failedFuture(failure);
-      return left == 1
+      return left.size() == 1
           ? Future.failedFuture(TcpFailure.noServer(failure.getCause()))
-          : connectFrom((node + 1) % count(), left - 1);
+          : connectFirst(left.subList(1, left.size()));
     });
   }
 

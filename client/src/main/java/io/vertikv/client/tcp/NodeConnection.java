@@ -36,8 +36,14 @@ final class NodeConnection {
   private static final int SENT_AT_ONCE_MAX = 4;
   /** The room for unanswered commands that vertx-redis-client is given. */
   static final int SENT_MAX = 2_048;
+  /** After so long, a call makes the client check its node. */
+  private static final long LATE_MILLIS = 1_000;
+  /** A node that is cut off gets this time to answer: its TRYAGAIN tells the caller more than the client's UNKNOWN. */
+  private static final long LEAVING_MILLIS = 6_000;
   /** How vertx-redis-client lists the errors of a batch. It drops a leading "ERR " of each. */
   private static final Pattern BATCH_ERROR = Pattern.compile("^ERR \\[(\\d+)] (.*)$", Pattern.MULTILINE);
+  /** Finds an error, also in such a list, that says that the node has reached no leader. */
+  static final Pattern UNAVAILABLE = Pattern.compile("^(ERR \\[\\d+] )?(TRYAGAIN|UNKNOWN) ", Pattern.MULTILINE);
   private static final Pattern CODED = Pattern.compile("^[A-Z]+( |$)");
 
   private static final class Call<T> {
@@ -46,6 +52,7 @@ final class NodeConnection {
     /** Makes the result from an error reply; null: the call fails with it. */
     final Function<String, T> onError;
     final long deadline;
+    long lateAfter;
 
     Call(Function<RedisConnection, Future<T>> send, Function<String, T> onError, long deadline) {
       this.send = send;
@@ -61,6 +68,9 @@ final class NodeConnection {
   private final Deque<Call<?>> held = new ArrayDeque<>();
   private final Deque<Call<?>> sent = new ArrayDeque<>();
   private Handler<TcpFailure> onEnd = why -> {};
+  private Runnable onLeave = () -> {};
+  private long closeAfter = Long.MAX_VALUE;
+  private boolean forChecks;
   private Throwable ended;
 
   NodeConnection(KnownNodes nodes, int node, Redis client, RedisConnection connection) {
@@ -78,6 +88,17 @@ final class NodeConnection {
   /** Is told when the connection ends, for whatever reason. */
   void onEnd(Handler<TcpFailure> handler) {
     onEnd = handler;
+  }
+
+  /** Runs when the node has been found cut off. */
+  void onLeave(Runnable task) {
+    onLeave = task;
+  }
+
+  /** Its errors and delays cause no further check. */
+  NodeConnection forChecks() {
+    forChecks = true;
+    return this;
   }
 
   /** For subscriptions, whose messages belong to no call. */
@@ -129,6 +150,7 @@ final class NodeConnection {
 
   private <T> void start(Call<T> call) {
     sent.add(call);
+    call.lateAfter = nodes.after(LATE_MILLIS);
     // A connection that ends fails its calls first, and says so afterwards: so a failure is judged in a later task.
     call.send.apply(connection).onComplete(result -> complete(call, result),
         failure -> nodes.context().runOnContext(later -> failed(call, failure)));
@@ -145,6 +167,7 @@ final class NodeConnection {
     boolean reply = failure instanceof Response response && response.type() == ResponseType.ERROR;
     // Any other failure on an open connection is the library's refusal to send, for a wrong number of arguments.
     String text = reply ? textOf(failure.getMessage()) : "ERR wrong number of arguments for this command";
+    if (reply && !forChecks && UNAVAILABLE.matcher(text).find()) nodes.checks().failed(node);
     if (call.onError == null) {
       sent.remove(call);
       call.promise.fail(TcpFailure.refused(text));
@@ -165,10 +188,36 @@ final class NodeConnection {
   void expire() {
     Call<?> oldest = sent.peek();
     if (oldest != null && nodes.isOver(oldest.deadline)) timeOut();
+    else if (nodes.isOver(closeAfter)) endLeaving();
+    else if (oldest != null && !forChecks && nodes.isOver(oldest.lateAfter)) nodes.checks().doubt(node);
   }
+
+  /** The node has been found cut off: this connection ends in a while, unless the node recovers. */
+  void leave() {
+    closeAfter = nodes.after(LEAVING_MILLIS);
+    onLeave.run();
+  }
+
+  private void endLeaving() {
+    closeAfter = Long.MAX_VALUE;
+    if (nodes.hasBetter(node)) loseToCutOff();
+  }
+
+  void loseToCutOff() { lose(cutOff()); }
+
+  /** Fails the calls that have not been sent, for another node to take them. Only where calls do not depend on each other. */
+  void returnHeld() {
+    List<Call<?>> notSent = List.copyOf(held);
+    held.clear();
+    TcpFailure nothingDone = TcpFailure.notSent(nodes.address(node), cutOff());
+    notSent.forEach(call -> call.promise.fail(nothingDone));
+  }
+
+  private static IOException cutOff() { return new IOException("The node is cut off from its cluster."); }
 
   void timeOut() {
     nodes.avoid(node);
+    if (!forChecks) nodes.checks().failed(node);
     lose(new TimeoutException("The time for an answer is over."));
   }
 

@@ -39,7 +39,7 @@ public final class SessionPool {
     if (nodes.isClosed()) return Future.failedFuture(TcpFailure.closed());
     while (!idle.isEmpty()) {
       Lease lease = idle.removeFirst();
-      if (nodes.isAvoided(lease.connection().node()) && nodes.count() > 1) lease.connection().close();
+      if (nodes.hasBetter(lease.connection().node())) lease.connection().close();
       else return Future.succeededFuture(lease);
     }
     if (hasRoom()) return connect();
@@ -76,7 +76,8 @@ public final class SessionPool {
 
   void release(Lease lease) {
     if (!lease.connection().isOpen()) return;
-    if (waiters.isEmpty()) idle.addFirst(lease);
+    if (nodes.hasBetter(lease.connection().node())) lease.connection().close();
+    else if (waiters.isEmpty()) idle.addFirst(lease);
     else waiters.remove().promise().complete(lease);
   }
 

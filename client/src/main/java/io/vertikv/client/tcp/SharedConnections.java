@@ -54,15 +54,14 @@ public final class SharedConnections {
 
   /** The next node that is not avoided, or else simply the next. */
   private int after(int node) {
-    for (int i = 1; i < nodes.count(); i++)
-      if (!nodes.isAvoided((node + i) % nodes.count())) return (node + i) % nodes.count();
-    return (node + 1) % nodes.count();
+    return nodes.preferred(node + 1).stream().filter(other -> other != node).findFirst().orElse(node);
   }
 
   private Future<NodeConnection> connection(int node) {
     Future<NodeConnection> known = connections.get(node);
     if (known == null || known.failed() || known.succeeded() && !known.result().isOpen())
-      connections.set(node, nodes.connect(node));
+      connections.set(node, nodes.connect(node)
+          .onSuccess(opened -> opened.onLeave(onlyReads ? opened::loseToCutOff : opened::returnHeld)));
     return connections.get(node);
   }
 }
