@@ -26,7 +26,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -43,7 +42,6 @@ class ReplicaNumberTest {
   private static final int KEYS = 64;
   /** ctl takes a password only from the environment. */
   private static final Shape SHAPE = Shape.PRODUCTION.withoutPassword();
-  private static final Pattern LEADER_MOVES = Pattern.compile(" says: .*(leader|TRANSFERRING|did not answer)");
 
   @TempDir
   private Path folder;
@@ -120,17 +118,7 @@ class ReplicaNumberTest {
     }
   }
 
-  /** Placement's leader follows that of the first region, and ctl does not repeat a change refused meanwhile. */
-  private static String ctl(TestNode node, String... words) throws Exception {
-    String[] said = {""};
-    await("a placement leader", () -> {
-      said[0] = ctlOnce(node, words);
-      return !LEADER_MOVES.matcher(said[0]).find();
-    });
-    return said[0];
-  }
-
-  private static String ctlOnce(TestNode node, String... words) {
+  private static String ctl(TestNode node, String... words) {
     StringWriter said = new StringWriter();
     PrintWriter to = new PrintWriter(said, true);
     new CommandLine(new CtlCommand()).setOut(to).setErr(to)

@@ -15,6 +15,7 @@ import javax.net.ssl.SSLContext;
 /** The admin port of a node. Blocks. */
 final class AdminClient {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration CHANGE_PATIENCE = Duration.ofSeconds(30);
   private static final int OK = 200;
   /** No placement leader is known just now. */
   private static final int UNAVAILABLE = 503;
@@ -76,8 +77,18 @@ final class AdminClient {
     return askUntilLed(request("/placement/" + page).GET().build());
   }
 
+  /**
+   * Repeats the change while the placement leader moves. Each change sets or removes something, so a second one does no harm; but a removal
+   * that the old leader has made without confirming it is refused by the new one.
+   */
   JsonObject changePlacement(String page) throws InterruptedException {
-    return ask(request("/placement/" + page).POST(HttpRequest.BodyPublishers.noBody()).build());
+    HttpRequest request = request("/placement/" + page).POST(HttpRequest.BodyPublishers.noBody()).build();
+    HttpResponse<String> first = send(request);
+    if (first.statusCode() != UNAVAILABLE) return read(first);
+    HttpResponse<String> last = sendUntilLed(request, CHANGE_PATIENCE);
+    if (last.statusCode() == OK) return read(last);
+    throw new CtlFailed(address + " says: " + said(last) + ". An earlier attempt, which no placement leader confirmed, "
+        + "may have made the change");
   }
 
   /** For what may be asked for twice. */
@@ -106,13 +117,17 @@ final class AdminClient {
   private JsonObject ask(HttpRequest request) throws InterruptedException { return read(send(request)); }
 
   private JsonObject askUntilLed(HttpRequest request) throws InterruptedException {
+    return read(sendUntilLed(request, PATIENCE));
+  }
+
+  private HttpResponse<String> sendUntilLed(HttpRequest request, Duration patience) throws InterruptedException {
     long beganNanos = System.nanoTime();
     HttpResponse<String> response = send(request);
-    while (response.statusCode() == UNAVAILABLE && System.nanoTime() - beganNanos < PATIENCE.toNanos()) {
+    while (response.statusCode() == UNAVAILABLE && System.nanoTime() - beganNanos < patience.toNanos()) {
       Thread.sleep(PAUSE_MILLIS);
       response = send(request);
     }
-    return read(response);
+    return response;
   }
 
   private HttpResponse<String> send(HttpRequest request) throws InterruptedException {
