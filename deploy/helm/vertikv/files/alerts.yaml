@@ -56,6 +56,80 @@ groups:
           summary: "{{ $labels.instance }} has no label vertikv_cluster, so some alerts miss it and the dashboards do not show it."
           action: Add the label to its scrape target (docs/monitoring.md).
 
+  # See "Sick nodes, links and clocks" in docs/failures.md.
+  - name: vertikv-health
+    rules:
+      - alert: VertikvWritesDoNotCommit
+        expr: vertikv_canary_wait_seconds > 10
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has not committed a test write for {{ $value | humanizeDuration }}."
+          action: Open the console, which names the region. Check the disks and the network of its replicas and of the placement leader.
+      - alert: VertikvDiskStalled
+        expr: vertikv_store_condition{condition="disk-stalled"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "A write or sync of the Raft log on {{ $labels.instance }} does not return."
+          action: Check the disk and the kernel's log. Do not restart another node meanwhile.
+      - alert: VertikvLoopStalled
+        expr: vertikv_store_condition{condition="loop-stalled"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "An event loop of {{ $labels.instance }} runs no tasks."
+          action: Read the log for the stack trace of the blocked thread, and restart the node.
+      - alert: VertikvNoTimestamps
+        expr: vertikv_store_condition{condition="no-timestamps"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} gets no timestamps, so it cannot commit writes."
+          action: Find the placement leader with `vertikv ctl members`, and check that node and the network to it.
+      - alert: VertikvStoreSlow
+        expr: vertikv_store_condition{condition="slow"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is much slower than the other nodes, which take over its leaders."
+          action: Check its disk, its CPU limit and other programs on its machine.
+      - alert: VertikvClockOffset
+        expr: vertikv_store_condition{condition="clock-offset"} == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The clock of {{ $labels.instance }} differs from the cluster's time, and is not used."
+          action: Repair the time synchronization of its machine. The console shows the difference.
+      - alert: VertikvLinkDown
+        expr: vertikv_store_condition{condition="link-down"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot reach another node directly, so a third one relays its requests."
+          action: The console names the other node. Check the routes and firewalls between the two.
+      - alert: VertikvFarFromPlacement
+        expr: vertikv_store_condition{condition="far-from-placement"} == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is far from the placement leader, and each of its writes waits for that round trip."
+          action: Check the network, or keep the leaders in one zone with a placement rule (docs/placement.md).
+      - alert: VertikvReplicasDiffer
+        expr: vertikv_store_condition{condition="replicas-differ"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The replicas of a region that {{ $labels.instance }} leads have different contents."
+          action: Run `vertikv ctl check`, and check the disk and memory of the store that it names. Keep your backups.
+      - alert: VertikvDataRolledBack
+        expr: vertikv_store_condition{condition="data-rolled-back"} == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} lacks writes that it had acknowledged."
+          action: Find out whether its folder was restored from a copy, or its disk ignores syncs. Do not restart another node until its replicas are rebuilt.
+
   - name: vertikv-replication
     rules:
       # Placement reports this, so it also fires for a node that is no scrape target any more.

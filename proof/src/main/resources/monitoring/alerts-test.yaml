@@ -383,6 +383,96 @@ tests:
         eval_time: 2m
         exp_samples: [{labels: '{alertname="VertikvFollowLosses",vertikv_cluster="sick"}', value: 1}]
 
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_canary_wait_seconds{vertikv_cluster="sick"}', values: 30+60x5}
+      - {series: 'vertikv_canary_wait_seconds{vertikv_cluster="well"}', values: 0 30 2 2 0}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="VertikvWritesDoNotCommit",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_store_condition{vertikv_cluster="sick",condition="disk-stalled"}', values: 1+0x3}
+      - {series: 'vertikv_store_condition{vertikv_cluster="well",condition="disk-stalled"}', values: 1+0x0 0 0 0}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="VertikvDiskStalled",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_store_condition{vertikv_cluster="sick",condition="loop-stalled"}', values: 1+0x3}
+      - {series: 'vertikv_store_condition{vertikv_cluster="well",condition="loop-stalled"}', values: 1+0x0 0 0 0}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="VertikvLoopStalled",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_store_condition{vertikv_cluster="sick",condition="no-timestamps"}', values: 1+0x3}
+      - {series: 'vertikv_store_condition{vertikv_cluster="well",condition="no-timestamps"}', values: 1+0x0 0 0 0}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="VertikvNoTimestamps",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_store_condition{vertikv_cluster="sick",condition="slow"}', values: 1+0x7}
+      - {series: 'vertikv_store_condition{vertikv_cluster="well",condition="slow"}', values: 1+0x4 0 0 0}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 7m
+        exp_samples: [{labels: '{alertname="VertikvStoreSlow",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_store_condition{vertikv_cluster="sick",condition="clock-offset"}', values: 1+0x3}
+      - {series: 'vertikv_store_condition{vertikv_cluster="well",condition="clock-offset"}', values: 1+0x0 0 0 0}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="VertikvClockOffset",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_store_condition{vertikv_cluster="sick",condition="link-down"}', values: 1+0x7}
+      - {series: 'vertikv_store_condition{vertikv_cluster="well",condition="link-down"}', values: 1+0x4 0 0 0}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 7m
+        exp_samples: [{labels: '{alertname="VertikvLinkDown",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_store_condition{vertikv_cluster="sick",condition="far-from-placement"}', values: 1+0x17}
+      - {series: 'vertikv_store_condition{vertikv_cluster="well",condition="far-from-placement"}', values: 1+0x14 0 0 0}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 17m
+        exp_samples: [{labels: '{alertname="VertikvFarFromPlacement",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_store_condition{vertikv_cluster="sick",condition="replicas-differ"}', values: 1+0x3}
+      - {series: 'vertikv_store_condition{vertikv_cluster="well",condition="replicas-differ"}', values: 1+0x0 0 0 0}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="VertikvReplicasDiffer",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_store_condition{vertikv_cluster="sick",condition="data-rolled-back"}', values: 1+0x3}
+      - {series: 'vertikv_store_condition{vertikv_cluster="well",condition="data-rolled-back"}', values: 1+0x0 0 0 0}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="VertikvDataRolledBack",vertikv_cluster="sick"}', value: 1}]
+
   # A slow rolling restart under load. Each node is away for three minutes and catches up for five, and some replica always lags.
   - interval: 1m
     input_series:

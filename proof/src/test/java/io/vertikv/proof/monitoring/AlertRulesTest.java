@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.run.Installed;
 import io.vertikv.proof.run.PeerProgram;
+import io.vertikv.store.health.StoreCondition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,6 +39,14 @@ class AlertRulesTest {
   void everyAlertHasAUnitTest() throws IOException {
     String tests = MonitoringFiles.ruleTests();
     assertEquals(List.of(), files.alerts().stream().filter(name -> !tests.contains('"' + name + '"')).toList());
+  }
+
+  @Test
+  void everyConditionOfAStoreHasAnAlertThatNamesTheNode() throws IOException {
+    for (StoreCondition condition : StoreCondition.values())
+      assertTrue(rules().stream().anyMatch(
+          rule -> rule.contains("condition=\"" + condition.label() + '"') && rule.contains("$labels.instance")),
+          condition.label());
   }
 
   @Test

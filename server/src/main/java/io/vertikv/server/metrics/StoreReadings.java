@@ -21,7 +21,7 @@ public record StoreReadings(OfLoop loop, RegionMeters region, EngineStats engine
     long logLiveBytes, Durations syncs, long garbageForgotten, MergeCounters merges, RpcCounters wire,
     TransactionCounters transactions, long safePointLagMillis, HistoryDemands.Readings history,
     ClusterVersion version, long id, OfDisk disk,
-    Optional<PlacementReadings> placement, Set<StoreCondition> conditions) {
+    Optional<PlacementReadings> placement, Set<StoreCondition> conditions, HealthReadings health) {
 
   /**
    * The file system of the data folder.

@@ -7,6 +7,7 @@ import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.core.NodePorts;
 import io.vertikv.server.core.StoreLoop;
 import io.vertikv.server.core.StoreReplicas;
+import io.vertikv.server.metrics.HealthReadings;
 import io.vertikv.server.metrics.PlacementReadings;
 import io.vertikv.server.metrics.StoreReadings;
 import io.vertikv.store.group.GroupSnapshots;
@@ -54,6 +55,7 @@ final class StoreGauges {
   private final Map<Loop, Part> parts = new ConcurrentHashMap<>();
   private volatile OfHome ofHome;
   private volatile Optional<PlacementReadings> placement = Optional.empty();
+  private volatile HealthReadings health;
   private long leaderHeardNanos;
   private boolean leaderHeard;
 
@@ -81,6 +83,8 @@ final class StoreGauges {
   /** Empty unless this store leads the placement group. */
   Optional<PlacementReadings> placement() { return placement; }
 
+  HealthReadings health() { return health; }
+
   ServerFacts.Replication replication() {
     Part all = sum();
     if (all.regions == 0) return new ServerFacts.Replication(store, 0, 0, 0, 0, 0, 0, -1);
@@ -104,6 +108,7 @@ final class StoreGauges {
     long leader = first == null ? 0 : replicas.leaderOf(first.id());
     ofHome = new OfHome(ofGroup("placement", core.placementPeer().group(), snapshots), replicas.leaderlessCount(),
         leader, leaderAge(leader));
+    health = HealthReadings.of(store, core.probes(), loop.nanoTime());
     placement = core.placement().host().overview().map(PlacementReadings::of);
   }
 
