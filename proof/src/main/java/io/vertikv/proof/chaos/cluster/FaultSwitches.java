@@ -32,7 +32,7 @@ public final class FaultSwitches {
 
   /** Put before a command, these words run it with the library, under the same process id. */
   List<String> commandPrefix() {
-    return List.of("env", "LD_PRELOAD=" + library.file(), "VERTIKV_FAULTS=" + file);
+    return List.of("env", "LD_PRELOAD=" + library.file(), "FAULT_SWITCHES=" + file);
   }
 
   /** Each sync takes so much longer. 0 ends the fault, also for syncs that are waiting. */

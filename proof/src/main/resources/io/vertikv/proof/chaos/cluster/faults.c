@@ -1,6 +1,6 @@
 /*
  * Preloaded into a node by FaultLibrary: delays its syncs and shifts its wall clock. The trial switches both while the
- * node runs, through the file that VERTIKV_FAULTS names. Monotonic clocks are left alone.
+ * node runs, through the file that FAULT_SWITCHES names. Monotonic clocks are left alone.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -35,11 +35,11 @@ __attribute__((constructor)) static void load(void) {
   /* Where glibc has two versions, dlsym may return the obsolete one. */
   real_cond_timedwait = dlvsym(RTLD_NEXT, "pthread_cond_timedwait", "GLIBC_2.3.2");
   if (!real_cond_timedwait) real_cond_timedwait = dlsym(RTLD_NEXT, "pthread_cond_timedwait");
-  const char *path = getenv("VERTIKV_FAULTS");
+  const char *path = getenv("FAULT_SWITCHES");
   int file = path ? open(path, O_RDONLY) : -1;
   void *mapped = file < 0 ? MAP_FAILED : mmap(NULL, sizeof no_faults, PROT_READ, MAP_SHARED, file, 0);
   if (mapped == MAP_FAILED) {
-    perror("the file in VERTIKV_FAULTS cannot be mapped");
+    perror("the file in FAULT_SWITCHES cannot be mapped");
     _exit(1);
   }
   close(file);
