@@ -63,6 +63,7 @@ public final class Coordinator implements CrossRegionExecutor {
   private final long patienceNanos;
   private final StepBatcher steps;
   private final Contention contention;
+  private final SnapshotDeadlines snapshots;
   private final PrewriteGroups groups = new PrewriteGroups(this);
   private final ReadMarks marks = new ReadMarks();
   private final TransactionResolver settlement;
@@ -87,6 +88,7 @@ public final class Coordinator implements CrossRegionExecutor {
     this.counters = counters;
     this.steps = new StepBatcher(loop, environment.regions, environment.routes);
     this.contention = new Contention(loop);
+    this.snapshots = new SnapshotDeadlines(loop, patienceNanos);
     this.settlement = new TransactionResolver(steps, false);
     this.settlementForOthers = new TransactionResolver(steps, true);
   }
@@ -180,9 +182,11 @@ public final class Coordinator implements CrossRegionExecutor {
    *
    * @param moment a timestamp; 0 or less: so many milliseconds ago
    * @param told   once, on the loop; null: that moment is in the future
+   * @param failed is called instead if there is no timestamp in time
    */
-  void snapshot(HistoryScope scope, long moment, Consumer<ReadTimestamps.Snapshot> told) {
-    environment.reads.take(this, scope, moment, told);
+  void snapshot(HistoryScope scope, long moment, Consumer<ReadTimestamps.Snapshot> told,
+      Consumer<RegionFailure> failed) {
+    snapshots.await(taken -> environment.reads.take(this, scope, moment, taken), told, failed);
   }
 
   /** Transactions may delete ranges in all regions that they have closed. */

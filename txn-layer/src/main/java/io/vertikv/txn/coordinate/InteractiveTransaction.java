@@ -70,21 +70,21 @@ final class InteractiveTransaction implements OpenTransaction {
   public void lockOnly(Predicate<byte[]> units) { lockable = units; }
 
   @Override
-  public void readAsOf(HistoryScope scope, long moment, LongConsumer told) {
+  public void readAsOf(HistoryScope scope, long moment, LongConsumer told, Consumer<RegionFailure> failed) {
     home.snapshot(scope, moment, taken -> {
       snapshot = taken;
       if (taken != null) tx.readAsOf(taken.ts());
       told.accept(taken == null ? 0 : taken.ts());
-    });
+    }, failed);
   }
 
   @Override
   public boolean onlyRawKeys() { return snapshot != null && snapshot.scope() == HistoryScope.RAW; }
 
   @Override
-  public void isolateOnSnapshot(HistoryScope scope, LongConsumer told) {
+  public void isolateOnSnapshot(HistoryScope scope, LongConsumer told, Consumer<RegionFailure> failed) {
     tx.writeOnSnapshot();
-    readAsOf(scope, 0, told);
+    readAsOf(scope, 0, told, failed);
   }
 
   @Override

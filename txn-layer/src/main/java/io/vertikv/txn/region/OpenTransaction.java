@@ -30,14 +30,15 @@ public interface OpenTransaction extends RegionGateway {
    * @param scope  the keys whose history the stores are asked to keep until it ends
    * @param moment a timestamp; 0 or less: so many milliseconds ago
    * @param told   its timestamp, once; 0: it has not come yet, and the transaction is of no use
+   * @param failed is called instead if the cluster gives no timestamp in time
    */
-  void readAsOf(HistoryScope scope, long moment, LongConsumer told);
+  void readAsOf(HistoryScope scope, long moment, LongConsumer told, Consumer<RegionFailure> failed);
 
   /**
    * Before anything is submitted: snapshot isolation. It reads as after {@link #readAsOf} of this moment, and may write. The commit checks only
    * that no other client has written, since then, what it has written or locked.
    */
-  void isolateOnSnapshot(HistoryScope scope, LongConsumer told);
+  void isolateOnSnapshot(HistoryScope scope, LongConsumer told, Consumer<RegionFailure> failed);
 
   /** Returns to a state of the transaction. Its reads and locks since then stay, because the client has seen their results. */
   interface Savepoint {

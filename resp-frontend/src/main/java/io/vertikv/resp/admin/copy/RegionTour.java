@@ -109,7 +109,7 @@ final class RegionTour {
       }
       reading.rollBack();
       then.accept(told);
-    });
+    }, failure -> reply(RespReply.error(Errors.text(failure))));
   }
 
   void first(RegionTask task) { one(FIRST, 0, task); }

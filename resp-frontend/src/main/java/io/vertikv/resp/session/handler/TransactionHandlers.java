@@ -20,11 +20,12 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.OpenTransaction;
+import io.vertikv.txn.region.RegionFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /** MULTI, EXEC, DISCARD, WATCH, UNWATCH; BEGIN, LOCK, SAVEPOINT, RELEASE, COMMIT, ROLLBACK. */
@@ -87,14 +88,14 @@ public final class TransactionHandlers {
     if (moment < -AGO_MILLIS_MAX) throw TOO_LONG_AGO;
     // AT 0 is how tools read the cluster's clock, which must not make writes slower.
     HistoryScope scope = !at ? scope(args) : moment == 0 ? HistoryScope.NONE : HistoryScope.ALL;
-    return beginAtSnapshot(session, (begun, told) -> begun.readAsOf(scope, moment, told));
+    return beginAtSnapshot(session, (begun, told, failed) -> begun.readAsOf(scope, moment, told, failed));
   }
 
   private static RespReply beginIsolated(Session session, HistoryScope scope) {
     if (!session.frontEnd().supports(Feature.RANGE_TRANSACTIONS)) throw Errors.UNKNOWN_TO_SOME;
-    return beginAtSnapshot(session, (begun, told) -> {
+    return beginAtSnapshot(session, (begun, told, failed) -> {
       begun.lockOnly(session.login()::mayLock);
-      begun.isolateOnSnapshot(scope, told);
+      begun.isolateOnSnapshot(scope, told, failed);
     });
   }
 
@@ -105,19 +106,21 @@ public final class TransactionHandlers {
     throw CommandError.SYNTAX;
   }
 
-  /**
-   * Answers the snapshot's timestamp, by which other clients may read the same state.
-   *
-   * @param take takes the transaction's snapshot and tells its timestamp, or 0 if that is in the future
-   */
-  private static RespReply beginAtSnapshot(Session session, BiConsumer<OpenTransaction, LongConsumer> take) {
+  /** Takes a transaction's snapshot; see {@link OpenTransaction#readAsOf}. */
+  private interface SnapshotStart {
+
+    void take(OpenTransaction begun, LongConsumer told, Consumer<RegionFailure> failed);
+  }
+
+  /** Answers the snapshot's timestamp, by which other clients may read the same state. */
+  private static RespReply beginAtSnapshot(Session session, SnapshotStart start) {
     ReplyPromise answer = session.later();
     session.whenAnswered(() -> {
       OpenTransaction begun = session.frontLoop().begin();
-      take.accept(begun, ts -> {
+      start.take(begun, ts -> {
         if (ts != 0) session.open(begun);
         answer.reply(ts != 0 ? RespReply.integer(ts) : RespReply.error(NOT_YET));
-      });
+      }, failure -> answer.reply(RespReply.error(Errors.text(failure))));
     });
     return SessionCommand.LATER;
   }

@@ -92,6 +92,8 @@ final class StreamedReply {
       snapshot = begun;
       if (ended) begun.rollBack();
       else nextPage();
+    }, failure -> {
+      if (!ended) fail(Errors.text(failure));
     });
   }
 
