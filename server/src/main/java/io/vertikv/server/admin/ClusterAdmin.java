@@ -68,9 +68,14 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
 
   private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /** What is known of the stores. */
+  /**
+   * What is known of the stores.
+   *
+   * @param reaches over a direct link, as Raft needs
+   * @param canAsk directly or through a relay
+   */
   public record Stores(String cluster, long clusterId, long self, Supplier<Map<Long, StoreAddress>> addresses,
-      LongPredicate reaches) {}
+      LongPredicate reaches, LongPredicate canAsk) {}
 
   private final Loop loop;
   private final Transport transport;
@@ -90,7 +95,7 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
     this.stores = stores;
     this.groups = groups;
     questions = new NodeQuestions(loop, transport, new NodeQuestions.Peers(stores.self,
-        () -> stores.addresses.get().keySet(), stores.reaches, understandsQuestions));
+        () -> stores.addresses.get().keySet(), stores.canAsk, understandsQuestions));
     local = new LocalGroups(loop, groups);
     replicas = new ReplicaProgress(questions, local);
   }
@@ -100,7 +105,7 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
     StoreMembership member = core.store().ports().member();
     StoreLinks links = core.store().ports().links();
     Stores stores = new Stores(member.cluster(), member.identity().cluster(), member.store(), member.addresses(),
-        links::canAsk);
+        links::reaches, links::canAsk);
     ClusterAdmin admin = new ClusterAdmin(links.home(), links.transport(links.home()), stores,
         core.placement().client(), () -> groupsOf(core), store -> understandsQuestions(core.store().ports(), store));
     core.store().handle(RequestKind.ADMIN, admin);

@@ -87,7 +87,7 @@ public final class NodeCore {
 
   private void serveRelays(StoreLinks direct) {
     store.handle(RequestKind.RELAY, new RelayServer(direct.home(), direct.transport(direct.home())));
-    LongConsumer gone = origin -> loops.onEach(loop -> loop.dispatcher().disconnected(origin));
+    LongConsumer gone = origin -> loops.onEach(loop -> loop.dispatcher().relayLost(origin));
     for (StoreLoop each : loops.all()) each.handle(RequestKind.RELAYED, new RelayTarget(each.dispatcher(), gone));
   }
 

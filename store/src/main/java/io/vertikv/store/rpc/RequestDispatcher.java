@@ -56,6 +56,13 @@ public final class RequestDispatcher {
     handlers.values().forEach(handler -> handler.disconnected(store));
   }
 
+  /** The way from the store through a relay has broken, which says nothing about the direct link. */
+  public void relayLost(long store) {
+    handlers.forEach((kind, handler) -> {
+      if (kind.isRelayable()) handler.disconnected(store);
+    });
+  }
+
   /** What nobody here knows stays without an answer. */
   public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
     RequestHandler handler = handlers.get(RequestKind.of(payload));

@@ -44,6 +44,14 @@ public enum RequestKind {
 
   public int code() { return code; }
 
+  /**
+   * Whether it may go through a third store. Probes measure direct links, a snapshot is useless without Raft messages, and an
+   * envelope would make a second hop.
+   */
+  public boolean isRelayable() {
+    return this != PROBE && this != SNAPSHOT && this != RELAY && this != RELAYED;
+  }
+
   /** Null: none that this version knows. */
   public static RequestKind of(byte[] payload) {
     if (payload.length == 0) return null;

@@ -607,6 +607,16 @@ public enum Mutation {
   },
   /** A node neither hears of stored directives nor reads them unasked. */
   STORED_CONFIG_NOT_SHARED(STORED_CONFIG),
+  /** A relay reports a request that it has forwarded, and whose answer is lost, as not sent. Request ids would hide that. */
+  RELAY_DENIES_SENDING(SimFeature.CUT_LINKS, MESSAGE_LOSS, COUNTERS) {
+    @Override
+    public RouteConfig route(RouteConfig config) { return config.withRequestIds(false); }
+
+    @Override
+    public RequestDispatcher.RequestHandler relayHandler(RequestDispatcher.RequestHandler handler) {
+      return RelaySabotage.denyingThatItSent(handler);
+    }
+  },
   /** A restart forgets up to where requests were forgotten. */
   FLOORS_FORGOTTEN(Focus.FORGETTING) {
     @Override
@@ -662,6 +672,8 @@ public enum Mutation {
   public ReadTimestamps.Rounds historyRounds(ReadTimestamps.Rounds rounds) { return rounds; }
 
   public RequestDispatcher.RequestHandler historyHandler(RequestDispatcher.RequestHandler handler) { return handler; }
+
+  public RequestDispatcher.RequestHandler relayHandler(RequestDispatcher.RequestHandler handler) { return handler; }
 
   /** As a front end knows it. */
   public CommandSpec command(CommandSpec command) {

@@ -100,6 +100,7 @@ final class SimProbe implements CoreProbe {
     if (cluster.programs().earlier(store.id()) && kind == RequestKind.PLACEMENT)
       return SimPrograms.withoutNames(store.id(), handler);
     if (kind == RequestKind.CONFIG && mutation == Mutation.STORED_CONFIG_NOT_SHARED) return (_, _, _) -> {};
+    if (kind == RequestKind.RELAY) return mutation.relayHandler(handler);
     if (kind == RequestKind.HISTORY) return mutation.historyHandler(handler);
     return kind == RequestKind.TIMESTAMPS ? cluster.timestamps().watch(store.id(), handler) : handler;
   }

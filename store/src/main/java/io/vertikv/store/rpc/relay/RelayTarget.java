@@ -27,7 +27,7 @@ public final class RelayTarget implements RequestDispatcher.RequestHandler {
   /** By relay: the origins whose requests it has brought. */
   private final Map<Long, Set<Long>> origins = new HashMap<>();
 
-  /** @param gone tells the handlers of all loops that an origin is disconnected */
+  /** @param gone calls {@link RequestDispatcher#relayLost} on all loops */
   public RelayTarget(RequestDispatcher handlers, LongConsumer gone) {
     this.handlers = handlers;
     this.gone = gone;
@@ -61,6 +61,6 @@ public final class RelayTarget implements RequestDispatcher.RequestHandler {
   @Override
   public void disconnected(long relay) {
     Set<Long> lost = origins.remove(relay);
-    if (lost != null) lost.forEach(handlers::disconnected);
+    if (lost != null) lost.forEach(handlers::relayLost);
   }
 }

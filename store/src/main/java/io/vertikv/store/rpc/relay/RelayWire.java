@@ -39,11 +39,9 @@ final class RelayWire {
 
   private RelayWire() {}
 
-  /** Probes measure direct links, a snapshot is useless without Raft messages, and an envelope would make a second hop. */
   static boolean isRelayable(byte[] request) {
     RequestKind kind = RequestKind.of(request);
-    return request.length <= PAYLOAD_BYTES_MAX && kind != RequestKind.PROBE && kind != RequestKind.SNAPSHOT
-        && kind != RequestKind.RELAY && kind != RequestKind.RELAYED;
+    return request.length <= PAYLOAD_BYTES_MAX && (kind == null || kind.isRelayable());
   }
 
   static byte[] forward(long target, int timeoutMillis, byte[] request) {
