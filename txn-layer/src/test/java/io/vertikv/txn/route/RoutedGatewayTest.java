@@ -66,6 +66,19 @@ class RoutedGatewayTest {
   }
 
   @Test
+  void aReplicaThatIsCutOffFromItsLeaderNamesItAtOnce() {
+    RouteCluster cluster = RouteCluster.ledBy(2);
+    cluster.leadSecretly(3);
+    cluster.views.get(2L).is(0);
+    cluster.views.get(2L).relayed(3);
+    cluster.replica(2).held = true;
+    Note[] notes = writes("a", "b");
+    cluster.run(notes);
+    assertEquals("a at 3 after 0", notes[0].result);
+    assertEquals("b at 3 after 1", notes[1].result);
+  }
+
+  @Test
   void leadershipMayComeHomeAndLeaveAgain() {
     RouteCluster cluster = RouteCluster.ledBy(2);
     cluster.leadSecretly(1);

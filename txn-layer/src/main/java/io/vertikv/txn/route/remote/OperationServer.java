@@ -86,6 +86,12 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
       tell(answer, OperationResponse.failed(elsewhere()));
       return;
     }
+    // A replica that is cut off from its leader would keep the operation for as long as it waits for one.
+    if (replica.leader().isRelayed()) {
+      order.refuse(ask.attempt());
+      tell(answer, OperationResponse.failed(elsewhere()));
+      return;
+    }
     RegionFailure refused = refused(bytes, ActionOperation.isNext(ask.operation()));
     if (refused != null) {
       refuse(ask, refused, answer);
