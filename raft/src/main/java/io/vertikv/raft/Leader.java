@@ -143,6 +143,8 @@ final class Leader implements Role {
     return true;
   }
 
+  boolean isTransferring() { return transfer != null; }
+
   boolean isLeaseValid(long now) { return hasCommittedInTerm() && transfer == null && lease.isValid(now, quorum); }
 
   boolean hasCommittedInTerm() { return log.commitIndex() >= openingIndex; }

@@ -138,6 +138,11 @@ public final class RaftNode {
     return transitions.role() instanceof Leader leader && leader.transferTo(target);
   }
 
+  /** Whether this node leads, and has begun a transfer that it has not given up. */
+  public boolean isTransferring() {
+    return transitions.role() instanceof Leader leader && leader.isTransferring();
+  }
+
   /**
    * Elect now rather than after the timeout, for a host that knows that the leader is gone. A promise to that leader
    * is still kept, so this takes effect at once or, drawn by chance, within half an election timeout after the promise

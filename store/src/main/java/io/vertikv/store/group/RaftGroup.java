@@ -309,6 +309,11 @@ public final class RaftGroup implements AckTarget {
     return begun;
   }
 
+  /** See {@link RaftNode#isTransferring}. */
+  public boolean isTransferring() {
+    return node.isTransferring();
+  }
+
   /** See {@link RaftNode#resign}. */
   public void resign() {
     stir();

@@ -302,7 +302,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   }
 
   /**
-   * Hands leadership to a voter: the intake stops until it has gone there, or for {@link RegionConfig#HANDOVER_NANOS_MAX}.
+   * Hands leadership to a voter: the intake stops until it has gone there or Raft has given up, at most for {@link RegionConfig#HANDOVER_NANOS_MAX}.
    * False when this replica does not serve, the peer cannot lead or another transfer is under way.
    */
   public boolean transferLeader(long peer) {

@@ -292,9 +292,10 @@ class ReplicatedRegionTest {
     assertTrue(leader.region.transferLeader(dead.store));
     TestOperation write = put("a", "x");
     leader.submit(write);
-    replicas.loop.elapse(1_500);
+    replicas.loop.elapse(500);
     assertFalse(write.isDone());
-    replicas.loop.until(write::isDone);
+    replicas.loop.elapse(1_000);
+    assertTrue(write.isDone(), "Raft has given the transfer up after an election timeout");
     assertNull(write.failure);
     assertFalse(leader.region.transferLeader(leader.store));
   }
