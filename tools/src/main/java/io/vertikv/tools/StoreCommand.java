@@ -1,5 +1,6 @@
 package io.vertikv.tools;
 
+import io.vertikv.server.repair.AcceptedRollback;
 import io.vertikv.server.repair.StoreReset;
 import io.vertikv.server.repair.UnsafeRecovery;
 import io.vertikv.server.shell.ExitCode;
@@ -32,6 +33,16 @@ final class StoreCommand implements Callable<Integer> {
           description = "The store that the folder is expected to hold.") long store,
       @Option(names = "--data", required = true, paramLabel = "FOLDER", description = "The data folder.") Path data) {
     spec.commandLine().getOut().println(StoreReset.run(data, store));
+    spec.commandLine().getOut().flush();
+    return ExitCode.OK;
+  }
+
+  @Command(name = "accept-rollback",
+      description = "Let a node start from an older copy of its folder, when most nodes were restored from copies. "
+          + "Writes since the copies were made may be lost.")
+  int acceptRollback(
+      @Option(names = "--data", required = true, paramLabel = "FOLDER", description = "The data folder.") Path data) {
+    spec.commandLine().getOut().println(AcceptedRollback.run(data));
     spec.commandLine().getOut().flush();
     return ExitCode.OK;
   }

@@ -2,6 +2,7 @@ package io.vertikv.proof.sim;
 
 import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.sim.fault.MachineFaults;
+import io.vertikv.proof.sim.fault.OlderCopies;
 import io.vertikv.proof.sim.fault.PlacementFaults;
 import io.vertikv.proof.sim.fault.ReplicaLowering;
 import io.vertikv.proof.sim.fault.SickNodes;
@@ -64,6 +65,7 @@ public final class SimRun {
   private final SickNodes sick;
   private final PlacementFaults placement;
   private final ReplicaLowering lowering;
+  private final OlderCopies olderCopies;
   private final ReplicaCount replicas;
 
   private SimRun(SimPlan plan, Queue<Throwable> logged) {
@@ -86,6 +88,7 @@ public final class SimRun {
     placement = new PlacementFaults(cluster, random.of("placement trouble"));
     lowering = new ReplicaLowering(cluster, random.of("lowering"));
     checks.add(_ -> lowering.check());
+    olderCopies = new OlderCopies(cluster);
     replicas = new ReplicaCount(cluster);
   }
 
@@ -110,6 +113,7 @@ public final class SimRun {
       while (time.steps() < plan.steps()) step();
       nemesis.leave();
       accidents.leave();
+      olderCopies.leave();
       sick.leave();
       placement.leave();
       lowering.leave();

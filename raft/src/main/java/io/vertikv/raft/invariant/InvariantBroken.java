@@ -1,7 +1,7 @@
 package io.vertikv.raft.invariant;
 
 /** Something that cannot happen has happened; the replica must stop before it spreads the damage. */
-public final class InvariantBroken extends RuntimeException {
+public sealed class InvariantBroken extends RuntimeException permits EntriesLost {
   private static final long serialVersionUID = 1L;
 
   public InvariantBroken(String evidence) { super(evidence); }

@@ -1,5 +1,6 @@
 package io.vertikv.raft.log;
 
+import io.vertikv.raft.invariant.EntriesLost;
 import io.vertikv.raft.invariant.Invariant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -165,8 +166,7 @@ public final class RaftLog {
 
   public boolean commitTo(long index) {
     if (index <= commit) return false;
-    Invariant.check(index <= last, "commit %s lies beyond the log's end %s: this replica has lost entries", index,
-        last);
+    if (index > last) throw new EntriesLost(index, last);
     commit = index;
     return true;
   }

@@ -125,7 +125,7 @@ public final class ClusterNode implements AutoCloseable {
     ClusterFile file = new ClusterFile(data);
     Optional<ClusterRecord> found = file.read();
     found.ifPresentOrElse(record -> checkSame(config, record, data), () -> checkNoOtherData(data));
-    ClusterRecord record = found.map(ClusterRecord::startedAgain)
+    ClusterRecord record = found.map(last -> last.startedAgain(System.currentTimeMillis()))
         .orElseGet(() -> new ClusterRecord(Formation.drawId(new SecureRandom()), 1, config.cluster().name(),
             new Unformed(), new TreeMap<>(), false));
     GatewayMarker.check(data, config.cluster().gateway(), !(record.standing() instanceof Unformed));

@@ -9,7 +9,7 @@ import java.util.TreeMap;
  * What a node remembers of itself and its cluster.
  *
  * @param nodeId drawn at the first start
- * @param incarnation how often it has been started
+ * @param incarnation rises with each start
  * @param addresses where each store was reached when last heard of
  * @param legacy the cluster may still have members whose programs cannot prove its secret, so they are accepted without it
  */
@@ -20,8 +20,12 @@ record ClusterRecord(long nodeId, long incarnation, String clusterName, Formatio
     if (incarnation <= 0) throw new IllegalArgumentException("an incarnation must be positive: " + incarnation);
   }
 
-  ClusterRecord startedAgain() {
-    return new ClusterRecord(nodeId, incarnation + 1, clusterName, standing, addresses, legacy);
+  /**
+   * With a mere counter, an older copy of the folder would repeat an incarnation, or be refused by the stores that could tell it that it
+   * is older.
+   */
+  ClusterRecord startedAgain(long wallMillis) {
+    return new ClusterRecord(nodeId, Math.max(incarnation + 1, wallMillis), clusterName, standing, addresses, legacy);
   }
 
   ClusterRecord with(FormationState next) {

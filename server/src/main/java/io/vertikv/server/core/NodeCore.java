@@ -146,6 +146,7 @@ public final class NodeCore {
     boolean checksAll = seconds++ % secondsPerPass() == 0;
     health.everySecond();
     probes.everySecond();
+    if (ports.probe().performs(CoreProbe.Duty.COUNT_GENERATIONS)) store.rollbackCheck().everySecond();
     checkRelays();
     if (peer != null) peer.followRegion();
     store.quarantine().everySecond();
@@ -235,6 +236,7 @@ public final class NodeCore {
     @Override
     public void connected(long other) {
       probes.probe(other);
+      if (ports.probe().performs(CoreProbe.Duty.COUNT_GENERATIONS)) store.rollbackCheck().announce(other);
       groups.connected(other);
       connectFeatures(other);
     }

@@ -5,7 +5,9 @@ import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.ApplyMarks;
 import io.vertikv.store.group.member.Tombstones;
+import io.vertikv.store.health.RollbackCheck;
 import io.vertikv.store.health.StoreConditions;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -24,6 +26,7 @@ public final class SharedStore {
   private final ReplicaQuarantine quarantine;
   private final StoreGroups groups;
   private final RegionHost host;
+  private final RollbackCheck rollbackCheck;
   private final RequestDispatcher dispatcher = new RequestDispatcher();
   private final StoreConditions conditions = new StoreConditions();
 
@@ -33,6 +36,7 @@ public final class SharedStore {
     StoreStorage storage = ports.storage();
     Engine engine = storage.engine();
     CoreConfig config = ports.config();
+    rollbackCheck = openRollbackCheck();
     ReplicaAbsorber.removeCovered(engine);
     tombstones = Tombstones.read(engine);
     groups = new StoreGroups(ports, tombstones);
@@ -52,6 +56,16 @@ public final class SharedStore {
             storage.scriptWorkers(), config.raft(), config.limits(), config.region(), ports.probe()::machine,
             ports.probe().breakdown(quarantine), ports.version()),
         config.changeFormat());
+  }
+
+  private RollbackCheck openRollbackCheck() {
+    Loop home = ports.links().home();
+    RollbackCheck check = new RollbackCheck(home, ports.links().transport(home), ports.storage().workers(),
+        ports.storage().generations(),
+        new RollbackCheck.Store(ports.member().identity().incarnation(), !ports.config().registration().gateway(),
+            ports.member()::otherStores, ports.version(), conditions, ports.fatal()));
+    handle(RequestKind.GENERATION, check);
+    return check;
   }
 
   private void adoptLogs(Engine engine) {
@@ -78,6 +92,8 @@ public final class SharedStore {
   public ReplicaQuarantine quarantine() { return quarantine; }
 
   public StoreConditions conditions() { return conditions; }
+
+  RollbackCheck rollbackCheck() { return rollbackCheck; }
 
   Tombstones tombstones() { return tombstones; }
 

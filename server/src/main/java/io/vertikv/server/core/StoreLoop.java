@@ -84,10 +84,11 @@ public final class StoreLoop {
     host = store.host();
     dispatcher = index == 0 ? store.dispatcher() : new RequestDispatcher();
     Transport transport = ports.links().transport(loop);
-    raftTransport = ports.probe().raftTransport(transport);
+    raftTransport = ports.probe().raftTransport(store.rollbackCheck().guard(transport));
     wire = newWire();
     groups = new LoopGroups(dispatcher, this::unknownGroup);
     groups.onBreakdown(this::broke);
+    groups.admit(store.rollbackCheck()::admits);
     snapshots = ports.snapshots().open(loop, groups, this::region);
     clock = new GroupClock(loop, ports.config().tickMillis());
     notices = new RemovalNotices(loop, transport, groups, new Removal());

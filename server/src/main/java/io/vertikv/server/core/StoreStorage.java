@@ -10,6 +10,7 @@ import io.vertikv.store.group.ApplyMarks;
 import io.vertikv.store.group.ApplyWorker;
 import io.vertikv.store.group.LogCompactor;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.health.RollbackCheck;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.raftlog.writer.LogSink;
@@ -79,4 +80,6 @@ public interface StoreStorage {
 
   /** Where the cluster version is stored. */
   StoreVersion.Disk versions();
+
+  RollbackCheck.Disk generations();
 }

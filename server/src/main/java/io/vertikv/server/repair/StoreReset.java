@@ -5,6 +5,8 @@ import io.vertikv.server.cluster.ClusterRefused;
 import io.vertikv.server.node.DataFolder;
 import io.vertikv.server.node.StartRefused;
 import io.vertikv.server.store.ApplyMarksFile;
+import io.vertikv.server.store.GenerationsFile;
+import io.vertikv.server.store.RolledBackStore;
 import io.vertikv.server.store.StoreDisk;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -30,7 +32,7 @@ public final class StoreReset {
   private static final String ASIDE = "aside-";
   /** The identity goes last: until then the folder says whose data it was. */
   private static final List<String> DATA = List.of(StoreDisk.LOG_FOLDER, StoreDisk.ENGINE_FOLDER,
-      StoreDisk.SNAPSHOT_FOLDER, ApplyMarksFile.NAME);
+      StoreDisk.SNAPSHOT_FOLDER, ApplyMarksFile.NAME, GenerationsFile.NAME, RolledBackStore.MARKER);
   private static final List<String> IDENTITY = ClusterNode.files();
 
   private final Path data;

@@ -276,7 +276,10 @@ public final class NodeShell {
 
   /** No drain and no reply: only the evidence is written. */
   private static void halt(Throwable evidence) {
-    LoggerFactory.getLogger(NodeShell.class).error("the node ends at once", evidence);
-    Runtime.getRuntime().halt(ExitCode.FAILED);
+    Logger log = LoggerFactory.getLogger(NodeShell.class);
+    boolean needsOperator = evidence instanceof StartRefused;
+    if (needsOperator) log.error("{}", evidence.getMessage());
+    else log.error("the node ends at once", evidence);
+    Runtime.getRuntime().halt(needsOperator ? ExitCode.NOT_STARTED : ExitCode.FAILED);
   }
 }

@@ -26,13 +26,14 @@ record DamagedStore(Path data, StoreMembership member) {
         + " from a backup, or choose an empty folder with --data to start without data";
   }
 
-  private String replaceable() {
+  String replaceable() {
     return """
         Store %1$d must not vote or serve with the remaining data; the other stores continue without it. To replace it:
           1. vertikv ctl remove-peer %1$d --admin HOST:PORT     (the admin port of a node that serves)
-          2. vertikv store reset --store %1$d --data %2$s       (moves the damaged data aside)
+          2. vertikv store reset --store %1$d --data %2$s       (moves the data aside)
           3. start this node as before: it joins with a new store id, which it prints
-          4. vertikv ctl add-peer NEW-ID --admin HOST:PORT"""
+          4. vertikv ctl add-peer NEW-ID --admin HOST:PORT
+        A node with a store.name needs only steps 2 and 3."""
         .formatted(member.store(), data);
   }
 }

@@ -30,6 +30,7 @@ import io.vertikv.store.group.LogAdoption;
 import io.vertikv.store.group.LogCompactor;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.WriteBehind;
+import io.vertikv.store.health.RollbackCheck;
 import io.vertikv.store.loop.Durations;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.ThreadWorker;
@@ -256,6 +257,9 @@ public final class StoreDisk implements StoreStorage {
       }
     };
   }
+
+  @Override
+  public RollbackCheck.Disk generations() { return new GenerationsFile(context.data()); }
 
   @Override
   public void adopt(long group, long appliedIndex, long appliedTerm) {

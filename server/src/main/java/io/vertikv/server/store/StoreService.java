@@ -106,7 +106,8 @@ public final class StoreService implements Service {
   private boolean slotsMoved;
   private long seconds;
 
-  private StoreService(NodeContext context, StoreDisk disk, StoreMembership member, boolean isNew) {
+  private StoreService(NodeContext context, StoreDisk disk, StoreMembership member, boolean isNew,
+      RolledBackStore rolledBack) {
     SecureRandom random = new SecureRandom();
     NodeConfig config = context.config();
     this.isNew = isNew;
@@ -117,7 +118,7 @@ public final class StoreService implements Service {
     wire = StoreWire.open(context, member, version, random.nextLong());
     loop = wire.home();
     core = new NodeCore(new NodePorts(member, version, disk, wire, this::openSnapshots, SecureRandom::new,
-        () -> new SplittableRandom(random.nextLong()), context.fatal()::accept,
+        () -> new SplittableRandom(random.nextLong()), failure -> rolledBack.fail(failure, disk.workers()),
         at -> regionMeters.computeIfAbsent(at, absent -> new RegionMeters()), coreConfig(config),
         CoreProbe.NONE));
     host = core.store().host();
@@ -145,9 +146,12 @@ public final class StoreService implements Service {
   /** Opens log and engine: blocks. */
   public static StoreService open(NodeContext context, StoreVolume volume, StoreMembership member) {
     boolean isNew = !Files.exists(context.data().resolve(StoreDisk.ENGINE_FOLDER));
-    StoreDisk disk = StoreDisk.open(context, volume, new DamagedStore(context.data(), member));
+    DamagedStore damaged = new DamagedStore(context.data(), member);
+    RolledBackStore rolledBack = new RolledBackStore(context, damaged, ModuleConfigs.writer(context.config()).mode());
+    rolledBack.refuseMarked();
+    StoreDisk disk = StoreDisk.open(context, volume, damaged);
     try {
-      return context.lifetime().opened(new StoreService(context, disk, member, isNew));
+      return context.lifetime().opened(new StoreService(context, disk, member, isNew, rolledBack));
     } catch (RuntimeException failure) {
       disk.closeAfter(failure);
       throw failure;

@@ -86,7 +86,7 @@ class ClusterNodeTest {
     assertTrue(again.identity().isComplete(), "a node that has a cluster waits for nobody");
     ClusterIdentity identity = await(again.identity());
     assertEquals(identities.getFirst().store().store(), identity.storeId());
-    assertEquals(2, identity.incarnation());
+    assertTrue(identity.incarnation() > 2, "also above the incarnations that a copy of the folder does not know");
     assertEquals(address, identity.addresses().get(44L));
   }
 

@@ -36,6 +36,7 @@ public final class LoopGroups implements Mailbox {
   private Breakdown breakdown = (group, evidence) -> {
     throw evidence;
   };
+  private LongPredicate admitted = _ -> true;
   private final LinkedHashMap<Long, RaftGroup> groups = new LinkedHashMap<>();
   private final Set<RaftGroup> touched = new LinkedHashSet<>();
 
@@ -52,6 +53,11 @@ public final class LoopGroups implements Mailbox {
   /** From now on what one group throws is told, and the others are not bothered with it. */
   public void onBreakdown(Breakdown told) {
     breakdown = told;
+  }
+
+  /** From now on the Raft messages of other stores than these are dropped. */
+  public void admit(LongPredicate stores) {
+    admitted = stores;
   }
 
   public void add(RaftGroup group) { groups.put(group.id(), group); }
@@ -79,6 +85,7 @@ public final class LoopGroups implements Mailbox {
 
   @Override
   public void received(long fromStore, List<GroupMessage> messages) {
+    if (!admitted.test(fromStore)) return;
     RaftGroup last = null;
     for (int i = 0; i < messages.size(); i++) {
       GroupMessage message = messages.get(i);

@@ -20,7 +20,7 @@ public enum StoreCondition {
   FAR_FROM_PLACEMENT,
   /** The replicas of a region that it leads have different contents. */
   REPLICAS_DIFFER,
-  /** Its data folder lacks entries that it had acknowledged, as after a start from an older copy. */
+  /** Another store was started from an older copy of its data folder. That store exits, so those that refused it report this. */
   DATA_ROLLED_BACK;
 
   /** {@code disk-stalled}. */

@@ -35,6 +35,8 @@ public enum RequestKind {
   RELAYED(20),
   /** Which regions a store leads. */
   LEADERS(21),
+  /** The generation of a store's data folder. */
+  GENERATION(31),
   /** A store's clocks, progress and links. */
   PROBE(27);
 

@@ -112,6 +112,8 @@ public enum Feature {
   /** A snapshot can be read after range deletions and changes of settings, without the deleted ranges. */
   PARTIAL_SNAPSHOTS(13),
 
+  /** Stores remember the generations of each other's data folders. */
+  GENERATIONS(14),
   /** Stores probe each other's clocks, progress and links. */
   PROBES(14);
 

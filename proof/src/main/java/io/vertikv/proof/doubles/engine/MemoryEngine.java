@@ -107,6 +107,11 @@ public final class MemoryEngine implements Engine {
     return new MemoryEngine(kept == 0 ? flushed : unflushed.get(kept - 1), cold.forgotten());
   }
 
+  /** An engine with the present state, all of it durable. */
+  public MemoryEngine copy() {
+    return new MemoryEngine(current, cold.forgotten());
+  }
+
   /** The same object for as long as nothing is written. */
   public Object version() { return current; }
 

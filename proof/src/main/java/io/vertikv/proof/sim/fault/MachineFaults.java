@@ -69,7 +69,7 @@ public final class MachineFaults {
       node.device().failNextWrite();
     }
     if (node.damaged() && chance(repaired)) node.repair();
-    if (!node.up() && noneDamaged() && chance(bitsFlipped)) node.damage(random);
+    if (!node.up() && !node.hasOlderCopy() && noneDamaged() && chance(bitsFlipped)) node.damage(random);
   }
 
   private void setClock(SimNode node) {

@@ -302,6 +302,8 @@ public enum Mutation {
     @Override
     public boolean ignoresDamage() { return true; }
   },
+  /** No store tells another one which generation of its folder it has seen. */
+  GENERATIONS_FORGOTTEN(SimFeature.OLDER_COPIES),
   /** A restart forgets the region's clock, and a new leader goes by its own. */
   REGION_CLOCK_FORGOTTEN(CRASHES, CLOCK_JUMPS) {
     @Override

@@ -13,7 +13,9 @@ import io.vertikv.store.raftlog.StoredState;
 import io.vertikv.store.raftlog.writer.AckTarget;
 import io.vertikv.store.raftlog.writer.LogAdmission;
 import io.vertikv.store.raftlog.writer.LogSink;
+import io.vertikv.store.rpc.RequestDispatcher;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -116,5 +118,11 @@ public final class Sabotage {
       @Override
       public void deleteRange(Family family, KeyRange range) { to.deleteRange(family, range); }
     });
+  }
+
+  /** Its answers keep their version and their length. */
+  public static RequestDispatcher.RequestHandler answeringWithZeros(RequestDispatcher.RequestHandler handler) {
+    return (from, payload, answer) -> handler.asked(from, payload,
+        said -> answer.accept(Arrays.copyOf(new byte[]{said[0]}, said.length)));
   }
 }

@@ -20,6 +20,7 @@ import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.resp.change.RedisChanges;
 import io.vertikv.resp.evict.SizeLimit;
 import io.vertikv.store.group.member.PeerAddresses;
+import io.vertikv.store.health.DataRolledBack;
 import io.vertikv.store.raftlog.LogPoisoned;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertikv.txn.change.ChangeFormat;
@@ -269,6 +270,12 @@ public final class SimCluster implements MutatedReplica.Finder {
 
   /** A store stops by itself: as it should when its disk fails, and as it must not otherwise. */
   public void failed(SimNode node, Throwable failure) {
+    if (failure instanceof DataRolledBack) {
+      trace.note(node.id(), "refuses the older copy of its folder", 0, 0);
+      node.refuseOlderCopy();
+      crash(node, false);
+      return;
+    }
     boolean disk = failure instanceof LogPoisoned && failure.getCause() instanceof IOException;
     if (!disk) {
       if (failure instanceof SimViolation violation) throw violation;

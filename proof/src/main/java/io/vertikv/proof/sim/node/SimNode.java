@@ -6,6 +6,8 @@ import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.resp.acl.SharedUsers;
+import io.vertikv.store.health.Generations;
+import io.vertikv.store.health.RollbackCheck;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -15,9 +17,10 @@ public final class SimNode {
   private final SimClock clock;
   private final RandomGenerator random;
   private final RandomGenerator frontRandom;
-  private final SimLogDevice device;
+  private SimLogDevice device;
   private final SimAilments ailments;
   private MemoryEngine engine = new MemoryEngine();
+  private Generations generations = Generations.NONE;
   private SimStore store;
   private int incarnation;
   private long diskMicros = 300;
@@ -25,9 +28,13 @@ public final class SimNode {
   /** A bit on the log's disk that is not what was written; null: none. */
   private DamagedBit damaged;
   private boolean refuses;
+  private boolean olderCopy;
   private boolean lost;
   private long predecessor;
   private byte[] users = SharedUsers.none();
+
+  /** What a snapshot of the machine's volume holds. */
+  public record Folder(SimLogDevice device, MemoryEngine engine, Generations generations) {}
 
   private record DamagedBit(long segment, long bit) {}
 
@@ -66,6 +73,40 @@ public final class SimNode {
   /** Null: it is down. */
   public SimStore store() {
     return store;
+  }
+
+  public RollbackCheck.Disk generations() {
+    return new RollbackCheck.Disk() {
+      @Override
+      public Generations read() { return generations; }
+
+      @Override
+      public void write(Generations written) { generations = written; }
+    };
+  }
+
+  public Folder copyFolder(RandomGenerator by) { return new Folder(device.copy(by), engine.copy(), generations); }
+
+  /** While it is down. Returns the folder that it had. */
+  public Folder swapFolder(Folder next) {
+    Folder last = new Folder(device, engine, generations);
+    device = next.device();
+    engine = next.engine();
+    generations = next.generations();
+    olderCopy = generations.own() < last.generations().own();
+    refuses = false;
+    return last;
+  }
+
+  /** Whether it has an older copy in place of its folder. */
+  public boolean hasOlderCopy() {
+    return olderCopy;
+  }
+
+  /** It has found that out, and does not start again. */
+  void refuseOlderCopy() {
+    SimViolation.check(olderCopy, "store %s takes its folder for an older copy", id);
+    refuses = true;
   }
 
   RandomGenerator frontRandom() { return frontRandom; }

@@ -6,6 +6,7 @@ import io.vertikv.placement.tso.PlacementReplica;
 import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.proof.sim.ledger.ServiceOrder;
 import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.mutation.Sabotage;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.resp.command.Args;
@@ -81,6 +82,9 @@ final class SimProbe implements CoreProbe {
       case HOLD_HISTORY -> false;
       case SCAN_FOR_GARBAGE -> mutation != Mutation.FORGOTTEN_VERSIONS_KEPT;
       case KEEP_HISTORY_IN_DOUBT -> mutation != Mutation.DEMANDS_LOST_IN_RESTART;
+      // The wait after each start hides the faults that need a quick restart.
+      case COUNT_GENERATIONS -> cluster.has(SimFeature.OLDER_COPIES)
+          && (mutation == Mutation.NONE || mutation == Mutation.GENERATIONS_FORGOTTEN);
       // A copy must not expire keys itself.
       case HOUSEKEEPING -> !cluster.profile().isPlain();
     };
@@ -101,6 +105,8 @@ final class SimProbe implements CoreProbe {
       return SimPrograms.withoutNames(store.id(), handler);
     if (kind == RequestKind.CONFIG && mutation == Mutation.STORED_CONFIG_NOT_SHARED) return (_, _, _) -> {};
     if (kind == RequestKind.RELAY) return mutation.relayHandler(handler);
+    if (kind == RequestKind.GENERATION && mutation == Mutation.GENERATIONS_FORGOTTEN)
+      return Sabotage.answeringWithZeros(handler);
     if (kind == RequestKind.HISTORY) return mutation.historyHandler(handler);
     return kind == RequestKind.TIMESTAMPS ? cluster.timestamps().watch(store.id(), handler) : handler;
   }

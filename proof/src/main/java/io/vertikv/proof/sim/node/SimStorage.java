@@ -16,6 +16,7 @@ import io.vertikv.store.group.ApplyWorker;
 import io.vertikv.store.group.LogAdoption;
 import io.vertikv.store.group.LogCompactor;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.health.RollbackCheck;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.SerialWorker;
 import io.vertikv.store.raftlog.CorruptLog;
@@ -175,6 +176,9 @@ final class SimStorage implements StoreStorage {
 
   @Override
   public StoreVersion.Disk versions() { return cluster.programs().disk(node.id()); }
+
+  @Override
+  public RollbackCheck.Disk generations() { return node.generations(); }
 
   /** Ends all work, and the real threads of slow scripts. */
   void die() {

@@ -59,6 +59,8 @@ public enum SimFeature {
   /** All stores crash at once. */
   BLACKOUTS(Kind.FAULT, 50, CRASHES),
   BIT_FLIPS(Kind.FAULT, 85, CRASHES),
+  /** A store starts from an older copy of its folder. */
+  OLDER_COPIES(Kind.FAULT, 30),
   /** Constant crashes and elections, in a network that reorders and duplicates. */
   STORMS(Kind.FAULT, 20, CRASHES),
   PARTITIONS(Kind.FAULT, 50),
