@@ -208,6 +208,12 @@ public final class PlacementQueries {
     return Optional.ofNullable(view.store(id)).filter(store -> store.record() != null).map(this::status);
   }
 
+  /** Whether the store has reported to this leader, and is neither silent, leaving, drained, stopping nor slow. */
+  public boolean acceptsLeaders(long id) {
+    StoreEntry store = view.store(id);
+    return store != null && store.report() != null && view.acceptsLeaders(store);
+  }
+
   private StoreStatus status(StoreEntry store) {
     InFlight load = store.inFlight();
     StoreStatus.Share share = new StoreStatus.Share(store.leaders().size(), store.peers(), store.bytes(),

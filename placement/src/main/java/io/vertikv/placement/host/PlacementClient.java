@@ -49,10 +49,15 @@ public final class PlacementClient {
     ask(request, loop.nanoTime() + patienceMillis * NANOS_PER_MILLI, store(), true, done);
   }
 
+  /** As this store's replica knows, or else the last answer; 0: neither does. */
+  public long presumedLeader() {
+    long known = leaderStore();
+    return known != 0 ? known : lastLeader;
+  }
+
   private long store() {
-    long known = identity.leaderStore.getAsLong();
-    if (known != 0) return known;
-    if (lastLeader != 0) return lastLeader;
+    long presumed = presumedLeader();
+    if (presumed != 0) return presumed;
     long other = identity.others.getAsLong();
     return other != 0 ? other : identity.self;
   }

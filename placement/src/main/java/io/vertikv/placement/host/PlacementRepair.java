@@ -20,7 +20,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +38,8 @@ import org.slf4j.LoggerFactory;
  *
  * A store has one peer of this group for all times. So whoever is replaced does not go, but becomes a learner: when its store comes
  * back it follows again, and is the first to vote when another one is lost. It goes when its store is removed for good.
+ *
+ * <p>If no voter is in the {@link LeaderZone}, a store there replaces one in the same way, so that the group can be led there.
  *
  * <p>While {@code evict-leaders} runs, a store that is drained hands the group over as well: last, since it is the leader of this group
  * who sees to it that the regions' leaders go.
@@ -66,6 +70,8 @@ public final class PlacementRepair implements PlacementVoters {
     Inspection look = new Inspection(group.status(), group.addresses(), cluster.stores(), config,
         cluster.record().hold().setting());
     Optional<Step> next = config.runs(SchedulerName.REPLICA_REPAIR) ? look.next(this::freePeerOn) : Optional.empty();
+    if (next.isEmpty() && config.runs(SchedulerName.REPLICA_REPAIR))
+      next = look.enter(LeaderZone.of(cluster.record().rules(), cluster.stores(), group.leaderStore()), this::freePeerOn);
     if (next.isEmpty() && config.runs(SchedulerName.EVICT_LEADERS)) next = look.evict();
     if (next.isEmpty()) return;
     boolean begun = switch (next.get()) {
@@ -151,6 +157,28 @@ public final class PlacementRepair implements PlacementVoters {
             : change(List.of(new PeerChange.Demote(lost.getFirst())));
       return learners().stream().filter(peer -> state(peer) == StoreState.REMOVED).findFirst()
           .flatMap(peer -> change(List.of(new PeerChange.Remove(peer))));
+    }
+
+    /** Moves a vote into the zone, if it has none and all voters are well. A sole voter could not hand over. */
+    Optional<Step> enter(Set<Long> zone, LongUnaryOperator peerOn) {
+      Predicate<Long> inZone = peer -> zone.contains(addresses.storeOf(peer));
+      boolean well = !status.membership().isJoint() && lost.isEmpty() && good.stream().allMatch(this::answers);
+      if (!well || good.size() < 2 || good.stream().anyMatch(inZone)) return Optional.empty();
+      List<Long> standby = learners().stream().filter(inZone).filter(peer -> state(peer).takesMore()).toList();
+      if (standby.isEmpty()) return join(store -> zone.contains(store) ? peerOn.applyAsLong(store) : 0);
+      return standby.stream().filter(this::keepsUp).findFirst().flatMap(this::replaceNearest);
+    }
+
+    /** The voter goes without which the others lie farthest apart. If only the leader is that one, it hands over first. */
+    private Optional<Step> replaceNearest(long standby) {
+      long leader = status.soft().leader();
+      long leaving = good.stream().filter(peer -> store(peer) != null)
+          .min(Comparator.comparingLong((Long peer) -> distance(store(peer))
+              + Isolation.between(place(store(peer)), place(store(standby)))).thenComparing(peer -> peer == leader))
+          .orElse(leader);
+      return leaving == leader
+          ? handOver()
+          : change(List.of(new PeerChange.Promote(standby), new PeerChange.Demote(leaving)));
     }
 
     private List<Long> learners() {

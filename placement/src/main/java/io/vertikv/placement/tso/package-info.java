@@ -5,8 +5,7 @@
  *
  * <p>Between stores: {@link io.vertikv.placement.tso.TimestampClient} (the rule of real time is explained there),
  * {@link io.vertikv.placement.tso.TimestampServer}, {@code TimestampWire}. For whoever hosts the group:
- * {@link io.vertikv.placement.tso.PlacementRaft}, {@link io.vertikv.placement.tso.PlacementSnapshotSource},
- * {@link io.vertikv.placement.tso.OracleFollowsRegion}.
+ * {@link io.vertikv.placement.tso.PlacementRaft}, {@link io.vertikv.placement.tso.PlacementSnapshotSource}.
  *
  * <p>Nothing here knows regions' data, commands or sockets.
  */

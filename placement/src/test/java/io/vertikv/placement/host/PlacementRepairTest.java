@@ -10,6 +10,9 @@ import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.driver.StoreStatus;
 import io.vertikv.placement.host.PlacementRepair.Inspection;
 import io.vertikv.placement.host.PlacementRepair.Step;
+import io.vertikv.placement.rule.LabelConstraint;
+import io.vertikv.placement.rule.PlacementRule;
+import io.vertikv.placement.rule.RuleBook;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.placement.topology.StoreState;
 import io.vertikv.raft.RaftStatus;
@@ -21,6 +24,7 @@ import io.vertikv.raft.progress.ProgressState;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.raft.ready.RoleName;
 import io.vertikv.raft.ready.SoftState;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.group.member.PeerAddresses;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -29,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +49,7 @@ class PlacementRepairTest {
   private int led;
   private PlacementConfig config = PlacementConfig.STANDARD;
   private int held;
+  private Set<Long> leaderZone = Set.of();
   private Membership members = Membership.of(PeerSet.of(11, 12, 13));
   private PeerAddresses addresses = PeerAddresses.of(Map.of(11L, 1L, 12L, 2L, 13L, 3L));
 
@@ -53,7 +59,8 @@ class PlacementRepairTest {
   }
 
   private Optional<Step> next() {
-    return look().next(store -> spent.contains(store) ? 0 : 10 + store);
+    LongUnaryOperator peerOn = store -> spent.contains(store) ? 0 : 10 + store;
+    return look().next(peerOn).or(() -> look().enter(leaderZone, peerOn));
   }
 
   private Inspection look() {
@@ -62,10 +69,11 @@ class PlacementRepairTest {
       long peer = members.peers().at(i);
       if (peer != 11) peers.add(new PeerStatus(peer, ProgressState.REPLICATING, 9, 10, 0, !silent.contains(peer)));
     }
-    List<StoreStatus> stores = states.keySet().stream().map(this::status).toList();
     RaftStatus group = new RaftStatus(new SoftState(RoleName.LEADER, 11, 3), members, 9, 9, 9, 9, false, peers);
-    return new Inspection(group, addresses, stores, config, held);
+    return new Inspection(group, addresses, statuses(), config, held);
   }
+
+  private List<StoreStatus> statuses() { return states.keySet().stream().map(this::status).toList(); }
 
   private StoreStatus status(long store) {
     StoreLabels labels = zones.isEmpty() ? StoreLabels.NONE : StoreLabels.of("zone", zones.get(store));
@@ -95,6 +103,41 @@ class PlacementRepairTest {
     change(new PeerChange.AddLearner(14));
     held = 0;
     change(new PeerChange.Demote(13));
+  }
+
+  @Test
+  void theZoneOfTheLeadersGetsTheVoteThatAddsLeastToTheSpread() {
+    zones.putAll(Map.of(1L, "a", 2L, "b", 3L, "a", 4L, "b", 5L, "c"));
+    leaderZone = Set.of(5L);
+    silent.add(12L);
+    assertEquals(Optional.empty(), next(), "not while a voter is missing");
+    silent.clear();
+    change(new PeerChange.AddLearner(15));
+    change(new PeerChange.Promote(15), new PeerChange.Demote(13));
+    assertEquals(Optional.empty(), next());
+  }
+
+  @Test
+  void aLeaderWhoseVoteIsToMoveHandsOverFirst() {
+    zones.putAll(Map.of(1L, "a", 2L, "b", 3L, "c", 4L, "a", 5L, "c"));
+    leaderZone = Set.of(4L);
+    change(new PeerChange.AddLearner(14));
+    assertEquals(Optional.of(new Step.HandOver(12)), next());
+  }
+
+  @Test
+  void ofSeveralZonesTheOneWithClearlyMostLeadersCounts() {
+    zones.putAll(Map.of(1L, "a", 2L, "b", 3L, "b", 4L, "b", 5L, "c"));
+    RuleBook rules = RuleBook.EMPTY;
+    for (String zone : List.of("a", "b"))
+      rules = rules.with(new PlacementRule(zone, Bytes.EMPTY, Bytes.EMPTY, 0,
+          PlacementRule.demands(3, List.of(), List.of(LabelConstraint.in("zone", zone)), List.of())));
+    assertEquals(Set.of(), LeaderZone.of(rules, statuses(), 1));
+    led = 2;
+    assertEquals(Set.of(2L, 3L, 4L), LeaderZone.of(rules, statuses(), 1));
+    zones.put(5L, "a");
+    assertEquals(Set.of(1L, 5L), LeaderZone.of(rules, statuses(), 1));
+    assertEquals(Set.of(2L, 3L, 4L), LeaderZone.of(rules, statuses(), 2));
   }
 
   @Test

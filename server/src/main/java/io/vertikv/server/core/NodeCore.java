@@ -68,7 +68,7 @@ public final class NodeCore {
     for (StoreLoop each : loops.all()) each.bind(peer, routing == null ? null : routing.replicas());
     history = routing == null ? null : StoreHistory.open(store, loops, routing, reads);
     loops.openFound();
-    placement = peer == null ? null : new StorePlacement(store, loops, peer, reads, health);
+    placement = peer == null ? null : new StorePlacement(store, loops, peer, reads, health, probes);
     if (routing == null) return;
     routing.replicas().onNews(this::changed);
     routing.replicas().look(store.host().all());
@@ -148,7 +148,6 @@ public final class NodeCore {
     probes.everySecond();
     if (ports.probe().performs(CoreProbe.Duty.COUNT_GENERATIONS)) store.rollbackCheck().everySecond();
     checkRelays();
-    if (peer != null) peer.followRegion();
     store.quarantine().everySecond();
     long placementTerm = placement == null ? 0 : placement.everySecond();
     if (routing != null) frontEnd.tick();

@@ -3,7 +3,6 @@ package io.vertikv.server.core;
 import io.vertikv.placement.host.LeaderHandOver;
 import io.vertikv.placement.ids.IdClient;
 import io.vertikv.placement.ids.IdServer;
-import io.vertikv.placement.tso.OracleFollowsRegion;
 import io.vertikv.placement.tso.PlacementGroup;
 import io.vertikv.placement.tso.PlacementRaft;
 import io.vertikv.placement.tso.PlacementState;
@@ -48,7 +47,6 @@ public final class PlacementPeer {
   private final NewPeerIds peerIds;
   /** Its own clock, so that its election does not wait behind thousands of regions that need its timestamps. */
   private final GroupClock clock;
-  private long followedNanos;
 
   /** Blocks. */
   PlacementPeer(SharedStore store, StoreLoop home) {
@@ -89,18 +87,10 @@ public final class PlacementPeer {
         () -> snapshots.cutLimit(ID)));
   }
 
-  /** With a single region, moves the leadership to that region's leader, which then gets its timestamps by a plain call. */
-  void followRegion() {
+  /** The store that leads this store's only region; 0: it has more, or knows no leader. */
+  long firstRegionLeader() {
     RegionHost.Hosted region = store.host().count() == 1 ? store.host().region(StoreGroups.FIRST_REGION) : null;
-    if (!group.leads() || region == null || !region.loop().equals(loop) || region.group().leads()) return;
-    long nowNanos = loop.nanoTime();
-    long sinceNanos = followedNanos == 0 ? Long.MAX_VALUE : nowNanos - followedNanos;
-    long peer = OracleFollowsRegion
-        .target(new OracleFollowsRegion.Situation(store.ports().store(), region.group().leaderStore(),
-            group.status(), group.addresses(), sinceNanos));
-    if (peer == 0) return;
-    followedNanos = nowNanos;
-    group.transferLeader(peer);
+    return region == null || !region.loop().equals(loop) ? 0 : region.group().leaderStore();
   }
 
   /** The order matters: first the tombstone, then the group stops, and only then its state is deleted. */
@@ -156,10 +146,7 @@ public final class PlacementPeer {
 
   private final class Ticks implements GroupClock.Ticked {
     @Override
-    public void tick() {
-      followRegion();
-      oracle.tick();
-    }
+    public void tick() { oracle.tick(); }
 
     @Override
     public boolean wantsTicks() { return oracle.wantsTicks(); }

@@ -4,6 +4,7 @@ import io.vertikv.placement.host.LeaderHandOver;
 import io.vertikv.placement.host.PlacementClient;
 import io.vertikv.placement.host.PlacementHandler;
 import io.vertikv.placement.host.PlacementHost;
+import io.vertikv.placement.host.PlacementLeadership;
 import io.vertikv.placement.host.PlacementRepair;
 import io.vertikv.placement.host.RegionReporter;
 import io.vertikv.placement.host.StoreReporter;
@@ -14,6 +15,7 @@ import io.vertikv.placement.tso.PlacementGroup;
 import io.vertikv.placement.version.ClusterUpgrade;
 import io.vertikv.placement.version.StoreVersion;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.health.PeerProbes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
@@ -47,6 +49,7 @@ public final class StorePlacement {
   private final PlacementClient client;
   private final StoreReporter reporter;
   private final PlacementRepair repair;
+  private final PlacementLeadership leadership;
   private final ClusterUpgrade upgrade;
   private final RegionLoops loops;
   /** By loop. */
@@ -55,7 +58,8 @@ public final class StorePlacement {
   private volatile boolean stopped;
 
   /** Before the groups start. Blocks. */
-  StorePlacement(SharedStore store, RegionLoops loops, PlacementPeer peer, ReadTimestamps reads, StoreHealth health) {
+  StorePlacement(SharedStore store, RegionLoops loops, PlacementPeer peer, ReadTimestamps reads, StoreHealth health,
+      PeerProbes probes) {
     this.peer = peer;
     this.health = health;
     ports = store.ports();
@@ -66,6 +70,7 @@ public final class StorePlacement {
     Transport transport = ports.links().transport(loop);
     PlacementGroup oracle = peer.oracle();
     repair = new PlacementRepair(peer.group(), store.groups()::placementPeerOn);
+    leadership = new PlacementLeadership(ports.store(), peer.group(), probes, ports.version(), store.conditions());
     host = new PlacementHost(loop, oracle.commands(), repair, ports.version(), ports.secureRandom().get());
     oracle.watch(host);
     StoreVersion version = new StoreVersion(ports.version(), storage.folderFormat(), storage.versions(),
@@ -179,6 +184,9 @@ public final class StorePlacement {
   long everySecond() {
     host.everySecond(orders -> client.order(orders, ORDER_MILLIS));
     host.overview().ifPresent(repair::everySecond);
+    if (ports.probe().performs(CoreProbe.Duty.MOVE_PLACEMENT_LEADER))
+      leadership.choose(host.overview(), peer.firstRegionLeader());
+    leadership.measureDistance(client.presumedLeader());
     upgrade();
     reporter.everySecond();
     return reporter.heardByTerm();

@@ -75,9 +75,21 @@ public record ReplicaCount(SimCluster cluster) {
       if (group == null || !group.leads()) continue;
       Set<Long> stores = stores(group.membership(), group.addresses());
       boolean right = !group.membership().isJoint() && stores.size() >= REPLICAS && staying.containsAll(stores);
+      if (right && !leadsWhereWanted(node.id(), staying)) return " the placement group is led outside the leaders' zone";
       return right ? "" : " the placement group has " + group.membership() + " on stores " + stores;
     }
     return " nobody leads the placement group";
+  }
+
+  /** A drained store in the zone may hold the zone's vote, or its replicas. */
+  private boolean leadsWhereWanted(long leader, Set<Long> staying) {
+    ClusterState record = record();
+    for (PlacementRule rule : record.rules().rules()) {
+      List<StoreRecord> zone = record.stores().values().stream().filter(store -> rule.leader() != null
+          && staying.contains(store.id()) && rule.leader().allows(store.labels())).toList();
+      if (!zone.isEmpty() && zone.stream().noneMatch(store -> store.draining() || store.id() == leader)) return false;
+    }
+    return true;
   }
 
   private static Set<Long> stores(Membership members, PeerAddresses addresses) {

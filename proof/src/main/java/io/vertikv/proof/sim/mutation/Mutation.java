@@ -548,6 +548,8 @@ public enum Mutation {
     @Override
     public TimestampSource relay(TimestampSource source) { return new PlacementSabotage.Prefetching(source); }
   },
+  /** The placement leader ignores the zone in which a rule wants the leaders. */
+  PLACEMENT_LEADER_STAYS(SimFeature.PLACEMENT_RULE),
   /** Placement takes a replica away before the one votes that is to take its place. */
   REPLICA_REMOVED_FIRST(PLACEMENT, DRAINS) {
     @Override
