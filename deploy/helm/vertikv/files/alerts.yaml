@@ -127,8 +127,8 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} lacks writes that it had acknowledged."
-          action: Find out whether its folder was restored from a copy, or its disk ignores syncs. Do not restart another node until its replicas are rebuilt.
+          summary: "{{ $labels.instance }} has refused a store that was started from an older copy of its folder."
+          action: That node has exited, and its log says how to replace its store. Do not restart another node until its replicas are rebuilt.
 
   - name: vertikv-replication
     rules:

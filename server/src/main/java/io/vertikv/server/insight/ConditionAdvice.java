@@ -40,8 +40,8 @@ record ConditionAdvice(Diagnosis.Severity severity, String predicate, String act
               + "placement rule.");
       case REPLICAS_DIFFER -> new ConditionAdvice(CRITICAL, "leads a region whose replicas differ",
           "Run `vertikv ctl check`, and check the disk and memory of the store that it names. Keep your backups.");
-      case DATA_ROLLED_BACK -> new ConditionAdvice(WARNING, "has lost writes that it had acknowledged",
-          "Find out whether its folder was restored from a copy, or its disk ignores syncs. "
+      case DATA_ROLLED_BACK -> new ConditionAdvice(WARNING, "has refused a store whose data was rolled back",
+          "That node has exited, and its log says how to replace its store. "
               + "Do not restart another node until its replicas are rebuilt.");
     };
   }
