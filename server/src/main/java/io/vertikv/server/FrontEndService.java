@@ -114,7 +114,7 @@ final class FrontEndService implements Service {
           if (context.config().listen().port() == 0 && context.config().tls().plainPort())
             frontEnd.configure(config -> config.listeningOn(config.host(), port));
           store.openTo(
-              ClientAddress.of(context.config(), host, port).with(clusterClientOffset, System.currentTimeMillis()));
+              ClientAddress.of(context.config(), host, port).with(clusterClientOffset, store.loop().wallMillis()));
         });
     return Ports.explain(deployed, "port", context.config().listen().bind(), context.config().listen().port());
   }
@@ -130,6 +130,7 @@ final class FrontEndService implements Service {
           ClientListener.Audience.REPLICA_CLIENTS, sentinel.tls() ? secure : Optional.empty()));
     RespServer server = new RespServer(frontEnd, store.core().routing()::router, regions, secure, clusterClientOffset,
         others);
+    server.useClock(store.core().store().ports().links().clock());
     servers.add(server);
     return server;
   }

@@ -45,7 +45,7 @@ public interface Tx {
   /** Adds to one of the region's counters, which are exact and are stored with the data. */
   void count(int counter, long delta);
 
-  /** One clock reading for the whole transaction, milliseconds since 1970; never less than an earlier one of the region. */
+  /** One clock reading for the whole transaction, milliseconds since 1970; see {@link ExpiryTime} for when it falls. */
   long nowMillis();
 
   /** The time that TTLs are compared with: {@link #nowMillis}, or 0 if no key expires, as when another server's writes are replayed. */

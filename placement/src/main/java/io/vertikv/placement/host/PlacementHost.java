@@ -2,6 +2,7 @@ package io.vertikv.placement.host;
 
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.driver.StoreAnswer;
+import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.placement.cluster.SchedulerName;
@@ -94,7 +95,8 @@ public final class PlacementHost implements ClusterWatcher {
     if (driver == null) return Optional.empty();
     long nowMillis = nowMillis();
     reads.heard(request.report().store(), request.oldestRead(), nowMillis);
-    long keepFrom = Math.min(reads.oldest(nowMillis), record.barredFrom(loop.wallMillis()));
+    long wallMillis = loop.timeTrust() == TimeTrust.UNKNOWN ? 0 : loop.wallMillis();
+    long keepFrom = Math.min(reads.oldest(nowMillis), record.barredFrom(wallMillis));
     StoreAnswer answer = driver.heard(request.report(), nowMillis);
     driver.stopping(request.report().store(), request.stopping());
     String waitsFor = answer == StoreAnswer.WELCOME && knowsNames()

@@ -23,6 +23,7 @@ import io.vertikv.store.group.GroupClock;
 import io.vertikv.store.group.GroupListener;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.loop.TimeTrust;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -114,7 +115,7 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
   /** As many as may be given out right now. */
   TimestampRun next(int countMax) {
     wanted = true;
-    TimestampRun run = serving ? oracle.next(loop.wallMillis(), countMax) : TimestampRun.NONE;
+    TimestampRun run = serving && knowsTime() ? oracle.next(loop.wallMillis(), countMax) : TimestampRun.NONE;
     if (run.count() == 0) {
       extend();
       return run;
@@ -190,8 +191,11 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
     if (serving && !waiting.isEmpty() && replica.leaseValid()) wakeWaiting();
   }
 
+  /** One timestamp or limit from a clock that is ahead would keep all later ones ahead. */
+  private boolean knowsTime() { return loop.timeTrust() != TimeTrust.UNKNOWN; }
+
   private void extend() {
-    if (!serving) return;
+    if (!serving || !knowsTime()) return;
     long limit = oracle.limitToRequest(loop.wallMillis());
     if (limit == 0) return;
     switch (replica.propose(payload(new PlacementEntry.Limit(limit)))) {

@@ -6,7 +6,7 @@ import io.vertikv.resp.eval.LibraryRecord;
 import io.vertikv.resp.rdb.KeyPart;
 import io.vertikv.resp.rdb.RdbPayload;
 import io.vertikv.resp.rdb.RdbValue;
-import io.vertikv.resp.replay.WithoutExpiry;
+import io.vertikv.resp.replay.FixedExpiry;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Key;
@@ -42,7 +42,7 @@ final class SnapshotPage {
   private SnapshotCursor next;
 
   private SnapshotPage(Tx tx, SnapshotCursor start, int[] stored) {
-    this.tx = new WithoutExpiry(tx);
+    this.tx = FixedExpiry.none(tx);
     this.start = start;
     range = tx.region().range().intersect(start.rest());
     this.stored = stored;

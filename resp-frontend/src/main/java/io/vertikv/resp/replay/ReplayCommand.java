@@ -28,7 +28,7 @@ import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
 
 /**
- * {@code REPLAY name [from to (db count word...)...]}: repeats what another server has done. The commands run in one transaction, {@link WithoutExpiry},
+ * {@code REPLAY name [from to (db count word...)...]}: repeats what another server has done. The commands run in one transaction, without expiry,
  * and move a named <em>checkpoint</em> from one text to another. So each runs exactly once, however often the whole is sent, and whoever goes on
  * after a crash asks where. The reply lists those that failed, by their index; they leave nothing, and the others stand.
  *
@@ -115,7 +115,7 @@ public final class ReplayCommand implements Keys {
     if (Arrays.equals(checkpoint, args.bytes(3)))
       return record == null ? RespReply.EMPTY_ARRAY : ReplyCodec.read(record);
     if (!Arrays.equals(checkpoint, args.bytes(2))) throw MOVED;
-    RespReply failures = runAll(new WithoutExpiry(tx), commands);
+    RespReply failures = runAll(FixedExpiry.none(tx), commands);
     if (args.length(3) == 0) {
       tx.delete(key);
     } else {

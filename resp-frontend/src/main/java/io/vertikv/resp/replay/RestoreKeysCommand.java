@@ -60,7 +60,7 @@ public final class RestoreKeysCommand implements Keys {
   }
 
   public static RespReply run(Tx region, Args args) {
-    Tx tx = new WithoutExpiry(region);
+    Tx tx = FixedExpiry.none(region);
     KeyRange range = region.region().range();
     ByteReader batch = batch(args);
     int stored = 0;

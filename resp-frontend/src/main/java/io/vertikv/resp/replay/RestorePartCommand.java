@@ -22,7 +22,7 @@ public final class RestorePartCommand {
   private RestorePartCommand() {}
 
   public static RespReply run(Tx region, Args args) {
-    Tx tx = new WithoutExpiry(region);
+    Tx tx = FixedExpiry.none(region);
     long offset = args.is(2, "NEW") ? KeyPart.NEW : Parse.atLeastZero(args, 2, BAD_OFFSET);
     long expireAtMillis = Parse.atLeastZero(args, 3, BAD_TIME);
     RdbValue value = RestoredValue.decode(tx, args.bytes(4));

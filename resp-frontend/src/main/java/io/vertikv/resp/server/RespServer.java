@@ -9,6 +9,7 @@ import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.store.loop.LogThrottle;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.VertxLoop;
+import io.vertikv.store.loop.WallClock;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -43,6 +44,7 @@ public final class RespServer extends VerticleBase {
   private final FrontEnd frontEnd;
   private final Function<Loop, RegionGateway> gateways;
   private final RegionFacts regions;
+  private WallClock clock = VertxLoop.MACHINE;
   private Loop loop;
   private FrontLoop frontLoop;
   private final Optional<SecurePort> secure;
@@ -76,9 +78,14 @@ public final class RespServer extends VerticleBase {
     this.secure = secure;
   }
 
+  /** Before the start: its loop uses this clock instead of the machine's. */
+  public void useClock(WallClock ofNode) {
+    clock = ofNode;
+  }
+
   @Override
   public Future<?> start() {
-    loop = VertxLoop.of(context);
+    loop = VertxLoop.of(context, clock);
     frontLoop = new FrontLoop(frontEnd, loop, gateways.apply(loop), regions);
     frontLoop.barrier().acceptWith(this::afterAccepting);
     frontLoop.start();

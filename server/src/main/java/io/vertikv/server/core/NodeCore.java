@@ -3,9 +3,9 @@ package io.vertikv.server.core;
 import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.server.feature.NodeFeature;
+import io.vertikv.store.health.ClockComparison;
 import io.vertikv.store.health.PeerProbes;
 import io.vertikv.store.health.StoreCondition;
-import io.vertikv.store.health.StoreStatus;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Mailbox;
@@ -36,6 +36,7 @@ public final class NodeCore {
   private final SharedStore store;
   private final RegionLoops loops;
   private final PeerProbes probes;
+  private final ClockComparison clocks;
   private final RelayRoutes relays;
   private final PlacementPeer peer;
   private final StoreHealth health;
@@ -59,6 +60,8 @@ public final class NodeCore {
     store = new SharedStore(ports, external.isEmpty());
     loops = new RegionLoops(store);
     probes = openProbes();
+    clocks = ClockComparison.open(ports.links().clock(), probes, ports.version(), store.conditions(),
+        ports.member().isAlone());
     serveRelays(direct);
     peer = external.isEmpty() ? new PlacementPeer(store, loops.home()) : null;
     health = new StoreHealth(store, loops, probes, peer);
@@ -78,7 +81,7 @@ public final class NodeCore {
     Loop home = ports.links().home();
     PeerProbes opened = new PeerProbes(home, ports.links().transport(home), ports.version(),
         new PeerProbes.Sources(ports.member()::otherStores,
-            () -> new StoreStatus.Clocks(home.wallMillis(), home.wallMillis(), false),
+            ports.links().clock()::readings,
             () -> health().pace(),
             () -> routing == null ? 0 : routing.replicas().led()));
     store.handle(RequestKind.PROBE, opened);
@@ -131,12 +134,14 @@ public final class NodeCore {
    */
   public void start() {
     if (placement != null && routing != null && !ports.member().isAlone()) store.dispatcher().requireAllKinds();
+    clocks.start();
     loops.onEach(StoreLoop::start);
   }
 
   /** For a new store in a cluster: waits a few seconds at most for the cluster version to rise; see {@link FirstVersion}. */
   public void awaitFirstVersion(Runnable then) {
     new FirstVersion(loops.home().loop(), ports.version(), placement::upgrade).await(() -> {
+      clocks.start();
       frontEnd.tick();
       then.run();
     });
@@ -146,6 +151,7 @@ public final class NodeCore {
     boolean checksAll = seconds++ % secondsPerPass() == 0;
     health.everySecond();
     probes.everySecond();
+    clocks.everySecond();
     if (ports.probe().performs(CoreProbe.Duty.COUNT_GENERATIONS)) store.rollbackCheck().everySecond();
     checkRelays();
     store.quarantine().everySecond();
@@ -234,6 +240,7 @@ public final class NodeCore {
 
     @Override
     public void connected(long other) {
+      clocks.connected();
       probes.probe(other);
       if (ports.probe().performs(CoreProbe.Duty.COUNT_GENERATIONS)) store.rollbackCheck().announce(other);
       groups.connected(other);

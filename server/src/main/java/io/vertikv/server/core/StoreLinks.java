@@ -1,5 +1,6 @@
 package io.vertikv.server.core;
 
+import io.vertikv.store.health.ClusterClock;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.relay.RelayRoutes;
@@ -23,6 +24,9 @@ public interface StoreLinks {
   default Loop background(Loop loop) {
     return loop;
   }
+
+  /** The wall clock of all loops, the front end's included. */
+  ClusterClock clock();
 
   /** The transport of a loop, to be used only on that loop. Requests and answers may be lost. */
   Transport transport(Loop loop);
@@ -51,6 +55,9 @@ public interface StoreLinks {
 
     @Override
     public List<Loop> loops() { return direct.loops(); }
+
+    @Override
+    public ClusterClock clock() { return direct.clock(); }
 
     @Override
     public Loop background(Loop loop) { return direct.background(loop); }

@@ -58,7 +58,9 @@ final class FollowClaim {
   /** @param upstream {@link FollowRecord#UNKNOWN}, and missing null: as recorded */
   synchronized void renew(ClusterLink cluster, boolean linkUp, String upstream, String missing) throws IOException {
     long nowMillis = Timestamps.millis(cluster.now());
-    change(cluster, stored -> new FollowRecord(Phase.FOLLOWING, store, token, nowMillis, linkUp, shards,
+    // Each heartbeat differs from the last, also while timestamps that are ahead of the clock stand still.
+    change(cluster, stored -> new FollowRecord(Phase.FOLLOWING, store, token,
+        Math.max(nowMillis, stored.heartbeatMillis() + 1), linkUp, shards,
         upstream.equals(FollowRecord.UNKNOWN) ? stored.upstream() : upstream,
         missing == null ? stored.missing() : missing));
   }

@@ -48,7 +48,9 @@ final class FollowGuard {
   /** Watches another node's record until that node renews it or has been silent for too long. */
   private static FollowRecord withoutOtherFollower(ClusterLink cluster, long store) throws IOException {
     FollowRecord record = FollowRecord.read(cluster);
-    while (record.store() != store && isFresh(record, cluster)) {
+    // The looks are counted, because timestamps that are ahead of the clock stand still.
+    for (long looks = SILENCE_MILLIS_MAX / LOOK_MILLIS; looks > 0; looks--) {
+      if (record.store() == store || !isFresh(record, cluster)) break;
       ClusterLink.pause(LOOK_MILLIS);
       FollowRecord later = FollowRecord.read(cluster);
       if (later.heartbeatMillis() > record.heartbeatMillis())

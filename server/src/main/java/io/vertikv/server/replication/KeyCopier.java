@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,12 +34,15 @@ final class KeyCopier implements RdbReader.Listener {
   private final String replicationId;
   private final RespLink master;
   private final BulkLoader loader;
+  private final LongSupplier wallMillis;
   private final Map<Key, Long> offsets = new HashMap<>();
   private boolean ofValkey;
   private boolean knowsExpireTime;
   private int db;
 
-  private KeyCopier(StaleKeys stale, String replicationId, RespLink master, BulkLoader loader) {
+  private KeyCopier(StaleKeys stale, String replicationId, RespLink master, BulkLoader loader,
+      LongSupplier wallMillis) {
+    this.wallMillis = wallMillis;
     this.stale = stale;
     this.replicationId = replicationId;
     this.master = master;
@@ -50,11 +54,11 @@ final class KeyCopier implements RdbReader.Listener {
    *
    * @throws IOException a later round may succeed
    */
-  static void copy(StaleKeys stale, MasterShard shard, String replicationId, RespLink.Opener cluster)
+  static void copy(StaleKeys stale, MasterShard shard, String replicationId, ReplicationService.Host node)
       throws IOException {
     try (RespLink master = shard.master().open();
-        BulkLoader loader = new BulkLoader(cluster, 1, BulkLoader.SMALL_BUFFER_BYTES, stale::lost)) {
-      KeyCopier copier = new KeyCopier(stale, replicationId, master, loader);
+        BulkLoader loader = new BulkLoader(node.cluster(), 1, BulkLoader.SMALL_BUFFER_BYTES, stale::lost)) {
+      KeyCopier copier = new KeyCopier(stale, replicationId, master, loader, node::wallMillis);
       try {
         copier.copyAll(shard.slots() != null);
       } finally {
@@ -142,7 +146,7 @@ final class KeyCopier implements RdbReader.Listener {
     if (!info.replicationId().equals(replicationId)) throw new IOException("the master's replication id has changed");
     for (Key key : keys) {
       long time = ReplyParts.integer(Refusal.unless(in.reply()));
-      long expireAtMillis = time < 0 ? 0 : knowsExpireTime ? time : System.currentTimeMillis() + time;
+      long expireAtMillis = time < 0 ? 0 : knowsExpireTime ? time : wallMillis.getAsLong() + time;
       String header = in.line();
       if (!header.matches("\\$(-1|\\d{1,18})")) throw new ProtocolException("DUMP was answered: " + header);
       // Also for a value that turns out to be of an unknown module: the old one must not stay.

@@ -244,7 +244,7 @@ final class MasterFollower {
     replayer.flush();
     while (stale.waitingCount() > 0) {
       try {
-        KeyCopier.copy(stale, shard, replicationId, node.cluster());
+        KeyCopier.copy(stale, shard, replicationId, node);
         problem = "";
         stale.committed();
         replayer.flush();

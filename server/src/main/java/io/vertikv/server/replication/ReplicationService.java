@@ -54,6 +54,9 @@ public final class ReplicationService implements Service, RedisReplication {
     /** The id of its store. */
     long store();
 
+    /** The cluster's time, since 1970. */
+    long wallMillis();
+
     /** The setting replication.leave-out. */
     Set<ExtraData> leaveOut();
   }
@@ -113,6 +116,9 @@ public final class ReplicationService implements Service, RedisReplication {
 
       @Override
       public long store() { return store; }
+
+      @Override
+      public long wallMillis() { return loops.get().getFirst().loop().wallMillis(); }
 
       @Override
       public Set<ExtraData> leaveOut() { return config.leaveOut(); }

@@ -10,6 +10,7 @@ import io.vertikv.server.node.Certificates;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.Ports;
 import io.vertikv.store.group.LoopGroups;
+import io.vertikv.store.health.ClusterClock;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.VertxLoop;
 import io.vertikv.store.rpc.LoopPlacement;
@@ -44,6 +45,7 @@ final class StoreWire implements StoreLinks {
 
   private final List<Loop> loops = new ArrayList<>();
   private final List<Loop> regionLoops;
+  private final ClusterClock clock;
   private final Delivery delivery;
   private final Optional<StoreNetwork> network;
   private final StoreMembership member;
@@ -53,7 +55,8 @@ final class StoreWire implements StoreLinks {
 
   private StoreWire(NodeContext node, StoreMembership member, Delivery delivery, Optional<StoreNetwork> network) {
     listen = node.config().listen();
-    node.loops().forEach(context -> loops.add(VertxLoop.of(context)));
+    clock = new ClusterClock(System::currentTimeMillis, VertxLoop.of(node.loops().getFirst())::nanoTime);
+    node.loops().forEach(context -> loops.add(VertxLoop.of(context, clock)));
     regionLoops = List.copyOf(loops.subList(0, Math.min(loops.size(), node.config().server().eventLoops())));
     this.delivery = delivery;
     this.member = member;
@@ -81,6 +84,9 @@ final class StoreWire implements StoreLinks {
 
   @Override
   public List<Loop> loops() { return regionLoops; }
+
+  @Override
+  public ClusterClock clock() { return clock; }
 
   @Override
   public Transport transport(Loop loop) {

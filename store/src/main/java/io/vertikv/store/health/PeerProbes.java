@@ -88,8 +88,10 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
   public void everySecond() {
     round++;
     answers.values().removeIf(answer -> round - answer.round() > ROUNDS_VALID);
-    sources.others().get().forEach(this::probe);
+    probeAll();
   }
+
+  void probeAll() { sources.others().get().forEach(this::probe); }
 
   /** Probes the store at once. */
   public void probe(long store) {

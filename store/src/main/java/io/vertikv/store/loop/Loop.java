@@ -14,8 +14,11 @@ public interface Loop {
   /** Monotonic nanoseconds, which go on while the machine is suspended; for intervals and leases. */
   long nanoTime();
 
-  /** Wall clock, milliseconds since 1970; may jump. */
+  /** The cluster's time as this node has it, in milliseconds since 1970; may jump, also back. */
   long wallMillis();
+
+  /** Of {@link #wallMillis}. Read it first: the time is corrected before it is trusted. */
+  default TimeTrust timeTrust() { return TimeTrust.CONFIRMED; }
 
   /** True when the caller runs on this loop. */
   boolean inLoop();

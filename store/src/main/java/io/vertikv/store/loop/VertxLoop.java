@@ -10,27 +10,42 @@ import org.slf4j.LoggerFactory;
 
 /** The event loop of a Vert.x context, with the clocks of the machine. A shell: the only place where they are read. */
 public final class VertxLoop implements Loop {
+  public static final WallClock MACHINE = new WallClock() {
+    @Override
+    public long millis() { return System.currentTimeMillis(); }
+
+    @Override
+    public TimeTrust trust() { return TimeTrust.CONFIRMED; }
+  };
+
   private static final Logger LOG = LoggerFactory.getLogger(VertxLoop.class);
   private static final long LOG_INTERVAL_NANOS = 1_000_000_000;
   /** Other loops read the time for every command that they run for this one, and a new clock costs native memory. */
   private static final ThreadLocal<SystemClock> OTHER_THREADS_CLOCK = ThreadLocal.withInitial(SystemClock::new);
 
   private final EventLoop loop;
+  private final WallClock wall;
   private final LogThrottle failures = new LogThrottle(LOG_INTERVAL_NANOS);
   private final SystemClock clock = new SystemClock();
   private volatile boolean closed;
 
-  private VertxLoop(EventLoop loop) { this.loop = loop; }
+  private VertxLoop(EventLoop loop, WallClock wall) {
+    this.loop = loop;
+    this.wall = wall;
+  }
+
+  /** With the machine's wall clock. */
+  public static VertxLoop of(Context context) { return of(context, MACHINE); }
 
   /**
    * Timers do not run once the context is closed, as those of Vert.x: the event loop may outlive the node.
    *
    * @throws IllegalArgumentException when the context is not one of an event loop
    */
-  public static VertxLoop of(Context context) {
+  public static VertxLoop of(Context context, WallClock wall) {
     if (!context.isEventLoopContext()) throw new IllegalArgumentException("not an event loop's context: " + context);
     ContextInternal internal = (ContextInternal) context;
-    VertxLoop loop = new VertxLoop(internal.nettyEventLoop());
+    VertxLoop loop = new VertxLoop(internal.nettyEventLoop(), wall);
     internal.closeFuture().future().onComplete(done -> loop.closed = true);
     return loop;
   }
@@ -66,7 +81,10 @@ public final class VertxLoop implements Loop {
   }
 
   @Override
-  public long wallMillis() { return System.currentTimeMillis(); }
+  public long wallMillis() { return wall.millis(); }
+
+  @Override
+  public TimeTrust timeTrust() { return wall.trust(); }
 
   @Override
   public boolean inLoop() { return loop.inEventLoop(); }

@@ -114,6 +114,8 @@ public enum Feature {
 
   /** Stores remember the generations of each other's data folders. */
   GENERATIONS(14),
+  /** A region's time may fall, so its entries record their unique ids, and the pages of a long reply carry their time. */
+  FALLING_TIME(14),
   /** Stores probe each other's clocks, progress and links. */
   PROBES(14);
 

@@ -13,6 +13,9 @@ import java.util.List;
  * @param nothing there is none at all
  */
 public record EndedRecords(List<byte[]> old, boolean nothing) {
+  /** Twice as long as a prewrite may take, so that it is refused by its age before its rollback is forgotten. */
+  public static final long KEPT_MILLIS = 2 * TransactionRecord.PREWRITE_MILLIS_MAX;
+
   /** At most so many. Reads only. */
   public static EndedRecords find(Tx tx, int recordsMax) {
     List<byte[]> old = new ArrayList<>();
@@ -28,8 +31,7 @@ public record EndedRecords(List<byte[]> old, boolean nothing) {
 
   /** The transaction is so old that nobody knows any more how it has ended, once nothing is remembered of it. */
   static boolean areForgotten(Tx tx, byte[] record) {
-    // Twice as long: a prewrite is refused by its age before its rollback is forgotten.
-    return tx.nowMillis() - TransactionRecord.idOf(record).millis() > 2 * TransactionRecord.PREWRITE_MILLIS_MAX;
+    return tx.nowMillis() - TransactionRecord.idOf(record).millis() > KEPT_MILLIS;
   }
 
   /** Looks at the clock once more: another leader's may be behind the one by which they were found. */

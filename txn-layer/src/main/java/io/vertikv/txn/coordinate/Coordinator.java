@@ -2,8 +2,10 @@ package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.ExpiryTime;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.mvcc.HistoryScope;
@@ -202,8 +204,11 @@ public final class Coordinator implements CrossRegionExecutor {
 
   /** @param leastMillis of a clock that was read before */
   GatheredTx gather(long leastMillis) {
-    return new GatheredTx(environment.units, environment.routes.settings(), Math.max(leastMillis, loop.wallMillis()),
-        random.nextLong(), environment.version);
+    boolean unknown = loop.timeTrust() == TimeTrust.UNKNOWN;
+    GatheredTx tx = new GatheredTx(environment.units, environment.routes.settings(),
+        ExpiryTime.of(loop).after(leastMillis), random.nextLong(), environment.version);
+    if (unknown) tx.distrustClock();
+    return tx;
   }
 
   /** The first so many regions that have some of the range, as far as is known. */

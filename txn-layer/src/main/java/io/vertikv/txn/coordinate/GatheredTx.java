@@ -1,9 +1,10 @@
 package io.vertikv.txn.coordinate;
 
-import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.BufferedTx;
@@ -115,6 +116,7 @@ final class GatheredTx extends BufferedTx {
   private final boolean paged;
   private RandomGenerator random;
   private long nowMillis;
+  private boolean clockMayBeWrong;
   private long uniqueIdsFrom;
   private long uniqueIds;
   private long readBytes;
@@ -188,9 +190,9 @@ final class GatheredTx extends BufferedTx {
   }
 
   /** Before anything is read. */
-  void readAsOf(long ts) {
+  void readAsOf(long ts, long millis) {
     asOf = ts;
-    nowMillis = Timestamps.millis(ts);
+    nowMillis = millis;
     if (ranges != null) ranges.checkNothing();
   }
 
@@ -400,7 +402,7 @@ final class GatheredTx extends BufferedTx {
 
   void learn(RegionScan regionScan) {
     overview.learn(regionScan);
-    nowMillis = Math.max(nowMillis, regionScan.clockMillis());
+    advanceClock(regionScan.clockMillis());
   }
 
   private static long bytesOf(ReadUnits.Seen seen) {
@@ -469,9 +471,20 @@ final class GatheredTx extends BufferedTx {
     busy = null;
   }
 
+  /** Its node has not compared its clock yet, so the first time that it learns replaces the one that it began with. */
+  void distrustClock() {
+    clockMayBeWrong = true;
+  }
+
+  /** To the time of its node, if that is known. */
+  void advanceClock(Loop loop) {
+    if (loop.timeTrust() != TimeTrust.UNKNOWN) advanceClock(loop.wallMillis());
+  }
+
   void advanceClock(long millis) {
-    if (asOf == 0) nowMillis = Math.max(nowMillis, millis);
+    if (asOf == 0) nowMillis = clockMayBeWrong ? millis : Math.max(nowMillis, millis);
     else clockMillis = Math.max(clockMillis, millis);
+    clockMayBeWrong = false;
   }
 
   @Override

@@ -48,7 +48,7 @@ final class InteractiveCommit implements PrewritePhase.Listener {
   private boolean isPatient() { return home.loop().nanoTime() - sinceNanos < home.patienceNanos(); }
 
   private void write() {
-    tx.advanceClock(home.loop().wallMillis());
+    tx.advanceClock(home.loop());
     PrewritePhase.of(home, tx, id, this);
   }
 

@@ -3,6 +3,7 @@ package io.vertikv.txn.coordinate;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.ExpiryTime;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.ReadUnits;
@@ -73,7 +74,7 @@ final class InteractiveTransaction implements OpenTransaction {
   public void readAsOf(HistoryScope scope, long moment, LongConsumer told, Consumer<RegionFailure> failed) {
     home.snapshot(scope, moment, taken -> {
       snapshot = taken;
-      if (taken != null) tx.readAsOf(taken.ts());
+      if (taken != null) tx.readAsOf(taken.ts(), ExpiryTime.of(home.loop()).ofSnapshot(taken.ts()));
       told.accept(taken == null ? 0 : taken.ts());
     }, failed);
   }

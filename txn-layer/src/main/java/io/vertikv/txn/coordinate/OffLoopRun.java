@@ -68,7 +68,7 @@ final class OffLoopRun {
 
   private void runOperation() {
     long startedNanos = home.loop().nanoTime();
-    tx.advanceClock(home.loop().wallMillis());
+    tx.advanceClock(home.loop());
     long startedMillis = tx.nowMillis();
     tx.runOffLoop(this);
     try {

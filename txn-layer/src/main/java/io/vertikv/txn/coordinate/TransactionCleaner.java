@@ -1,5 +1,6 @@
 package io.vertikv.txn.coordinate;
 
+import io.vertikv.txn.ExpiryTime;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.action.EndedRecords;
 import io.vertikv.txn.region.RegionFailure;
@@ -8,6 +9,7 @@ import io.vertikv.txn.region.RegionOperation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -23,8 +25,15 @@ public final class TransactionCleaner {
   private final Coordinator coordinator;
   /** By region: how many steps had come to it when no rollback was remembered there. */
   private final Map<Long, Long> clean = new HashMap<>();
+  /** The wall time less the monotonic time, at the last look. */
+  private long offsetMillis;
+  private long lastStepMillis;
 
-  public TransactionCleaner(Coordinator coordinator) { this.coordinator = coordinator; }
+  public TransactionCleaner(Coordinator coordinator) {
+    this.coordinator = coordinator;
+    lastStepMillis = monotonicMillis();
+    offsetMillis = coordinator.loop().wallMillis() - lastStepMillis;
+  }
 
   /** The transactions of these records are silent. */
   public void settle(List<byte[]> records) {
@@ -43,10 +52,21 @@ public final class TransactionCleaner {
     gateway.submit(
         new CleanupOperation(RegionOperation.Mode.READ, tx -> EndedRecords.find(tx, RECORDS_PER_LOOK), found -> {
           if (found.nothing()) clean.put(region, steps);
-          if (!found.old().isEmpty()) forget(gateway, found);
+          if (isClockSteady() && !found.old().isEmpty()) forget(gateway, found);
         }));
     gateway.flush();
   }
+
+  /** A step forward makes young records look old. If they were forgotten and the time fell back, a late prewrite would be accepted. */
+  private boolean isClockSteady() {
+    long nowMillis = monotonicMillis();
+    long before = offsetMillis;
+    offsetMillis = coordinator.loop().wallMillis() - nowMillis;
+    if (Math.abs(offsetMillis - before) > ExpiryTime.FALL_MILLIS_MIN) lastStepMillis = nowMillis;
+    return nowMillis - lastStepMillis >= EndedRecords.KEPT_MILLIS;
+  }
+
+  private long monotonicMillis() { return TimeUnit.NANOSECONDS.toMillis(coordinator.loop().nanoTime()); }
 
   private static void forget(RegionGateway gateway, EndedRecords found) {
     gateway.submit(new CleanupOperation(RegionOperation.Mode.WRITE, tx -> {

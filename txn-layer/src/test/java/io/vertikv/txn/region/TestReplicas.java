@@ -72,10 +72,14 @@ public final class TestReplicas {
   public final class Clock implements TimestampSource {
     private final List<Runnable> waiting = new ArrayList<>();
     private boolean stopped;
+    private long millis;
     private int given;
 
     @Override
-    public long next() { return stopped ? 0 : Timestamps.of(loop.wallMillis(), ++given); }
+    public long next() {
+      millis = Math.max(millis, loop.wallMillis());
+      return stopped ? 0 : Timestamps.of(millis, ++given);
+    }
 
     @Override
     public void whenAvailable(Runnable task) { waiting.add(task); }

@@ -3,6 +3,7 @@ package io.vertikv.txn.region;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.SerialWork;
 import io.vertikv.store.loop.SerialWorker;
+import io.vertikv.store.loop.TimeTrust;
 import java.util.PriorityQueue;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -16,6 +17,8 @@ public final class VirtualRegionLoop implements Loop {
   private final PriorityQueue<Timer> timers = new PriorityQueue<>();
   private long nanos = NANOS_PER_MILLI;
   private long age;
+  private long steppedMillis;
+  TimeTrust trust = TimeTrust.CONFIRMED;
 
   private record Timer(long at, long age, Runnable task, boolean[] cancelled) implements Comparable<Timer> {
     @Override
@@ -123,7 +126,15 @@ public final class VirtualRegionLoop implements Loop {
   public long nanoTime() { return nanos; }
 
   @Override
-  public long wallMillis() { return 1_700_000_000_000L + nanos / NANOS_PER_MILLI; }
+  public long wallMillis() { return 1_700_000_000_000L + steppedMillis + nanos / NANOS_PER_MILLI; }
+
+  @Override
+  public TimeTrust timeTrust() { return trust; }
+
+  /** Sets the wall clock forward or back. */
+  void step(long millis) {
+    steppedMillis += millis;
+  }
 
   @Override
   public boolean inLoop() { return true; }

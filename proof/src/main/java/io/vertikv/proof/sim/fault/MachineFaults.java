@@ -26,6 +26,7 @@ public final class MachineFaults {
   private final double writesFailing;
   private final double bitsFlipped;
   private final double repaired;
+  private final ClockSteps steps;
   private boolean gone;
 
   public MachineFaults(SimCluster cluster, RandomGenerator random) {
@@ -38,12 +39,14 @@ public final class MachineFaults {
     writesFailing = swarm.rate(SimFeature.WRITE_FAILURES, 0.01);
     bitsFlipped = swarm.rate(SimFeature.BIT_FLIPS, 0.5);
     repaired = 0.01 + random.nextDouble() * 0.2;
+    steps = new ClockSteps(cluster);
     later();
   }
 
   /** None any more. */
   public void leave() {
     gone = true;
+    steps.end();
   }
 
   private void later() {
@@ -76,6 +79,7 @@ public final class MachineFaults {
     long most = chance(0.5) ? NEAR_MILLIS : FAR_MILLIS;
     long byMillis = random.nextLong(2 * most + 1) - most;
     node.clock().set(byMillis);
+    cluster.trueTime().allAreWrong();
     cluster.acts(SimFeature.CLOCK_JUMPS);
     cluster.trace().note(node.id(), byMillis < 0 ? "has its clock set back" : "has its clock set forward", byMillis, 0);
   }

@@ -40,10 +40,14 @@ public final class Ledger {
         .mapToLong(each -> each.highest() - reference.base(each.region())).sum();
   }
 
-  /** A replica applies an entry. */
-  public void applied(long region, long store, LogEntry entry) {
+  /**
+   * A replica applies an entry.
+   *
+   * @param timeFell the cluster's time has fallen far enough for a region's time to follow
+   */
+  public void applied(long region, long store, LogEntry entry, boolean timeFell) {
     RegionLedger ledger = of(region);
-    if (!ledger.applied(store, entry)) return;
+    if (!ledger.applied(store, entry, timeFell)) return;
     if (isMerged(region)) {
       SimViolation.check(RegionLedger.leavesFrozen(entry), "region %s was merged, and goes on with entry %s", region,
           entry.index());

@@ -108,7 +108,7 @@ public final class RegionLedger {
   private int at(long index) { return (int) (index - base - 1); }
 
   /** A replica applies an entry; true: it is the first one that does. */
-  boolean applied(long store, LogEntry entry) {
+  boolean applied(long store, LogEntry entry, boolean timeFell) {
     long index = entry.index();
     check(index <= highest(), "store %s applies %s of region %s, but only %s is committed", store, index, region,
         highest());
@@ -121,7 +121,7 @@ public final class RegionLedger {
       return false;
     }
     entries.add(entry);
-    if (entry.kind() == EntryKind.COMMAND) mustBeLater(entry);
+    if (entry.kind() == EntryKind.COMMAND) mustBeLater(entry, timeFell);
     if (entry.kind() == EntryKind.MEMBERSHIP) {
       memberships.put(index, ((MembershipPayload) entry.payload()).membership());
     }
@@ -139,7 +139,7 @@ public final class RegionLedger {
    * R1: log order is timestamp order; and the region's clock, by which keys expire, stands still rather than going back.
    * Every write of a region begins with its version, its commit timestamp and that clock; splits and merges have none.
    */
-  private void mustBeLater(LogEntry entry) {
+  private void mustBeLater(LogEntry entry, boolean timeFell) {
     ByteReader in = new ByteReader(bytes(entry).array());
     int version = in.u8();
     if (version == SPLIT || version == DIVISION || version == WEIGHED_DIVISION) return;
@@ -150,8 +150,8 @@ public final class RegionLedger {
         lastCommitTs);
     lastCommitTs = commitTs;
     long clockMillis = in.u64();
-    check(clockMillis >= lastClockMillis, "the region's clock goes back from %s to %s with entry %s", lastClockMillis,
-        clockMillis, entry.index());
+    check(timeFell || clockMillis >= lastClockMillis, "the region's clock goes back from %s to %s with entry %s",
+        lastClockMillis, clockMillis, entry.index());
     lastClockMillis = clockMillis;
   }
 

@@ -6,12 +6,14 @@ import static io.vertikv.proof.sim.profile.SimFeature.BLACKOUTS;
 import static io.vertikv.proof.sim.profile.SimFeature.CHANGE_FEED;
 import static io.vertikv.proof.sim.profile.SimFeature.CLIENT_CACHES;
 import static io.vertikv.proof.sim.profile.SimFeature.CLOCK_JUMPS;
+import static io.vertikv.proof.sim.profile.SimFeature.CLOCK_STEPS;
 import static io.vertikv.proof.sim.profile.SimFeature.COUNTERS;
 import static io.vertikv.proof.sim.profile.SimFeature.CRASHES;
 import static io.vertikv.proof.sim.profile.SimFeature.DEMOTIONS;
 import static io.vertikv.proof.sim.profile.SimFeature.DRAINS;
 import static io.vertikv.proof.sim.profile.SimFeature.DUPLICATES;
 import static io.vertikv.proof.sim.profile.SimFeature.EVICTION;
+import static io.vertikv.proof.sim.profile.SimFeature.EXPIRY;
 import static io.vertikv.proof.sim.profile.SimFeature.FALSE_SUSPICIONS;
 import static io.vertikv.proof.sim.profile.SimFeature.FRONT_END;
 import static io.vertikv.proof.sim.profile.SimFeature.KEYSPACE_EVENTS;
@@ -53,6 +55,8 @@ import io.vertikv.resp.evict.EvictionPolicy;
 import io.vertikv.resp.evict.SizeLimit;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.loop.TimeTrust;
+import io.vertikv.store.loop.WallClock;
 import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.raftlog.device.LogDevice;
 import io.vertikv.store.raftlog.writer.LogSink;
@@ -74,6 +78,7 @@ import io.vertikv.txn.route.wire.OperationReader;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * Named ways to break the code, each put in at a port, for the test of the tests: a simulator that does not notice proves
@@ -308,6 +313,25 @@ public enum Mutation {
   REGION_CLOCK_FORGOTTEN(CRASHES, CLOCK_JUMPS) {
     @Override
     public boolean hidesClock() { return true; }
+  },
+  /** A node follows every step of its machine's clock. */
+  OWN_CLOCK_FOLLOWED(CLOCK_STEPS, EXPIRY) {
+    @Override
+    public WallClock clock(WallClock clock, LongSupplier machine) { return new SabotagedClock(machine, clock::trust); }
+  },
+  /** A region's time stays ahead when the cluster's time has returned. */
+  TIME_NEVER_FALLS(CLOCK_STEPS, EXPIRY) {
+    @Override
+    public WallClock clock(WallClock clock, LongSupplier machine) {
+      return SabotagedClock.saying(clock, TimeTrust.CONFIRMED, TimeTrust.UNCONFIRMED);
+    }
+  },
+  /** A node that starts acts on its clock before it has compared it. */
+  CLOCK_TRUSTED_AT_START(CLOCK_STEPS, EXPIRY, REGIONS, BLACKOUTS, MESSAGE_LOSS) {
+    @Override
+    public WallClock clock(WallClock clock, LongSupplier machine) {
+      return SabotagedClock.saying(clock, TimeTrust.UNKNOWN, TimeTrust.UNCONFIRMED);
+    }
   },
   /** A region that splits off knows nothing of the requests that were done in the one it was part of. */
   SPLIT_WITHOUT_REQUESTS(REGIONS) {
@@ -661,6 +685,8 @@ public enum Mutation {
   public RaftConfig raft(RaftConfig config) { return config; }
 
   public double clockError(double within) { return within; }
+
+  public WallClock clock(WallClock clock, LongSupplier machine) { return clock; }
 
   public Focus focus() { return focus; }
 

@@ -2,6 +2,7 @@ package io.vertikv.proof.sim.node;
 
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
 
@@ -23,6 +24,9 @@ public record PlacementLoop(SimLoop loop) implements Loop {
 
   @Override
   public long wallMillis() { return loop.wallMillis(); }
+
+  @Override
+  public TimeTrust timeTrust() { return loop.timeTrust(); }
 
   @Override
   public boolean inLoop() { return loop.inLoop(); }

@@ -53,6 +53,7 @@ public final class SimCluster implements MutatedReplica.Finder {
   private final Mutation mutation;
   private final SimNetwork network;
   private final SimOracle oracle;
+  private final TrueTime trueTime;
   private final TimestampLedger timestamps;
   private final Ledger ledger;
   private final Votes votes = new Votes();
@@ -87,6 +88,7 @@ public final class SimCluster implements MutatedReplica.Finder {
     this.profile = profile;
     lastId = profile.placement().present() ? IDS_OF_PLACEMENT : IDS_BEFORE;
     timestamps = new TimestampLedger(trace);
+    trueTime = new TrueTime(time, mutation.clockError(profile.clockError));
     network = new SimNetwork(time, random.of("network"), profile);
     notices = random.of("notices");
     loops = random.of("loops");
@@ -134,6 +136,8 @@ public final class SimCluster implements MutatedReplica.Finder {
   Map<Long, StoreAddress> addresses() { return addresses; }
 
   public SimScheduler time() { return time; }
+
+  public TrueTime trueTime() { return trueTime; }
 
   /** {@code maxmemory}, as every node has it. */
   public SizeLimit sizeLimit() {

@@ -61,6 +61,7 @@ public final class SimFront {
     node = cluster.node(store.id());
     loop = new SimLoop(cluster.time(), node.clock(), node.frontRandom(), failed);
     loop.runOn(node.ailments());
+    loop.useClock(store.wallClock());
     transport = new SimTransport(node.id(), loop, cluster.network(), cluster::store, cluster.votes());
   }
 

@@ -2,6 +2,8 @@ package io.vertikv.proof.sim.node;
 
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.loop.TimeTrust;
+import io.vertikv.store.loop.WallClock;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -18,6 +20,8 @@ public final class SimLoop implements Loop {
   private final RandomGenerator random;
   private final Consumer<Throwable> failed;
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+  /** Null: the machine's. */
+  private WallClock wall;
   private long busyNanos;
   private boolean scheduled;
   private boolean dead;
@@ -36,6 +40,8 @@ public final class SimLoop implements Loop {
   void runOn(SimAilments machine) {
     processorWaitNanos = machine::processorWaitNanos;
   }
+
+  void useClock(WallClock ofNode) { wall = ofNode; }
 
   void die() {
     dead = true;
@@ -73,7 +79,10 @@ public final class SimLoop implements Loop {
   public long nanoTime() { return clock.nanoTime(); }
 
   @Override
-  public long wallMillis() { return clock.wallMillis(); }
+  public long wallMillis() { return wall == null ? clock.wallMillis() : wall.millis(); }
+
+  @Override
+  public TimeTrust timeTrust() { return wall == null ? TimeTrust.CONFIRMED : wall.trust(); }
 
   @Override
   public boolean inLoop() { return time.running() == null || time.running() == this; }

@@ -127,7 +127,7 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   public void apply(List<LogEntry> entries, EngineBatch batch) {
     for (LogEntry entry : entries) {
       store.programs().expectKnown(store.id(), entry);
-      store.ledger().applied(region, store.id(), entry);
+      store.ledger().applied(region, store.id(), entry, store.trueTime().hasFallen());
     }
     if (store.mutation().splitsForgetRequests()) applyWithoutRequests(entries, batch);
     else executor.apply(entries, batch);

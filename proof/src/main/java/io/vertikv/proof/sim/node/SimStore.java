@@ -15,7 +15,9 @@ import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.core.NodePorts;
 import io.vertikv.server.core.StoreLinks;
 import io.vertikv.server.core.StoreMembership;
+import io.vertikv.store.health.ClusterClock;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.loop.WallClock;
 import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Mailbox;
@@ -52,6 +54,8 @@ public final class SimStore {
   private final SimNode node;
   private final SimCluster cluster;
   private final SimEngine engine;
+  private final ClusterClock clock;
+  private final WallClock wallClock;
   private final List<SimLoop> loops = new ArrayList<>();
   /** The home loop. */
   private final SimLoop loop;
@@ -70,10 +74,13 @@ public final class SimStore {
   SimStore(SimNode node, SimCluster cluster, RandomGenerator random) {
     this.node = node;
     this.cluster = cluster;
+    clock = new ClusterClock(node.clock()::wallMillis, node.clock()::nanoTime);
+    wallClock = cluster.mutation().clock(cluster.trueTime().watch(clock), node.clock()::wallMillis);
     engine = new SimEngine(node.engine(), random, cluster.profile(), cluster.mutation());
     for (int i = cluster.drawLoops(); i > 0; i--) {
       SimLoop each = new SimLoop(cluster.time(), node.clock(), random, this::fail);
       each.runOn(node.ailments());
+      each.useClock(wallClock);
       loops.add(each);
       transports.put(each, new SimTransport(node.id(), each, cluster.network(), cluster::store, cluster.votes()));
     }
@@ -136,6 +143,8 @@ public final class SimStore {
   /** Null if the run has no placement. */
   public SimPlacement placement() { return placement; }
 
+  WallClock wallClock() { return wallClock; }
+
   NodeCore core() { return core; }
 
   /** Those by which this store routes commands, if it has a front end. */
@@ -157,6 +166,8 @@ public final class SimStore {
   SegmentedLog log() { return storage.log(); }
 
   public SimReplicas replicas() { return replicas; }
+
+  TrueTime trueTime() { return cluster.trueTime(); }
 
   Ledger ledger() { return cluster.ledger(); }
 
@@ -286,6 +297,9 @@ public final class SimStore {
   private final class Links implements StoreLinks {
     @Override
     public List<Loop> loops() { return List.copyOf(loops); }
+
+    @Override
+    public ClusterClock clock() { return clock; }
 
     @Override
     public long busyNanos(Loop at) { return ((SimLoop) at).busyNanos(); }

@@ -52,6 +52,7 @@ public enum SimFeature {
   LARGE_REMOVALS(Kind.WORKLOAD, 20, FRONT_END),
   LONG_REPLIES(Kind.WORKLOAD, 20, FRONT_END),
   GENERATED_COMMANDS(Kind.WORKLOAD, 35, FRONT_END),
+  EXPIRY(Kind.WORKLOAD, 25, FRONT_END),
   EVICTION(Kind.WORKLOAD, 25, FRONT_END),
 
   CRASHES(Kind.FAULT, 55),
@@ -83,7 +84,10 @@ public enum SimFeature {
   WRITE_FAILURES(Kind.FAULT, 50),
   FULL_LOGS(Kind.FAULT, 50),
   FULL_DISKS(Kind.FAULT, 50, FRONT_END),
+  /** All clocks jump, each in its own way, and are never corrected. */
   CLOCK_JUMPS(Kind.FAULT, 50),
+  /** One clock, or all together, are wrong by minutes or hours for a while. */
+  CLOCK_STEPS(Kind.FAULT, 50),
   BROKEN_CONNECTIONS(Kind.FAULT, 50, FRONT_END),
   SLOW_SCRIPTS(Kind.FAULT, 70, FRONT_END, REGIONS),
   GRACEFUL_STOPS(Kind.FAULT, 70, PLACEMENT),

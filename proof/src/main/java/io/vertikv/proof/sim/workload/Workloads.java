@@ -5,6 +5,7 @@ import static io.vertikv.proof.sim.profile.SimFeature.CHANGE_FEED;
 import static io.vertikv.proof.sim.profile.SimFeature.CLIENT_CACHES;
 import static io.vertikv.proof.sim.profile.SimFeature.DIRECT_REQUESTS;
 import static io.vertikv.proof.sim.profile.SimFeature.EVICTION;
+import static io.vertikv.proof.sim.profile.SimFeature.EXPIRY;
 import static io.vertikv.proof.sim.profile.SimFeature.FILTERS;
 import static io.vertikv.proof.sim.profile.SimFeature.FRONT_END;
 import static io.vertikv.proof.sim.profile.SimFeature.GENERATED_COMMANDS;
@@ -70,6 +71,7 @@ public final class Workloads implements SimTraffic {
     start(PIPELINES, Pipelines::new);
     start(QUEUES, Queues::new);
     start(KEYSPACE_EVENTS, KeySetters::new);
+    start(EXPIRY, ExpiringKeys::new);
     start(BROADCASTS, Broadcasts::new);
     start(CLIENT_CACHES, Caches::new);
     // A store that is lost with an earlier program holds the cluster's version back for ever.

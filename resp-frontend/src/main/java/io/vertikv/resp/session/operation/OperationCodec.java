@@ -58,6 +58,7 @@ final class OperationCodec {
   static final int TRACED = 12;
   static final int PAST_SHARE = 13;
   static final int PAGE = 14;
+  static final int TIMED_PAGE = 15;
   static final int UNTOUCHED = 20;
 
   private static final int VERSION = 1;

@@ -1,5 +1,6 @@
 package io.vertikv.resp.session.operation;
 
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.command.Errors;
@@ -11,6 +12,7 @@ import io.vertikv.resp.command.table.MultiBlock.Queued;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.protocol.RespEncoder;
+import io.vertikv.resp.replay.FixedExpiry;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.ReplyCodec;
 import io.vertikv.resp.reply.ReplyMeter;
@@ -29,6 +31,7 @@ import java.util.function.Consumer;
  *
  * <pre>
  * as of ts u64 | position sized | page bytes varint | room varint | command
+ * timed:   time of expiry ms u64 | the same
  * outcome: nanos varint | 0 | reply
  *                       | 1 | length + 1 varint | next position sized, empty: none | reply
  *                       | 2 | bytes varint
@@ -53,6 +56,8 @@ final class PageRun implements OperationRun {
   /** Written on a worker, read on the session's loop after the outcome has come. */
   private Result result;
   private long nanos;
+  /** That TTLs are compared with; 0: the time of the timestamp. */
+  private long expiryMillis;
 
   /** @param roomBytes what the client's node has reserved for the page */
   PageRun(long asOf, byte[] position, int pageBytes, long roomBytes, Queued command) {
@@ -69,8 +74,21 @@ final class PageRun implements OperationRun {
     return run;
   }
 
+  static PageRun readTimed(ByteReader in, BoundCommands routes) {
+    long millis = in.u64();
+    return readFrom(in, routes).expiringAt(millis);
+  }
+
+  /** All pages must see the same elements, also while the timestamps are ahead and do not tell the time. */
+  PageRun expiringAt(long millis) {
+    if (millis != Timestamps.millis(asOf)) expiryMillis = millis;
+    return this;
+  }
+
   void writeTo(ByteWriter out) {
-    OperationCodec.begin(OperationCodec.PAGE, out).u64(asOf).sized(position).varint(pageBytes).varint(roomBytes);
+    if (expiryMillis == 0) OperationCodec.begin(OperationCodec.PAGE, out);
+    else OperationCodec.begin(OperationCodec.TIMED_PAGE, out).u64(expiryMillis);
+    out.u64(asOf).sized(position).varint(pageBytes).varint(roomBytes);
     OperationCodec.write(command.args(), out);
   }
 
@@ -92,7 +110,8 @@ final class PageRun implements OperationRun {
   @Override
   public void run(Tx tx, NodeDatabases maps, KeyspaceEvents events, long replyBytesMax) {
     try {
-      result = read(tx, command.args().boundTo(maps.at(tx)).measuredBy(ReplyMeter.NONE));
+      result = read(expiryMillis == 0 ? tx : new FixedExpiry(tx, expiryMillis),
+          command.args().boundTo(maps.at(tx)).measuredBy(ReplyMeter.NONE));
     } catch (CommandError error) {
       result = new Whole(RespReply.error(error.text()));
     }

@@ -76,6 +76,7 @@ public final class SessionOperationReader implements OperationReader {
       case OperationCodec.STORED_SHARE -> new ShareRun(in.sized(), in.varint(), command(in));
       case OperationCodec.PAST_SHARE -> ShareRun.asOf(in.sized(), in.u64(), command(in));
       case OperationCodec.PAGE -> PageRun.readFrom(in, frontEnd.routes());
+      case OperationCodec.TIMED_PAGE -> PageRun.readTimed(in, frontEnd.routes());
       case OperationCodec.WAIT -> wait(in);
       case OperationCodec.FIRST_LOOK -> new FirstLookRun(blocking(in, WaitRun.WHOLE));
       case OperationCodec.VISIT -> new TaskRun(in.sized(), in.u64(), RegionTask.readFrom(in));

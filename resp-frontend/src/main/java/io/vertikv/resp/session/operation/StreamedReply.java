@@ -13,6 +13,7 @@ import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.output.ReplyMemory;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.ExpiryTime;
 import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
@@ -53,6 +54,7 @@ final class StreamedReply {
   private final int pageBytes;
   /** Null until it has its timestamp. */
   private OpenTransaction snapshot;
+  private long snapshotMillis;
   private Loop.Cancellable watch = () -> {};
   /** Of the page that is read next; null: all were read. */
   private byte[] position = START;
@@ -88,8 +90,9 @@ final class StreamedReply {
     askedNanos = session.loop().nanoTime();
     watch = session.loop().schedule(WATCH_MILLIS, this::watch);
     OpenTransaction begun = session.frontLoop().begin();
-    begun.readAsOf(HistoryScope.ALL, 0, _ -> {
+    begun.readAsOf(HistoryScope.ALL, 0, ts -> {
       snapshot = begun;
+      snapshotMillis = ExpiryTime.of(session.loop()).ofSnapshot(ts);
       if (ended) begun.rollBack();
       else nextPage();
     }, failure -> {
@@ -115,7 +118,8 @@ final class StreamedReply {
     if (position == null) {
       end(SENT);
     } else if (reserve()) {
-      session.frontLoop().submit(new PageRead(new PageRun(snapshot.asOf(), position, pageBytes, roomBytes, command)));
+      PageRun page = new PageRun(snapshot.asOf(), position, pageBytes, roomBytes, command);
+      session.frontLoop().submit(new PageRead(page.expiringAt(snapshotMillis)));
     } else {
       CommandError refusal = memory.refuse(roomBytes + assembly.heldBytes());
       // What the assembly holds must not wait uncounted.

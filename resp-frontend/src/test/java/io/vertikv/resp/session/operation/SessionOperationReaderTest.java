@@ -1,6 +1,7 @@
 package io.vertikv.resp.session.operation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,6 +21,8 @@ import io.vertikv.resp.command.table.TransactionCommands;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.node.DiskRoom;
 import io.vertikv.resp.node.RespConfig;
+import io.vertikv.resp.replay.FixedExpiry;
+import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.server.TestFacts;
 import io.vertikv.resp.server.Wire;
@@ -209,6 +212,19 @@ class SessionOperationReaderTest {
     page.run(tx, there.databases(), there.events(), Long.MAX_VALUE);
     assertEquals("01" + "00" + "01" + "f2a204" + "0107" + "04020000",
         HexFormat.of().formatHex(OperationCodec.outcome(page::writeOutcome)));
+  }
+
+  @Test
+  void aTimedPageHasPinnedBytesAndSeesAKeyThatHasExpiredSince() {
+    ask("SET k v PX 10");
+    String request = "010f" + "0000000000000007" + "0000000000000009" + "0105" + "02" + "64" + "0002"
+        + "03474554" + "016b";
+    PageRun page = PageRun.readTimed(new ByteReader(HexFormat.of().parseHex(request.substring(4))), there.routes());
+    ByteWriter out = new ByteWriter();
+    page.writeTo(out);
+    assertEquals(request, HexFormat.of().formatHex(out.toByteArray()));
+    page.run(new FixedExpiry(tx, Long.MAX_VALUE), there.databases(), there.events(), Long.MAX_VALUE);
+    assertInstanceOf(RespReply.Bulk.class, ((PageRun.Whole) page.result()).reply());
   }
 
   @Test

@@ -21,6 +21,7 @@ import java.util.Arrays;
  * version 2, once the regions have agreed on anything: the same, and {@link SharedSettings} behind the floor
  * version 3, while there are leases or logged changes: as 2, and behind the settings {@link RetentionLeases} | floor of changes u64 | last change u64
  * version 4, while raw keys have a longer history than others: as 3, and behind the last change: history floor of raw keys u64
+ * version 5, while unique ids are above the last commit_ts: as 4, and behind that floor: last unique id u64
  * </pre>
  */
 public final class AppliedState {
@@ -28,11 +29,14 @@ public final class AppliedState {
   private static final int SETTLED = 2;
   private static final int LEASED = 3;
   private static final int RAW_HISTORY = 4;
+  private static final int UNIQUE_IDS = 5;
 
   public long index;
   public long term;
   public long commitTs;
   public long clockMillis;
+  /** Counts only while it is above {@link #commitTs}: a new leader's ids begin above both. */
+  public long lastUniqueId;
   /** Readers at or after this timestamp find every version that they need. */
   public long historyFloor;
   /** The same for readers of raw keys; never above {@link #historyFloor}. */
@@ -68,6 +72,7 @@ public final class AppliedState {
     child.index = index;
     child.commitTs = commitTs;
     child.clockMillis = clockMillis;
+    child.lastUniqueId = lastUniqueId;
     child.raiseFloors(this);
     child.settings = settings;
     child.leases = leases;
@@ -77,17 +82,19 @@ public final class AppliedState {
 
   public byte[] encode() {
     ByteWriter out = new ByteWriter(64 + 8 * counters.length);
-    boolean raw = rawHistoryFloor < historyFloor;
+    boolean ids = lastUniqueId > commitTs;
+    boolean raw = ids || rawHistoryFloor < historyFloor;
     boolean leased = raw || !leases.isEmpty() || changesFloor < lastChangeTs;
     boolean settled = leased || settings.number() != 0;
-    out.u8(raw ? RAW_HISTORY : leased ? LEASED : settled ? SETTLED : VERSION).u64(index).u64(term).u64(commitTs)
-        .u64(clockMillis).u64(historyFloor);
+    out.u8(ids ? UNIQUE_IDS : raw ? RAW_HISTORY : leased ? LEASED : settled ? SETTLED : VERSION).u64(index).u64(term)
+        .u64(commitTs).u64(clockMillis).u64(historyFloor);
     if (settled) settings.writeTo(out);
     if (leased) {
       leases.writeTo(out);
       out.u64(changesFloor).u64(lastChangeTs);
     }
     if (raw) out.u64(rawHistoryFloor);
+    if (ids) out.u64(lastUniqueId);
     out.varint(counters.length);
     for (long counter : counters) out.u64(counter);
     return out.toByteArray();
@@ -99,7 +106,7 @@ public final class AppliedState {
     if (bytes == null) return state;
     ByteReader in = new ByteReader(bytes);
     int version = in.u8();
-    if (version < VERSION || version > RAW_HISTORY) throw new MalformedBytes("applied state of an unknown version");
+    if (version < VERSION || version > UNIQUE_IDS) throw new MalformedBytes("applied state of an unknown version");
     state.index = in.u64();
     state.term = in.u64();
     state.commitTs = in.u64();
@@ -113,6 +120,7 @@ public final class AppliedState {
       state.lastChangeTs = in.u64();
     }
     state.rawHistoryFloor = version >= RAW_HISTORY ? in.u64() : state.historyFloor;
+    if (version >= UNIQUE_IDS) state.lastUniqueId = in.u64();
     // Earlier releases let a clock that was ahead raise the floors. No version was replaced after the last commit.
     state.historyFloor = Math.min(state.historyFloor, state.commitTs);
     state.rawHistoryFloor = Math.min(state.rawHistoryFloor, state.commitTs);

@@ -30,6 +30,7 @@ final class MergeEffects {
   static void join(AppliedState left, KeyRange leftRange, AppliedState right, KeyRange rightRange) {
     left.commitTs = Math.max(left.commitTs, right.commitTs);
     left.clockMillis = Math.max(left.clockMillis, right.clockMillis);
+    left.lastUniqueId = Math.max(left.lastUniqueId, right.lastUniqueId);
     joinFloors(left, leftRange, right, rightRange);
     if (right.settings.number() > left.settings.number()) left.settings = right.settings;
     left.leases = left.leases.at(left.clockMillis).with(right.leases.at(left.clockMillis));

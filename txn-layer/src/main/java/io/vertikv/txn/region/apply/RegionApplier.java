@@ -167,8 +167,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   /** Any thread: up to here history may go. */
   public long safePoint(long nowTs) {
     Kept now = kept;
-    // The clock may be behind the timestamps, and would then keep garbage until it has caught up.
-    return safePoint(now.leases, now.commitTs, Math.max(now.commitTs, nowTs));
+    return safePoint(now.leases, now.commitTs, nowTs);
   }
 
   /**
@@ -179,7 +178,8 @@ public final class RegionApplier implements RegionWrite.Visitor {
     long leased = leases.at(Timestamps.millis(nowTs)).keptFrom(RetentionLease.Kind.SNAPSHOT);
     // Readers of these leases ignore the floors, so only a log entry may end them, and not this node's clock.
     leased = Math.min(leased, leases.keptDespiteDeletionsFrom());
-    return Math.min(commitTs, Math.min(leased, safePoint.at(nowTs)));
+    // The clock may be behind the timestamps, and would then keep garbage until it has caught up.
+    return Math.min(commitTs, Math.min(leased, safePoint.at(Math.max(commitTs, nowTs))));
   }
 
   public void apply(List<LogEntry> entries, EngineBatch batch) {
@@ -364,7 +364,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   /** Up to here history may go. */
   private long raiseFloor() {
-    long goes = safePoint(state.leases, state.commitTs, Math.max(state.commitTs, clockTs));
+    long goes = safePoint(state.leases, state.commitTs, clockTs);
     state.raiseFloors(goes);
     return goes;
   }
@@ -502,6 +502,9 @@ public final class RegionApplier implements RegionWrite.Visitor {
     raiseFloor();
     state.leases = leases;
   }
+
+  @Override
+  public void lastUniqueId(long id) { state.lastUniqueId = id; }
 
   /** Everything in the range was written by earlier entries, so the engine may drop it as a whole, and its history unless that is kept. */
   @Override

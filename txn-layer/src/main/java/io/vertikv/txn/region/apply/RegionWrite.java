@@ -29,6 +29,7 @@ import java.util.List;
  *         AS_OF        u8 = 5 | commit_ts u64: of the puts, deletes and settings that follow, when it is not the entry's; 0: the entry's
  *         SETTINGS     u8 = 6 | {@link SharedSettings}: what all regions agree on from here on
  *         LEASES       u8 = 7 | {@link RetentionLeases}: all that there are behind this entry
+ *         UNIQUE_ID    u8 = 8 | the greatest unique id so far u64, if it is above commit_ts
  * sized: length varint | bytes
  * </pre>
  */
@@ -44,6 +45,7 @@ public final class RegionWrite {
   private static final int AS_OF = 5;
   private static final int SETTINGS = 6;
   private static final int LEASES = 7;
+  private static final int UNIQUE_ID = 8;
 
   private RegionWrite() {}
 
@@ -73,6 +75,8 @@ public final class RegionWrite {
     void settle(SharedSettings settings);
 
     void retain(RetentionLeases leases);
+
+    default void lastUniqueId(long id) {}
   }
 
   public static void encode(Batch batch, long regionVersion, long clockMillis, KeptHistory kept, ByteWriter out) {
@@ -99,6 +103,7 @@ public final class RegionWrite {
     }
     for (Batch.Reminder r : batch.reminders) out.u8(REMIND).sized(r.key()).u64(r.oldDueMillis()).u64(r.newDueMillis());
     if (batch.leases != null) batch.leases.writeTo(out.u8(LEASES));
+    if (batch.lastUniqueId > batch.commitTs) out.u8(UNIQUE_ID).u64(batch.lastUniqueId);
   }
 
   private static void encodeCounters(long[] deltas, ByteWriter out) {
@@ -129,6 +134,7 @@ public final class RegionWrite {
         case DELETE_RANGE -> to.deleteRange(new KeyRange(in.sized(), in.sized()));
         case SETTINGS -> to.settle(SharedSettings.readFrom(in));
         case LEASES -> to.retain(RetentionLeases.readFrom(in));
+        case UNIQUE_ID -> to.lastUniqueId(in.u64());
         default -> throw new MalformedBytes("unknown effect " + effect);
       }
     }

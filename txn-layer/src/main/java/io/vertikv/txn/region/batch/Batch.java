@@ -33,6 +33,8 @@ public final class Batch implements Version, CommitTimes {
   public long settledAsOf;
   /** Null: they stay as they are. */
   public RetentionLeases leases;
+  /** The greatest that the region had given out when the batch ended; 0: the entry does not record it. */
+  public long lastUniqueId;
   /** What it has done of requests that are remembered. */
   public final ArrayList<RequestGroup> requests = new ArrayList<>(0);
   /** Ran before the batch was proposed: that it commits proves that this replica led after they ran. */

@@ -7,6 +7,7 @@ import io.vertikv.store.engine.EngineSnapshot;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionRecord;
+import io.vertikv.txn.ExpiryTime;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.KeyOutsideRegion;
@@ -105,7 +106,7 @@ final class DetachedRuns {
   private void readApplied(List<RegionOperation> operations, Executor workers) {
     EngineSnapshot snapshot = parts.engine().snapshot();
     SplittableRandom random = new SplittableRandom(parts.random().nextLong());
-    long wallMillis = parts.loop().wallMillis();
+    ExpiryTime time = ExpiryTime.of(parts.loop());
     workers.execute(() -> {
       List<RegionFailure> outcomes = new ArrayList<>(operations.size());
       Region region = bounds.region();
@@ -114,10 +115,10 @@ final class DetachedRuns {
         boolean prepared = LockRecovery.anyPrepared(snapshot,
             DuePartitions.read(snapshot, region.id(), region.range(), ReadTier.DISK));
         AppliedState state = AppliedState.read(snapshot, bounds.region().id(), ReadTier.DISK);
-        DetachedTx.Moment moment = new DetachedTx.Moment(region, Math.max(wallMillis, state.clockMillis), 0,
-            random, state.counters, state.settings, 0, state.leases.at(wallMillis), false, parts.version());
+        DetachedTx.Moment moment = new DetachedTx.Moment(region, time.after(state.clockMillis), 0,
+            random, state.counters, state.settings, 0, state.leases.at(time.wallMillis()), false, parts.version());
         for (RegionOperation operation : operations) {
-          if (operation.asOf() != 0) outcomes.add(readPast(operation, snapshot, state, moment));
+          if (operation.asOf() != 0) outcomes.add(readPast(operation, snapshot, state, moment, time));
           else
             outcomes.add(prepared
                 ? MAY_BE_COMMITTED
@@ -135,9 +136,10 @@ final class DetachedRuns {
 
   /** {@link HistoricalReads} has seen to it that all is applied that it is to see. */
   private RegionFailure readPast(RegionOperation operation, EngineReader snapshot, AppliedState state,
-      DetachedTx.Moment moment) {
-    return run(operation,
-        new HistoricalTx(snapshot, moment.region(), state, operation.asOf(), moment.random()), state.settings);
+      DetachedTx.Moment moment, ExpiryTime time) {
+    long ts = operation.asOf();
+    return run(operation, new HistoricalTx(snapshot, moment.region(), state, ts, time.ofSnapshot(ts), moment.random()),
+        state.settings);
   }
 
   /** The apply thread may be ahead of what the loop knows. */

@@ -1,6 +1,5 @@
 package io.vertikv.txn.region.execute;
 
-import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineReader;
@@ -39,16 +38,19 @@ final class HistoricalTx extends BufferedTx {
   private final KeyRange range;
   private final AppliedState state;
   private final long ts;
+  private final long nowMillis;
   private final RandomGenerator random;
   private boolean ignoresDeletions;
 
   /** @param state as the engine has it */
-  HistoricalTx(EngineReader engine, Region region, AppliedState state, long ts, RandomGenerator random) {
+  HistoricalTx(EngineReader engine, Region region, AppliedState state, long ts, long nowMillis,
+      RandomGenerator random) {
     this.engine = engine;
     this.region = region.id();
     this.range = region.range();
     this.state = state;
     this.ts = ts;
+    this.nowMillis = nowMillis;
     this.random = random;
   }
 
@@ -108,7 +110,7 @@ final class HistoricalTx extends BufferedTx {
   public KeyRange range() { return range; }
 
   @Override
-  public long nowMillis() { return Timestamps.millis(ts); }
+  public long nowMillis() { return nowMillis; }
 
   @Override
   public RandomGenerator random() { return random; }

@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.execute;
 
+import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.txn.region.apply.DuePartitions;
 import io.vertikv.txn.region.apply.LockRecovery;
 import io.vertikv.txn.region.apply.RegionApplier;
@@ -9,7 +10,7 @@ import java.util.function.LongSupplier;
 
 /**
  * R4: what a new leader needs before it serves. The opening entry of its term is applied, so everything committed before
- * is; it has read what transactions over several regions hold; and it has a fresh timestamp. On the region's loop.
+ * is; it has read what transactions over several regions hold; its node knows the time; and it has a fresh timestamp. On the region's loop.
  */
 final class LeaderActivation {
   private final RegionExecutor.Parts parts;
@@ -50,6 +51,8 @@ final class LeaderActivation {
       // Read in an earlier term that ended before it began to serve: whatever that was is over.
       held = List.of();
     }
+    // The next tick tries again.
+    if (parts.loop().timeTrust() == TimeTrust.UNKNOWN) return false;
     long fresh = parts.timestamps().next();
     if (fresh == 0) {
       awaitTimestamp();

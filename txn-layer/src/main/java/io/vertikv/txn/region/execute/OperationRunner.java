@@ -6,6 +6,9 @@ import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
+import io.vertikv.txn.ExpiryTime;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.CommittedChanges;
@@ -60,6 +63,7 @@ public final class OperationRunner implements MergeIntake {
   private static final long CLOCK_AGE_NANOS_MAX = 20_000;
 
   private final Loop loop;
+  private final ClusterVersion version;
   private final RegionBounds bounds;
   private final RegionConfig config;
   private final RegionTimings timings;
@@ -112,6 +116,7 @@ public final class OperationRunner implements MergeIntake {
    */
   OperationRunner(RegionExecutor.Parts parts, RegionBounds bounds, RegionConfig config, Runnable flush, Runnable lost) {
     this.loop = parts.loop();
+    this.version = parts.version();
     this.clockReadNanos = loop.nanoTime() - CLOCK_AGE_NANOS_MAX;
     this.bounds = bounds;
     this.config = config;
@@ -179,13 +184,13 @@ public final class OperationRunner implements MergeIntake {
     steps++;
     batches.raiseMaxTs(Math.max(freshTs, state.commitTs));
     tx.deletes().forget(batches.maxTs());
-    clockMillis = Math.max(clockMillis, state.clockMillis);
+    clockMillis = Math.max(ExpiryTime.of(loop).after(clockMillis), state.clockMillis);
     tx.restoreCounters(state.counters);
     tx.restoreEnded(ended);
     tx.restoreSettings(state.settings);
     tx.restoreLeases(state.leases);
     long byClock = Timestamps.of(state.clockMillis + 1, 0);
-    tx.raiseUniqueId(Math.max(batches.maxTs(), byClock));
+    tx.raiseUniqueId(Math.max(Math.max(batches.maxTs(), byClock), state.lastUniqueId));
     uniqueIdMillis = byClock > batches.maxTs() ? state.clockMillis + 1 : 0;
     reign++;
     active = true;
@@ -193,7 +198,7 @@ public final class OperationRunner implements MergeIntake {
 
   /** Between {@link #begin} and the first operation: what transactions over several regions hold. */
   void restore(List<LockTable.Found> found) {
-    tx.locks().restore(found, loop.nanoTime(), Math.max(clockMillis, loop.wallMillis()));
+    tx.locks().restore(found, loop.nanoTime(), ExpiryTime.of(loop).after(clockMillis));
   }
 
   /** R3: leadership is lost, and with it everything that is not known to be committed. */
@@ -352,7 +357,7 @@ public final class OperationRunner implements MergeIntake {
     }
     if (read.beganNanos() - clockReadNanos >= CLOCK_AGE_NANOS_MAX) {
       clockReadNanos = read.beganNanos();
-      clockMillis = Math.max(clockMillis, loop.wallMillis());
+      clockMillis = ExpiryTime.of(loop).after(clockMillis);
     }
     tx.beginRun(batches.open(), batches.youngestUncommitted(), clockMillis);
     tx.beginDirectRead();
@@ -423,7 +428,7 @@ public final class OperationRunner implements MergeIntake {
 
   private void beginRun(long nowNanos) {
     // Who reads beside an operation is before it, and must not see what expires behind it.
-    if (!exclusive.isRunning()) clockMillis = Math.max(clockMillis, loop.wallMillis());
+    if (!exclusive.isRunning()) clockMillis = ExpiryTime.of(loop).after(clockMillis);
     batches.open().startedNanos = nowNanos;
     tx.beginRun(batches.open(), batches.youngestUncommitted(), clockMillis);
     tx.locks().beginRun(nowNanos);
@@ -442,14 +447,16 @@ public final class OperationRunner implements MergeIntake {
     else tx.deletes().forget(proposed.commitTs);
   }
 
-  /** A clock that was once set ahead stands still. Unless entries advance it, the next leader would give out the same unique ids. */
+  /** Before entries record unique ids, they must advance a clock that stands still, or the next leader would give out the same ids. */
   private long loggedClockMillis() {
+    if (version.supports(Feature.FALLING_TIME)) return clockMillis;
     if (Timestamps.millis(tx.lastUniqueId()) == uniqueIdMillis + 1) uniqueIdMillis++;
     return Math.max(clockMillis, uniqueIdMillis);
   }
 
   private void cut() {
     if (!batches.blocked()) {
+      if (version.supports(Feature.FALLING_TIME)) batches.open().lastUniqueId = tx.lastUniqueId();
       if (!batches.cut(loggedClockMillis())) lost.run();
       else if (batches.blocked()) table.holdBatch();
     }

@@ -4,6 +4,7 @@ import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.group.ApplyTarget;
+import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.txn.region.apply.GarbageScan;
 import io.vertikv.txn.region.apply.RegionApplier;
 import java.util.function.Consumer;
@@ -48,7 +49,9 @@ final class VersionCollector {
 
   long safePointTs() { return applier.get().safePoint(nowTs()); }
 
-  private long nowTs() { return Timestamps.of(parts.loop().wallMillis(), 0); }
+  private long nowTs() {
+    return parts.loop().timeTrust() == TimeTrust.UNKNOWN ? 0 : Timestamps.of(parts.loop().wallMillis(), 0);
+  }
 
   /** @param quiet runs on the loop once nothing from before is under way */
   void suspend(Runnable quiet) {

@@ -140,7 +140,7 @@ public final class RequestMemory {
   /** True when some are not remembered any more. */
   public boolean applied(RequestWindow.Entry done) {
     passedMillis += Math.clamp(done.clockMillis() - clockMillis, 0, STEP_MILLIS_MAX);
-    clockMillis = Math.max(clockMillis, done.clockMillis());
+    clockMillis = done.clockMillis();
     remember(done);
     List<RequestWindow.Entry> old = window.next(done);
     old.forEach(this::forget);

@@ -2,6 +2,7 @@ package io.vertikv.txn.region.replica;
 
 import io.vertikv.store.group.GroupClock;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.store.raftlog.writer.LogSink;
 import io.vertikv.txn.region.OutcomeNotifier;
 import java.util.concurrent.Executor;
@@ -126,6 +127,9 @@ public final class ReplicaGuard {
 
     @Override
     public long wallMillis() { return loop.wallMillis(); }
+
+    @Override
+    public TimeTrust timeTrust() { return loop.timeTrust(); }
 
     @Override
     public boolean inLoop() { return loop.inLoop(); }

@@ -109,6 +109,27 @@ class RegionWriteTest {
   }
 
   @Test
+  void aUniqueIdIsRecordedOnlyWhileItIsAboveTheTimestamp() {
+    Batch batch = new Batch(1);
+    batch.commitTs = 7;
+    for (long id : List.of(7L, 8L)) {
+      batch.lastUniqueId = id;
+      ByteWriter out = new ByteWriter();
+      RegionWrite.encode(batch, 1, 9, KeptHistory.NOTHING, out);
+      assertEquals(plain("02 0000000000000007 0000000000000009 00 00 00" + (id == 7 ? "" : " 08 0000000000000008")),
+          HexFormat.of().formatHex(out.toByteArray()));
+    }
+    AppliedState state = new AppliedState();
+    state.lastUniqueId = 8;
+    String zero = "0000000000000000 ";
+    assertEquals(plain("05 " + zero.repeat(5) + "00 00 00 " + zero.repeat(3) + "0000000000000008 00"),
+        HexFormat.of().formatHex(state.encode()));
+    assertEquals(8, AppliedState.decode(state.encode()).lastUniqueId);
+    state.commitTs = 8;
+    assertEquals(1, state.encode()[0]);
+  }
+
+  @Test
   void theCodesOfKeptHistoryAreThese() {
     assertEquals(
         List.of(KeptHistory.NOTHING, KeptHistory.RETAINED, KeptHistory.RAW_ON_DEMAND, KeptHistory.ALL_ON_DEMAND),

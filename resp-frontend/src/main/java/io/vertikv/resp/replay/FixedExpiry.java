@@ -10,13 +10,15 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import java.util.random.RandomGenerator;
 
-/**
- * A transaction in which no key expires, as on a replica of Redis, where the master decides when a key is deleted. By this server's clock a key
- * could expire just before the master's command that extends its TTL arrives.
- */
-public record WithoutExpiry(Tx tx) implements Tx {
-  @Override
-  public long expiryMillis() { return 0; }
+/** A transaction whose TTLs are compared with the given time, and not with the region's. */
+public record FixedExpiry(Tx tx, long expiryMillis) implements Tx {
+  /**
+   * No key expires, as on a replica of Redis, where the master decides when a key is deleted. By this server's clock a key could expire just before
+   * the master's command that extends its TTL arrives.
+   */
+  public static Tx none(Tx tx) {
+    return new FixedExpiry(tx, 0);
+  }
 
   @Override
   public byte[] get(byte[] key) { return tx.get(key); }

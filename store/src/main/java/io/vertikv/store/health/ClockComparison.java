@@ -1,0 +1,148 @@
+package io.vertikv.store.health;
+
+import static io.vertikv.store.health.ClusterClock.TOLERANCE_MILLIS;
+
+import io.vertikv.store.health.PeerProbes.Answer;
+import io.vertikv.store.loop.TimeTrust;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
+
+/**
+ * Keeps a {@link ClusterClock} at the time of the majority. The time moves forward only as far as the machine clocks of a majority of all stores
+ * are ahead of it, and back only as far as those of a majority are behind it. With all answers that is the median. A
+ * minority moves nothing, and neither do missing or slow answers.
+ *
+ * <p>A node that starts has no time to go on from. It takes that of a majority that agrees, or of a peer that has confirmed its own. If there
+ * is neither after {@link #ROUNDS_TO_WAIT}, it takes the earliest clock, by which no stored key expires too soon. Used only on the home loop.
+ */
+public final class ClockComparison {
+  private static final int ROUNDS_TO_WAIT = 3;
+
+  private final ClusterClock clock;
+  private final PeerProbes probes;
+  private final ClusterVersion version;
+  private final StoreConditions conditions;
+  private int roundsWaited;
+  /** When the answers first showed a step of the majority that has not been followed yet. */
+  private OptionalLong stepSeenNanos = OptionalLong.empty();
+
+  private ClockComparison(ClusterClock clock, PeerProbes probes, ClusterVersion version, StoreConditions conditions) {
+    this.clock = clock;
+    this.probes = probes;
+    this.version = version;
+    this.conditions = conditions;
+  }
+
+  /** Before anything reads the clock. A single node follows its machine's clock, as does a node that cannot send probes yet. */
+  public static ClockComparison open(ClusterClock clock, PeerProbes probes, ClusterVersion version,
+      StoreConditions conditions, boolean alone) {
+    ClockComparison comparison = new ClockComparison(clock, probes, version, conditions);
+    probes.onAnswer(comparison::compare);
+    if (alone) clock.setTrust(TimeTrust.CONFIRMED);
+    else if (version.supports(Feature.PROBES)) clock.setTrust(TimeTrust.UNKNOWN);
+    return comparison;
+  }
+
+  /** Asks all stores at once, instead of in the next round. */
+  public void start() {
+    probes.probeAll();
+    compare();
+  }
+
+  public void everySecond() {
+    if (clock.trust() == TimeTrust.UNKNOWN) roundsWaited++;
+    compare();
+  }
+
+  /** A node that has heard no other clock waits again, since it may be elected as soon as it has a link. */
+  public void connected() {
+    if (clock.trust() == TimeTrust.CONFIRMED || !clock.hasOffset() || !probes.answers().isEmpty()) return;
+    roundsWaited = 0;
+    clock.setTrust(TimeTrust.UNKNOWN);
+  }
+
+  private void compare() {
+    boolean alone = clock.trust() == TimeTrust.CONFIRMED && !clock.hasOffset();
+    if (alone || !version.supports(Feature.PROBES)) return;
+    if (!clock.hasOffset()) clock.setOffset(clock.machineOffset().least());
+    if (clock.trust() == TimeTrust.CONFIRMED) follow(probes.answers().values());
+    else choose(probes.answers().values());
+    conditions.set(StoreCondition.CLOCK_OFFSET, describeOffset());
+  }
+
+  /** A step counts only if later probes show it too: an old answer and a new one may be of clocks that were never wrong together. */
+  private void follow(Collection<Answer> answers) {
+    long offset = clock.offsetMillis();
+    long wanted = nearestToMajority(offset, machines(answers));
+    if (Math.abs(wanted - offset) <= TOLERANCE_MILLIS) {
+      stepSeenNanos = OptionalLong.empty();
+      clock.setOffset(wanted);
+    } else if (stepSeenNanos.isEmpty()) {
+      stepSeenNanos = OptionalLong.of(clock.nanoTime());
+      probes.probeAll();
+    } else {
+      List<Answer> later = answers.stream().filter(each -> each.sentNanos() - stepSeenNanos.getAsLong() >= 0).toList();
+      clock.setOffset(nearestToMajority(offset, machines(later)));
+      if (Math.abs(clock.offsetMillis() - offset) > TOLERANCE_MILLIS) stepSeenNanos = OptionalLong.empty();
+    }
+  }
+
+  private void choose(Collection<Answer> answers) {
+    List<ClockOffset> machines = machines(answers);
+    Optional<ClockOffset> peer = answers.stream().filter(each -> each.status().clocks().confirmed()).findFirst()
+        .map(each -> offsetOf(each.status().clocks().clusterMillis(), each));
+    if (peer.isPresent()) {
+      clock.setOffset(peer.get().nearest(clock.offsetMillis()));
+      clock.setTrust(TimeTrust.CONFIRMED);
+      return;
+    }
+    long earliest = machines.stream().mapToLong(ClockOffset::most).reduce(clock.offsetMillis(), Math::min);
+    clock.setOffset(nearestToMajority(earliest, machines));
+    boolean waitedEnough = machines.size() >= probes.stores() || roundsWaited >= ROUNDS_TO_WAIT;
+    if (hasMedian(machines)) clock.setTrust(TimeTrust.CONFIRMED);
+    else if (waitedEnough) clock.setTrust(TimeTrust.UNCONFIRMED);
+  }
+
+  private long nearestToMajority(long offset, List<ClockOffset> machines) {
+    int majority = majority();
+    if (machines.size() < majority) return offset;
+    return Math.clamp(offset, sorted(machines, ClockOffset::least)[machines.size() - majority],
+        sorted(machines, ClockOffset::most)[majority - 1]);
+  }
+
+  /** Whether the median is known within the tolerance, whatever the clocks of the silent stores say. */
+  private boolean hasMedian(List<ClockOffset> machines) {
+    int majority = majority();
+    return machines.size() >= majority && sorted(machines, ClockOffset::least)[majority - 1]
+        - sorted(machines, ClockOffset::most)[machines.size() - majority] <= TOLERANCE_MILLIS;
+  }
+
+  private int majority() { return Math.max(probes.stores(), probes.answers().size() + 1) / 2 + 1; }
+
+  private List<ClockOffset> machines(Collection<Answer> answers) {
+    List<ClockOffset> all = new ArrayList<>(List.of(clock.machineOffset()));
+    for (Answer each : answers) all.add(offsetOf(each.status().clocks().systemMillis(), each));
+    return all;
+  }
+
+  private static ClockOffset offsetOf(long wallMillis, Answer answer) {
+    return ClockOffset.of(wallMillis, answer.sentNanos(), answer.answeredNanos());
+  }
+
+  private static long[] sorted(List<ClockOffset> offsets, ToLongFunction<ClockOffset> bound) {
+    return offsets.stream().mapToLong(bound).sorted().toArray();
+  }
+
+  private Optional<String> describeOffset() {
+    long aheadMillis = clock.machineOffset().nearest(clock.offsetMillis()) - clock.offsetMillis();
+    if (Math.abs(aheadMillis) <= TOLERANCE_MILLIS) return Optional.empty();
+    return Optional.of("the machine's clock is " + Math.abs(aheadMillis) + " ms "
+        + (aheadMillis > 0 ? "ahead of" : "behind") + " the cluster's time, and is not used");
+  }
+}

@@ -1,0 +1,285 @@
+package io.vertikv.store.health;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.loop.TimeTrust;
+import io.vertikv.store.rpc.GroupMessage;
+import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Stores with clocks and probes, on one virtual time. */
+class ClockComparisonTest {
+  private static final long START_MILLIS = 1_700_000_000_000L;
+  private static final long HOUR = 3_600_000;
+
+  private final List<Store> stores = new ArrayList<>();
+  private final Queue<Runnable> wire = new ArrayDeque<>();
+  private ClusterVersion version = ClusterVersion.newest();
+  private long passedMillis;
+
+  @ParameterizedTest
+  @ValueSource(longs = {HOUR, -HOUR, 501})
+  void aStepOfAMinorityChangesNoReadingAndIsReported(long step) {
+    start(0, 0, 0, 0, 0);
+    shift(step, 0, 1);
+    assertErrors(0, 0, 0, 0, 0);
+    rounds(5);
+    assertErrors(0, 0, 0, 0, 0);
+    assertReported(true, true, false, false, false);
+
+    shift(0, 0, 1);
+    rounds(1);
+    assertReported(false, false, false, false, false);
+  }
+
+  @Test
+  void aStepOfAMajorityIsFollowedByAllInOneRoundAlsoBack() {
+    start(0, 0, 0);
+    shift(HOUR, 0, 1);
+    rounds(1);
+    assertErrors(HOUR, HOUR, HOUR);
+    assertReported(false, false, true);
+
+    shift(0, 0, 1);
+    rounds(1);
+    assertErrors(0, 0, 0);
+  }
+
+  @Test
+  void clocksThatAllDifferGiveTheMedian() {
+    start(-HOUR, 2_000, HOUR);
+    assertErrors(2_000, 2_000, 2_000);
+    for (Store each : stores) assertEquals(TimeTrust.CONFIRMED, each.clock.trust());
+  }
+
+  @Test
+  void anOldAnswerMakesNoMajority() {
+    start(0, 0, 0);
+    shift(HOUR, 1);
+    rounds(1);
+    shift(0, 1);
+    shift(HOUR, 0);
+    stores.getFirst().comparison.everySecond();
+    assertErrors(0, 0, 0);
+    deliver();
+    assertErrors(0, 0, 0);
+  }
+
+  @Test
+  void slowAnswersMoveNothingAndDelayNoStartBeyondThemselves() {
+    open(0, 0, 0);
+    stores.forEach(each -> each.comparison.start());
+    for (int round = 0; round < 3; round++) {
+      for (int left = wire.size(); left > 0; left--) wire.remove().run();
+      passedMillis += 2_900;
+      deliver();
+      assertErrors(0, 0, 0);
+      assertReported(false, false, false);
+      for (Store each : stores) assertEquals(TimeTrust.CONFIRMED, each.clock.trust());
+      stores.forEach(each -> each.probes.everySecond());
+    }
+  }
+
+  @Test
+  void withoutAMajorityTheMonotonicClockGoesOn() {
+    start(0, 0, 0);
+    stores.getFirst().cutOff = true;
+    shift(HOUR, 0);
+    rounds(10);
+    assertErrors(0, 0, 0);
+    assertReported(true, false, false);
+  }
+
+  @Test
+  void ofTwoStoresBothMustStep() {
+    start(0, 0);
+    shift(-HOUR, 0);
+    rounds(2);
+    assertErrors(0, 0);
+    shift(-HOUR, 1);
+    rounds(1);
+    assertErrors(-HOUR, -HOUR);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {HOUR, -HOUR})
+  void aStoreThatStartsWithAWrongClockTakesTheTimeOfOneConfirmedPeer(long step) {
+    start(0, 0, 0);
+    stores.get(2).cutOff = true;
+    Store restarted = new Store(0, step);
+    stores.set(0, restarted.open());
+    assertEquals(TimeTrust.UNKNOWN, restarted.clock.trust());
+    restarted.comparison.start();
+    deliver();
+    assertEquals(TimeTrust.CONFIRMED, restarted.clock.trust());
+    assertErrors(0, 0, 0);
+  }
+
+  @Test
+  void storesThatStartAndDisagreeWaitForTheThirdAndThenTakeTheEarlierClock() {
+    open(HOUR, 0, 0);
+    stores.get(2).cutOff = true;
+    rounds(2);
+    assertEquals(TimeTrust.UNKNOWN, stores.getFirst().clock.trust());
+    rounds(1);
+    assertEquals(TimeTrust.UNCONFIRMED, stores.getFirst().clock.trust());
+    assertErrors(0, 0, 0);
+  }
+
+  @Test
+  void aStoreThatHasHeardNoClockWaitsAgainWhenALinkOpens() {
+    open(HOUR, 0, 0);
+    Store lone = stores.getFirst();
+    lone.cutOff = true;
+    rounds(3);
+    assertEquals(TimeTrust.UNCONFIRMED, lone.clock.trust());
+    lone.cutOff = false;
+    lone.comparison.connected();
+    assertEquals(TimeTrust.UNKNOWN, lone.clock.trust());
+    rounds(1);
+    assertErrors(0, 0, 0);
+  }
+
+  @Test
+  void aSingleNodeFollowsItsClockAtOnce() {
+    start(0);
+    for (long step : List.of(HOUR, 0L, -HOUR)) {
+      shift(step, 0);
+      assertErrors(step);
+      rounds(1);
+      assertEquals(TimeTrust.CONFIRMED, stores.getFirst().clock.trust());
+    }
+  }
+
+  @Test
+  void beforeTheUpgradeEachStoreFollowsItsClockAndTheUpgradeStopsNone() {
+    version = new ClusterVersion(version.node(), Feature.PROBES.since() - 1);
+    start(0, 0, 0);
+    shift(HOUR, 0);
+    rounds(1);
+    assertErrors(HOUR, 0, 0);
+
+    version.raise(Feature.PROBES.since());
+    stores.forEach(each -> each.comparison.start());
+    for (Store each : stores) assertEquals(TimeTrust.UNCONFIRMED, each.clock.trust());
+    deliver();
+    assertErrors(0, 0, 0);
+  }
+
+  @Test
+  void aRightClockCostsOneReadingOfTheMonotonicClockInAMillisecond() {
+    start(0, 0, 0);
+    Store store = stores.getFirst();
+    passedMillis++;
+    store.monotonicReadings = 0;
+    for (int i = 0; i < 1000; i++) assertTrue(store.clock.millis() > START_MILLIS);
+    assertEquals(1, store.monotonicReadings);
+  }
+
+  private void open(long... shifts) {
+    for (long shift : shifts) stores.add(new Store(stores.size(), shift));
+    stores.forEach(Store::open);
+  }
+
+  private void start(long... shifts) {
+    open(shifts);
+    stores.forEach(each -> each.comparison.start());
+    deliver();
+  }
+
+  private void shift(long millis, int... indexes) {
+    for (int index : indexes) stores.get(index).shiftMillis = millis;
+  }
+
+  private void rounds(int count) {
+    for (int i = 0; i < count; i++) {
+      passedMillis += 1_000;
+      for (Store each : stores) {
+        each.probes.everySecond();
+        each.comparison.everySecond();
+      }
+      deliver();
+    }
+  }
+
+  private void deliver() {
+    while (!wire.isEmpty()) wire.remove().run();
+  }
+
+  private void assertErrors(long... millis) {
+    assertEquals(LongStream.of(millis).boxed().toList(),
+        stores.stream().map(each -> each.clock.millis() - START_MILLIS - passedMillis).toList());
+  }
+
+  private void assertReported(Boolean... reported) {
+    assertEquals(List.of(reported),
+        stores.stream().map(each -> each.conditions.present().containsKey(StoreCondition.CLOCK_OFFSET)).toList());
+  }
+
+  private final class Store implements Loop, Transport {
+    final long id;
+    final StoreConditions conditions = new StoreConditions();
+    ClusterClock clock;
+    PeerProbes probes;
+    ClockComparison comparison;
+    long shiftMillis;
+    boolean cutOff;
+    int monotonicReadings;
+
+    Store(long id, long shiftMillis) {
+      this.id = id;
+      this.shiftMillis = shiftMillis;
+    }
+
+    Store open() {
+      clock = new ClusterClock(this::wallMillis, this::nanoTime);
+      List<Long> others = LongStream.range(0, stores.size()).filter(other -> other != id).boxed().toList();
+      probes = new PeerProbes(this, this, version,
+          new PeerProbes.Sources(() -> others, clock::readings, () -> StoreStatus.Pace.HEALTHY, () -> 0));
+      comparison = ClockComparison.open(clock, probes, version, conditions, others.isEmpty());
+      return this;
+    }
+
+    @Override
+    public long nanoTime() {
+      monotonicReadings++;
+      return (passedMillis - 77_777 * id) * 1_000_000;
+    }
+
+    @Override
+    public long wallMillis() { return START_MILLIS + passedMillis + shiftMillis; }
+
+    @Override
+    public void request(long store, byte[] payload, long deadlineNanos, ReplyTarget reply) {
+      Store other = stores.get((int) store);
+      if (cutOff || other.cutOff) return;
+      wire.add(() -> other.probes.asked(id, payload, answer -> wire.add(() -> reply.answered(answer))));
+    }
+
+    @Override
+    public void send(long store, GroupMessage message) { throw new AssertionError(message); }
+
+    @Override
+    public void flush() {}
+
+    @Override
+    public void execute(Runnable task) { wire.add(task); }
+
+    @Override
+    public Cancellable schedule(long delayMillis, Runnable task) { throw new AssertionError("no timers here"); }
+
+    @Override
+    public boolean inLoop() { return true; }
+  }
+}
