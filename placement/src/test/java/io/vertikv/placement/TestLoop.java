@@ -1,6 +1,7 @@
 package io.vertikv.placement;
 
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.loop.TimeTrust;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,6 +17,7 @@ public final class TestLoop implements Loop {
   private final List<Timer> timers = new ArrayList<>();
   private long nanos;
   public long wall = NOW;
+  public TimeTrust trust = TimeTrust.CONFIRMED;
 
   /** Runs all that is there. */
   public void turn() {
@@ -58,6 +60,9 @@ public final class TestLoop implements Loop {
 
   @Override
   public long wallMillis() { return wall; }
+
+  @Override
+  public TimeTrust timeTrust() { return trust; }
 
   @Override
   public boolean inLoop() { return true; }

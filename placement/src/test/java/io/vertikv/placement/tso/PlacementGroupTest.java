@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.placement.TestLoop;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.ClusterWatcher;
@@ -14,6 +15,7 @@ import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.ids.IdOutcome;
 import io.vertikv.placement.ids.RequestKey;
 import io.vertikv.placement.rule.StoreLabels;
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.log.LogMark;
@@ -24,6 +26,7 @@ import io.vertikv.raft.ready.RoleName;
 import io.vertikv.raft.ready.SoftState;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.loop.TimeTrust;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -44,6 +47,19 @@ class PlacementGroupTest {
     assertTrue(first.oracle.next() > 0);
     assertEquals(0, group.store(2).oracle.next());
     assertEquals(1, first.oracle.given());
+  }
+
+  @Test
+  void aClockThatHasNotBeenComparedMovesNeitherTimestampsNorTheLimit() {
+    ScriptedGroup.Store first = group.store(1);
+    first.loop.trust = TimeTrust.UNKNOWN;
+    first.loop.wall += 3_600_000;
+    group.elect(first);
+    group.settle();
+    assertEquals(0, first.oracle.next());
+    group.settle();
+    group.nowMillis += ScriptedGroup.LEASE_MILLIS;
+    assertEquals(TestLoop.NOW, Timestamps.millis(group.serve(2).oracle.next()));
   }
 
   @Test

@@ -150,8 +150,10 @@ class FallingTimeTest {
     loop.trust = TimeTrust.UNKNOWN;
     loop.step(HOUR);
     regions.coordinator.run(read, _ -> ended[0] = true);
+    regions.delay("ReadUnits");
     loop.step(-HOUR);
     loop.trust = TimeTrust.CONFIRMED;
+    regions.deliverDelayed();
     loop.until(() -> ended[0]);
     assertIsNow((long) read.result);
   }
