@@ -26,6 +26,7 @@ import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.sim.service.ServiceTrial;
 import io.vertikv.proof.sim.work.StoredReminder;
 import io.vertikv.proof.sim.workload.Workloads;
 import io.vertikv.raft.quorum.PeerSet;
@@ -168,6 +169,7 @@ public final class SimRun {
       case Verdict.Broken broken -> throw new SimViolation(broken.toString());
     }
     if (cluster.profile().placement().alone() && plan.mutation() == Mutation.NONE) restartGracefully();
+    if (cluster.has(SimFeature.SERVICE_CHECK)) new ServiceTrial(cluster, this::step).run();
   }
 
   private void restartGracefully() {

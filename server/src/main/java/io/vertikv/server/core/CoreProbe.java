@@ -7,6 +7,7 @@ import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.health.StoreStatus;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
@@ -26,6 +27,7 @@ import io.vertikv.txn.route.wire.OperationReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The places where the simulator observes a {@link NodeCore} or plants a bug in it. Each method is called when a part is built, and returns
@@ -52,6 +54,11 @@ public interface CoreProbe {
 
   default RequestDispatcher.RequestHandler handler(RequestKind kind, RequestDispatcher.RequestHandler handler) {
     return handler;
+  }
+
+  /** What the store tells the others of its progress. */
+  default Supplier<StoreStatus.Pace> reportedPace(Supplier<StoreStatus.Pace> pace) {
+    return pace;
   }
 
   // ---- regions

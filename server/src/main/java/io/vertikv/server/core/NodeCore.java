@@ -82,7 +82,7 @@ public final class NodeCore {
     PeerProbes opened = new PeerProbes(home, ports.links().transport(home), ports.version(),
         new PeerProbes.Sources(ports.member()::otherStores,
             ports.links().clock()::readings,
-            () -> health().pace(),
+            ports.probe().reportedPace(() -> health().pace()),
             () -> routing == null ? 0 : routing.replicas().led()));
     store.handle(RequestKind.PROBE, opened);
     return opened;

@@ -1,5 +1,6 @@
 package io.vertikv.proof.sim.fault;
 
+import io.vertikv.placement.tso.TimestampClient;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.node.SimAilments;
 import io.vertikv.proof.sim.node.SimCluster;
@@ -15,14 +16,26 @@ import java.util.random.RandomGenerator;
  *
  * @param kind one of {@link SimFeature#SICKNESSES}
  * @param other the far end of a cut link; for other kinds, {@code node}
+ * @param delayNanos added to a log write, a turn of a loop, a round trip or an answer with timestamps at that node; 0 for a hang and a cut
  */
-public record Sickness(SimFeature kind, SimNode node, SimNode other, Runnable cure) {
+public record Sickness(SimFeature kind, SimNode node, SimNode other, long delayNanos, Runnable cure) {
   /** A connection that is silent for so long is broken: a server's two seconds. */
   static final long SILENCE_NANOS = 2 * FaultProfile.ROUND_NANOS;
+  /** A delay that makes a request for timestamps overdue, on the slowest clock too. */
+  private static final long BEYOND_PATIENCE_NANOS = TimestampClient.PATIENCE_MILLIS * SimScheduler.MILLI * 11 / 10;
 
   /** The run must have at least two nodes. */
   public static Sickness begin(SimFeature kind, SimNode node, SimCluster cluster, RandomGenerator random) {
-    long election = cluster.profile().electionMillis * SimScheduler.MILLI;
+    return begin(kind, node, drawDelayNanos(kind, cluster.profile(), random), cluster, random);
+  }
+
+  /** The same fault, equally strong, at every node. */
+  public static List<Sickness> beginEverywhere(SimFeature kind, SimCluster cluster, RandomGenerator random) {
+    long nanos = drawDelayNanos(kind, cluster.profile(), random);
+    return cluster.living().stream().map(node -> begin(kind, node, nanos, cluster, random)).toList();
+  }
+
+  private static Sickness begin(SimFeature kind, SimNode node, long nanos, SimCluster cluster, RandomGenerator random) {
     SimAilments machine = node.ailments();
     SimNode other = kind == SimFeature.CUT_LINKS ? another(node, cluster, random) : node;
     Runnable cure = switch (kind) {
@@ -30,35 +43,52 @@ public record Sickness(SimFeature kind, SimNode node, SimNode other, Runnable cu
         boolean whole = random.nextInt(3) == 0;
         cluster.trace().note(node.id(), whole ? "has a hanging disk" : "has a hanging log", 0, 0);
         machine.hang(whole ? SimAilments.Hang.DISK : SimAilments.Hang.LOG);
-        yield () -> machine.hang(SimAilments.Hang.NONE);
+        // A hand-over rarely fails by itself, and only then does a leader have to resign.
+        if (random.nextInt(3) == 0) cluster.network().dropHandOversFrom(node.id());
+        yield () -> {
+          machine.hang(SimAilments.Hang.NONE);
+          cluster.network().dropHandOversFrom(0);
+        };
       }
       case DEGRADED_DISKS -> {
-        long nanos = random.nextLong(FaultProfile.ROUND_NANOS / 5, FaultProfile.ROUND_NANOS / 2);
         cluster.trace().note(node.id(), "has a degraded disk", nanos / SimScheduler.MILLI, 0);
         machine.delayLog(nanos);
         yield () -> machine.delayLog(0);
       }
       case STARVED_NODES -> {
-        long period = random.nextLong(FaultProfile.ROUND_NANOS / 2, FaultProfile.ROUND_NANOS);
-        cluster.trace().note(node.id(), "is starved", period / SimScheduler.MILLI, 0);
-        machine.starve(period);
+        cluster.trace().note(node.id(), "is starved", nanos / SimScheduler.MILLI, 0);
+        machine.starve(nanos);
         yield () -> machine.starve(0);
       }
       case LONG_DELAYS -> {
-        long most = random.nextInt(4) == 0 ? FaultProfile.LONG_ROUND_TRIP_NANOS_MAX : election;
-        long roundTrip = random.nextLong(election / 3, most);
-        cluster.trace().note(node.id(), "has long round trips", roundTrip / SimScheduler.MILLI, 0);
-        cluster.network().delay(node.id(), roundTrip / 2);
+        cluster.trace().note(node.id(), "has long round trips", nanos / SimScheduler.MILLI, 0);
+        cluster.network().delay(node.id(), nanos / 2);
         yield () -> cluster.network().delay(node.id(), 0);
+      }
+      case LATE_TIMESTAMPS -> {
+        cluster.trace().note(node.id(), "has late timestamps", nanos / SimScheduler.MILLI, 0);
+        machine.delayTimestamps(nanos);
+        yield () -> machine.delayTimestamps(0);
       }
       case CUT_LINKS -> new CutLink(cluster, node, other, random)::repair;
       default -> throw new IllegalArgumentException(kind + " is no sickness");
     };
     cluster.acts(kind);
-    return new Sickness(kind, node, other, () -> {
+    return new Sickness(kind, node, other, nanos, () -> {
       cluster.trace().note(node.id(), "is rid of " + kind.option(), other.id(), 0);
       cure.run();
     });
+  }
+
+  private static long drawDelayNanos(SimFeature kind, FaultProfile profile, RandomGenerator random) {
+    long electionNanos = profile.electionMillis * SimScheduler.MILLI;
+    return switch (kind) {
+      case DEGRADED_DISKS -> random.nextLong(FaultProfile.ROUND_NANOS / 5, FaultProfile.ROUND_NANOS / 2);
+      case STARVED_NODES -> random.nextLong(FaultProfile.ROUND_NANOS * 4 / 5, FaultProfile.ROUND_NANOS);
+      case LONG_DELAYS -> random.nextLong(electionNanos / 3, FaultProfile.LONG_ROUND_TRIP_NANOS_MAX);
+      case LATE_TIMESTAMPS -> random.nextLong(BEYOND_PATIENCE_NANOS, BEYOND_PATIENCE_NANOS * 5 / 4);
+      default -> 0;
+    };
   }
 
   /** Half of the time the leader of the placement group, if there is one. */
@@ -74,6 +104,11 @@ public record Sickness(SimFeature kind, SimNode node, SimNode other, Runnable cu
   }
 
   public void end() { cure.run(); }
+
+  @Override
+  public String toString() {
+    return kind.option() + " at store " + node.id() + (other == node ? "" : " and store " + other.id());
+  }
 
   /**
    * As with TCP and heartbeats: the link is silent in one direction or both, then both ends close their connections, and neither can

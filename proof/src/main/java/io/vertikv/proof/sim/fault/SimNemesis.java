@@ -169,6 +169,11 @@ public final class SimNemesis {
     if (more <= 0) return;
     SortedSet<Bytes> cuts = new TreeSet<>();
     for (int i = 1 + random.nextInt(Math.min(more, CHILDREN_MAX)); i > 0; i--) cuts.add(Bytes.of(cut()));
+    split(cluster, leader, cuts);
+  }
+
+  /** At those of the keys that lie within the region. */
+  public static void split(SimCluster cluster, SimReplica leader, SortedSet<Bytes> cuts) {
     KeyRange range = leader.executor().region().range();
     List<SplitChild> children = new ArrayList<>();
     for (Bytes cut : cuts) {

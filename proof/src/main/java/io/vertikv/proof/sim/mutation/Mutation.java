@@ -55,6 +55,8 @@ import io.vertikv.resp.evict.EvictionPolicy;
 import io.vertikv.resp.evict.SizeLimit;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.health.StoreStatus;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.store.loop.WallClock;
 import io.vertikv.store.raftlog.SegmentedLog;
@@ -70,6 +72,7 @@ import io.vertikv.txn.mvcc.HistoryDemand;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.OpenTransaction;
+import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.merge.MergeHost;
@@ -645,6 +648,43 @@ public enum Mutation {
       return RelaySabotage.denyingThatItSent(handler);
     }
   },
+  /** A store whose disk hangs neither hands over its leaders nor resigns. */
+  STALLED_STORE_KEEPS_LEADERS(SimFeature.SERVICE_CHECK, SimFeature.HANGING_DISKS),
+  /** It tries to hand them over, and goes on leading if that fails. */
+  STALLED_LEADER_NEVER_RESIGNS(SimFeature.SERVICE_CHECK, SimFeature.HANGING_DISKS),
+  /** The slow score stays at 1. */
+  SLOWNESS_NOT_SCORED(SimFeature.SERVICE_CHECK, SimFeature.STARVED_NODES),
+  /** A store is slow by its own figures, whatever those of the others are. */
+  SLOW_WITHOUT_A_QUICK_MAJORITY(SimFeature.OVERLOAD) {
+    @Override
+    public StoreStatus.Pace reported(StoreStatus.Pace pace) { return new StoreStatus.Pace(0, 0, 1, 0, false); }
+  },
+  /** The answer to an overdue request for timestamps is not used. */
+  LATE_TIMESTAMPS_DROPPED(SimFeature.LATE_TIMESTAMPS, SimFeature.SERVICE_CHECK) {
+    @Override
+    public Transport links(Transport transport, Loop loop) {
+      return new TimestampSabotage(transport, loop, TimestampSabotage.LateAnswer.DROPPED);
+    }
+  },
+  /** It also serves the needs that arose after its request had left. */
+  LATE_TIMESTAMPS_SERVE_LATER_NEEDS(SimFeature.LATE_TIMESTAMPS) {
+    @Override
+    public Transport links(Transport transport, Loop loop) {
+      return new TimestampSabotage(transport, loop, TimestampSabotage.LateAnswer.TAKEN_FOR_THE_NEWEST);
+    }
+  },
+  /** Reads wait as writes do while a batch waits for its timestamp. */
+  READS_WAIT_FOR_TIMESTAMPS(SimFeature.SILENT_ORACLE) {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return Sabotage.readAsWrite(operation);
+    }
+  },
+  /** A batch that gets no timestamp has no deadline. */
+  BATCHES_WAIT_FOR_EVER(SimFeature.SILENT_ORACLE) {
+    @Override
+    public RegionConfig region(RegionConfig config) { return Sabotage.withoutDeadlines(config); }
+  },
   /** A restart forgets up to where requests were forgotten. */
   FLOORS_FORGOTTEN(Focus.FORGETTING) {
     @Override
@@ -693,6 +733,18 @@ public enum Mutation {
   public Set<SimFeature> needs() { return needs; }
 
   public RouteConfig route(RouteConfig config) { return config; }
+
+  public RegionConfig region(RegionConfig config) { return config; }
+
+  /** What a store answers to probes. */
+  public StoreStatus.Pace reported(StoreStatus.Pace pace) {
+    return pace;
+  }
+
+  /** A loop's direct links to other stores. */
+  public Transport links(Transport transport, Loop loop) {
+    return transport;
+  }
 
   /** A router's way to other stores. */
   public Transport requests(Transport transport) { return transport; }

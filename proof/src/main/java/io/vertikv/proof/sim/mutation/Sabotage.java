@@ -14,12 +14,17 @@ import io.vertikv.store.raftlog.writer.AckTarget;
 import io.vertikv.store.raftlog.writer.LogAdmission;
 import io.vertikv.store.raftlog.writer.LogSink;
 import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.txn.region.ForwardingOperation;
+import io.vertikv.txn.region.RegionConfig;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 
@@ -124,5 +129,24 @@ public final class Sabotage {
   public static RequestDispatcher.RequestHandler answeringWithZeros(RequestDispatcher.RequestHandler handler) {
     return (from, payload, answer) -> handler.asked(from, payload,
         said -> answer.accept(Arrays.copyOf(new byte[]{said[0]}, said.length)));
+  }
+
+  static RegionOperation readAsWrite(RegionOperation read) {
+    return read.mode() != RegionOperation.Mode.READ || !read.isOfClient() ? read : new ForwardingOperation(read) {
+      @Override
+      public Mode mode() { return Mode.WRITE; }
+
+      @Override
+      public void completed() { read.completed(); }
+
+      @Override
+      public void failed(RegionFailure failure) { read.failed(failure); }
+    };
+  }
+
+  static RegionConfig withoutDeadlines(RegionConfig c) {
+    return new RegionConfig(c.versionCacheBytesMax(), c.batchBytesMax(), c.entryBytesMax(), c.unappliedBytesMax(),
+        c.runOperationsMax(), c.loadRoundsMax(), TimeUnit.DAYS.toNanos(1), c.retentionMillis(), c.garbageEntriesMax(),
+        c.requests(), c.remindersPerEntry(), c.workBytesMax());
   }
 }

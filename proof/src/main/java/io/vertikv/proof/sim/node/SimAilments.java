@@ -4,7 +4,7 @@ import io.vertikv.proof.sim.kernel.SimScheduler;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The state of a half-alive machine's disk and processors. It outlives restarts of the store. */
+/** The state of a half-alive machine. It outlives restarts of the store. */
 public final class SimAilments {
   /** A starved machine runs for one of so many parts of each period. */
   private static final int SHARES = 10;
@@ -23,6 +23,7 @@ public final class SimAilments {
   private Hang hang = Hang.NONE;
   private long logDelayNanos;
   private long periodNanos;
+  private long timestampDelayNanos;
 
   SimAilments(SimScheduler time) { this.time = time; }
 
@@ -44,6 +45,13 @@ public final class SimAilments {
   public void starve(long nanos) {
     periodNanos = nanos;
   }
+
+  /** Its answers to requests for timestamps leave so much later. */
+  public void delayTimestamps(long nanos) {
+    timestampDelayNanos = nanos;
+  }
+
+  long timestampDelayNanos() { return timestampDelayNanos; }
 
   long logDelayNanos() { return logDelayNanos; }
 

@@ -77,6 +77,8 @@ public final class SimCluster implements MutatedReplica.Finder {
   private long gateway;
   private final Optional<PlacementRule> rule;
   private boolean calm;
+  private boolean slowScriptsEnded;
+  private boolean oracleSilent;
 
   public SimCluster(SimRandom random, SimScheduler time, SimTrace trace, Mutation mutation, FaultProfile profile) {
     this.random = random;
@@ -168,6 +170,20 @@ public final class SimCluster implements MutatedReplica.Finder {
   public SimOracle oracle() {
     return oracle;
   }
+
+  /** While true, the placement leader drops other stores' requests for timestamps, and is otherwise healthy. */
+  public void silenceOracle(boolean silent) {
+    oracleSilent = silent;
+  }
+
+  boolean isOracleSilent() { return oracleSilent; }
+
+  /** Unlike other faults they outlast {@link #heal}, but a slow script may keep a client waiting for seconds. */
+  public void endSlowScripts() {
+    slowScriptsEnded = true;
+  }
+
+  boolean hasSlowScripts() { return has(SimFeature.SLOW_SCRIPTS) && !slowScriptsEnded; }
 
   public TimestampLedger timestamps() { return timestamps; }
 
@@ -281,7 +297,9 @@ public final class SimCluster implements MutatedReplica.Finder {
       return;
     }
     boolean disk = failure instanceof LogPoisoned && failure.getCause() instanceof IOException;
-    if (!disk) {
+    boolean stalled = node.ailments().hangs() && String.valueOf(failure.getMessage()).endsWith("(disk.stall-max)");
+    if (stalled) trace.note(node.id(), "exits because its disk hangs", 0, 0);
+    if (!disk && !stalled) {
       if (failure instanceof SimViolation violation) throw violation;
       throw new SimViolation("store " + node.id() + " stopped: " + failure, failure);
     }

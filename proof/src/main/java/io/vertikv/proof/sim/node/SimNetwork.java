@@ -33,6 +33,7 @@ public final class SimNetwork {
   private final long[] lastSent = new long[STORES_MAX * STORES_MAX];
   private final long healedDelayMicros;
   private long raftDroppedTo;
+  private long handOversDroppedFrom;
   private boolean calm;
 
   /** Stores tell each other what they run, and may want no connection then. */
@@ -68,6 +69,13 @@ public final class SimNetwork {
   public void dropRaftTo(long store) {
     raftDroppedTo = store;
   }
+
+  /** The store's requests that a peer take over a group are lost; 0: those of no store. */
+  public void dropHandOversFrom(long store) {
+    handOversDroppedFrom = store;
+  }
+
+  boolean dropsHandOversFrom(long store) { return store == handOversDroppedFrom; }
 
   /** Frames in this direction are dropped, which neither end has noticed yet. */
   public void silence(long from, long to) {

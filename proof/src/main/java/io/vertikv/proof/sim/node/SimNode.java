@@ -68,6 +68,10 @@ public final class SimNode {
 
   public boolean leadsPlacement() { return up() && store.placement() != null && store.replicas().oracle().group().leads(); }
 
+  public boolean leadsAnything() {
+    return leadsPlacement() || up() && store.replicas().all().stream().anyMatch(replica -> replica.group().leads());
+  }
+
   public MemoryEngine engine() { return engine; }
 
   /** Null: it is down. */

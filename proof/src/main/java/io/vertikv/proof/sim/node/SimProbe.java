@@ -17,6 +17,7 @@ import io.vertikv.server.core.StoreGroups;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.PeerAddresses;
+import io.vertikv.store.health.StoreStatus;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.rpc.RequestDispatcher;
@@ -47,6 +48,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Connects the checks and the run's mutation to the node core of one incarnation of a store. */
 final class SimProbe implements CoreProbe {
@@ -58,6 +60,7 @@ final class SimProbe implements CoreProbe {
   private final SimCluster cluster;
   private final Mutation mutation;
   private final ServiceOrder.Place waits;
+  private TimestampSource timestamps;
 
   SimProbe(SimStore store, SimCluster cluster) {
     this.store = store;
@@ -71,7 +74,9 @@ final class SimProbe implements CoreProbe {
   @Override
   public boolean performs(Duty duty) {
     return switch (duty) {
-      case EVACUATE, RESIGN, SCORE_SLOWNESS -> true;
+      case EVACUATE -> mutation != Mutation.STALLED_STORE_KEEPS_LEADERS;
+      case RESIGN -> mutation != Mutation.STALLED_LEADER_NEVER_RESIGNS;
+      case SCORE_SLOWNESS -> mutation != Mutation.SLOWNESS_NOT_SCORED;
       case RECOVER_SPLITS -> !mutation.forgetsSplits();
       case CHECK_LIVENESS -> !mutation.leavesSleepersAlone();
       case NOTIFY_REMOVED_PEERS -> !mutation.tellsNobodyThatHeLeft();
@@ -109,7 +114,22 @@ final class SimProbe implements CoreProbe {
     if (kind == RequestKind.GENERATION && mutation == Mutation.GENERATIONS_FORGOTTEN)
       return Sabotage.answeringWithZeros(handler);
     if (kind == RequestKind.HISTORY) return mutation.historyHandler(handler);
-    return kind == RequestKind.TIMESTAMPS ? cluster.timestamps().watch(store.id(), handler) : handler;
+    return kind == RequestKind.TIMESTAMPS ? faulty(cluster.timestamps().watch(store.id(), handler)) : handler;
+  }
+
+  private RequestDispatcher.RequestHandler faulty(RequestDispatcher.RequestHandler oracle) {
+    return (from, payload, answer) -> {
+      if (cluster.isOracleSilent()) return;
+      long delayNanos = cluster.node(store.id()).ailments().timestampDelayNanos();
+      oracle.asked(from, payload, delayNanos == 0
+          ? answer
+          : said -> cluster.time().handOverAfter(delayNanos, () -> store.loop().execute(() -> answer.accept(said))));
+    };
+  }
+
+  @Override
+  public Supplier<StoreStatus.Pace> reportedPace(Supplier<StoreStatus.Pace> pace) {
+    return () -> mutation.reported(pace.get());
   }
 
   // ---- regions
@@ -160,7 +180,13 @@ final class SimProbe implements CoreProbe {
 
   @Override
   public TimestampSource timestamps(TimestampSource source, PlacementGroup oracle) {
-    return cluster.timestamps().watch(store.id(), source, oracle::leads);
+    timestamps = cluster.timestamps().watch(store.id(), source, oracle::leads);
+    return timestamps;
+  }
+
+  /** Those of the home loop; null if the run has no placement. */
+  TimestampSource timestamps() {
+    return timestamps;
   }
 
   @Override
@@ -259,7 +285,7 @@ final class SimProbe implements CoreProbe {
 
     @Override
     public boolean readNow(DirectRead read) {
-      boolean answered = hosted.executor().readNow(read);
+      boolean answered = mutation != Mutation.READS_WAIT_FOR_TIMESTAMPS && hosted.executor().readNow(read);
       if (answered) store.trace("reads directly", hosted.id(), 0);
       return answered;
     }
@@ -276,7 +302,7 @@ final class SimProbe implements CoreProbe {
 
     @Override
     public void run(RegionOperation operation, Consumer<RegionFailure> end) {
-      boolean slow = cluster.has(SimFeature.SLOW_SCRIPTS)
+      boolean slow = cluster.hasSlowScripts()
           && cluster.node(store.id()).frontRandom().nextInt(SLOW_EVERY) == 0;
       if (slow) store.acts(SimFeature.SLOW_SCRIPTS);
       coordinator.run(slow ? new SlowOperation(operation) : operation, failure -> {

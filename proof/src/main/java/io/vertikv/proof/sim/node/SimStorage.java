@@ -156,8 +156,12 @@ final class SimStorage implements StoreStorage {
   @Override
   public StoreReport.Disk space() { return SPACE; }
 
+  /** Syncs are timed by the clock of periodic work, as stalls are. */
   @Override
-  public LogWriter.Progress logProgress() { return writer.progress(); }
+  public LogWriter.Progress logProgress() {
+    LogWriter.Progress sums = writer.progress();
+    return new LogWriter.Progress(sums.waits(), sums.batches(), sums.syncs(), sums.syncNanos() * PlacementLoop.SPEED);
+  }
 
   @Override
   public List<RegionSize> sizes(List<KeyRange> ranges) { return ranges.stream().map(this::size).toList(); }

@@ -2,6 +2,7 @@ package io.vertikv.proof.sim.node;
 
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.StoreAddresses;
+import io.vertikv.placement.tso.TimestampRequest;
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.sim.ledger.Ledger;
 import io.vertikv.proof.sim.mutation.Mutation;
@@ -13,6 +14,7 @@ import io.vertikv.resp.type.RedisUnits;
 import io.vertikv.server.core.CoreConfig;
 import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.core.NodePorts;
+import io.vertikv.server.core.StoreHealth;
 import io.vertikv.server.core.StoreLinks;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.store.health.ClusterClock;
@@ -50,6 +52,7 @@ public final class SimStore {
 
   private static final int TICK_MILLIS = 5;
   private static final int SECOND_MILLIS = 1000;
+  private static final int DISK_STALL_SECONDS_MAX = 60;
 
   private final SimNode node;
   private final SimCluster cluster;
@@ -63,6 +66,7 @@ public final class SimStore {
   private final Map<Loop, SimTransport> transports = new HashMap<>();
   private final SimStorage storage;
   private final SimReplicas replicas = new SimReplicas(this);
+  private final SimProbe probe;
   private final NodeCore core;
   /** Null if the clients of this run call the regions directly. */
   private final SimFront front;
@@ -89,7 +93,7 @@ public final class SimStore {
     background = new PlacementLoop(loop);
     storage = new SimStorage(node, cluster, engine, loop, this::fail);
     front = cluster.profile().front() ? new SimFront(this, cluster, this::fail) : null;
-    SimProbe probe = new SimProbe(this, cluster);
+    probe = new SimProbe(this, cluster);
     core = new NodeCore(new NodePorts(membership(), cluster.programs().version(id()), storage, new Links(),
         (at, groups, bounds) -> new SimSnapshots(this, at, replicas), node::frontRandom, () -> random, SimStore::stop,
         at -> RegionTimings.NONE, config(), probe));
@@ -110,12 +114,13 @@ public final class SimStore {
     FaultProfile profile = cluster.profile();
     Mutation mutation = cluster.mutation();
     RespConfig resp = profile.resp();
-    return new CoreConfig("simulated", TICK_MILLIS, mutation.raft(profile.raft()), profile.limits(), profile.region(),
+    return new CoreConfig("simulated", TICK_MILLIS, mutation.raft(profile.raft()), profile.limits(),
+        mutation.region(profile.region()),
         (group, store) -> store, profile.front() ? RedisUnits.INSTANCE : new WorkUnits(),
         mutation.format(SimCluster.changeFormat(profile)),
         new ClusterCommand.PutStore(id(), new StoreAddresses(node.name(), "", ""),
             profile.placement().labels(id()), cluster.isGateway(id())),
-        node.name(), 0,
+        node.name(), DISK_STALL_SECONDS_MAX,
         profile.front()
             ? Optional.of(new CoreConfig.Front(resp, mutation.route(profile.route()), profile.cleaning(), 0))
             : Optional.empty());
@@ -127,7 +132,7 @@ public final class SimStore {
   }
 
   public String describe() {
-    StringBuilder all = new StringBuilder(isPaused() ? "stands still" : "runs");
+    StringBuilder all = new StringBuilder(isPaused() ? "stands still" : "runs").append(", ").append(health().pace());
     for (SimReplica each : replicas.all()) {
       all.append("\n  region ").append(each.region()).append(' ').append(each.executor().region().range())
           .append(each.group().wantsTicks() ? " is awake: " : " sleeps: ").append(each.group().status());
@@ -144,6 +149,8 @@ public final class SimStore {
   public SimPlacement placement() { return placement; }
 
   WallClock wallClock() { return wallClock; }
+
+  public StoreHealth health() { return core.health(); }
 
   NodeCore core() { return core; }
 
@@ -236,6 +243,11 @@ public final class SimStore {
     disconnected(store);
   }
 
+  /** As a region does. The run must have placement. */
+  public void askForTimestamp(Runnable received) {
+    loop.execute(() -> TimestampRequest.of(probe.timestamps(), _ -> received.run()));
+  }
+
   /** As the balancer of loops does. */
   public void moveToAnotherLoop(SimReplica leader, RandomGenerator random) {
     if (loops.size() == 1) return;
@@ -310,7 +322,7 @@ public final class SimStore {
     @Override
     public Transport transport(Loop at) {
       if (at instanceof PlacementLoop paced) return paced.over(transport(paced.loop()));
-      return transports.containsKey(at) ? transports.get(at) : front.transport();
+      return cluster.mutation().links(transports.containsKey(at) ? transports.get(at) : front.transport(), at);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.ledger.Votes;
+import io.vertikv.raft.message.TimeoutNow;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
@@ -44,6 +45,7 @@ final class SimTransport implements Transport {
   public void send(long store, GroupMessage message) {
     loop.expectInLoop();
     votes.sent(message);
+    if (message.message() instanceof TimeoutNow && network.dropsHandOversFrom(self)) return;
     List<GroupMessage> frame = queued.computeIfAbsent(store, absent -> new ArrayList<>());
     if (frame.size() < FRAME_MESSAGES_MAX) frame.add(message);
   }

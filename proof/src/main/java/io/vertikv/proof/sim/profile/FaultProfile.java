@@ -70,14 +70,16 @@ public final class FaultProfile {
   public static final int BACKGROUND_SPEED = 20;
   /** The time between two calls of a store's {@code everySecond}. */
   public static final long ROUND_NANOS = 1_000 * SimScheduler.MILLI / BACKGROUND_SPEED;
-  /** See {@link SimFeature#LONG_DELAYS}. */
-  public static final long LONG_ROUND_TRIP_NANOS_MAX = 400 * SimScheduler.MILLI;
+  /** Of {@link SimFeature#LONG_DELAYS}. Answers to probes count for three rounds, as long as a server's handshake may take. */
+  public static final long LONG_ROUND_TRIP_NANOS_MAX = 5 * ROUND_NANOS / 2;
   public static final long DELAY_NANOS_MIN = 50 * SimScheduler.MICRO;
   /** A few messages take up to this many times the usual delay. */
   public static final int DELAY_TAIL_MAX = 31;
   /** A page of changes or of a snapshot has a fixed size, which a server's limit on outcomes far exceeds. */
   private static final int PAGE_BYTES_MAX = 8 << 20;
   private static final int SMALL_CHANGE_BYTES_MAX = 200;
+  /** More operations than the clients of the service check have under way. */
+  private static final int ROOM_FOR_SERVICE = 32;
   private static final int HEARTBEAT_MILLIS = 20;
   private static final int DRIFT_PERMILLE = 100;
   private static final int IMPATIENT_MILLIS = 500;
@@ -206,9 +208,14 @@ public final class FaultProfile {
     int batchBytes = 100 + draw.nextInt(3_000);
     return new RegionConfig(draw.nextInt(30_000), batchBytes, ENTRY_BYTES_MAX, batchBytes + draw.nextInt(6_000),
         1 + draw.nextInt(8), 1 + draw.nextInt(3),
-        draw.nextInt(300) * SimScheduler.MILLI * (patienceMillis > IMPATIENT_MILLIS ? 10 : 1),
+        (forService(500) + draw.nextInt(300) * (patienceMillis > IMPATIENT_MILLIS ? 10 : 1)) * SimScheduler.MILLI,
         (long) swarm.rate(RETENTION, 2_000), 1 + draw.nextInt(50),
         forgets ? few(random.of("requests")) : RequestLimits.DEFAULT, 1 + draw.nextInt(10), WORK_BYTES_MAX);
+  }
+
+  /** Service can be promised only within limits that its clients and the longest delays do not exceed. */
+  private int forService(int more) {
+    return has(SimFeature.SERVICE_CHECK) ? more : 0;
   }
 
   private static RequestLimits few(RandomGenerator draw) {
@@ -309,10 +316,13 @@ public final class FaultProfile {
 
   public RouteConfig route() {
     RandomGenerator draw = random.of("route");
-    return new RouteConfig(requestIds, (100 + draw.nextInt(2_000)) * SimScheduler.MILLI,
-        (100 + draw.nextInt(2_000)) * SimScheduler.MILLI, 1 + draw.nextInt(20),
-        new RouteConfig.Limits(2 + draw.nextInt(100), 1 << 20, 1 + draw.nextInt(2_000), 1 << 16, outcomeBytesMax(),
-            2 + draw.nextInt(100), 1 << 20, Math.max(stores - 1, 1 + draw.nextInt(10))));
+    int leaderMillis = 100 + forService(1_000);
+    int answerMillis = 100 + forService(2_000);
+    int room = forService(ROOM_FOR_SERVICE);
+    return new RouteConfig(requestIds, (leaderMillis + draw.nextInt(2_000)) * SimScheduler.MILLI,
+        (answerMillis + draw.nextInt(2_000)) * SimScheduler.MILLI, 1 + draw.nextInt(20),
+        new RouteConfig.Limits(room + 2 + draw.nextInt(100), 1 << 20, 1 + draw.nextInt(2_000), 1 << 16, outcomeBytesMax(),
+            room + 2 + draw.nextInt(100), 1 << 20, Math.max(stores - 1, 1 + draw.nextInt(10))));
   }
 
   public PlacementProfile placement() { return placement; }

@@ -55,6 +55,8 @@ public final class PlacementProfile {
     zones = 1 + random.nextInt(4);
     for (SchedulerName each : SchedulerName.values()) if (random.nextBoolean()) schedulers.add(each);
     if (alone || random.nextBoolean()) schedulers.add(SchedulerName.REPLICA_REPAIR);
+    if (swarm.has(SimFeature.SERVICE_CHECK)) schedulers.add(SchedulerName.EVICT_SLOW_STORE);
+    if (swarm.has(SimFeature.RECOVERY)) schedulers.add(SchedulerName.BALANCE_LEADERS);
     set(random);
     regionsMax = random.nextInt(RUNS_PER_LARGE_RUN) == 0 ? MANY_REGIONS : 4 + random.nextInt(12);
   }

@@ -22,6 +22,14 @@ public enum SimFeature {
   /** An operator raises and lowers the number of replicas. */
   REPLICA_LOWERING(Kind.CLUSTER, 50, PLACEMENT),
   RETENTION(Kind.CLUSTER, 50),
+  /** The run ends with one lasting fault, during which clients must be served: one of its {@link #SICKNESSES}, or any if it has none. */
+  SERVICE_CHECK(Kind.CLUSTER, 30, PLACEMENT, FRONT_END),
+  /** That fault is instead that requests for timestamps get no answer. */
+  SILENT_ORACLE(Kind.CLUSTER, 10, SERVICE_CHECK),
+  /** That fault is instead that all nodes are equally slow. */
+  OVERLOAD(Kind.CLUSTER, 15, SERVICE_CHECK),
+  /** If that fault has cost a slow store its leaders, the run goes on until it gets some back. */
+  RECOVERY(Kind.CLUSTER, 10, SERVICE_CHECK),
 
   /** Requests that bypass the front end, and are duplicated and reordered. Every run without a front end has them. */
   DIRECT_REQUESTS(Kind.WORKLOAD, 25),
@@ -102,11 +110,13 @@ public enum SimFeature {
   LONG_DELAYS(Kind.FAULT, 20),
   /** A node's threads get a tenth of their time. */
   STARVED_NODES(Kind.FAULT, 20),
+  /** A node's answers with timestamps come when their requests are overdue. That limit does not run faster here, so long delays miss it. */
+  LATE_TIMESTAMPS(Kind.FAULT, 30, PLACEMENT),
   LOST_STORE(Kind.FAULT, 33, PLACEMENT);
 
   /** The faults that leave a node half alive. A run that looks for one thing has only those that it names. */
   public static final List<SimFeature> SICKNESSES = List.of(HANGING_DISKS, DEGRADED_DISKS, CUT_LINKS, LONG_DELAYS,
-      STARVED_NODES);
+      STARVED_NODES, LATE_TIMESTAMPS);
 
   /** A run that looks for a mutation draws only faults, and histories unless it names a workload. */
   public enum Kind {
@@ -130,9 +140,9 @@ public enum SimFeature {
 
   public Kind kind() { return kind; }
 
-  /** False: it cannot act beside some other features, so the report counts its seeds, but not its pairs. */
+  /** False: it cannot act beside some other features, or acts after them, so the report counts its seeds, but not its pairs. */
   public boolean combinesWithAll() {
-    return this != REPLICA_LOWERING;
+    return this != REPLICA_LOWERING && this != SERVICE_CHECK && !prerequisites.contains(SERVICE_CHECK);
   }
 
   int percent() { return percent; }

@@ -1,0 +1,120 @@
+package io.vertikv.proof.sim.service;
+
+import static io.vertikv.proof.sim.kernel.SimViolation.check;
+import static io.vertikv.proof.sim.profile.FaultProfile.ROUND_NANOS;
+
+import io.vertikv.proof.sim.fault.Sickness;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.proof.sim.node.SimNode;
+import io.vertikv.proof.sim.node.SimReplica;
+import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.store.health.SlowScore;
+import java.util.List;
+
+/** A store that is stalled, or slower than the others, loses its leaders and gets some back later; among equally slow stores none does. */
+final class SlowStoreChecks {
+  private static final int ELECTIONS_TO_EVACUATE = 4;
+  /** A server's 30 seconds, twice: a round of a starved store lasts up to two here. */
+  private static final int ROUNDS_TO_RELIEVE = 60;
+  /** The score falls in five minutes, and leaders return within one more. */
+  private static final int ROUNDS_TO_RECOVER = 400;
+  /** More than a store needs to become slow. */
+  private static final int ROUNDS_OF_OVERLOAD = 24;
+
+  private final SimCluster cluster;
+  private final ServiceWatch watch;
+  private final ServiceRegions regions;
+  private final Majorities majorities;
+  /** Null: no store has lost its leaders. */
+  private SimNode relieved;
+
+  SlowStoreChecks(SimCluster cluster, ServiceWatch watch) {
+    this.cluster = cluster;
+    this.watch = watch;
+    regions = new ServiceRegions(cluster);
+    majorities = new Majorities(cluster);
+  }
+
+  /** Call it {@link ServiceWatch#ROUNDS_TO_SERVE} after the beginning of the sickness. */
+  void expectRelief(Sickness sickness) {
+    if (sickness.kind() == SimFeature.HANGING_DISKS) expectEvacuation(sickness);
+    if (sickness.kind() == SimFeature.DEGRADED_DISKS || sickness.kind() == SimFeature.STARVED_NODES)
+      expectEviction(sickness);
+  }
+
+  /** The clients may not notice at once: a leader commits without its own log, until too much is unapplied. */
+  private void expectEvacuation(Sickness sickness) {
+    SimNode node = sickness.node();
+    long endNanos = watch.now() + ELECTIONS_TO_EVACUATE * cluster.profile().electionMillis * SimScheduler.MILLI;
+    watch.until(() -> {
+      if (!node.leadsAnything() || !majorities.existWithout(node) || !regions.haveVoterOn(node)) return true;
+      check(watch.now() < endNanos, "during %s, it still leads %s regions%s", sickness, led(node),
+          node.leadsPlacement() ? " and placement" : "");
+      return false;
+    });
+  }
+
+  private void expectEviction(Sickness sickness) {
+    SimNode node = sickness.node();
+    long endNanos = watch.now() + (ROUNDS_TO_RELIEVE - ServiceWatch.ROUNDS_TO_SERVE) * ROUND_NANOS;
+    watch.until(() -> {
+      if (!canBeRelieved(sickness)) return true;
+      if (isSlow(node) && !node.leadsAnything()) relieved = node;
+      check(watch.now() < endNanos, "after %s rounds of %s, it has the slow score %s and leads %s regions%s",
+          ROUNDS_TO_RELIEVE, sickness, node.store().health().slowScore(), led(node),
+          node.leadsPlacement() ? " and placement" : "");
+      return relieved != null;
+    });
+    if (relieved != null) cluster.trace().note(node.id(), "is relieved during " + sickness.kind().option(), 0, 0);
+  }
+
+  /** Earlier faults may have left another store slow, a rule may tie leaders to a zone, and a disk that is not written is not measured. */
+  private boolean canBeRelieved(Sickness sickness) {
+    return majorities.existWithout(sickness.node()) && cluster.rule().filter(rule -> rule.leader() != null).isEmpty()
+        && cluster.living().stream().noneMatch(other -> other != sickness.node() && isSlow(other))
+        && (sickness.kind() == SimFeature.STARVED_NODES || regions.haveVoterOn(sickness.node()));
+  }
+
+  /** It takes minutes of placement's time, so few runs wait for it. */
+  void expectRecovery() {
+    if (relieved == null || !cluster.has(SimFeature.RECOVERY)) return;
+    long endNanos = watch.now() + ROUNDS_TO_RECOVER * ROUND_NANOS;
+    watch.until(() -> {
+      check(watch.now() < endNanos, "%s rounds after its cure, store %s has the slow score %s and leads %s regions",
+          ROUNDS_TO_RECOVER, relieved.id(), relieved.store().health().slowScore(), led(relieved));
+      return !isSlow(relieved) && (led(relieved) > 0 || !isOwedLeaders(relieved));
+    });
+    cluster.acts(SimFeature.RECOVERY);
+    cluster.trace().note(relieved.id(), led(relieved) > 0 ? "leads again" : "is no longer slow", 0, 0);
+  }
+
+  /** It votes in a region whose leader leads more than balancing tolerates beside a store without leaders. */
+  private boolean isOwedLeaders(SimNode node) {
+    if (node.store().replicas().oracle().oracle().cluster().stores().get(node.id()).draining()) return false;
+    return node.store().replicas().all().stream().map(SimReplica::group)
+        .filter(group -> group.leaderStore() != 0 && group.membership().voters().contains(group.peer()))
+        .anyMatch(group -> led(cluster.node(group.leaderStore())) >= 2);
+  }
+
+  /** A store that hands over its regions reports the highest score, so this covers that too. */
+  void expectNoneSlow() {
+    // Earlier faults may have left a score that one more second would raise to the threshold.
+    List<SimNode> quick = cluster.living().stream().filter(node -> node.store().health().slowScore() == 1).toList();
+    long endNanos = watch.now() + ROUNDS_OF_OVERLOAD * ROUND_NANOS;
+    watch.until(() -> {
+      for (SimNode node : quick) {
+        check(!isSlow(node) && node.store().health().slowScore() < SlowScore.MAX,
+            "store %s counts as slow, though all stores are equally slow", node.id());
+      }
+      return watch.now() >= endNanos;
+    });
+    cluster.trace().note(0, "calls no store slow during an overload", quick.size(), 0);
+  }
+
+  private static boolean isSlow(SimNode node) { return node.store().health().pace().slow(); }
+
+  private static long led(SimNode node) {
+    return node.store().replicas().all().stream().filter(replica -> replica.group().leads()).count();
+  }
+}
