@@ -149,22 +149,24 @@ public final class StoreHealth {
       evacuates = false;
       boolean leaves = pace.slow() && peer != null
           && peer.oracle().cluster().config().runs(SchedulerName.EVICT_SLOW_STORE);
-      evacuation.advance(Set.of(), leaves ? healthy(_ -> true) : Set.of(), seconds);
+      evacuation.advance(Set.of(), leaves ? progressing(answer -> answer.status().isHealthy()) : Set.of(), seconds);
       return;
     }
     Predicate<PeerProbes.Answer> recent = answer -> answer.sentNanos() - stalledAtNanos.getAsLong() >= 0;
-    Set<Long> healthy = healthy(recent);
+    // A slow store is better than a stalled one, and counts as slow for minutes after it has recovered.
+    Set<Long> progressing = progressing(recent);
     // A store that lacks only timestamps can still serve reads, which a successor that also lacks them could not.
     Set<Long> better = pace.stalledSeconds() >= STALL_SECONDS
-        ? healthy
-        : healthy(recent.and(answer -> answer.status().pace().timestampWaitSeconds() == 0));
+        ? progressing
+        : progressing(recent.and(answer -> answer.status().pace().timestampWaitSeconds() == 0));
     evacuates = 2 * better.size() > probes.stores();
-    evacuation.advance(better, healthy, seconds);
+    evacuation.advance(better, progressing, seconds);
   }
 
-  private Set<Long> healthy(Predicate<PeerProbes.Answer> wanted) {
+  private Set<Long> progressing(Predicate<PeerProbes.Answer> wanted) {
     return probes.answers().entrySet().stream()
-        .filter(each -> each.getValue().status().isHealthy() && wanted.test(each.getValue())).map(Map.Entry::getKey)
+        .filter(each -> each.getValue().status().pace().stalledSeconds() == 0 && wanted.test(each.getValue()))
+        .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
   }
 
