@@ -1,6 +1,7 @@
 package io.vertikv.proof.sim;
 
 import io.vertikv.proof.check.Verdict;
+import io.vertikv.proof.sim.fault.ChangedRowFault;
 import io.vertikv.proof.sim.fault.MachineFaults;
 import io.vertikv.proof.sim.fault.OlderCopies;
 import io.vertikv.proof.sim.fault.PlacementFaults;
@@ -36,6 +37,7 @@ import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.txn.region.RequestLimits;
 import io.vertikv.txn.region.replica.RegionHost;
+import io.vertikv.txn.region.replica.SafeQuarantine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -68,6 +70,7 @@ public final class SimRun {
   private final ReplicaLowering lowering;
   private final OlderCopies olderCopies;
   private final ReplicaCount replicas;
+  private final ChangedRowFault rows;
 
   private SimRun(SimPlan plan, Queue<Throwable> logged) {
     this.logged = logged;
@@ -91,6 +94,8 @@ public final class SimRun {
     checks.add(_ -> lowering.check());
     olderCopies = new OlderCopies(cluster);
     replicas = new ReplicaCount(cluster);
+    rows = new ChangedRowFault(cluster, random.of("changed rows"));
+    checks.add(_ -> rows.check());
   }
 
   /** Runs the plan; one that fails is run again to get its trace. */
@@ -103,8 +108,8 @@ public final class SimRun {
   public static SimResult once(SimPlan plan) {
     Queue<Throwable> logged = new ConcurrentLinkedQueue<>();
     return SilentLog.during(defect -> {
-      // The consumers check what follows from it.
-      if (!WatchedChanges.isOverTheLimit(defect)) logged.add(defect);
+      // The consumers check what follows from it, and SimProbe checks each quarantine.
+      if (!WatchedChanges.isOverTheLimit(defect) && !(defect instanceof SafeQuarantine.BadData)) logged.add(defect);
     }, () -> new SimRun(plan, logged).run());
   }
 
@@ -169,7 +174,17 @@ public final class SimRun {
       case Verdict.Broken broken -> throw new SimViolation(broken.toString());
     }
     if (cluster.profile().placement().alone() && plan.mutation() == Mutation.NONE) restartGracefully();
+    if (rows.strike()) awaitRepair();
     if (cluster.has(SimFeature.SERVICE_CHECK)) new ServiceTrial(cluster, this::step).run();
+  }
+
+  private void awaitRepair() {
+    long until = time.nowNanos() + HEALING_NANOS;
+    while (!rows.isRepaired()) {
+      SimViolation.check(time.nowNanos() < until, "a changed row is not repaired");
+      step();
+    }
+    rest(time.nowNanos() + HEALING_NANOS);
   }
 
   private void restartGracefully() {

@@ -20,7 +20,7 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
     DiagnosticsConfig watch,
     TlsConfig tls, StoreConfig store, AclConfig acl, ReplicationConfig replication, TracingConfig tracing,
     ConsoleConfig console, SqlConfig sql, SentinelConfig sentinel, UnixSocketConfig unixSocket,
-    EvictionConfig eviction) {
+    EvictionConfig eviction, CheckSettings check) {
   /** Every setting there is, in the order of the reference file. */
   static final List<ConfigSection> ROOMS = List.of(
       new ConfigSection("", "The most common settings.", topLevel()),
@@ -40,6 +40,7 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
       new ConfigSection("disk", "Limits on disk space.", StorageConfig.DISK),
       new ConfigSection("log", "The Raft log, which is also the write-ahead log.", StorageConfig.LOG),
       new ConfigSection("region", "Backpressure and timeouts of regions.", RegionLimitsConfig.SETTINGS),
+      new ConfigSection("check", "The consistency check of replicas.", CheckSettings.SETTINGS),
       new ConfigSection("gc", "Old versions.", CleaningConfig.GC),
       new ConfigSection("expiry", "Keys with a time to live.", CleaningConfig.EXPIRY),
       new ConfigSection("eviction", "A cache that bounds itself. All nodes need the same limit and policy.",
@@ -134,7 +135,7 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
         CleaningConfig.from(values), DiagnosticsConfig.from(values), TlsConfig.from(values), StoreConfig.from(values),
         AclConfig.from(values), ReplicationConfig.from(values), TracingConfig.from(values), ConsoleConfig.from(values),
         SqlConfig.from(values), SentinelConfig.from(values), UnixSocketConfig.from(values),
-        EvictionConfig.from(values));
+        EvictionConfig.from(values), CheckSettings.from(values));
   }
 
   private static List<Setting<?>> topLevel() {

@@ -7,6 +7,7 @@ import io.vertikv.server.config.CleaningConfig;
 import io.vertikv.store.group.GroupLimits;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.RegionConfig;
+import io.vertikv.txn.region.check.CheckConfig;
 import io.vertikv.txn.route.RouteConfig;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.Optional;
@@ -26,7 +27,7 @@ import java.util.function.LongBinaryOperator;
 public record CoreConfig(String build, int tickMillis, RaftConfig raft, GroupLimits limits, RegionConfig region,
     LongBinaryOperator foundingPeer, KeyUnits units, ChangeFormat changeFormat, ClusterCommand.PutStore registration,
     String name, long diskStallSecondsMax,
-    Optional<Front> frontEnd) {
+    Optional<Front> frontEnd, CheckConfig check) {
 
   /** The settings of the front end and its routers. */
   public record Front(RespConfig resp, RouteConfig route, CleaningConfig cleaning, long freeBytesMin) {}

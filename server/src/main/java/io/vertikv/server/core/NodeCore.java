@@ -15,7 +15,10 @@ import io.vertikv.store.rpc.relay.RelayServer;
 import io.vertikv.store.rpc.relay.RelayTarget;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.history.HistoryDemands;
+import io.vertikv.txn.region.check.ConsistencyChecks;
+import io.vertikv.txn.region.replica.DamagedTables;
 import io.vertikv.txn.region.replica.RegionHost;
+import io.vertikv.txn.region.replica.SafeQuarantine;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -43,6 +46,8 @@ public final class NodeCore {
   private final StorePlacement placement;
   private final StoreRouting routing;
   private final HistoryDemands history;
+  private final ConsistencyChecks checks;
+  private final DamagedTables damagedTables;
   private NodeFrontEnd frontEnd;
   private Runnable regionsChanged = () -> {};
   private long seconds;
@@ -70,6 +75,9 @@ public final class NodeCore {
     routing = ports.config().frontEnd().map(front -> new StoreRouting(store, loops, front.route(), reads)).orElse(null);
     for (StoreLoop each : loops.all()) each.bind(peer, routing == null ? null : routing.replicas());
     history = routing == null ? null : StoreHistory.open(store, loops, routing, reads);
+    SafeQuarantine quarantine = new SafeQuarantine(direct::reaches);
+    damagedTables = new DamagedTables(store.host(), store.quarantine(), quarantine);
+    checks = openChecks(quarantine);
     loops.openFound();
     placement = peer == null ? null : new StorePlacement(store, loops, peer, reads, health, probes);
     if (routing == null) return;
@@ -85,6 +93,17 @@ public final class NodeCore {
             ports.probe().reportedPace(() -> health().pace()),
             () -> routing == null ? 0 : routing.replicas().led()));
     store.handle(RequestKind.PROBE, opened);
+    return opened;
+  }
+
+  private ConsistencyChecks openChecks(SafeQuarantine quarantine) {
+    Loop home = ports.links().background(ports.links().home());
+    ConsistencyChecks opened = new ConsistencyChecks(
+        new ConsistencyChecks.Environment(ports.store(), home, ports.links().transport(home), ports.storage().engine(),
+            ports.storage().workers(), store.host(), ports.version(), ports.config().check(),
+            region -> routing != null && routing.replicas().leaderOf(region) == ports.store()),
+        quarantine, store.conditions());
+    store.handle(RequestKind.CHECK, opened);
     return opened;
   }
 
@@ -155,6 +174,8 @@ public final class NodeCore {
     if (ports.probe().performs(CoreProbe.Duty.COUNT_GENERATIONS)) store.rollbackCheck().everySecond();
     checkRelays();
     store.quarantine().everySecond();
+    damagedTables.everySecond();
+    checks.everySecond();
     long placementTerm = placement == null ? 0 : placement.everySecond();
     if (routing != null) frontEnd.tick();
     if (history != null) history.everySecond();
@@ -194,6 +215,7 @@ public final class NodeCore {
   public void stop() {
     // After a failed start nothing else releases the snapshots that eviction holds.
     if (frontEnd != null) stopHousekeeping();
+    checks.stop();
     loops.onEach(StoreLoop::stop);
     if (peer != null) peer.stop();
     if (placement != null) placement.stop();
@@ -213,6 +235,8 @@ public final class NodeCore {
   public SharedStore store() { return store; }
 
   public RegionLoops loops() { return loops; }
+
+  public ConsistencyChecks checks() { return checks; }
 
   public PeerProbes probes() { return probes; }
 

@@ -41,9 +41,9 @@ public final class SharedStore {
     tombstones = Tombstones.read(engine);
     groups = new StoreGroups(ports, tombstones);
     StoreGroups.describeFirstRegion(engine);
-    ReplicaDestroyer.resume(engine, storage.log(), tombstones, ports.store());
     quarantine = ReplicaQuarantine.read(new ReplicaQuarantine.Environment(ports.store(), engine, storage.workers(),
         ports.links().home(), ports.fatal(), config.build()));
+    ReplicaDestroyer.resume(engine, storage.log(), tombstones, ports.store(), quarantine::holds);
     if (ports.probe().performs(CoreProbe.Duty.RECOVER_SPLITS)) SplitRecovery.remember(engine, storage.log());
     if (tombstones.of(StoreGroups.PLACEMENT_GROUP)) groups.erasePlacement();
     groups.found(withPlacement);

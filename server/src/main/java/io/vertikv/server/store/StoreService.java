@@ -10,6 +10,7 @@ import io.vertikv.resp.change.RedisChanges;
 import io.vertikv.resp.session.stats.MemoryAccount;
 import io.vertikv.resp.type.RedisUnits;
 import io.vertikv.server.admin.AdminBackend;
+import io.vertikv.server.admin.CheckPage;
 import io.vertikv.server.admin.ClusterAdmin;
 import io.vertikv.server.admin.HistoryRetention;
 import io.vertikv.server.admin.PlacementAdmin;
@@ -43,6 +44,7 @@ import io.vertikv.store.snapshot.SnapshotBudget;
 import io.vertikv.store.snapshot.SnapshotConfig;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.region.check.CheckConfig;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.replica.QuarantineRecord;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -161,6 +163,7 @@ public final class StoreService implements Service {
   /** Lets the admin port ask this store. Before the start. */
   public void serve(AdminBackend admin) {
     admin.open(ClusterAdmin.serve(core));
+    CheckPage.serve(admin, core.checks(), loop);
     admin.open(new PlacementPages(loop, core.placement().client()));
   }
 
@@ -174,7 +177,8 @@ public final class StoreService implements Service {
             config.cluster().gateway()),
         config.store().name(), Math.ceilDiv(config.storage().stallMillisMax(), SECOND_MILLIS),
         Optional.of(new CoreConfig.Front(ModuleConfigs.resp(config), route, config.cleaning(),
-            config.storage().freeBytesMin())));
+            config.storage().freeBytesMin())),
+        new CheckConfig(config.check().intervalMillis(), config.check().bytesPerSecond()));
   }
 
   /** A port that is chosen at the start (0) is not reported. */

@@ -12,9 +12,12 @@ public enum Digest {
 
   Digest(String algorithm) { this.algorithm = algorithm; }
 
-  public byte[] of(byte[] bytes) {
+  public byte[] of(byte[] bytes) { return start().digest(bytes); }
+
+  /** For input that comes in parts. */
+  public MessageDigest start() {
     try {
-      return MessageDigest.getInstance(algorithm).digest(bytes);
+      return MessageDigest.getInstance(algorithm);
     } catch (NoSuchAlgorithmException impossible) {
       throw new IllegalStateException("every Java platform has " + algorithm, impossible);
     }

@@ -1,6 +1,7 @@
 package io.vertikv.store.engine;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An ordered key-value engine with families. Promises: a batch is atomic, visible as a whole to every read that starts
@@ -39,6 +40,24 @@ public interface Engine extends EngineReader, AutoCloseable {
    * place stays, and what was deleted in it may come back, so it is to be deleted afterwards. Nobody may read there. Blocks.
    */
   default void dropTables(FamilyRange place) {}
+
+  /** The files that hold the family at present; none for an engine in memory. Blocks. */
+  default List<EngineTable> tables(Family family) { return List.of(); }
+
+  /**
+   * Reads the whole file, bypassing the engine's cache. Blocks.
+   *
+   * @return what is damaged; empty: nothing, or the engine does not have the table any more
+   */
+  default Optional<String> damageIn(EngineTable table) { return Optional.empty(); }
+
+  /**
+   * Removes a table without reading it. Its keys are lost and older versions of them may reappear, so its place must
+   * not be read until it has been deleted. Blocks, and other calls wait meanwhile.
+   *
+   * @return false: nothing was done, because a call, a cursor or a snapshot was open
+   */
+  default boolean discard(EngineTable table) { return true; }
 
   @Override
   void close();

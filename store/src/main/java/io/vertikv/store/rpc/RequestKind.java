@@ -29,6 +29,8 @@ public enum RequestKind {
   MERGE(25),
   /** The stored directives of CONFIG. */
   CONFIG(26),
+  /** The checksum of a replica, or that it differs from the others. */
+  CHECK(23),
   /** A request that the receiver shall forward to a third store. */
   RELAY(19),
   /** A request of a third store, which the sender has forwarded. */

@@ -117,7 +117,9 @@ public enum Feature {
   /** A region's time may fall, so its entries record their unique ids, and the pages of a long reply carry their time. */
   FALLING_TIME(14),
   /** Stores probe each other's clocks, progress and links. */
-  PROBES(14);
+  PROBES(14),
+  /** Leaders compare the replicas of their regions. */
+  CONSISTENCY_CHECKS(14);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -53,6 +53,11 @@ final class AdminClient {
     return ask(request("/cluster/" + action + "?store=" + store).POST(HttpRequest.BodyPublishers.noBody()).build());
   }
 
+  JsonObject check(long region, long ticket) throws InterruptedException {
+    String path = "/check?region=" + region + "&ticket=" + ticket;
+    return ask(request(path).POST(HttpRequest.BodyPublishers.noBody()).build());
+  }
+
   JsonObject logLevels() throws InterruptedException { return ask(request("/log-level").GET().build()); }
 
   /** @param parameters encoded as a query */

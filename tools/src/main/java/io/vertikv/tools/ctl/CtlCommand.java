@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "ctl", sortOptions = false, header = "Inspect and administer a cluster.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {MembersCommand.class, StoresCommand.class, RegionsCommand.class, SplitCommand.class,
-        MergeCommand.class,
+        MergeCommand.class, CheckCommand.class,
         OperatorsCommand.class,
         SchedulersCommand.class, PlacementConfigCommand.class, RulesCommand.class, BarriersCommand.class,
         TimestampCommand.class, FollowCommand.class, LogLevelCommand.class, UnsafeRecoverCommand.class})

@@ -79,7 +79,8 @@ public final class PlacementChecks {
         Membership now = cluster.ledger().reference().membership(each.region());
         Membership before = seen.put(each.region(), now);
         if (before == null || before.equals(now)) continue;
-        check(now.voters().size() >= ReplicaCount.REPLICAS, "region %s has only the voters %s", each.region(), now);
+        check(now.voters().size() + cluster.quarantines() >= ReplicaCount.REPLICAS, "region %s has only the voters %s",
+            each.region(), now);
         PeerSet voters = now.voters();
         for (int i = 0; i < voters.size(); i++)
           if (!before.voters().contains(voters.at(i))) mustHoldData(cluster, each.region(), voters.at(i));

@@ -11,6 +11,7 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.raftlog.GroupLog;
+import io.vertikv.txn.region.apply.CheckEntry;
 import io.vertikv.txn.region.merge.MergeEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -143,7 +144,7 @@ public final class RegionLedger {
     ByteReader in = new ByteReader(bytes(entry).array());
     int version = in.u8();
     if (version == SPLIT || version == DIVISION || version == WEIGHED_DIVISION) return;
-    if (MergeEntry.isOne(bytes(entry).array())) return;
+    if (MergeEntry.isOne(bytes(entry).array()) || CheckEntry.isOne(entry)) return;
     if (version == WITH_REGION_VERSION) in.varint();
     long commitTs = in.u64();
     check(commitTs > lastCommitTs, "entry %s has timestamp %s, an earlier one %s", entry.index(), commitTs,

@@ -90,6 +90,10 @@ import java.util.function.LongSupplier;
 public enum Mutation {
   /** The code as it ships. */
   NONE,
+  /** A replica's checksum is taken of its newest state, and not of the one at the index of the check. */
+  CHECKSUM_AT_WRONG_INDEX(SimFeature.CONSISTENCY_CHECKS),
+  /** A store ignores that its replica differs from the majority. */
+  ODD_REPLICA_KEPT(SimFeature.CHANGED_ROWS),
   /** Term and vote never reach the disk. */
   HARD_STATE_NOT_WRITTEN(CRASHES) {
     @Override

@@ -79,6 +79,7 @@ public final class SimCluster implements MutatedReplica.Finder {
   private boolean calm;
   private boolean slowScriptsEnded;
   private boolean oracleSilent;
+  private int quarantines;
 
   public SimCluster(SimRandom random, SimScheduler time, SimTrace trace, Mutation mutation, FaultProfile profile) {
     this.random = random;
@@ -193,6 +194,11 @@ public final class SimCluster implements MutatedReplica.Finder {
   public Set<String> commands() {
     return commands;
   }
+
+  /** Where no other store may have its replica, a quarantined voter leaves before its successor joins. */
+  public int quarantines() { return quarantines; }
+
+  void quarantined() { quarantines++; }
 
   public Votes votes() { return votes; }
 

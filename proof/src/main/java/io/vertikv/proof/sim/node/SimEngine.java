@@ -43,6 +43,7 @@ public final class SimEngine implements Engine {
   private final Swarm swarm;
   private final Mutation mutation;
   private final Set<Bytes> warm = new TreeSet<>();
+  private final ChangedRow changedRow;
   private boolean skipsFlush;
 
   SimEngine(MemoryEngine engine, RandomGenerator random, FaultProfile profile, Mutation mutation) {
@@ -51,7 +52,10 @@ public final class SimEngine implements Engine {
     cold = profile.cold;
     swarm = profile.swarm();
     this.mutation = mutation;
+    changedRow = new ChangedRow(engine);
   }
+
+  public ChangedRow changedRow() { return changedRow; }
 
   /** Everything leaves the memory. */
   public void chill() { warm.clear(); }
@@ -98,12 +102,16 @@ public final class SimEngine implements Engine {
   }
 
   @Override
-  public EngineSnapshot snapshot() { return engine.snapshot(); }
+  public EngineSnapshot snapshot() {
+    EngineSnapshot snapshot = engine.snapshot();
+    return changedRow.seenIn(snapshot, mutation == Mutation.CHECKSUM_AT_WRONG_INDEX ? engine : snapshot);
+  }
 
   @Override
   public void write(EngineBatch batch) {
     skipsFlush = mutation.skipsFlushAfter(batch);
     engine.write(batch);
+    changedRow.afterWrite();
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.vertikv.placement.host.RegionReplica;
 import io.vertikv.placement.tso.PlacementGroup;
 import io.vertikv.placement.tso.PlacementReplica;
 import io.vertikv.placement.tso.TimestampSource;
+import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.ledger.ServiceOrder;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.mutation.Sabotage;
@@ -40,6 +41,7 @@ import io.vertikv.txn.region.merge.MergeHost;
 import io.vertikv.txn.region.merge.MergeQuestion;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.replica.ReplicaGuard;
+import io.vertikv.txn.region.replica.SafeQuarantine;
 import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.RegionLeader;
 import io.vertikv.txn.route.RoutedGateway;
@@ -54,6 +56,8 @@ import java.util.function.Supplier;
 final class SimProbe implements CoreProbe {
 
   private static final int SLOW_EVERY = 4;
+  /** As {@code CheckRequest} has it. */
+  private static final int REPLACE_REQUEST = 2;
   private static final CommandError NO_SCRIPTS_YET = new CommandError("TRYAGAIN not every store knows scripts");
 
   private final SimStore store;
@@ -113,6 +117,7 @@ final class SimProbe implements CoreProbe {
     if (kind == RequestKind.RELAY) return mutation.relayHandler(handler);
     if (kind == RequestKind.GENERATION && mutation == Mutation.GENERATIONS_FORGOTTEN)
       return Sabotage.answeringWithZeros(handler);
+    if (kind == RequestKind.CHECK && mutation == Mutation.ODD_REPLICA_KEPT) return withoutReplacing(handler);
     if (kind == RequestKind.HISTORY) return mutation.historyHandler(handler);
     return kind == RequestKind.TIMESTAMPS ? faulty(cluster.timestamps().watch(store.id(), handler)) : handler;
   }
@@ -132,14 +137,33 @@ final class SimProbe implements CoreProbe {
     return () -> mutation.reported(pace.get());
   }
 
+  private static RequestDispatcher.RequestHandler withoutReplacing(RequestDispatcher.RequestHandler handler) {
+    return (from, payload, answer) -> {
+      if (payload[1] != REPLACE_REQUEST) handler.asked(from, payload, answer);
+    };
+  }
+
   // ---- regions
 
   @Override
   public Transport raftTransport(Transport transport) { return mutation.transport(transport, store.id(), cluster); }
 
-  /** A quarantine would hide the defects that the simulator looks for. */
+  /**
+   * A quarantine would hide the defects that the simulator looks for, so only a replica with a changed row gets one.
+   */
   @Override
-  public ReplicaGuard.Breakdown breakdown(ReplicaGuard.Breakdown quarantine) { return ReplicaGuard.Breakdown.NOBODY; }
+  public ReplicaGuard.Breakdown breakdown(ReplicaGuard.Breakdown quarantine) {
+    if (!cluster.has(SimFeature.CHANGED_ROWS)) return ReplicaGuard.Breakdown.NOBODY;
+    return (region, evidence) -> {
+      RegionHost.Hosted replica = store.core().store().host().region(region);
+      if (!(evidence instanceof SafeQuarantine.BadData)) throw evidence;
+      SimViolation.check(store.engine().changedRow().wasIn(replica.region().range()),
+          "store %s quarantines its sound replica of region %s", store.id(), region);
+      store.trace("quarantines its replica of", region, 0);
+      cluster.quarantined();
+      quarantine.broke(region, evidence);
+    };
+  }
 
   @Override
   public RaftGroup.Identity identity(RaftGroup.Identity identity) {

@@ -3,6 +3,7 @@ package io.vertikv.proof.sim.node;
 import io.vertikv.proof.sim.mutation.MutatedReplica;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.mutation.Sabotage;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.log.Payload;
@@ -14,6 +15,7 @@ import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.GroupLog;
+import io.vertikv.txn.region.apply.CheckEntry;
 import io.vertikv.txn.region.apply.RegionMachine;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -127,6 +129,7 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   public void apply(List<LogEntry> entries, EngineBatch batch) {
     for (LogEntry entry : entries) {
       store.programs().expectKnown(store.id(), entry);
+      if (CheckEntry.isOne(entry)) store.acts(SimFeature.CONSISTENCY_CHECKS);
       store.ledger().applied(region, store.id(), entry, store.trueTime().hasFallen());
     }
     if (store.mutation().splitsForgetRequests()) applyWithoutRequests(entries, batch);

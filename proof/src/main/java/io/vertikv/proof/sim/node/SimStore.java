@@ -32,6 +32,7 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionTimings;
+import io.vertikv.txn.region.check.CheckConfig;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -51,6 +52,8 @@ import java.util.stream.Collectors;
 public final class SimStore {
 
   private static final int TICK_MILLIS = 5;
+  private static final long CHECK_INTERVAL_MILLIS = 400;
+  private static final long CHECK_BYTES_PER_SECOND = 32 << 10;
   private static final int SECOND_MILLIS = 1000;
   private static final int DISK_STALL_SECONDS_MAX = 60;
 
@@ -123,7 +126,8 @@ public final class SimStore {
         node.name(), DISK_STALL_SECONDS_MAX,
         profile.front()
             ? Optional.of(new CoreConfig.Front(resp, mutation.route(profile.route()), profile.cleaning(), 0))
-            : Optional.empty());
+            : Optional.empty(),
+        new CheckConfig(cluster.has(SimFeature.CONSISTENCY_CHECKS) ? CHECK_INTERVAL_MILLIS : 0, CHECK_BYTES_PER_SECOND));
   }
 
   /** Ends the running task; its loop then reports the failure. */
@@ -151,6 +155,9 @@ public final class SimStore {
   WallClock wallClock() { return wallClock; }
 
   public StoreHealth health() { return core.health(); }
+
+  /** How often its consistency checks have found a fault. */
+  public long suspicions() { return core.checks().suspicions(); }
 
   NodeCore core() { return core; }
 

@@ -21,6 +21,8 @@ public enum SimFeature {
   PLACEMENT_RULE(Kind.CLUSTER, 35, PLACEMENT),
   /** An operator raises and lowers the number of replicas. */
   REPLICA_LOWERING(Kind.CLUSTER, 50, PLACEMENT),
+  /** The replicas of each region are compared a few times a second. */
+  CONSISTENCY_CHECKS(Kind.CLUSTER, 40, FRONT_END),
   RETENTION(Kind.CLUSTER, 50),
   /** The run ends with one lasting fault, during which clients must be served: one of its {@link #SICKNESSES}, or any if it has none. */
   SERVICE_CHECK(Kind.CLUSTER, 30, PLACEMENT, FRONT_END),
@@ -98,6 +100,8 @@ public enum SimFeature {
   CLOCK_STEPS(Kind.FAULT, 50),
   BROKEN_CONNECTIONS(Kind.FAULT, 50, FRONT_END),
   SLOW_SCRIPTS(Kind.FAULT, 70, FRONT_END, REGIONS),
+  /** After all other faults, a row changes at one replica. */
+  CHANGED_ROWS(Kind.FAULT, 70, CONSISTENCY_CHECKS, PLACEMENT),
   GRACEFUL_STOPS(Kind.FAULT, 70, PLACEMENT),
   /** An operator drains and removes stores. */
   DRAINS(Kind.FAULT, 50, PLACEMENT),
@@ -142,7 +146,8 @@ public enum SimFeature {
 
   /** False: it cannot act beside some other features, or acts after them, so the report counts its seeds, but not its pairs. */
   public boolean combinesWithAll() {
-    return this != REPLICA_LOWERING && this != SERVICE_CHECK && !prerequisites.contains(SERVICE_CHECK);
+    return this != REPLICA_LOWERING && this != CHANGED_ROWS && this != SERVICE_CHECK
+        && !prerequisites.contains(SERVICE_CHECK);
   }
 
   int percent() { return percent; }

@@ -11,6 +11,8 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Gate {
   private static final long CLOSED = Long.MIN_VALUE;
 
+  private static final long EXCLUSIVE = 1L << 62;
+  private static final int EXCLUSIVE_ATTEMPTS = 1 << 16;
   private final String what;
   private final AtomicLong state = new AtomicLong();
   private final CountDownLatch empty = new CountDownLatch(1);
@@ -18,9 +20,28 @@ final class Gate {
   Gate(String what) { this.what = what; }
 
   void enter() {
-    if (state.getAndIncrement() >= 0) return;
+    long before = state.getAndIncrement();
+    if (before >= EXCLUSIVE) before = stateAfterExclusive();
+    if (before >= 0) return;
     leave();
     throw new IllegalStateException(what + " is closed");
+  }
+
+  private synchronized long stateAfterExclusive() { return state.get(); }
+
+  /** Runs the work while no other thread is inside; {@link #enter} waits meanwhile. False: the gate was never empty. */
+  synchronized boolean runExclusively(Runnable work) {
+    for (int attempts = 1; !state.compareAndSet(0, EXCLUSIVE + 1); attempts++) {
+      if (attempts == EXCLUSIVE_ATTEMPTS) return false;
+      Thread.onSpinWait();
+    }
+    try {
+      work.run();
+      return true;
+    } finally {
+      state.addAndGet(-EXCLUSIVE);
+      leave();
+    }
   }
 
   void leave() {
@@ -51,5 +72,5 @@ final class Gate {
   }
 
   /** How many are inside. */
-  long inside() { return state.get() & ~CLOSED; }
+  long inside() { return state.get() & ~(CLOSED | EXCLUSIVE); }
 }

@@ -1,5 +1,9 @@
 package io.vertikv.store.engine.rocks;
 
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineTable;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.FamilyRange;
 import java.util.Arrays;
 import java.util.List;
 
@@ -12,6 +16,14 @@ import java.util.List;
 record LiveTable(String fileName, int level, long size, byte[] smallestKey, byte[] largestKey, long largestSeqno,
     long numEntries, long numDeletions) {
   static final int LAST_LEVEL = 6;
+
+  /** Within the database's folder. */
+  String name() { return fileName.substring(fileName.lastIndexOf('/') + 1); }
+
+  EngineTable of(Family family) {
+    KeyRange keys = new KeyRange(smallestKey, Arrays.copyOf(largestKey, largestKey.length + 1));
+    return new EngineTable(name(), new FamilyRange(family, keys), size);
+  }
 
   static long size(List<LiveTable> tables) { return tables.stream().mapToLong(LiveTable::size).sum(); }
 

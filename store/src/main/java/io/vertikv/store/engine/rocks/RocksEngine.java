@@ -7,6 +7,7 @@ import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.EngineSnapshot;
 import io.vertikv.store.engine.EngineStats;
+import io.vertikv.store.engine.EngineTable;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
 import io.vertikv.store.engine.HealthListener;
@@ -17,15 +18,13 @@ import io.vertikv.store.engine.TableFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -44,18 +43,9 @@ import org.rocksdb.WriteBatch;
 public final class RocksEngine implements Engine {
   private static final long CLOSE_WAIT_MILLIS = 10_000;
   private final RocksHealth health;
-  private final RocksReclaimer reclaimer;
   private final RocksOptions options;
-  private final RocksFamilies database;
-  private final RocksDB db;
-  /** By {@link Family#ordinal}. */
-  private final List<ColumnFamilyHandle> families;
-  private final IteratorPool pool;
-  private final RocksReads reads;
-  private final RocksProperties properties;
-  private final RocksSizes sizes;
-  private final LongSupplier freeBytes;
-  private final Map<Family, RocksTombstones> tombstones = new EnumMap<>(Family.class);
+  /** {@link #discard} replaces it, so it may be read only inside the gate. */
+  private RocksDatabase open;
   private volatile boolean compactionsEnded;
   private final Gate gate = new Gate("engine");
   private final AtomicBoolean freed = new AtomicBoolean();
@@ -75,7 +65,7 @@ public final class RocksEngine implements Engine {
     boolean room = freeBytes.getAsLong() > RocksOptions.compactionBytes(config);
     RocksOptions options = new RocksOptions(config, room);
     try {
-      return new RocksEngine(freeBytes, listener, options, RocksFamilies.open(folder, options), room);
+      return new RocksEngine(freeBytes, listener, options, folder, room);
     } catch (RocksDBException e) {
       options.close();
       throw RocksFailures.of("open " + folder, e);
@@ -94,30 +84,19 @@ public final class RocksEngine implements Engine {
     }
   }
 
-  private RocksEngine(LongSupplier freeBytes, HealthListener listener, RocksOptions options, RocksFamilies database,
-      boolean room) throws RocksDBException {
-    health = new RocksHealth(listener, () -> database.db().write(options.probe(), options.nothing()));
-    reclaimer = new RocksReclaimer(database.db(), database.handles(), freeBytes);
-    if (!room) reclaimer.pick(true);
+  private RocksEngine(LongSupplier freeBytes, HealthListener listener, RocksOptions options, Path folder, boolean room)
+      throws RocksDBException {
     this.options = options;
-    this.database = database;
-    this.db = database.db();
-    this.families = database.handles();
-    pool = new IteratorPool(db, families);
-    reads = RocksReads.ofNewest(db, families, pool, tombstones);
-    properties = new RocksProperties(db, families, options);
-    sizes = new RocksSizes(db);
-    this.freeBytes = freeBytes;
-    for (Family family : List.of(Family.WRITE, Family.HISTORY, Family.TTL)) {
-      tombstones.put(family, new RocksTombstones(db, families.get(family.ordinal())));
-    }
+    open = new RocksDatabase(folder, options, freeBytes);
+    health = new RocksHealth(listener, () -> open.db.write(options.probe(), options.nothing()));
+    if (!room) open.reclaimer.pick(true);
   }
 
   @Override
   public byte[] get(Family family, byte[] key, ReadTier tier) {
     gate.enter();
     try {
-      return reads.get(family, key, tier);
+      return open.reads.get(family, key, tier);
     } finally {
       gate.leave();
     }
@@ -125,13 +104,18 @@ public final class RocksEngine implements Engine {
 
   @Override
   public EngineCursor cursor(Family family, KeyRange range, ReadTier tier) {
-    return reads.cursor(family, range, tier, gate);
+    gate.enter();
+    try {
+      return open.reads.cursor(family, range, tier, gate);
+    } finally {
+      gate.leave();
+    }
   }
 
   @Override
   public EngineSnapshot snapshot() {
     gate.enter();
-    return new RocksSnapshot(db, families, options, gate, tombstones);
+    return new RocksSnapshot(open.db, open.families, options, gate, open.tombstones);
   }
 
   @Override
@@ -139,21 +123,15 @@ public final class RocksEngine implements Engine {
     if (batch.isEmpty()) return;
     insideOrStop("write", () -> {
       try (WriteBatch serialized = new WriteBatch(batch.serialized())) {
-        db.write(options.write(), serialized);
+        open.db.write(options.write(), serialized);
       }
+      open.properties.wrote(batch.count());
     });
-    properties.wrote(batch.count());
   }
 
   @Override
   public void flush() {
-    insideOrStop("flush", this::flushNow);
-  }
-
-  private void flushNow() throws RocksDBException {
-    try (FlushOptions wait = new FlushOptions().setWaitForFlush(true)) {
-      db.flush(wait, families);
-    }
+    insideOrStop("flush", () -> open.flush());
   }
 
   @Override
@@ -172,10 +150,10 @@ public final class RocksEngine implements Engine {
   public void ingest(FamilyRange place, TableFolder from, List<String> tables) {
     flush();
     insideOrStop("ingest", () -> {
-      pool.dropIdle();
-      ColumnFamilyHandle handle = families.get(place.family().ordinal());
-      synchronized (reclaimer) {
-        new RocksIngest(db, handle, place(place.family(), place.range())).run(from, tables);
+      open.pool.dropIdle();
+      ColumnFamilyHandle handle = open.handle(place.family());
+      synchronized (open.reclaimer) {
+        new RocksIngest(open.db, handle, place(place.family(), place.range())).run(from, tables);
       }
     });
   }
@@ -183,8 +161,43 @@ public final class RocksEngine implements Engine {
   @Override
   public void dropTables(FamilyRange place) {
     inside("drop tables", () -> {
-      pool.dropIdle();
+      open.pool.dropIdle();
       place(place.family(), place.range()).dropTables();
+    });
+  }
+
+  @Override
+  public List<EngineTable> tables(Family family) {
+    List<EngineTable> all = new ArrayList<>();
+    inside("list tables", () -> {
+      for (LiveTable table : LiveTables.of(open.db, open.handle(family))) all.add(table.of(family));
+    });
+    return all;
+  }
+
+  @Override
+  public Optional<String> damageIn(EngineTable table) {
+    gate.enter();
+    try {
+      return open.damageIn(table);
+    } catch (RocksDBException e) {
+      throw RocksFailures.of("reading " + table.name(), e);
+    } finally {
+      gate.leave();
+    }
+  }
+
+  @Override
+  public boolean discard(EngineTable table) {
+    // Other threads then wait only for the flush of what they write from here on.
+    flush();
+    return gate.runExclusively(() -> {
+      try {
+        open = open.without(table);
+      } catch (RocksDBException | IOException | RuntimeException failure) {
+        gate.close();
+        throw health.failed(new EngineFailure(EngineFailure.Kind.IO, table.name() + " was not discarded", failure));
+      }
     });
   }
 
@@ -194,7 +207,7 @@ public final class RocksEngine implements Engine {
    */
   public void reclaim(Family family, KeyRange range) {
     inside("reclaim", () -> {
-      pool.dropIdle();
+      open.pool.dropIdle();
       place(family, range).clear();
     });
   }
@@ -204,26 +217,13 @@ public final class RocksEngine implements Engine {
    * itself. Blocks: workers only. From the first step on there are no other compactions, until {@link #hasRoom}.
    */
   public ReclaimOutcome giveBack() {
-    pool.dropIdle();
-    return insideReclaimer(() -> {
-      reclaimer.pick(true);
-      if (!reclaimer.isAlone()) return ReclaimOutcome.NOTHING;
-      if (reclaimer.isDropDue() && properties.unflushed()) reclaimer.dropDead(this::flushNow);
-      ReclaimOutcome given = reclaimer.step();
-      return given != ReclaimOutcome.SOME && reclaimer.isLastLookDue() && reclaimer.dropDead(this::flushDeletions)
-          ? ReclaimOutcome.SOME
-          : given;
-    });
-  }
-
-  private void flushDeletions() throws RocksDBException {
-    if (properties.unflushed()) flushNow();
+    return insideReclaimer(() -> open.giveBack());
   }
 
   /** The disk has room: RocksDB compacts as it sees fit. */
   public void hasRoom() {
     insideReclaimer(() -> {
-      reclaimer.pick(false);
+      open.reclaimer.pick(false);
       return ReclaimOutcome.NOTHING;
     });
   }
@@ -235,27 +235,12 @@ public final class RocksEngine implements Engine {
   public void compactDeleted() {
     gate.enter();
     try {
-      for (Map.Entry<Family, RocksTombstones> each : tombstones.entrySet()) {
-        ColumnFamilyHandle family = families.get(each.getKey().ordinal());
-        boolean calm = each.getValue().isCalm();
-        Optional<KeyRange> inTheWay = each.getValue().inTheWay(freeBytes.getAsLong());
-        if (inTheWay.isPresent()) compact(family, inTheWay.get());
-        else if (calm) compactDeleted(family, each.getValue());
-      }
+      open.compactDeleted();
     } catch (RocksDBException e) {
       if (!compactionsEnded && !RocksFailures.passes(e)) throw health.failed(RocksFailures.of("compaction", e));
     } finally {
       gate.leave();
     }
-  }
-
-  private void compactDeleted(ColumnFamilyHandle family, RocksTombstones found) throws RocksDBException {
-    if (found.wantsFlush()) {
-      flushNow();
-      return;
-    }
-    Optional<KeyRange> range = found.range(freeBytes.getAsLong());
-    if (range.isPresent()) compact(family, range.get());
   }
 
   /** Before a stop: breaks off what {@link #compactDeleted} does, for good. Any thread. */
@@ -267,7 +252,7 @@ public final class RocksEngine implements Engine {
   private ReclaimOutcome insideReclaimer(ReclaimerCall call) {
     gate.enter();
     try {
-      synchronized (reclaimer) {
+      synchronized (open.reclaimer) {
         return call.run();
       }
     } catch (RocksDBException e) {
@@ -284,14 +269,14 @@ public final class RocksEngine implements Engine {
 
   /** Rewrites the range's files so that nothing deleted is left in them. Blocks, for long: workers only. */
   public void compact(Family family, KeyRange range) {
-    inside("compact", () -> compact(families.get(family.ordinal()), range));
+    inside("compact", () -> open.compact(family, range));
   }
 
   /** About how many bytes the range takes on disk and in memtables. */
   public long approximateBytes(Family family, KeyRange range) {
     gate.enter();
     try {
-      return sizes.bytes(families.get(family.ordinal()), range);
+      return open.sizes.bytes(open.handle(family), range);
     } finally {
       gate.leave();
     }
@@ -301,7 +286,7 @@ public final class RocksEngine implements Engine {
   public long[] approximateKeys(Family family, List<KeyRange> ranges) {
     gate.enter();
     try {
-      return sizes.keys(families.get(family.ordinal()), ranges);
+      return open.sizes.keys(open.handle(family), ranges);
     } catch (RocksDBException e) {
       throw RocksFailures.of("live tables", e);
     } finally {
@@ -312,7 +297,7 @@ public final class RocksEngine implements Engine {
   /** A copy of the database in a folder that must not exist, made of hard links; flushes first. */
   public void checkpoint(Path folder) {
     inside("checkpoint", () -> {
-      try (Checkpoint checkpoint = Checkpoint.create(db)) {
+      try (Checkpoint checkpoint = Checkpoint.create(open.db)) {
         checkpoint.createCheckpoint(folder.toString());
       }
     });
@@ -325,9 +310,9 @@ public final class RocksEngine implements Engine {
   public EngineStats stats() {
     gate.enter();
     try {
-      pool.dropIdle();
-      EngineStats stats = properties.read();
-      health.seen(stats, properties.version(Family.META));
+      open.pool.dropIdle();
+      EngineStats stats = open.properties.read();
+      health.seen(stats, open.properties.version(Family.META));
       return stats;
     } catch (RocksDBException e) {
       throw RocksFailures.of("stats", e);
@@ -346,18 +331,12 @@ public final class RocksEngine implements Engine {
       throw new IllegalStateException(gate.inside() + " reads, cursors or snapshots of the engine are still open");
     }
     if (!freed.compareAndSet(false, true)) return;
-    pool.close();
-    reads.close();
-    database.close();
+    open.close();
     options.close();
   }
 
-  private void compact(ColumnFamilyHandle handle, KeyRange range) throws RocksDBException {
-    db.compactRange(handle, range.start(), range.unbounded() ? null : range.end(), options.compaction());
-  }
-
   private RocksPlace place(Family family, KeyRange range) {
-    return new RocksPlace(db, families.get(family.ordinal()), options, range);
+    return new RocksPlace(open.db, open.handle(family), options, range);
   }
 
   /** What fails here leaves the engine unable to go on, unless it is for want of room. */

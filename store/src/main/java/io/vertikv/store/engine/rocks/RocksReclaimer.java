@@ -109,7 +109,7 @@ final class RocksReclaimer {
     }
   }
 
-  private void disableCompactions(ColumnFamilyHandle family, boolean disabled) throws RocksDBException {
+  void disableCompactions(ColumnFamilyHandle family, boolean disabled) throws RocksDBException {
     try {
       db.setOptions(family, MutableColumnFamilyOptions.builder().setDisableAutoCompactions(disabled).build());
     } catch (RocksDBException e) {

@@ -23,6 +23,8 @@ final class RocksSnapshot implements EngineSnapshot {
   private final RocksReads reads;
   private final Gate engineGate;
   private final Gate gate = new Gate("snapshot");
+  /** Null until the first {@link #scan}. */
+  private RocksReads scans;
 
   /** Takes the caller's place in the engine's gate over. */
   RocksSnapshot(RocksDB db, List<ColumnFamilyHandle> families, RocksOptions options, Gate engineGate,
@@ -57,6 +59,17 @@ final class RocksSnapshot implements EngineSnapshot {
   }
 
   @Override
+  public synchronized EngineCursor scan(FamilyRange place) {
+    gate.enter();
+    try {
+      if (scans == null) scans = RocksReads.ofScan(db, families, snapshot);
+      return scans.cursor(place.family(), place.range(), ReadTier.DISK, engineGate);
+    } finally {
+      gate.leave();
+    }
+  }
+
+  @Override
   public TableExport export(List<FamilyRange> ranges, TableFolder into, long tableBytesMax) {
     gate.enter();
     try {
@@ -73,6 +86,7 @@ final class RocksSnapshot implements EngineSnapshot {
     if (!gate.close()) return;
     gate.awaitEmpty(Long.MAX_VALUE);
     reads.close();
+    if (scans != null) scans.close();
     db.releaseSnapshot(snapshot);
     engineGate.leave();
   }

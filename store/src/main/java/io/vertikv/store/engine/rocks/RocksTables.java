@@ -6,6 +6,7 @@ import io.vertikv.store.engine.FamilyRange;
 import io.vertikv.store.engine.SlicedExport;
 import io.vertikv.store.engine.TableFolder;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.rocksdb.EnvOptions;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
@@ -33,6 +34,20 @@ final class RocksTables implements SlicedExport.Tables {
     } catch (RocksDBException e) {
       table.close();
       throw RocksFailures.of("export", e);
+    }
+  }
+
+  /**
+   * Reads every block; empty if all are sound. The reader has its own options, so it does not find blocks in the
+   * database's cache.
+   */
+  static Optional<RocksDBException> verify(Path table) {
+    try (Options plain = new Options(); SstFileReader reader = new SstFileReader(plain)) {
+      reader.open(table.toString());
+      reader.verifyChecksum();
+      return Optional.empty();
+    } catch (RocksDBException failure) {
+      return Optional.of(failure);
     }
   }
 

@@ -190,7 +190,9 @@ public final class RegionApplier implements RegionWrite.Visitor {
       state.index = entry.index();
       state.term = entry.term();
       switch (entry.kind()) {
-        case COMMAND -> command(((EntryBytes) entry.payload()).bytes().array());
+        case COMMAND -> {
+          if (!CheckEntry.isOne(entry)) command(((EntryBytes) entry.payload()).bytes().array());
+        }
         case MEMBERSHIP -> become(record.reconfigured(), List.of());
         case NO_OP -> {}
       }
@@ -209,7 +211,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   /** False for splits and all else that others wait to see applied. */
   public static boolean isWrite(LogEntry entry) {
-    if (entry.kind() != EntryKind.COMMAND) return false;
+    if (entry.kind() != EntryKind.COMMAND || CheckEntry.isOne(entry)) return false;
     byte[] command = ((EntryBytes) entry.payload()).bytes().array();
     return !RegionSplit.isSplit(command) && !DueDivision.isDivision(command) && !MergeEntry.isOne(command);
   }

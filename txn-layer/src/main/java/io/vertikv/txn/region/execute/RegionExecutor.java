@@ -4,6 +4,7 @@ import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.message.SnapshotMark;
+import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.raft.ready.RoleName;
 import io.vertikv.raft.ready.SoftState;
 import io.vertikv.store.bytes.Bytes;
@@ -33,6 +34,7 @@ import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RegionTimings;
 import io.vertikv.txn.region.RegionTraffic;
 import io.vertikv.txn.region.RegionWatcher;
+import io.vertikv.txn.region.apply.CheckEntry;
 import io.vertikv.txn.region.apply.DueDivision;
 import io.vertikv.txn.region.apply.LoadedRegion;
 import io.vertikv.txn.region.apply.RegionApplier;
@@ -62,6 +64,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -123,6 +126,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   private ApplyTarget machine = this;
   private SplitHandler splitHandler = SplitHandler.NONE;
   private RegionWatcher watcher = RegionWatcher.NONE;
+  private LongConsumer beforeCheck = index -> {};
   private RaftGroup group;
   private volatile MergeState mergeState;
   /** The answer to all operations once the region is known to be merged; null before. */
@@ -212,7 +216,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
     handover.bind(raft);
     splitting.bind(raft);
     gathering.bind(raft);
-    raft.gate(merging);
+    raft.gate(new Gates());
     // Both regions of a merge must stay on the same stores, and a new leader does not know yet whether it is in one.
     raft.changeMembersOnly(() -> activation.hasOpened(raft.term()) && !isMerging());
   }
@@ -341,6 +345,37 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
     if (loop.nanoTime() - splitsFromNanos < 0)
       return "the region has inherited many request ids, which its children would inherit too";
     return handover.busy() ? "its leadership is being handed over" : null;
+  }
+
+  // ---- consistency checks
+
+  /** Proposes a {@link CheckEntry} and returns its index; 0: this replica does not serve, or the region is changing. */
+  public long proposeCheck() {
+    if (!serving || isMerging() || splitting.busy() || handover.busy() || group.membership().isJoint()) return 0;
+    ProposeOutcome outcome = group.propose(CheckEntry.payload());
+    group.pump();
+    return outcome instanceof ProposeOutcome.Proposed proposed ? proposed.index() : 0;
+  }
+
+  /**
+   * Before the group starts. The task gets the index of each {@link CheckEntry}, on the loop, while the engine has
+   * exactly the entries before it.
+   */
+  public void beforeCheck(LongConsumer task) { beforeCheck = task; }
+
+  private final class Gates implements ApplyGate {
+    @Override
+    public boolean stopsAt(LogEntry entry) { return CheckEntry.isOne(entry) || merging.stopsAt(entry); }
+
+    @Override
+    public void prepare(LogEntry entry, Runnable ready) {
+      if (CheckEntry.isOne(entry)) {
+        beforeCheck.accept(entry.index());
+        ready.run();
+      } else {
+        merging.prepare(entry, ready);
+      }
+    }
   }
 
   // ---- merges

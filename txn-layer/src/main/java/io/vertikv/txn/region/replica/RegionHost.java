@@ -45,6 +45,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -113,6 +114,7 @@ public final class RegionHost {
   private final MergeCounters mergeCounters = new MergeCounters();
   final RangeClaims claims = new RangeClaims();
   private Function<Hosted, MergeHost> mergeHosts = replica -> MergeHost.NONE;
+  private ObjLongConsumer<Hosted> beforeCheck = (replica, index) -> {};
 
   public RegionHost(Shared shared, ChangeFormat format) {
     this.format = format;
@@ -150,6 +152,9 @@ public final class RegionHost {
 
   /** Before anything is opened. */
   public void mergeThrough(Function<Hosted, MergeHost> hosts) { mergeHosts = hosts; }
+
+  /** Before anything is opened; see {@link RegionExecutor#beforeCheck}. */
+  public void beforeCheck(ObjLongConsumer<Hosted> task) { beforeCheck = task; }
 
   /** Opens every replica that was {@link #found}, except those that are quarantined or turn out to be broken. Blocks. */
   public List<Hosted> openFound(ReplicaFactory replicaFactory, ReplicaQuarantine quarantine) {
@@ -249,6 +254,7 @@ public final class RegionHost {
     executor.onSplit(splitHandler);
     Hosted hosted = new Hosted(place.loop(), executor, group, guard);
     executor.mergeThrough(mergeHosts.apply(hosted), mergeCounters);
+    executor.beforeCheck(index -> beforeCheck.accept(hosted, index));
     return hosted;
   }
 
@@ -269,7 +275,7 @@ public final class RegionHost {
   }
 
   /** The replica with the greatest first key below this one; null: there is none. */
-  Hosted before(byte[] key) {
+  public Hosted before(byte[] key) {
     return index.before(key);
   }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,13 +60,18 @@ public final class ReplicaDestroyer {
     this.listener = listener;
   }
 
-  /** Goes on with what a crash broke off, before anything is opened and before the log's writer starts. Blocks. */
-  public static void resume(Engine engine, SegmentedLog log, Tombstones tombstones, long store) {
+  /**
+   * Goes on with what a crash broke off, before anything is opened and before the log's writer starts. Blocks.
+   *
+   * @param quarantined the regions that are left to the quarantine, which first removes their damaged tables
+   */
+  public static void resume(Engine engine, SegmentedLog log, Tombstones tombstones, long store,
+      LongPredicate quarantined) {
     Map<Long, RegionRecord> found = RegionHost.found(engine);
     found.forEach((region, record) -> {
       long peer = RegionHost.peer(engine, region, store);
       boolean dead = tombstones.has(region, peer) || peer == 0 && tombstones.of(region);
-      if (!dead) return;
+      if (!dead || quarantined.test(region)) return;
       LOG.warn("peer {} of region {} was removed from this store: what is left of it is deleted", peer, region);
       ReplicaData.erase(engine, region, record.range());
     });

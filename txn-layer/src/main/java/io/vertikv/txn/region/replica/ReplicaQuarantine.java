@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,7 +70,7 @@ public final class ReplicaQuarantine implements ReplicaGuard.Breakdown {
     final QuarantineRecord found;
     final Set<Long> others;
     volatile boolean closed;
-    boolean durable;
+    volatile boolean durable;
     boolean buried;
 
     Case(QuarantineRecord found, Set<Long> others) {
@@ -83,6 +84,7 @@ public final class ReplicaQuarantine implements ReplicaGuard.Breakdown {
   /** The evidence for regions that are yet to be opened: one may first have to split off again. */
   private final Map<Long, String> fatalEntries = new ConcurrentSkipListMap<>();
   private Store store;
+  private Predicate<QuarantineRecord> mayBeDestroyed = _ -> true;
   private volatile boolean stopping;
 
   private ReplicaQuarantine(Environment place) { this.place = place; }
@@ -109,6 +111,9 @@ public final class ReplicaQuarantine implements ReplicaGuard.Breakdown {
 
   /** Before anything is opened. */
   public void serve(Store by) { store = by; }
+
+  /** Before the start: a removed replica stays until it passes this test. */
+  void destroyOnly(Predicate<QuarantineRecord> test) { mayBeDestroyed = test; }
 
   private void keep(QuarantineRecord found) {
     LOG.error("region {} is broken here, and peer {} takes no part in it: {}", found.region(), found.peer(),
@@ -141,6 +146,12 @@ public final class ReplicaQuarantine implements ReplicaGuard.Breakdown {
   public boolean holds(long region, long peer) {
     Case known = cases.get(region);
     return known != null && known.found.peer() == peer;
+  }
+
+  /** Whether the region's replica is quarantined and closed, and its group has removed it. */
+  boolean isRemoved(long region) {
+    Case known = cases.get(region);
+    return known != null && known.closed && known.durable && store.tombstones.has(region, known.found.peer());
   }
 
   public Collection<QuarantineRecord> all() { return cases.values().stream().map(each -> each.found).toList(); }
@@ -262,8 +273,7 @@ public final class ReplicaQuarantine implements ReplicaGuard.Breakdown {
   public void everySecond() {
     for (Case each : cases.values()) {
       tell(each);
-      boolean removed = store.tombstones.has(each.found.region(), each.found.peer());
-      if (removed && each.closed && each.durable && !each.buried) bury(each);
+      if (isRemoved(each.found.region()) && !each.buried && mayBeDestroyed.test(each.found)) bury(each);
     }
   }
 

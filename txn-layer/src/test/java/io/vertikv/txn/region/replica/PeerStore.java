@@ -201,9 +201,9 @@ final class PeerStore {
       if (!SnapshotRecovery.run(engine, files).broken().isEmpty()) throw new AssertionError("a broken snapshot");
       ReplicaAbsorber.removeCovered(engine);
       tombstones = Tombstones.read(engine);
-      ReplicaDestroyer.resume(engine, log, tombstones, id);
       quarantine = ReplicaQuarantine
           .read(new ReplicaQuarantine.Environment(id, engine, workers(), this, PeerStore.this::ended, build));
+      ReplicaDestroyer.resume(engine, log, tombstones, id, quarantine::holds);
       SplitRecovery.remember(engine, log);
       found();
       for (long region : RegionHost.found(engine).keySet()) {

@@ -1,0 +1,153 @@
+package io.vertikv.store.engine.rocks;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.engine.EngineTable;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.ReclaimOutcome;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+/**
+ * One opening of the database, with everything that holds its handles. Its user stands in the engine's {@link Gate}.
+ */
+final class RocksDatabase {
+  final RocksDB db;
+  /** By {@link Family#ordinal}. */
+  final List<ColumnFamilyHandle> families;
+  final IteratorPool pool;
+  final RocksReads reads;
+  final RocksProperties properties;
+  final RocksSizes sizes;
+  final RocksReclaimer reclaimer;
+  final Map<Family, RocksTombstones> tombstones = new EnumMap<>(Family.class);
+  private final Path folder;
+  private final RocksOptions options;
+  private final LongSupplier freeBytes;
+  private final RocksFamilies handles;
+  /** By family: a damaged table of level 0. Any compaction would read it and stop the store, so there is none. */
+  private final Map<Family, String> damagedAtTop = new ConcurrentHashMap<>();
+
+  RocksDatabase(Path folder, RocksOptions options, LongSupplier freeBytes) throws RocksDBException {
+    this.folder = folder;
+    this.options = options;
+    this.freeBytes = freeBytes;
+    handles = RocksFamilies.open(folder, options);
+    db = handles.db();
+    families = handles.handles();
+    reclaimer = new RocksReclaimer(db, families, freeBytes);
+    pool = new IteratorPool(db, families);
+    reads = RocksReads.ofNewest(db, families, pool, tombstones);
+    properties = new RocksProperties(db, families, options);
+    sizes = new RocksSizes(db);
+    for (Family family : List.of(Family.WRITE, Family.HISTORY, Family.TTL)) {
+      tombstones.put(family, new RocksTombstones(db, handle(family)));
+    }
+  }
+
+  ColumnFamilyHandle handle(Family family) { return families.get(family.ordinal()); }
+
+  void flush() throws RocksDBException {
+    try (FlushOptions wait = new FlushOptions().setWaitForFlush(true)) {
+      db.flush(wait, families);
+    }
+  }
+
+  /** See {@link RocksEngine#giveBack}. */
+  ReclaimOutcome giveBack() throws RocksDBException {
+    pool.dropIdle();
+    reclaimer.pick(true);
+    if (!reclaimer.isAlone()) return ReclaimOutcome.NOTHING;
+    if (reclaimer.isDropDue() && properties.unflushed()) reclaimer.dropDead(this::flush);
+    ReclaimOutcome given = reclaimer.step();
+    return given != ReclaimOutcome.SOME && reclaimer.isLastLookDue() && reclaimer.dropDead(this::flushDeletions)
+        ? ReclaimOutcome.SOME
+        : given;
+  }
+
+  private void flushDeletions() throws RocksDBException {
+    if (properties.unflushed()) flush();
+  }
+
+  /** See {@link RocksEngine#compactDeleted}. */
+  void compactDeleted() throws RocksDBException {
+    for (Map.Entry<Family, RocksTombstones> each : tombstones.entrySet()) {
+      if (damagedAtTop.containsKey(each.getKey())) continue;
+      boolean calm = each.getValue().isCalm();
+      Optional<KeyRange> inTheWay = each.getValue().inTheWay(freeBytes.getAsLong());
+      if (inTheWay.isPresent()) compact(each.getKey(), inTheWay.get());
+      else if (calm) compactDeleted(each.getKey(), each.getValue());
+    }
+  }
+
+  private void compactDeleted(Family family, RocksTombstones found) throws RocksDBException {
+    if (found.wantsFlush()) {
+      flush();
+      return;
+    }
+    Optional<KeyRange> range = found.range(freeBytes.getAsLong());
+    if (range.isPresent()) compact(family, range.get());
+  }
+
+  void compact(Family family, KeyRange range) throws RocksDBException {
+    db.compactRange(handle(family), range.start(), range.unbounded() ? null : range.end(), options.compaction());
+  }
+
+  /** See {@link RocksEngine#damageIn}. */
+  Optional<String> damageIn(EngineTable table) throws RocksDBException {
+    Optional<RocksDBException> failure = RocksTables.verify(folder.resolve(table.name()));
+    // A compaction may have deleted the file.
+    Optional<LiveTable> live = failure.isEmpty() ? Optional.empty() : live(table);
+    if (live.isPresent() && RocksFailures.kind(failure.get().getStatus()) != EngineFailure.Kind.CORRUPTION)
+      throw failure.get();
+    suspendCompactions(table, live.isPresent() && live.get().level() == 0);
+    return live.map(_ -> failure.get().getMessage());
+  }
+
+  private void suspendCompactions(EngineTable cause, boolean suspended) throws RocksDBException {
+    Family family = cause.place().family();
+    boolean changed = suspended
+        ? damagedAtTop.putIfAbsent(family, cause.name()) == null
+        : damagedAtTop.remove(family, cause.name());
+    if (!changed) return;
+    synchronized (reclaimer) {
+      reclaimer.disableCompactions(handle(family), suspended || reclaimer.picks());
+    }
+  }
+
+  private Optional<LiveTable> live(EngineTable table) throws RocksDBException {
+    return LiveTables.of(db, handle(table.place().family())).stream().filter(each -> each.name().equals(table.name()))
+        .findAny();
+  }
+
+  /** Closes this one, and opens the database again without the table. No other thread may be in the gate. */
+  RocksDatabase without(EngineTable table) throws RocksDBException, IOException {
+    flush();
+    // The edit names the table's level, which a compaction could still change.
+    db.cancelAllBackgroundWork(true);
+    Optional<LiveTable> live = live(table);
+    close();
+    if (live.isPresent()) RocksManifest.remove(folder, table.place().family(), live.get());
+    RocksDatabase next = new RocksDatabase(folder, options, freeBytes);
+    // The options say whether compactions ran at the first opening, which may differ from the present choice.
+    next.reclaimer.pick(true);
+    next.reclaimer.pick(reclaimer.picks());
+    return next;
+  }
+
+  void close() {
+    pool.close();
+    reads.close();
+    handles.close();
+  }
+}

@@ -1,0 +1,131 @@
+package io.vertikv.store.engine.rocks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineCursor;
+import io.vertikv.store.engine.EngineSnapshot;
+import io.vertikv.store.engine.EngineTable;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.FamilyRange;
+import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.store.engine.ReadTier;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A byte changes in a table of level 0, which RocksDB itself cannot drop. */
+class RocksDiscardTest {
+  private static final KeyRange DAMAGED = KeyRange.prefix(new byte[]{'b'});
+  private static final int ROWS = 20;
+  private static final int BLOCK_BYTES = 32 << 10;
+
+  @TempDir
+  Path folder;
+
+  private RocksEngine open() { return RocksEngine.open(folder, NumberedBatches.smallConfig()); }
+
+  private static void writeTable(RocksEngine engine, char prefix) {
+    SplittableRandom random = new SplittableRandom(prefix);
+    EngineBatch batch = new EngineBatch();
+    for (byte i = 0; i < ROWS; i++) {
+      byte[] value = new byte[1024];
+      random.nextBytes(value);
+      batch.put(Family.WRITE, new byte[]{(byte) prefix, i}, value);
+    }
+    engine.write(batch);
+    engine.flush();
+  }
+
+  private void flipByte(EngineTable table) throws IOException {
+    try (RandomAccessFile file = new RandomAccessFile(folder.resolve(table.name()).toFile(), "rw")) {
+      file.seek(table.sizeBytes() / 2);
+      int before = file.read();
+      file.seek(table.sizeBytes() / 2);
+      file.write(before ^ 1);
+    }
+  }
+
+  private static int rows(RocksEngine engine) {
+    int count = 0;
+    try (EngineCursor all = engine.cursor(Family.WRITE, KeyRange.ALL, ReadTier.DISK)) {
+      while (all.next()) count++;
+    }
+    return count;
+  }
+
+  @Test
+  void itIsFoundBehindTheCacheAndDiscardedAndAllElseStays() throws IOException {
+    try (RocksEngine engine = open()) {
+      writeTable(engine, 'b');
+      EngineTable table = engine.tables(Family.WRITE).getFirst();
+      assertEquals(Optional.empty(), engine.damageIn(table));
+      assertEquals(ROWS, rows(engine));
+      flipByte(table);
+      assertEquals(ROWS, rows(engine), "from the cache");
+      assertTrue(engine.damageIn(table).orElseThrow().contains("checksum mismatch"));
+      // Enough for a compaction, which would read the damage.
+      for (int i = 0; i < 9; i++) writeTable(engine, 'b');
+      engine.write(new EngineBatch().put(Family.WRITE, new byte[]{'c'}, new byte[1]));
+      try (EngineSnapshot _ = engine.snapshot()) {
+        assertFalse(engine.discard(table));
+      }
+      assertEquals(0, engine.stats().backgroundErrors());
+      engine.write(new EngineBatch().deleteRange(Family.WRITE, DAMAGED));
+
+      assertTrue(engine.discard(table));
+      assertEquals(Optional.empty(), engine.damageIn(table));
+      engine.compact(Family.WRITE, KeyRange.ALL);
+      assertEquals(1, rows(engine));
+    }
+    try (RocksEngine engine = open()) {
+      assertEquals(1, rows(engine));
+    }
+  }
+
+  @Test
+  void aScanLeavesTheCacheAlone() {
+    try (RocksEngine engine = open()) {
+      writeTable(engine, 'b');
+      try (EngineSnapshot snapshot = engine.snapshot();
+          EngineCursor scan = snapshot.scan(new FamilyRange(Family.WRITE, DAMAGED))) {
+        for (int i = 0; i < ROWS; i++) assertTrue(scan.next());
+      }
+      assertThrows(NotInMemory.class, () -> engine.get(Family.WRITE, new byte[]{'b', 9}, ReadTier.MEMORY));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3, 7, 10})
+  void theEditIsReadWhereverABlockOfTheManifestEnds(int bytesLeft) throws IOException {
+    EngineTable table;
+    try (RocksEngine engine = open()) {
+      writeTable(engine, 'b');
+      table = engine.tables(Family.WRITE).getFirst();
+      writeTable(engine, 'c');
+    }
+    Path manifest = folder.resolve(Files.readString(folder.resolve("CURRENT")).strip());
+    int fill = BLOCK_BYTES - (int) Files.size(manifest) - 7 - bytesLeft;
+    // An edit that changes nothing: an ignorable tag with its length and content.
+    byte[] padding = new ByteWriter().varint(0x3fff).sized(new byte[fill - 2 - 3]).toByteArray();
+    Files.write(manifest, RocksManifest.framed(padding, Files.size(manifest)), StandardOpenOption.APPEND);
+    assertEquals(BLOCK_BYTES - bytesLeft, Files.size(manifest));
+    RocksManifest.remove(folder, Family.WRITE, new LiveTable(table.name(), 0, 0, new byte[0], new byte[0], 0, 0, 0));
+    try (RocksEngine engine = open()) {
+      assertEquals(ROWS, rows(engine));
+    }
+  }
+}
