@@ -119,7 +119,8 @@ public final class SimLogDevice implements LogDevice {
     durable = new TreeMap<>(survivors);
   }
 
-  private void disarm() {
+  /** Cancels the failures that are still to come. */
+  public void disarm() {
     callsUntilCut = Integer.MAX_VALUE;
     failNextSync = false;
     failNextWrite = false;

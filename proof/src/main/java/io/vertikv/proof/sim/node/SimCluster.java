@@ -179,9 +179,10 @@ public final class SimCluster implements MutatedReplica.Finder {
 
   boolean isOracleSilent() { return oracleSilent; }
 
-  /** Unlike other faults they outlast {@link #heal}, but a slow script may keep a client waiting for seconds. */
-  public void endSlowScripts() {
+  /** Ends the faults that outlast {@link #heal}: slow scripts, and failures of a log that has not been written since. */
+  public void endLingeringFaults() {
     slowScriptsEnded = true;
+    nodes.forEach(node -> node.device().disarm());
   }
 
   boolean hasSlowScripts() { return has(SimFeature.SLOW_SCRIPTS) && !slowScriptsEnded; }

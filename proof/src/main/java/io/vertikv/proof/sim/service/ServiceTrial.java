@@ -48,7 +48,7 @@ public final class ServiceTrial {
   public void run() {
     // A lost store that ran an earlier program keeps the cluster at a version without probes.
     if (!cluster.programs().isUpgraded()) return;
-    cluster.endSlowScripts();
+    cluster.endLingeringFaults();
     List<SimNode> members = members();
     prepare(members);
     List<SimFeature> kinds = SimFeature.SICKNESSES.stream().filter(cluster::has).toList();
