@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
@@ -61,9 +62,10 @@ class CutLinkTest {
       allServe("second", second, third);
 
       cluster.links().cutBetween(placement, second.index());
-      await("a node without links has no relay", () -> figure(second, LINK_DOWN) == 0);
+      await("a node without links names no master", () -> master(second) instanceof WireReply.Nil);
       refusesCommands(second);
       await("it is not ready", () -> !isReady(second));
+      await("and reports no relay", () -> figure(second, LINK_DOWN) == 0);
     }
   }
 
@@ -77,19 +79,24 @@ class CutLinkTest {
     await("all name one master", this::agreeOnMaster);
     try (RespWire subscriber = connect(one)) {
       subscriber.ask("SUBSCRIBE", value);
-      await("the subscriber is known", () -> ask(other, "PUBLISH", value, "news").equals(new WireReply.Number(1)));
-      assertTrue(subscriber.read().toString().contains("news"));
+      FutureTask<WireReply> message = new FutureTask<>(subscriber::read);
+      Thread.ofVirtual().start(message);
+      await("a message arrives", () -> {
+        ask(other, "PUBLISH", value, "news");
+        return message.isDone();
+      });
+      assertTrue(message.get().toString().contains("news"));
     }
   }
 
   private void servesAllKeys(ChaosNode node, String value) throws Exception {
     try (RespWire client = connect(node)) {
-      for (int i = 0; i < KEYS; i++) succeed(client, "SET", "k" + i, value);
+      for (int i = 0; i < KEYS; i++) succeed(client, "SET", value + i, value);
       succeed(client, "MSET", "a", value, "b", value, "c", value, "d", value);
       succeed(client, "BEGIN", "READONLY");
       succeed(client, "ROLLBACK");
       succeed(client, "READONLY");
-      for (int i = 0; i < KEYS; i++) assertEquals(new WireReply.Text(value), succeed(client, "GET", "k" + i));
+      for (int i = 0; i < KEYS; i++) assertEquals(new WireReply.Text(value), succeed(client, "GET", value + i));
     }
   }
 
@@ -126,8 +133,12 @@ class CutLinkTest {
 
   private boolean agreeOnMaster() throws IOException {
     Set<WireReply> masters = new HashSet<>();
-    for (ChaosNode node : cluster.nodes()) masters.add(ask(node, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster"));
+    for (ChaosNode node : cluster.nodes()) masters.add(master(node));
     return masters.size() == 1 && masters.iterator().next() instanceof WireReply.Items;
+  }
+
+  private WireReply master(ChaosNode node) throws IOException {
+    return ask(node, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster");
   }
 
   /** Only the placement leader has the metrics of the cluster. */

@@ -29,6 +29,9 @@ final class SlotLeaders {
   /** Of one loop's replicas: the sum of their terms, and the highest index of each store. */
   private record Positions(long terms, Map<Long, Long> offsets) {}
 
+  /** Longer than the stall that moves leaders, because a new senior makes clients reconnect. */
+  static final int STALL_SECONDS = 5;
+
   private final StoreMembership member;
   private final Map<StoreLoop, Positions> positions = new ConcurrentHashMap<>();
   private volatile ClientAddress own;
@@ -56,6 +59,17 @@ final class SlotLeaders {
   void close() {
     stopping = true;
     if (own.serves()) member.clients().open().accept(own.with(own.clusterClientOffset(), ClientAddress.NOT_SERVING));
+  }
+
+  /**
+   * Leaves out stores with a stalled disk or loop, but only while a majority works: clients gain nothing by moving from a fault that
+   * all nodes share.
+   *
+   * @param stalledSeconds by store, of those that answer probes
+   */
+  static LongPredicate unstalled(Map<Long, Integer> stalledSeconds, int stores) {
+    if (2 * stalledSeconds.values().stream().filter(seconds -> seconds == 0).count() <= stores) return _ -> true;
+    return store -> stalledSeconds.getOrDefault(store, 0) < STALL_SECONDS;
   }
 
   ClusterMap map() { return map; }

@@ -65,6 +65,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -142,7 +143,7 @@ public final class StoreService implements Service {
     context.readiness().check("progress",
         () -> core.health().stall().map(Readiness.Check::fail).orElseGet(() -> Readiness.Check.pass("not stalled")));
     core.loops().all().forEach(slots::read);
-    slots.look(routes().routes(), core.store().ports().links()::canAsk);
+    slots.look(routes().routes(), servingStores());
   }
 
   /** Opens log and engine: blocks. */
@@ -262,10 +263,16 @@ public final class StoreService implements Service {
     loop.schedule(SLOTS_PAUSE_MILLIS * core.secondsPerPass(), this::lookAtSlots);
   }
 
+  private LongPredicate servingStores() {
+    Map<Long, Integer> stalls = new HashMap<>(Map.of(member.store(), core.health().pace().stalledSeconds()));
+    core.probes().answers().forEach((store, answer) -> stalls.put(store, answer.status().pace().stalledSeconds()));
+    return SlotLeaders.unstalled(stalls, core.probes().stores()).and(core.store().ports().links()::canAsk);
+  }
+
   private void lookAtSlots() {
     slotsMoved = false;
     core.loops().onEach(slots::read);
-    slots.look(routes().routes(), core.store().ports().links()::canAsk);
+    slots.look(routes().routes(), servingStores());
   }
 
   @Override
