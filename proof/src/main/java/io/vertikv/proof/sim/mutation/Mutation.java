@@ -642,6 +642,13 @@ public enum Mutation {
   },
   /** A node neither hears of stored directives nor reads them unasked. */
   STORED_CONFIG_NOT_SHARED(STORED_CONFIG),
+  /** No store relays requests. */
+  NO_RELAY(SimFeature.SERVICE_CHECK, SimFeature.CUT_LINKS) {
+    @Override
+    public RequestDispatcher.RequestHandler relayHandler(RequestDispatcher.RequestHandler handler) {
+      return RelaySabotage.refusing();
+    }
+  },
   /** A relay reports a request that it has forwarded, and whose answer is lost, as not sent. Request ids would hide that. */
   RELAY_DENIES_SENDING(SimFeature.CUT_LINKS, MESSAGE_LOSS, COUNTERS) {
     @Override

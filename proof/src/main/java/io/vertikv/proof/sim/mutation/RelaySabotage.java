@@ -12,6 +12,8 @@ final class RelaySabotage {
 
   private RelaySabotage() {}
 
+  static RequestHandler refusing() { return (_, _, answer) -> answer.accept(new byte[]{NOT_SENT}); }
+
   static RequestHandler denyingThatItSent(RequestHandler relay) {
     return new RequestHandler() {
       @Override
