@@ -24,6 +24,7 @@ public final class SimAilments {
   private long logDelayNanos;
   private long periodNanos;
   private long timestampDelayNanos;
+  private boolean dropsTimestamps;
 
   SimAilments(SimScheduler time) { this.time = time; }
 
@@ -50,6 +51,13 @@ public final class SimAilments {
   public void delayTimestamps(long nanos) {
     timestampDelayNanos = nanos;
   }
+
+  /** While true, it answers no request for timestamps, and is otherwise healthy. */
+  public void dropTimestamps(boolean drops) {
+    dropsTimestamps = drops;
+  }
+
+  boolean dropsTimestamps() { return dropsTimestamps; }
 
   long timestampDelayNanos() { return timestampDelayNanos; }
 

@@ -77,8 +77,6 @@ public final class SimCluster implements MutatedReplica.Finder {
   private long gateway;
   private final Optional<PlacementRule> rule;
   private boolean calm;
-  private boolean slowScriptsEnded;
-  private boolean oracleSilent;
   private int quarantines;
 
   public SimCluster(SimRandom random, SimScheduler time, SimTrace trace, Mutation mutation, FaultProfile profile) {
@@ -171,21 +169,6 @@ public final class SimCluster implements MutatedReplica.Finder {
   public SimOracle oracle() {
     return oracle;
   }
-
-  /** While true, the placement leader drops other stores' requests for timestamps, and is otherwise healthy. */
-  public void silenceOracle(boolean silent) {
-    oracleSilent = silent;
-  }
-
-  boolean isOracleSilent() { return oracleSilent; }
-
-  /** Ends the faults that outlast {@link #heal}: slow scripts, and failures of a log that has not been written since. */
-  public void endLingeringFaults() {
-    slowScriptsEnded = true;
-    nodes.forEach(node -> node.device().disarm());
-  }
-
-  boolean hasSlowScripts() { return has(SimFeature.SLOW_SCRIPTS) && !slowScriptsEnded; }
 
   public TimestampLedger timestamps() { return timestamps; }
 

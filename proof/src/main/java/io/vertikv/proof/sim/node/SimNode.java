@@ -25,6 +25,7 @@ public final class SimNode {
   private int incarnation;
   private long diskMicros = 300;
   private boolean diskFull;
+  private boolean slowScriptsEnded;
   /** A bit on the log's disk that is not what was written; null: none. */
   private DamagedBit damaged;
   private boolean refuses;
@@ -63,6 +64,14 @@ public final class SimNode {
   public SimClock clock() { return clock; }
 
   public SimLogDevice device() { return device; }
+
+  /** Ends the faults that outlast {@link SimCluster#heal}: slow scripts, and failures of a log that has not been written since. */
+  public void endLingeringFaults() {
+    slowScriptsEnded = true;
+    device.disarm();
+  }
+
+  boolean slowScriptsEnded() { return slowScriptsEnded; }
 
   public SimAilments ailments() { return ailments; }
 

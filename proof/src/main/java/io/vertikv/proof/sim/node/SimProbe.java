@@ -124,8 +124,9 @@ final class SimProbe implements CoreProbe {
 
   private RequestDispatcher.RequestHandler faulty(RequestDispatcher.RequestHandler oracle) {
     return (from, payload, answer) -> {
-      if (cluster.isOracleSilent()) return;
-      long delayNanos = cluster.node(store.id()).ailments().timestampDelayNanos();
+      SimAilments machine = cluster.node(store.id()).ailments();
+      if (machine.dropsTimestamps()) return;
+      long delayNanos = machine.timestampDelayNanos();
       oracle.asked(from, payload, delayNanos == 0
           ? answer
           : said -> cluster.time().handOverAfter(delayNanos, () -> store.loop().execute(() -> answer.accept(said))));
@@ -326,7 +327,7 @@ final class SimProbe implements CoreProbe {
 
     @Override
     public void run(RegionOperation operation, Consumer<RegionFailure> end) {
-      boolean slow = cluster.hasSlowScripts()
+      boolean slow = cluster.has(SimFeature.SLOW_SCRIPTS) && !cluster.node(store.id()).slowScriptsEnded()
           && cluster.node(store.id()).frontRandom().nextInt(SLOW_EVERY) == 0;
       if (slow) store.acts(SimFeature.SLOW_SCRIPTS);
       coordinator.run(slow ? new SlowOperation(operation) : operation, failure -> {

@@ -48,7 +48,7 @@ public final class ServiceTrial {
   public void run() {
     // A lost store that ran an earlier program keeps the cluster at a version without probes.
     if (!cluster.programs().isUpgraded()) return;
-    cluster.endLingeringFaults();
+    cluster.nodes().forEach(SimNode::endLingeringFaults);
     List<SimNode> members = members();
     prepare(members);
     List<SimFeature> kinds = SimFeature.SICKNESSES.stream().filter(cluster::has).toList();
@@ -146,11 +146,11 @@ public final class ServiceTrial {
     SteadyClient reader = new SteadyClient(cluster, cluster.node(leader.store().id()), SteadyClient.Request.READ,
         List.of(ServiceRegions.counter(tag, "unwritten")), random);
     watch.add(reader);
-    cluster.silenceOracle(true);
+    cluster.nodes().forEach(node -> node.ailments().dropTimestamps(true));
     watch.promise(new Promise("a silence of the oracle", 0, client -> client == reader && tenure.lasts()));
     watch.pass(ServiceWatch.ROUNDS_TO_SERVE);
     finish(SimFeature.SILENT_ORACLE);
-    cluster.silenceOracle(false);
+    cluster.nodes().forEach(node -> node.ailments().dropTimestamps(false));
   }
 
   private void finish(SimFeature fault) {
