@@ -101,7 +101,8 @@ public final class NodeCore {
     ConsistencyChecks opened = new ConsistencyChecks(
         new ConsistencyChecks.Environment(ports.store(), home, ports.links().transport(home), ports.storage().engine(),
             ports.storage().workers(), store.host(), ports.version(), ports.config().check(),
-            region -> routing != null && routing.replicas().leaderOf(region) == ports.store()),
+            region -> routing != null && routing.replicas().leaderOf(region) == ports.store(),
+            damagedTables::awaitsEngine),
         quarantine, store.conditions());
     store.handle(RequestKind.CHECK, opened);
     return opened;

@@ -6,6 +6,7 @@ import io.vertikv.txn.region.replica.RegionHost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /**
  * The snapshots that a store's replicas have taken at a {@link CheckEntry}. One is read only after the leader has asked
@@ -59,7 +60,9 @@ final class CheckSnapshots {
     Held taken = new Held(replica, index, snapshot,
         new ReplicaChecksum(place.engine(), snapshot, region, previous == null ? null : previous.region()));
     place.home().execute(() -> {
-      if (stopped || held.size() == SNAPSHOTS_MAX) snapshot.close();
+      // A replica that catches up passes the entries of many checks that have ended.
+      dropAll(each -> each.replica == replica && each.answer.kind() == CheckAnswer.Kind.BEHIND);
+      if (stopped || held.size() == SNAPSHOTS_MAX || place.engineWanted().getAsBoolean()) snapshot.close();
       else held.add(taken);
     });
   }
@@ -100,13 +103,18 @@ final class CheckSnapshots {
   }
 
   void everySecond() {
-    for (Held each : List.copyOf(held)) if (++each.unaskedSeconds > UNASKED_SECONDS_MAX) drop(each);
+    boolean wanted = place.engineWanted().getAsBoolean();
+    held.forEach(each -> each.unaskedSeconds++);
+    dropAll(each -> wanted || each.unaskedSeconds > UNASKED_SECONDS_MAX
+        || place.host().region(each.replica.id()) != each.replica);
   }
 
   void stop() {
     stopped = true;
-    List.copyOf(held).forEach(this::drop);
+    dropAll(_ -> true);
   }
+
+  private void dropAll(Predicate<Held> ended) { held.stream().filter(ended).toList().forEach(this::drop); }
 
   private void drop(Held one) {
     held.remove(one);

@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
@@ -39,10 +40,12 @@ public final class ConsistencyChecks implements RequestDispatcher.RequestHandler
    * Where it works.
    *
    * @param transport of the home loop
-   * @param leads     whether this store leads a region
+   * @param leads whether this store leads a region
+   * @param engineWanted whether snapshots must be released, so that a damaged table can be discarded
    */
-  public record Environment(long store, Loop home, Transport transport, Engine engine, Executor workers, RegionHost host,
-      ClusterVersion version, CheckConfig config, LongPredicate leads) {}
+  public record Environment(long store, Loop home, Transport transport, Engine engine, Executor workers,
+      RegionHost host, ClusterVersion version, CheckConfig config, LongPredicate leads,
+      BooleanSupplier engineWanted) {}
 
   /** @param then null: the schedule has chosen the region */
   private record Job(long region, Consumer<CheckResult> then) {}

@@ -39,6 +39,7 @@ public final class DamagedTables {
   /** By name, the tables that were read since the last replica was quarantined. Used by one worker at a time. */
   private final Map<String, Optional<String>> damage = new HashMap<>();
   private final Set<QuarantineRecord> known = new HashSet<>();
+  private volatile boolean awaitsEngine;
 
   public DamagedTables(RegionHost host, ReplicaQuarantine quarantine, SafeQuarantine neighbours) {
     this.host = host;
@@ -47,6 +48,9 @@ public final class DamagedTables {
     this.neighbours = neighbours;
     quarantine.destroyOnly(cleared::contains);
   }
+
+  /** Whether a table would be discarded if the engine had no open snapshots. Any thread. */
+  public boolean awaitsEngine() { return awaitsEngine; }
 
   public void everySecond() {
     Collection<QuarantineRecord> broken = quarantine.all();
@@ -75,6 +79,7 @@ public final class DamagedTables {
           .filter(table -> !gone.computeIfAbsent(table.name(), _ -> remove(table))).toList();
       if (left.isEmpty()) cleared.add(each);
     }
+    if (gone.isEmpty()) awaitsEngine = false;
   }
 
   /** The tables of META hold the store's own records too, so they cannot be discarded. */
@@ -96,7 +101,8 @@ public final class DamagedTables {
     String reason = "it overlaps the damaged table " + table.name();
     users.stream().map(host::region).filter(Objects::nonNull)
         .forEach(replica -> replica.loop().execute(() -> neighbours.tryFor(replica, reason)));
-    if (!users.isEmpty() || !engine.discard(table)) return false;
+    awaitsEngine = users.isEmpty() && !engine.discard(table);
+    if (!users.isEmpty() || awaitsEngine) return false;
     LOG.warn("the damaged table {} is discarded: {}", table.name(), damage.get(table.name()).orElseThrow());
     return true;
   }
