@@ -324,20 +324,24 @@ public enum Mutation {
   /** A node follows every step of its machine's clock. */
   OWN_CLOCK_FOLLOWED(CLOCK_STEPS, EXPIRY) {
     @Override
-    public WallClock clock(WallClock clock, LongSupplier machine) { return new SabotagedClock(machine, clock::trust); }
+    public WallClock clock(WallClock clock, LongSupplier machine, LongSupplier nanoTime) {
+      return new SabotagedClock(machine, clock::trust);
+    }
   },
   /** A region's time stays ahead when the cluster's time has returned. */
   TIME_NEVER_FALLS(CLOCK_STEPS, EXPIRY) {
     @Override
-    public WallClock clock(WallClock clock, LongSupplier machine) {
-      return SabotagedClock.saying(clock, TimeTrust.CONFIRMED, TimeTrust.UNCONFIRMED);
+    public WallClock clock(WallClock clock, LongSupplier machine, LongSupplier nanoTime) {
+      return new SabotagedClock(clock::millis,
+          () -> clock.trust() == TimeTrust.CONFIRMED ? TimeTrust.UNCONFIRMED : clock.trust());
     }
   },
-  /** A node that starts acts on its clock before it has compared it. */
-  CLOCK_TRUSTED_AT_START(CLOCK_STEPS, EXPIRY, REGIONS, BLACKOUTS, MESSAGE_LOSS) {
+  /** A node goes on from the time that its machine had at the start, without comparing it. */
+  CLOCK_TRUSTED_AT_START(CLOCK_STEPS, EXPIRY, CRASHES) {
     @Override
-    public WallClock clock(WallClock clock, LongSupplier machine) {
-      return SabotagedClock.saying(clock, TimeTrust.UNKNOWN, TimeTrust.UNCONFIRMED);
+    public WallClock clock(WallClock clock, LongSupplier machine, LongSupplier nanoTime) {
+      long offsetMillis = machine.getAsLong() - nanoTime.getAsLong() / 1_000_000;
+      return new SabotagedClock(() -> offsetMillis + nanoTime.getAsLong() / 1_000_000, () -> TimeTrust.UNCONFIRMED);
     }
   },
   /** A region that splits off knows nothing of the requests that were done in the one it was part of. */
@@ -737,7 +741,7 @@ public enum Mutation {
 
   public double clockError(double within) { return within; }
 
-  public WallClock clock(WallClock clock, LongSupplier machine) { return clock; }
+  public WallClock clock(WallClock clock, LongSupplier machine, LongSupplier nanoTime) { return clock; }
 
   public Focus focus() { return focus; }
 

@@ -7,11 +7,6 @@ import java.util.function.Supplier;
 
 /** A node's clock whose time or trust comes from elsewhere. */
 record SabotagedClock(LongSupplier time, Supplier<TimeTrust> claimed) implements WallClock {
-  /** The same time, with one level of trust reported as another. */
-  static WallClock saying(WallClock clock, TimeTrust real, TimeTrust instead) {
-    return new SabotagedClock(clock::millis, () -> clock.trust() == real ? instead : clock.trust());
-  }
-
   @Override
   public long millis() { return time.getAsLong(); }
 

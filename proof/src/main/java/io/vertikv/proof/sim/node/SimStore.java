@@ -82,7 +82,8 @@ public final class SimStore {
     this.node = node;
     this.cluster = cluster;
     clock = new ClusterClock(node.clock()::wallMillis, node.clock()::nanoTime);
-    wallClock = cluster.mutation().clock(cluster.trueTime().watch(clock), node.clock()::wallMillis);
+    wallClock = cluster.mutation().clock(cluster.trueTime().watch(clock), node.clock()::wallMillis,
+        node.clock()::nanoTime);
     engine = new SimEngine(node.engine(), random, cluster.profile(), cluster.mutation());
     for (int i = cluster.drawLoops(); i > 0; i--) {
       SimLoop each = new SimLoop(cluster.time(), node.clock(), random, this::fail);
