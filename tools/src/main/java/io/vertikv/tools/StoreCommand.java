@@ -38,8 +38,8 @@ final class StoreCommand implements Callable<Integer> {
   }
 
   @Command(name = "accept-rollback",
-      description = "Let a node start from an older copy of its folder, when most nodes were restored from copies. "
-          + "Writes since the copies were made may be lost.")
+      description = "Let a node start from an older copy of its folder, when all nodes were restored from copies "
+          + "of one moment. Later writes are lost.")
   int acceptRollback(
       @Option(names = "--data", required = true, paramLabel = "FOLDER", description = "The data folder.") Path data) {
     spec.commandLine().getOut().println(AcceptedRollback.run(data));

@@ -37,7 +37,7 @@ class OlderCopyTest {
   @Timeout(600)
   void aNodeExitsUntilItIsResetOrTheWholeClusterGoesBack() throws Exception {
     try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder,
-        List.of("--sync", "always", "--log-segment-size", "4MiB"))) {
+        List.of("--sync", "always", "--log-segment-size", "4MiB", "--disk-free-min", "16MiB"))) {
       for (ChaosNode node : cluster.nodes()) node.configure("--store-name", "node-" + node.index());
       cluster.start();
       awaitReply(cluster.node(0), OK, "SET", "key", "before");
@@ -47,7 +47,10 @@ class OlderCopyTest {
       long leaderStore = leader.storeId();
       long otherStore = other.storeId();
       await("all have a generation", () -> cluster.nodes().stream().allMatch(node -> of(node.data()).own() > 0));
+      // All at once: otherwise the last copy may have committed entries that the other two lack.
+      for (ChaosNode node : cluster.nodes()) node.pause();
       for (ChaosNode node : cluster.nodes()) copy(node);
+      for (ChaosNode node : cluster.nodes()) node.resume();
       awaitReply(witness, OK, "SET", "key", "after");
       await("the copies are old", () -> knowsBetter(witness, leaderStore, leader)
           && knowsBetter(witness, otherStore, other));
@@ -97,9 +100,7 @@ class OlderCopyTest {
   private Path copyOf(ChaosNode node) { return folder.resolve("copy-" + node.index()); }
 
   private void copy(ChaosNode node) throws Exception {
-    node.pause();
     Folders.copy(node.data(), copyOf(node));
-    node.resume();
     Files.deleteIfExists(copyOf(node).resolve("RESERVE"));
   }
 

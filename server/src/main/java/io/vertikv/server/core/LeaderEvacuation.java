@@ -47,7 +47,12 @@ final class LeaderEvacuation {
     if (peer != null) placement.advance(peer.led(), forPlacement, second, loops.home().loop());
     if (forRegions.isEmpty() && !movesRegions) return;
     movesRegions = !forRegions.isEmpty();
-    loops.onEach(each -> regions.get(each.index()).advance(each.led(), forRegions, second, each.loop()));
+    loops.onEach(each -> advanceOn(each, forRegions, second));
+  }
+
+  /** The same for the regions of one loop, called on that loop. */
+  void advanceOn(StoreLoop at, Set<Long> forRegions, long second) {
+    regions.get(at.index()).advance(at.led(), forRegions, second, at.loop());
   }
 
   /** Used only on the loop of these groups. */

@@ -75,7 +75,7 @@ public final class NodeCore {
     routing = ports.config().frontEnd().map(front -> new StoreRouting(store, loops, front.route(), reads)).orElse(null);
     for (StoreLoop each : loops.all()) each.bind(peer, routing == null ? null : routing.replicas());
     history = routing == null ? null : StoreHistory.open(store, loops, routing, reads);
-    SafeQuarantine quarantine = new SafeQuarantine(direct::reaches);
+    SafeQuarantine quarantine = new SafeQuarantine((loop, other) -> direct.reaches(loop, other) && progresses(other));
     damagedTables = new DamagedTables(store.host(), store.quarantine(), quarantine);
     checks = openChecks(quarantine);
     loops.openFound();
@@ -94,6 +94,13 @@ public final class NodeCore {
             () -> routing == null ? 0 : routing.replicas().led()));
     store.handle(RequestKind.PROBE, opened);
     return opened;
+  }
+
+  /** Any thread. */
+  private boolean progresses(long other) {
+    if (!ports.version().supports(Feature.PROBES)) return true;
+    PeerProbes.Answer answer = probes.answers().get(other);
+    return answer != null && answer.status().pace().stalledSeconds() == 0;
   }
 
   private ConsistencyChecks openChecks(SafeQuarantine quarantine) {
@@ -132,7 +139,8 @@ public final class NodeCore {
 
   /** Builds the front end from its features. Once, before the start; may block. */
   public FrontEnd openFrontEnd(List<NodeFeature> features) {
-    frontEnd = new NodeFrontEnd(store, routing, ports.config().frontEnd().orElseThrow(), features);
+    frontEnd = new NodeFrontEnd(store, routing, ports.config().frontEnd().orElseThrow(), features,
+        damagedTables::awaitsEngine);
     return frontEnd.frontEnd();
   }
 
@@ -156,6 +164,9 @@ public final class NodeCore {
     if (placement != null && routing != null && !ports.member().isAlone()) store.dispatcher().requireAllKinds();
     clocks.start();
     loops.onEach(StoreLoop::start);
+    loops.onEach(each -> {
+      if (each != loops.home()) health.watchHomeFrom(each);
+    });
   }
 
   /** For a new store in a cluster: waits a few seconds at most for the cluster version to rise; see {@link FirstVersion}. */
@@ -217,6 +228,7 @@ public final class NodeCore {
     // After a failed start nothing else releases the snapshots that eviction holds.
     if (frontEnd != null) stopHousekeeping();
     checks.stop();
+    health.stop();
     loops.onEach(StoreLoop::stop);
     if (peer != null) peer.stop();
     if (placement != null) placement.stop();

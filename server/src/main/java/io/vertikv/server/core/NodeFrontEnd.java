@@ -18,6 +18,7 @@ import io.vertikv.txn.region.replica.RegionHost;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /** The front end without its sockets: the command table, the features, and the expiry and eviction of keys in the regions that are led here. */
 final class NodeFrontEnd implements StoreReplicas.Listener {
@@ -30,7 +31,9 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
   private final CoreProbe probe;
 
   /** May block. */
-  NodeFrontEnd(SharedStore store, StoreRouting routing, CoreConfig.Front config, List<NodeFeature> features) {
+  /** @param engineWanted eviction must release its snapshots, so that a damaged table can be discarded */
+  NodeFrontEnd(SharedStore store, StoreRouting routing, CoreConfig.Front config, List<NodeFeature> features,
+      BooleanSupplier engineWanted) {
     NodePorts ports = store.ports();
     this.features = features;
     this.routing = routing;
@@ -51,7 +54,7 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
     StoreLinks links = ports.links();
     eviction = new StoreEviction(new StoreEviction.Ports(ports.store(), links.home(), links.transport(links.home()),
         routing::others, ports.storage().workers(),
-        () -> frontEnd.supports(Feature.EVICTION) && frontEnd.hasStoredConfig(),
+        () -> frontEnd.supports(Feature.EVICTION) && frontEnd.hasStoredConfig() && !engineWanted.getAsBoolean(),
         frontEnd.eviction(), frontEnd.expired()));
     store.handle(RequestKind.EVICTION, eviction);
     FeatureHost host = new FeatureHost(ports.member().identity(), ports.member().isAlone(), ports.version(),

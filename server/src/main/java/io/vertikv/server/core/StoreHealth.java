@@ -3,7 +3,6 @@ package io.vertikv.server.core;
 import io.vertikv.placement.cluster.PlacementConfig;
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
-import io.vertikv.store.health.StoreStatus;
 import io.vertikv.placement.tso.TimestampClient;
 import io.vertikv.placement.tso.TimestampRequest;
 import io.vertikv.store.health.LoopSampler;
@@ -13,6 +12,7 @@ import io.vertikv.store.health.SlowScore;
 import io.vertikv.store.health.StallCounter;
 import io.vertikv.store.health.StoreCondition;
 import io.vertikv.store.health.StoreConditions;
+import io.vertikv.store.health.StoreStatus;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.writer.LogWriter;
 import java.util.ArrayList;
@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -60,7 +61,8 @@ public final class StoreHealth {
   private OptionalLong stalledAtNanos = OptionalLong.empty();
   /** It is stalled, and most other stores are not. */
   private volatile boolean evacuates;
-  private long seconds;
+  private final AtomicLong seconds = new AtomicLong();
+  private volatile boolean stopped;
 
   StoreHealth(SharedStore store, RegionLoops loops, PeerProbes probes, PlacementPeer peer) {
     this.probes = probes;
@@ -76,7 +78,7 @@ public final class StoreHealth {
 
   /** Before the probes of this second are sent. */
   void everySecond() {
-    seconds++;
+    seconds.incrementAndGet();
     measure();
     report();
     if (!isStalled()) stalledAtNanos = OptionalLong.empty();
@@ -86,6 +88,26 @@ public final class StoreHealth {
     if (secondsMax > 0 && disk.seconds() >= secondsMax)
       ports.fatal().accept(new IllegalStateException(diskStall() + " (disk.stall-max)"));
   }
+
+  /** On each other loop, from the start. A blocked home loop cannot notice its own stall, and the other loops get no timestamps without it. */
+  void watchHomeFrom(StoreLoop at) {
+    watchHome(at, new StallCounter());
+  }
+
+  private void watchHome(StoreLoop at, StallCounter stall) {
+    if (stopped) return;
+    ports.links().background(at.loop()).schedule(MILLIS_PER_SECOND, () -> watchHome(at, stall));
+    boolean wasStalled = stall.seconds() >= STALL_SECONDS;
+    stall.everySecond(true, seconds.get());
+    if (stall.seconds() >= STALL_SECONDS) {
+      set(StoreCondition.LOOP_STALLED, true, () -> loopStall(stall.seconds()));
+      evacuation.advanceOn(at, progressing(_ -> true), seconds.get() + stall.seconds());
+    } else if (wasStalled) {
+      evacuation.advanceOn(at, Set.of(), seconds.get());
+    }
+  }
+
+  void stop() { stopped = true; }
 
   private void measure() {
     LogWriter.Progress log = ports.storage().logProgress();
@@ -131,10 +153,14 @@ public final class StoreHealth {
   private void report() {
     set(StoreCondition.DISK_STALLED, disk.seconds() >= STALL_SECONDS, this::diskStall);
     set(StoreCondition.LOOP_STALLED, loopStallSeconds() >= STALL_SECONDS,
-        () -> "an event loop has been blocked for " + loopStallSeconds() + " s");
+        () -> loopStall(loopStallSeconds()));
     set(StoreCondition.NO_TIMESTAMPS, timestamps.seconds() >= TIMESTAMP_WAIT_SECONDS,
         () -> "it has waited " + timestamps.seconds() + " s for a timestamp");
     set(StoreCondition.SLOW, pace.slow(), () -> score.cause() + "; its slow score is " + score.score());
+  }
+
+  private static String loopStall(int stalledSeconds) {
+    return "an event loop has been blocked for " + stalledSeconds + " s";
   }
 
   private String diskStall() { return "a write to the Raft log has not finished for " + disk.seconds() + " s"; }
@@ -149,7 +175,7 @@ public final class StoreHealth {
       evacuates = false;
       boolean leaves = pace.slow() && peer != null
           && peer.oracle().cluster().config().runs(SchedulerName.EVICT_SLOW_STORE);
-      evacuation.advance(Set.of(), leaves ? progressing(answer -> answer.status().isHealthy()) : Set.of(), seconds);
+      evacuation.advance(Set.of(), leaves ? progressing(answer -> answer.status().isHealthy()) : Set.of(), seconds.get());
       return;
     }
     Predicate<PeerProbes.Answer> recent = answer -> answer.sentNanos() - stalledAtNanos.getAsLong() >= 0;
@@ -160,7 +186,7 @@ public final class StoreHealth {
         ? progressing
         : progressing(recent.and(answer -> answer.status().pace().timestampWaitSeconds() == 0));
     evacuates = 2 * better.size() > probes.stores();
-    evacuation.advance(better, progressing, seconds);
+    evacuation.advance(better, progressing, seconds.get());
   }
 
   private Set<Long> progressing(Predicate<PeerProbes.Answer> wanted) {

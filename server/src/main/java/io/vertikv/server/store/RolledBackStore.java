@@ -54,7 +54,7 @@ public final class RolledBackStore {
   private StartRefused olderCopy(String evidence) {
     return new StartRefused("""
         the data in %1$s is an older copy, which lacks writes and votes that this store has acknowledged (%2$s). %3$s
-        If most nodes were restored from copies, do not replace them, but run on each: \
+        If most nodes were restored from copies of one moment, do not replace them, but restore all and run on each: \
         vertikv store accept-rollback --data %1$s""".formatted(context.data(), evidence, damaged.replaceable()));
   }
 

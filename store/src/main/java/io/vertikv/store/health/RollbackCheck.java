@@ -68,6 +68,7 @@ public final class RollbackCheck implements RequestDispatcher.RequestHandler {
   private final Disk disk;
   private final Store store;
   private final long atStart;
+  private final boolean waits;
   private final SortedMap<Long, Seen> seen;
   private final Set<Long> answered = new HashSet<>();
   private final SortedSet<Long> refused = new TreeSet<>();
@@ -87,6 +88,7 @@ public final class RollbackCheck implements RequestDispatcher.RequestHandler {
     this.store = store;
     saved = disk.read();
     atStart = saved.own();
+    waits = atStart != 0 && store.version().supports(Feature.GENERATIONS);
     seen = new TreeMap<>(saved.others());
   }
 
@@ -95,7 +97,7 @@ public final class RollbackCheck implements RequestDispatcher.RequestHandler {
    * cluster may have programs that would not answer. Any thread.
    */
   public boolean admits(long other) {
-    return !rolledBack && (atStart == 0 || admitted.contains(other));
+    return !rolledBack && (!waits || admitted.contains(other));
   }
 
   /** The transport without the Raft messages for stores that are not admitted. Any thread. */

@@ -75,6 +75,12 @@ final class RocksDatabase {
         : given;
   }
 
+  /** See {@link RocksEngine#hasRoom}. */
+  void hasRoom() throws RocksDBException {
+    reclaimer.pick(false);
+    for (Family family : damagedAtTop.keySet()) reclaimer.disableCompactions(handle(family), true);
+  }
+
   private void flushDeletions() throws RocksDBException {
     if (properties.unflushed()) flush();
   }

@@ -223,7 +223,7 @@ public final class RocksEngine implements Engine {
   /** The disk has room: RocksDB compacts as it sees fit. */
   public void hasRoom() {
     insideReclaimer(() -> {
-      open.reclaimer.pick(false);
+      open.hasRoom();
       return ReclaimOutcome.NOTHING;
     });
   }

@@ -126,6 +126,16 @@ final class ExclusiveRun {
     runner.resume(operation);
   }
 
+  /** Refuses the operation if it has not begun to run, and those behind it in its lane unless it is running. */
+  void refuseWaiting(RegionFailure why) {
+    if (parked == null) return;
+    RegionOperation operation = parked.operation;
+    if (stage == Stage.INSTALLED) parking.refuseBehind(operation, why);
+    if (stage != Stage.WAITING) return;
+    parked = null;
+    parking.refuse(operation, why);
+  }
+
   /** Leadership is lost; what had been installed has been told so with its batch. */
   void drop(RegionFailure elsewhere) {
     clearing = false;

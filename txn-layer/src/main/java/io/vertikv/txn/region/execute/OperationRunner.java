@@ -306,6 +306,7 @@ public final class OperationRunner implements MergeIntake {
     String reason = lacksTimestamp ? "the leader gets no timestamps" : "the region's log is not written by a majority";
     RegionFailure unavailable = new RegionFailure.Unavailable(reason);
     batches.giveUpWaiting(new RegionFailure.Unknown(reason), unavailable);
+    exclusive.refuseWaiting(unavailable);
     refuseAll(unavailable);
   }
 

@@ -159,7 +159,7 @@ public final class RequestMemory {
 
   /** True when nobody asks any more for any of what is remembered. */
   public boolean isOld(long nowMillis) {
-    return nowMillis - window.newestMillis() > window.limits().keptMillis() * 5L / 4;
+    return Math.abs(nowMillis - window.newestMillis()) > window.limits().keptMillis() * 5L / 4;
   }
 
   private void remember(RequestWindow.Entry done) {

@@ -75,7 +75,7 @@ public final class RequestWindow {
 
   private boolean fits(long nowMillis, long millis, long requestsMax, long bytesMax) {
     if (entries.isEmpty()) return true;
-    return nowMillis - oldestMillis <= millis && count <= requestsMax && bytes <= bytesMax;
+    return Math.abs(nowMillis - oldestMillis) <= millis && count <= requestsMax && bytes <= bytesMax;
   }
 
   private Entry forgetOldest() {

@@ -39,6 +39,7 @@ public final class DamagedTables {
   /** By name, the tables that were read since the last replica was quarantined. Used by one worker at a time. */
   private final Map<String, Optional<String>> damage = new HashMap<>();
   private final Set<QuarantineRecord> known = new HashSet<>();
+  private boolean reread;
   private volatile boolean awaitsEngine;
 
   public DamagedTables(RegionHost host, ReplicaQuarantine quarantine, SafeQuarantine neighbours) {
@@ -70,7 +71,8 @@ public final class DamagedTables {
   private void clear(Collection<QuarantineRecord> broken) {
     cleared.retainAll(broken);
     known.retainAll(broken);
-    if (known.addAll(broken) || broken.isEmpty()) damage.clear();
+    if (known.addAll(broken) || broken.isEmpty() || reread) damage.clear();
+    reread = false;
     Map<String, Boolean> gone = new HashMap<>();
     for (QuarantineRecord each : broken) {
       if (cleared.contains(each)) continue;
@@ -99,11 +101,20 @@ public final class DamagedTables {
     List<Long> users = ranges.keySet().stream().filter(region -> !quarantine.isRemoved(region))
         .filter(region -> table.overlaps(ReplicaData.copied(region, ranges.get(region)))).toList();
     String reason = "it overlaps the damaged table " + table.name();
-    users.stream().map(host::region).filter(Objects::nonNull)
-        .forEach(replica -> replica.loop().execute(() -> neighbours.tryFor(replica, reason)));
+    List<RegionHost.Hosted> inService = users.stream().map(host::region).filter(Objects::nonNull).toList();
+    // The table cannot go while one region needs its replica, so the others keep theirs too.
+    if (inService.stream().anyMatch(DamagedTables::isNeeded)) return false;
+    inService.forEach(replica -> replica.loop().execute(() -> neighbours.tryFor(replica, reason)));
     awaitsEngine = users.isEmpty() && !engine.discard(table);
     if (!users.isEmpty() || awaitsEngine) return false;
     LOG.warn("the damaged table {} is discarded: {}", table.name(), damage.get(table.name()).orElseThrow());
+    // The reopened engine must find the other damaged tables again, to suspend their compactions.
+    reread = true;
     return true;
+  }
+
+  private static boolean isNeeded(RegionHost.Hosted replica) {
+    int voters = replica.region().membership().voters().size();
+    return voters == 1 || voters == 2;
   }
 }

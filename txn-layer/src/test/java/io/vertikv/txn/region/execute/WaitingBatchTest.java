@@ -120,6 +120,18 @@ class WaitingBatchTest {
   }
 
   @Test
+  void anOperationThatWaitsToRunAloneIsRefusedTooAndReadsGoOn() {
+    TestOperation alone = new TestOperation(Mode.EXCLUSIVE, null, _ -> "OK");
+    replicas.others(leader).forEach(follower -> follower.disksPaused = true);
+    leader.submit(put("a", "stuck"), alone);
+    replicas.loop.elapse(31_000);
+    assertInstanceOf(RegionFailure.Unavailable.class, alone.failure);
+    TestOperation read = clientGet("b", null);
+    leader.run(read);
+    assertEquals("old", read.result);
+  }
+
+  @Test
   void waitsForStalledFollowersEndAndALaterCommitIsStillAnnounced() {
     replicas.others(leader).forEach(follower -> follower.disksPaused = true);
     AtomicBoolean announced = new AtomicBoolean();
