@@ -13,6 +13,7 @@ import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.relay.RelayRoutes;
 import io.vertikv.store.rpc.relay.RelayServer;
 import io.vertikv.store.rpc.relay.RelayTarget;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.history.HistoryDemands;
 import io.vertikv.txn.region.check.ConsistencyChecks;

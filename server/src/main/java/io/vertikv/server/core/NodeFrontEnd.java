@@ -30,8 +30,11 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
   private final StoreRouting routing;
   private final CoreProbe probe;
 
-  /** May block. */
-  /** @param engineWanted eviction must release its snapshots, so that a damaged table can be discarded */
+  /**
+   * May block.
+   *
+   * @param engineWanted eviction must release its snapshots, so that a damaged table can be discarded
+   */
   NodeFrontEnd(SharedStore store, StoreRouting routing, CoreConfig.Front config, List<NodeFeature> features,
       BooleanSupplier engineWanted) {
     NodePorts ports = store.ports();

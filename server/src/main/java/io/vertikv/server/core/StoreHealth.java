@@ -3,8 +3,11 @@ package io.vertikv.server.core;
 import io.vertikv.placement.cluster.PlacementConfig;
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
+import io.vertikv.placement.host.LeaderEvacuation;
+import io.vertikv.placement.host.LeaderHandOver;
 import io.vertikv.placement.tso.TimestampClient;
 import io.vertikv.placement.tso.TimestampRequest;
+import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.health.LoopSampler;
 import io.vertikv.store.health.PeerProbes;
 import io.vertikv.store.health.RecentMedian;
@@ -47,7 +50,11 @@ public final class StoreHealth {
   private final PeerProbes probes;
   /** Null if the node has no placement. */
   private final PlacementPeer peer;
-  private final LeaderEvacuation evacuation;
+  private final RegionLoops loops;
+  private final LeaderEvacuation placementGroup;
+  /** By loop. */
+  private final List<LeaderEvacuation> regions;
+  private boolean movesRegions;
   private final List<LoopSampler> samplers = new ArrayList<>();
   private final StallCounter disk = new StallCounter();
   private final StallCounter timestamps = new StallCounter();
@@ -70,10 +77,18 @@ public final class StoreHealth {
     ports = store.ports();
     conditions = store.conditions();
     home = ports.links().home();
-    evacuation = new LeaderEvacuation(loops, peer, ports.probe());
+    this.loops = loops;
+    placementGroup = evacuation(home, peer == null ? List::of : peer::led);
+    regions = loops.all().stream().map(each -> evacuation(each.loop(), each::led)).toList();
     logBefore = ports.storage().logProgress();
     for (Loop each : ports.links().loops()) samplers.add(new LoopSampler(each, () -> ports.links().busyNanos(each)));
     probes.onAnswer(this::act);
+  }
+
+  private LeaderEvacuation evacuation(Loop loop, Supplier<List<LeaderHandOver.Led>> led) {
+    CoreProbe probe = ports.probe();
+    return new LeaderEvacuation(loop, probe.performs(CoreProbe.Duty.EVACUATE) ? led : List::of,
+        probe.performs(CoreProbe.Duty.RESIGN) ? RaftGroup::resign : _ -> {});
   }
 
   /** Before the probes of this second are sent. */
@@ -101,9 +116,9 @@ public final class StoreHealth {
     stall.everySecond(true, seconds.get());
     if (stall.seconds() >= STALL_SECONDS) {
       set(StoreCondition.LOOP_STALLED, true, () -> loopStall(stall.seconds()));
-      evacuation.advanceOn(at, progressing(_ -> true), seconds.get() + stall.seconds());
+      regions.get(at.index()).advance(progressing(_ -> true), seconds.get() + stall.seconds());
     } else if (wasStalled) {
-      evacuation.advanceOn(at, Set.of(), seconds.get());
+      regions.get(at.index()).advance(Set.of(), seconds.get());
     }
   }
 
@@ -175,7 +190,7 @@ public final class StoreHealth {
       evacuates = false;
       boolean leaves = pace.slow() && peer != null
           && peer.oracle().cluster().config().runs(SchedulerName.EVICT_SLOW_STORE);
-      evacuation.advance(Set.of(), leaves ? progressing(answer -> answer.status().isHealthy()) : Set.of(), seconds.get());
+      evacuate(Set.of(), leaves ? progressing(answer -> answer.status().isHealthy()) : Set.of());
       return;
     }
     Predicate<PeerProbes.Answer> recent = answer -> answer.sentNanos() - stalledAtNanos.getAsLong() >= 0;
@@ -186,7 +201,16 @@ public final class StoreHealth {
         ? progressing
         : progressing(recent.and(answer -> answer.status().pace().timestampWaitSeconds() == 0));
     evacuates = 2 * better.size() > probes.stores();
-    evacuation.advance(better, progressing, seconds.get());
+    evacuate(better, progressing);
+  }
+
+  /** Both are the stores that may take over; none: those leaders stay. */
+  private void evacuate(Set<Long> forRegions, Set<Long> forPlacement) {
+    long second = seconds.get();
+    placementGroup.advance(forPlacement, second);
+    if (forRegions.isEmpty() && !movesRegions) return;
+    movesRegions = !forRegions.isEmpty();
+    loops.onEach(each -> regions.get(each.index()).advance(forRegions, second));
   }
 
   private Set<Long> progressing(Predicate<PeerProbes.Answer> wanted) {
