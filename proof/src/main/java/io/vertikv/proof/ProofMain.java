@@ -16,6 +16,7 @@ import io.vertikv.proof.chaos.busy.BusyCommand;
 import io.vertikv.proof.chaos.large.RenameTrialCommand;
 import io.vertikv.proof.chaos.merge.MergeTrialCommand;
 import io.vertikv.proof.chaos.oracle.OracleCommand;
+import io.vertikv.proof.chaos.sick.SickCommand;
 import io.vertikv.proof.console.ConsoleCommand;
 import io.vertikv.proof.copy.BackupTestCommand;
 import io.vertikv.proof.copy.MoveTestCommand;
@@ -74,7 +75,7 @@ public final class ProofMain {
         new BackupTestCommand(), new KubernetesCommand(),
         new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new ConsoleCommand(),
         new PushDownCommand(),
-        new EvictionCommand(), new PgbenchCommand(), new SentinelTrialCommand());
+        new EvictionCommand(), new PgbenchCommand(), new SentinelTrialCommand(), new SickCommand());
   }
 
   private static String alias(String trial) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** So many megabytes of keys, the same each time it is asked: what a node misses, or a cluster grows by, and must have in the end. */
-final class BulkData {
+public final class BulkData {
   private static final int VALUE_BYTES = 64 << 10;
   private static final int BATCH = 8;
   private static final int ANSWER_MILLIS = 30_000;
@@ -19,10 +19,10 @@ final class BulkData {
 
   private final int values;
 
-  BulkData(int megabytes) { values = Math.toIntExact(((long) megabytes << 20) / VALUE_BYTES); }
+  public BulkData(int megabytes) { values = Math.toIntExact(((long) megabytes << 20) / VALUE_BYTES); }
 
   /** Every value was acknowledged when this returns. */
-  void write(int port) throws IOException {
+  public void write(int port) throws IOException {
     SplittableRandom random = new SplittableRandom(SEED);
     try (LoadSession session = RespSession.within(ANSWER_MILLIS, Credentials.APP).open(port)) {
       for (int from = 0; from < values; from += BATCH) {
@@ -36,7 +36,7 @@ final class BulkData {
   }
 
   /** How many values are not what was written. */
-  int wrong(int port) throws IOException {
+  public int wrong(int port) throws IOException {
     SplittableRandom random = new SplittableRandom(SEED);
     int wrong = 0;
     try (LoadSession session = RespSession.within(ANSWER_MILLIS, Credentials.APP).open(port)) {

@@ -5,6 +5,7 @@ import io.vertikv.proof.chaos.load.WorkloadKind;
 import io.vertikv.proof.chaos.side.SideKind;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -16,18 +17,20 @@ import picocli.CommandLine.Option;
 /** {@code vertikv trial chaos}. */
 @Command(name = "chaos", header = "Trouble a cluster of real nodes under load and check all that clients saw.",
     description = "Starts nodes on throw-away data behind proxies, kills, pauses, partitions and slows them as the seed says, "
-        + "and judges the histories of all clients: linearizable, nothing lost, nothing twice.")
+        + "and judges the histories of all clients: linearizable, nothing lost, nothing twice. "
+        + "The healthy nodes must serve the keys of every region throughout.")
 public final class ChaosCommand extends ClusterTrialCommand {
   @Option(names = "--minutes", paramLabel = "M", defaultValue = "2",
       description = "How long. Default: ${DEFAULT-VALUE}.")
   private double minutes;
 
   @Option(names = "--faults", paramLabel = "KINDS", split = ",",
-      description = "Some of kill, pause, partition, slow-network, reset, slow-disk, disk-full, merge, all-down. Default: all but all-down.")
+      description = "Some of kill, pause, partition, slow-network, reset, slow-disk, disk-full, merge, hanging-disk, "
+          + "clock-step, cut-link, long-delay, starved, all-down. Default: all but all-down.")
   private List<String> faults = List.of();
 
   @Option(names = "--workloads", paramLabel = "NAMES", split = ",",
-      description = "Some of registers, large, counters, lists, bank, transactions, scripts, predicates, queues, caches, streams, users, filters, json, copy, ranges. Default: all but predicates, which get slower by the hour.")
+      description = "Some of registers, large, counters, lists, bank, transactions, scripts, predicates, queues, caches, streams, users, filters, json, copy, ranges, expiry. Default: all but predicates, which get slower by the hour.")
   private List<String> workloads = List.of();
 
   @Option(names = "--regions", paramLabel = "N",
@@ -37,21 +40,27 @@ public final class ChaosCommand extends ClusterTrialCommand {
   @Option(names = "--all-down", description = "Also kill all nodes at once, now and then.")
   private boolean allDown;
 
+  @Option(names = "--gap-seconds", paramLabel = "S", defaultValue = "10",
+      description = "How long a healthy node may fail to serve the keys of a region. Default: ${DEFAULT-VALUE}.")
+  private int gapSeconds;
+
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     check(minutes > 0, "--minutes = " + minutes + ": must be more than 0");
+    checkAtLeast("--gap-seconds", gapSeconds, 1);
     checkAtLeast("--regions", regions, 1);
     List<FaultKind> kinds = kinds();
     checkWorkloads();
     List<WorkloadKind> load = load();
     List<SideKind> sides = SideKind.ALL.stream().filter(kind -> isWanted(kind.option())).toList();
-    String words = "chaos --minutes " + minutes + (regions == null ? "" : " --regions " + regions) + " --faults "
+    String words = "chaos --minutes " + minutes + " --gap-seconds " + gapSeconds
+        + (regions == null ? "" : " --regions " + regions) + " --faults "
         + kinds.stream().map(FaultKind::option).collect(Collectors.joining(","))
         + (workloads.isEmpty() ? "" : " --workloads " + String.join(",", workloads));
     TrialPlan plan = plan(load, words);
     if (regions != null) plan = plan.in(plan.shape().withRegions(regions));
     return finish(plan, ChaosTrial.run(plan, sides, kinds, (long) (minutes * TimeUnit.MINUTES.toMillis(1)),
-        out));
+        Duration.ofSeconds(gapSeconds), out));
   }
 
   private boolean isWanted(String workload) { return workloads.isEmpty() || workloads.contains(workload); }

@@ -5,10 +5,12 @@ import io.vertikv.proof.chaos.cluster.FaultLibrary;
 import io.vertikv.proof.chaos.cluster.SmallDisk;
 import io.vertikv.proof.chaos.fault.FaultKind;
 import io.vertikv.proof.chaos.fault.Nemesis;
+import io.vertikv.proof.chaos.service.ServiceProbes;
 import io.vertikv.proof.chaos.side.SideKind;
 import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -18,19 +20,23 @@ import java.util.stream.Collectors;
 public final class ChaosTrial {
   private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final int LOOK_MILLIS = 100;
+  /** More would take a loaded machine's time from the clients whose history is checked. */
+  private static final int PROBES_PER_GAP = 20;
 
   private final TrialPlan plan;
   private final List<FaultKind> wanted;
   private final List<SideKind> sides;
   private final long lastNanos;
+  private final Duration gapMax;
   private final PrintWriter out;
 
-  private ChaosTrial(TrialPlan plan, List<SideKind> sides, List<FaultKind> wanted, long lastMillis,
+  private ChaosTrial(TrialPlan plan, List<SideKind> sides, List<FaultKind> wanted, long lastMillis, Duration gapMax,
       PrintWriter out) {
     this.plan = plan.load().seed() % 2 == 0 ? plan : plan.withHistory();
     this.sides = sides;
     this.wanted = wanted;
     this.lastNanos = TimeUnit.MILLISECONDS.toNanos(lastMillis);
+    this.gapMax = gapMax;
     this.out = out;
   }
 
@@ -38,10 +44,11 @@ public final class ChaosTrial {
    * True when all held. Prints how it goes.
    *
    * @param sides beside the load of the plan
+   * @param gapMax how long a healthy node may fail to serve the keys of a region
    */
   public static boolean run(TrialPlan plan, List<SideKind> sides, List<FaultKind> faults, long lastMillis,
-      PrintWriter out) throws IOException, InterruptedException {
-    return new ChaosTrial(plan, sides, faults, lastMillis, out).run();
+      Duration gapMax, PrintWriter out) throws IOException, InterruptedException {
+    return new ChaosTrial(plan, sides, faults, lastMillis, gapMax, out).run();
   }
 
   private boolean run() throws IOException, InterruptedException {
@@ -52,20 +59,28 @@ public final class ChaosTrial {
         List<FaultKind> faults = possible(stage);
         stage.open();
         stage.add(sides);
-        Nemesis nemesis = Nemesis.start(stage.cluster(), faults, plan.load().seed());
-        try {
-          watch(stage, nemesis);
-        } finally {
-          nemesis.close();
+        try (ServiceProbes service = new ServiceProbes(stage.cluster(), gapMax.dividedBy(PROBES_PER_GAP))) {
+          return strike(stage, service, faults);
         }
-        if (nemesis.failure() != null) return stage.giveUp(nemesis.failure());
-        stage.say("faults: %s", nemesis.struck().entrySet().stream()
-            .map(each -> each.getValue() + " " + each.getKey().option()).collect(Collectors.joining(", ")));
-        return stage.finish(List.of());
       } catch (TrialFailed failed) {
         return stage.giveUp(failed);
       }
     }
+  }
+
+  private boolean strike(TrialRun stage, ServiceProbes service, List<FaultKind> faults) throws InterruptedException {
+    Nemesis nemesis = Nemesis.start(stage.cluster(), service, faults, plan.load().seed());
+    try {
+      watch(stage, nemesis);
+    } finally {
+      nemesis.close();
+    }
+    if (nemesis.failure() != null) return stage.giveUp(nemesis.failure());
+    stage.say("faults: %s", nemesis.struck().entrySet().stream()
+        .map(each -> each.getValue() + " " + each.getKey().option()).collect(Collectors.joining(", ")));
+    service.awaitAllServed(gapMax);
+    stage.say("longest gap in service at a healthy node: %s", service.longestGap());
+    return stage.finish(service.problem(gapMax).stream().toList());
   }
 
   private void watch(TrialRun stage, Nemesis nemesis) throws InterruptedException {
@@ -82,12 +97,13 @@ public final class ChaosTrial {
   /** Leaves out what this machine does not allow, and says so. The disk that fills up is that of the last node. */
   private List<FaultKind> possible(TrialRun stage) throws IOException, InterruptedException {
     List<FaultKind> possible = new ArrayList<>(wanted);
-    if (wanted.contains(FaultKind.SLOW_DISK)) {
+    if (wanted.stream().anyMatch(FaultKind.PRELOADED::contains)) {
       try {
         stage.cluster().preloadFaults(FaultLibrary.compile(plan.folder()));
       } catch (IOException failed) {
-        possible.remove(FaultKind.SLOW_DISK);
-        stage.say("left out: slow-disk, the library cannot be compiled: %s", failed.getMessage());
+        possible.removeAll(FaultKind.PRELOADED);
+        stage.say("left out: slow-disk, hanging-disk and clock-step, whose library cannot be compiled: %s",
+            failed.getMessage());
       }
     }
     if (wanted.contains(FaultKind.DISK_FULL)) {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A trial on a cluster under load, with the options that all of those have. */
-abstract class ClusterTrialCommand extends TrialCommand {
+public abstract class ClusterTrialCommand extends TrialCommand {
   /** Longer than any command may wait within the server. */
   static final int ANSWER_MILLIS = 15_000;
   private static final int ERA_MILLIS = 5_000;
@@ -51,7 +51,7 @@ abstract class ClusterTrialCommand extends TrialCommand {
   private Path folder;
 
   /** The words are the trial's name and its own options, for the command line that does the same again. */
-  TrialPlan plan(List<WorkloadKind> workloads, String words) throws IOException {
+  protected TrialPlan plan(List<WorkloadKind> workloads, String words) throws IOException {
     check(nodes == 3 || nodes == 5, "--nodes = " + nodes + ": must be 3 or 5");
     checkRange("--clients", clients, 1, CLIENTS_MAX);
     check(rate >= 0, "--rate = " + rate + ": must be 0 or more");
@@ -67,7 +67,7 @@ abstract class ClusterTrialCommand extends TrialCommand {
   }
 
   /** Deletes the temporary folder of a trial that has passed, and returns {@code passed}. */
-  boolean finish(TrialPlan plan, boolean passed) throws IOException {
+  protected boolean finish(TrialPlan plan, boolean passed) throws IOException {
     if (passed && folder == null) Folders.delete(plan.folder());
     return passed;
   }

@@ -2,12 +2,11 @@ package io.vertikv.proof.chaos;
 
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
-import io.vertikv.resp.type.KeyHash;
+import io.vertikv.proof.run.EvenSplit;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,10 +24,9 @@ public record KeyLeaders(Map<String, Leader> byKey) {
     try (AdminPort admin = nodes.getFirst().admin()) {
       JsonArray rows = new JsonObject(admin.page("/placement/regions")).getJsonArray("regions", new JsonArray());
       for (int i = 0; i < regions; i++) {
-        int slot = KeyHash.SLOTS * (2 * i + 1) / (2 * regions);
-        JsonObject row = region(rows, slot);
+        JsonObject row = region(rows, EvenSplit.middleSlot(i, regions));
         ChaosNode node = row == null ? null : stores.get(row.getLong("leaderStore"));
-        if (node != null) leaders.put(keyOf(slot), new Leader(node, row.getLong("term")));
+        if (node != null) leaders.put(EvenSplit.keyIn("busy:", i, regions), new Leader(node, row.getLong("term")));
       }
     } catch (IOException | DecodeException unanswered) {
       return Optional.empty();
@@ -44,13 +42,6 @@ public record KeyLeaders(Map<String, Leader> byKey) {
       if (has) return regions.getJsonObject(i);
     }
     return null;
-  }
-
-  private static String keyOf(int slot) {
-    for (int i = 0;; i++) {
-      String key = "busy:" + i;
-      if (KeyHash.slot(key.getBytes(StandardCharsets.UTF_8)) == slot) return key;
-    }
   }
 
   public ChaosNode of(String key) { return byKey.get(key).node; }

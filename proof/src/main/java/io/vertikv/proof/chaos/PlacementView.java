@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * @param known all of the key space was reported, and all regions are looked at here
  * @param whole every region has as many voters as are wanted, all of them well and on stores that serve, and no other peers
  */
-record PlacementView(Map<Long, Share> shares, int regions, boolean known, boolean whole) {
+public record PlacementView(Map<Long, Share> shares, int regions, boolean known, boolean whole) {
   /** A difference of one is as even as it gets. */
   private static final double UNIT = 1;
 
@@ -35,7 +35,7 @@ record PlacementView(Map<Long, Share> shares, int regions, boolean known, boolea
   record Share(long leaders, long replicas, long bytes, long load) {}
 
   /** Empty: nobody could be asked just now. */
-  static Optional<PlacementView> of(List<ChaosNode> nodes, int replicas) throws InterruptedException {
+  public static Optional<PlacementView> of(List<ChaosNode> nodes, int replicas) throws InterruptedException {
     for (ChaosNode node : nodes) {
       if (!node.isUp()) continue;
       try (AdminPort admin = node.admin()) {

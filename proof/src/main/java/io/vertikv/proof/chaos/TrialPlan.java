@@ -40,7 +40,7 @@ public record TrialPlan(Shape shape, int nodes, Class<?> mainClass, List<String>
         .with(List.of(ChaosCluster.PASSWORD_FLAG, Credentials.DEFAULT.password()));
   }
 
-  TrialPlan with(List<String> further) {
+  public TrialPlan with(List<String> further) {
     List<String> all = new ArrayList<>(settings);
     all.addAll(further);
     return new TrialPlan(shape, nodes, mainClass, all, load, opener, folder, again);

@@ -1,11 +1,13 @@
 package io.vertikv.proof.run;
 
+import io.vertikv.resp.type.KeyHash;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /** Splits the key space into regions of equal numbers of slots, as {@code vertikv ctl split --even} does. */
@@ -31,6 +33,19 @@ public final class EvenSplit implements AutoCloseable {
   public static void into(int regions, int adminPort, Credentials login) throws InterruptedException {
     try (EvenSplit split = new EvenSplit(regions, adminPort, login)) {
       split.await();
+    }
+  }
+
+  /** The slot in the middle of one of so many regions, which are counted from 0. */
+  public static int middleSlot(int region, int regions) {
+    return KeyHash.SLOTS * (2 * region + 1) / (2 * regions);
+  }
+
+  /** A key in that slot: the prefix and a number, without a hash tag. */
+  public static String keyIn(String prefix, int region, int regions) {
+    for (int i = 0;; i++) {
+      String key = prefix + i;
+      if (KeyHash.slot(key.getBytes(StandardCharsets.UTF_8)) == middleSlot(region, regions)) return key;
     }
   }
 

@@ -11,6 +11,7 @@ import io.vertikv.tools.Main;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +29,8 @@ class ChaosTest {
   private static final long LAST_MILLIS = TimeUnit.MINUTES.toMillis(Long.getLong("chaos.minutes", 1));
   private static final int NODES = Integer.getInteger("chaos.nodes", 3);
   private static final long SEED = Long.getLong("chaos.seed", 3);
+  /** The trial's ten seconds need an idle machine. */
+  private static final Duration GAP_MAX = Duration.ofMinutes(1);
 
   @TempDir
   private Path folder;
@@ -40,7 +43,7 @@ class ChaosTest {
       TrialPlan plan = new TrialPlan(Shape.DELAYED, NODES, Main.class, List.of("--sync", "always"), load,
           sessions, folder,
           "vertikv trial chaos --seed " + SEED + " --clients 8 --rate 800 --shape delayed");
-      assertTrue(ChaosTrial.run(plan, SideKind.ALL, FaultKind.USUAL, LAST_MILLIS,
+      assertTrue(ChaosTrial.run(plan, SideKind.ALL, FaultKind.USUAL, LAST_MILLIS, GAP_MAX,
           new PrintWriter(System.out, true, StandardCharsets.UTF_8)));
     }
   }

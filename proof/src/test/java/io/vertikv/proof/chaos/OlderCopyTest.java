@@ -14,7 +14,6 @@ import io.vertikv.server.repair.StoreReset;
 import io.vertikv.server.store.GenerationsFile;
 import io.vertikv.store.health.Generations;
 import io.vertikv.tools.Main;
-import io.vertikv.tools.folder.Folders;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,7 +48,7 @@ class OlderCopyTest {
       await("all have a generation", () -> cluster.nodes().stream().allMatch(node -> of(node.data()).own() > 0));
       // All at once: otherwise the last copy may have committed entries that the other two lack.
       for (ChaosNode node : cluster.nodes()) node.pause();
-      for (ChaosNode node : cluster.nodes()) copy(node);
+      for (ChaosNode node : cluster.nodes()) node.copyData(copyOf(node));
       for (ChaosNode node : cluster.nodes()) node.resume();
       awaitReply(witness, OK, "SET", "key", "after");
       await("the copies are old", () -> knowsBetter(witness, leaderStore, leader)
@@ -99,15 +98,7 @@ class OlderCopyTest {
 
   private Path copyOf(ChaosNode node) { return folder.resolve("copy-" + node.index()); }
 
-  private void copy(ChaosNode node) throws Exception {
-    Folders.copy(node.data(), copyOf(node));
-    Files.deleteIfExists(copyOf(node).resolve("RESERVE"));
-  }
-
-  private void restore(ChaosNode node) throws IOException {
-    Folders.delete(node.data());
-    Folders.copy(copyOf(node), node.data());
-  }
+  private void restore(ChaosNode node) throws IOException { node.restoreData(copyOf(node)); }
 
   private static Generations of(Path data) { return new GenerationsFile(data).read(); }
 

@@ -7,13 +7,16 @@ import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
+import io.vertikv.tools.folder.Folders;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** One node: its folder and ports stay, its processes come and go. Used by one thread at a time. */
 public final class ChaosNode implements AutoCloseable {
@@ -165,6 +168,21 @@ public final class ChaosNode implements AutoCloseable {
     if (process.isAlive()) ShellCommand.run(List.of("kill", name, Long.toString(process.pid())));
   }
 
+  /** Copies its folder, without the large reserve file. If the node is paused, that is like a snapshot of its disk. */
+  public void copyData(Path copy) throws IOException {
+    try (Stream<Path> entries = Files.list(data)) {
+      Files.createDirectories(copy);
+      for (Path entry : entries.filter(each -> !each.endsWith("RESERVE")).toList())
+        Folders.copy(entry, copy.resolve(entry.getFileName()));
+    }
+  }
+
+  /** Replaces its folder by a copy. The node must be down. */
+  public void restoreData(Path copy) throws IOException {
+    Folders.delete(data);
+    Folders.copy(copy, data);
+  }
+
   public void fillDisk() throws IOException { disk.orElseThrow().fill(); }
 
   public void freeDisk() throws IOException { disk.orElseThrow().release(); }
@@ -174,7 +192,9 @@ public final class ChaosNode implements AutoCloseable {
   }
 
   /** The faults of its syncs and its clock. Needs {@link ChaosCluster#preloadFaults}. */
-  public FaultSwitches faults() { return switches.orElseThrow(); }
+  public FaultSwitches faults() {
+    return switches.orElseThrow(() -> new ChaosFailed("the fault library is not loaded into " + name()));
+  }
 
   /** Its present process gets a tenth of a processor, until the result is closed. */
   public Starvation starve() throws IOException {

@@ -3,6 +3,7 @@ package io.vertikv.proof.chaos.cluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,18 +29,21 @@ public sealed interface Starvation extends AutoCloseable {
     /** Of the kernel's default period of 100 ms. */
     private static final String QUOTA_MICROS = "10000";
 
+    /** Empty if the system refuses any step. */
     static Optional<Starvation> of(ProcessHandle process) throws IOException {
       Optional<Path> parent = ownGroup().filter(Files::isWritable);
       if (parent.isEmpty()) return Optional.empty();
-      Path group = Files.createDirectory(parent.get().resolve("vertikv-starved-" + process.pid()));
-      for (String limit : List.of("cpu.cfs_quota_us", "cpu.max")) {
-        if (!Files.exists(group.resolve(limit))) continue;
-        Files.writeString(group.resolve(limit), QUOTA_MICROS);
+      Path group = parent.get().resolve("vertikv-starved-" + process.pid());
+      try {
+        Path version2 = Files.createDirectory(group).resolve("cpu.max");
+        Path limit = Files.exists(version2) ? version2 : group.resolve("cpu.cfs_quota_us");
+        Files.writeString(limit, QUOTA_MICROS, StandardOpenOption.WRITE);
         move(process, group);
         return Optional.of(new Quota(process, group));
+      } catch (IOException refused) {
+        if (Files.exists(group)) Files.delete(group);
+        return Optional.empty();
       }
-      Files.delete(group);
-      return Optional.empty();
     }
 
     /** In version 1's hierarchy of the cpu controller, or else in the single hierarchy of version 2. */

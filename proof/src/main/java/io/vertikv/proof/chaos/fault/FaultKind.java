@@ -2,6 +2,7 @@ package io.vertikv.proof.chaos.fault;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Kinds of trouble, each with how long it lasts. */
 public enum FaultKind {
@@ -22,11 +23,24 @@ public enum FaultKind {
   /** SIGKILL for all nodes at the same time; all are started again. */
   ALL_DOWN(100, 2_000),
   /** Regions merge and split again all the time, also during the other faults. */
-  MERGE(0, 1);
+  MERGE(0, 1),
+  /** No sync returns. This and the following kinds may last longer than a gap in service may. */
+  HANGING_DISK(4_000, 16_000),
+  /** The victims' wall clocks step ahead or back, by a minute to a day. */
+  CLOCK_STEP(1_000, 12_000),
+  /** One link of one victim is cut, in one direction or both. */
+  CUT_LINK(4_000, 16_000),
+  /** A round trip to a victim takes {@link #LONG_ROUND_TRIP_MILLIS}. */
+  LONG_DELAY(4_000, 16_000),
+  /** The victims get a tenth of a processor. */
+  STARVED(4_000, 16_000);
+
+  public static final int LONG_ROUND_TRIP_MILLIS = 340;
+  /** The kinds that need the preloaded library. */
+  public static final List<FaultKind> PRELOADED = List.of(SLOW_DISK, HANGING_DISK, CLOCK_STEP);
 
   /** All but the one that stops the whole cluster. */
-  public static final List<FaultKind> USUAL = List.of(KILL, PAUSE, PARTITION, SLOW_NETWORK, RESET, SLOW_DISK,
-      DISK_FULL, MERGE);
+  public static final List<FaultKind> USUAL = Stream.of(values()).filter(kind -> kind != ALL_DOWN).toList();
 
   private final int leastMillis;
   private final int mostMillis;
@@ -39,6 +53,11 @@ public enum FaultKind {
   int leastMillis() { return leastMillis; }
 
   int mostMillis() { return mostMillis; }
+
+  /** Whether the victims' own clients must be served during the fault too. */
+  boolean leavesVictimsServing() {
+    return this == MERGE || this == CLOCK_STEP || this == CUT_LINK || this == LONG_DELAY;
+  }
 
   /** As on the command line. */
   public String option() {

@@ -3,6 +3,9 @@ package io.vertikv.proof.chaos.fault;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.chaos.cluster.FaultSwitches;
+import io.vertikv.proof.chaos.cluster.Starvation;
+import io.vertikv.proof.chaos.service.ServiceProbes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +15,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Carries out the strikes of a schedule, one after the other, and undoes each before the next: so no two of them take a
@@ -21,6 +25,7 @@ public final class Nemesis implements AutoCloseable {
   private static final int ROUND_SECONDS_MAX = 300;
 
   private final ChaosCluster cluster;
+  private final ServiceProbes service;
   private final Schedule schedule;
   private final Map<FaultKind, Integer> struck = new EnumMap<>(FaultKind.class);
   private final CountDownLatch leave = new CountDownLatch(1);
@@ -29,15 +34,17 @@ public final class Nemesis implements AutoCloseable {
   private volatile String present = "";
   private volatile RuntimeException failure;
 
-  private Nemesis(ChaosCluster cluster, Schedule schedule, long seed) {
+  private Nemesis(ChaosCluster cluster, ServiceProbes service, Schedule schedule, long seed) {
     this.cluster = cluster;
+    this.service = service;
     this.schedule = schedule;
     this.merges = new MergeChurn(cluster, seed, failed -> failure = failed);
     this.thread = Thread.ofPlatform().name("nemesis").unstarted(this::run);
   }
 
-  public static Nemesis start(ChaosCluster cluster, List<FaultKind> kinds, long seed) {
-    Nemesis nemesis = new Nemesis(cluster, new Schedule(cluster.nodes().size(), kinds, seed), seed);
+  /** @param service is told which nodes are sick, and when */
+  public static Nemesis start(ChaosCluster cluster, ServiceProbes service, List<FaultKind> kinds, long seed) {
+    Nemesis nemesis = new Nemesis(cluster, service, new Schedule(cluster.nodes().size(), kinds, seed), seed);
     if (kinds.contains(FaultKind.MERGE)) nemesis.merges.start();
     nemesis.thread.start();
     return nemesis;
@@ -74,6 +81,7 @@ public final class Nemesis implements AutoCloseable {
       for (Strike strike = schedule.next(); !left(strike.calmMillis()); strike = schedule.next()) {
         expectAllUp();
         strike(strike);
+        service.faultEnds();
         struck.merge(strike.kind(), 1, Integer::sum);
         present = "";
       }
@@ -100,14 +108,20 @@ public final class Nemesis implements AutoCloseable {
     OptionalInt leader = cluster.leader();
     List<ChaosNode> victims = victims(strike, leader);
     present = text(strike, victims, leader);
+    service.faultBegins(present, strike.kind().leavesVictimsServing() ? List.of() : victims);
     switch (strike.kind()) {
       case KILL, ALL_DOWN -> kill(victims, strike);
       case PAUSE -> pause(victims, strike);
       case PARTITION -> partition(victims, strike);
       case SLOW_NETWORK -> slowNetwork(victims, strike);
       case RESET -> victims.forEach(victim -> victim.proxy().breakConnections());
-      case SLOW_DISK -> slowDisk(victims, strike);
-      case DISK_FULL -> fillDisk(strike);
+      case SLOW_DISK -> switchOn(victims, strike, faults -> faults.delaySyncs(strike.slowMillis()));
+      case HANGING_DISK -> switchOn(victims, strike, FaultSwitches::hangSyncs);
+      case CLOCK_STEP -> switchOn(victims, strike, faults -> faults.shiftClock(strike.stepMillis()));
+      case CUT_LINK -> cutLink(victims.getFirst(), strike);
+      case LONG_DELAY -> longDelay(victims, strike);
+      case STARVED -> starve(victims, strike);
+      case DISK_FULL -> fillDisk(victims, strike);
       case MERGE -> {} // A turn in which only the merges run.
     }
   }
@@ -118,9 +132,11 @@ public final class Nemesis implements AutoCloseable {
   }
 
   private List<ChaosNode> victims(Strike strike, OptionalInt leader) {
+    if (strike.kind() == FaultKind.DISK_FULL) return cluster.nodes().stream().filter(ChaosNode::hasSmallDisk).toList();
     List<Integer> places = new ArrayList<>(strike.victims());
     if (strike.atLeader() && leader.isPresent() && !places.contains(leader.getAsInt()))
       places.set(0, leader.getAsInt());
+    if (strike.kind() == FaultKind.CUT_LINK) return List.of(cluster.node(places.getFirst()));
     return places.stream().map(cluster::node).toList();
   }
 
@@ -161,17 +177,40 @@ public final class Nemesis implements AutoCloseable {
     cluster.links().heal();
   }
 
-  private void slowDisk(List<ChaosNode> victims, Strike strike) throws IOException, InterruptedException {
-    for (ChaosNode victim : victims) victim.faults().delaySyncs(strike.slowMillis());
+  private void switchOn(List<ChaosNode> victims, Strike strike, Consumer<FaultSwitches> fault)
+      throws InterruptedException {
+    for (ChaosNode victim : victims) fault.accept(victim.faults());
     left(strike.lastMillis());
     for (ChaosNode victim : victims) victim.faults().heal();
   }
 
+  private void cutLink(ChaosNode victim, Strike strike) throws InterruptedException {
+    int other = (victim.index() + 1) % cluster.nodes().size();
+    if (strike.cut() != Cut.FROM_VICTIMS) cluster.links().cut(other, victim.index());
+    if (strike.cut() != Cut.TO_VICTIMS) cluster.links().cut(victim.index(), other);
+    left(strike.lastMillis());
+    cluster.links().heal();
+  }
+
+  private void longDelay(List<ChaosNode> victims, Strike strike) throws InterruptedException {
+    for (ChaosNode victim : victims) cluster.links().latency(victim.index(), FaultKind.LONG_ROUND_TRIP_MILLIS / 2);
+    left(strike.lastMillis());
+    cluster.links().heal();
+  }
+
+  private void starve(List<ChaosNode> victims, Strike strike) throws IOException, InterruptedException {
+    List<Starvation> starved = new ArrayList<>();
+    try {
+      for (ChaosNode victim : victims) starved.add(victim.starve());
+      left(strike.lastMillis());
+    } finally {
+      for (Starvation each : starved) each.close();
+    }
+  }
+
   /** A node may stop itself rather than go on without room; it comes back when there is some. */
-  private void fillDisk(Strike strike) throws IOException, InterruptedException {
-    for (ChaosNode node : cluster.nodes()) {
-      if (!node.hasSmallDisk()) continue;
-      present = text(strike, List.of(node), cluster.leader());
+  private void fillDisk(List<ChaosNode> victims, Strike strike) throws IOException, InterruptedException {
+    for (ChaosNode node : victims) {
       node.fillDisk();
       left(strike.lastMillis());
       node.freeDisk();

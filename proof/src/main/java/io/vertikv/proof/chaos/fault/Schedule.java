@@ -1,5 +1,6 @@
 package io.vertikv.proof.chaos.fault;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -9,6 +10,8 @@ import java.util.Random;
 final class Schedule {
   private static final int CALM_MILLIS_MAX = 4_000;
   private static final int SLOW_MILLIS_MAX = 300;
+  private static final List<Duration> CLOCK_STEPS = List.of(Duration.ofMinutes(1), Duration.ofHours(1),
+      Duration.ofDays(1));
 
   private final int nodes;
   private final List<FaultKind> kinds;
@@ -31,7 +34,8 @@ final class Schedule {
     Cut cut = Cut.values()[random.nextInt(Cut.values().length)];
     boolean atLeader = random.nextBoolean() && kind != FaultKind.ALL_DOWN;
     int lasts = kind.leastMillis() + random.nextInt(kind.mostMillis() - kind.leastMillis());
+    long stepMillis = CLOCK_STEPS.get(random.nextInt(CLOCK_STEPS.size())).toMillis() * (random.nextBoolean() ? 1 : -1);
     return new Strike(kind, victims, atLeader, cut, random.nextInt(CALM_MILLIS_MAX), lasts,
-        1 + random.nextInt(SLOW_MILLIS_MAX));
+        1 + random.nextInt(SLOW_MILLIS_MAX), stepMillis);
   }
 }

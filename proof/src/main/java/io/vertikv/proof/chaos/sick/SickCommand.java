@@ -1,0 +1,71 @@
+package io.vertikv.proof.chaos.sick;
+
+import io.vertikv.proof.chaos.ClusterTrialCommand;
+import io.vertikv.proof.chaos.TrialPlan;
+import io.vertikv.proof.chaos.load.WorkloadKind;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code vertikv trial sick}. */
+@Command(name = "sick", header = "Make one node, link or clock sick, and check that the cluster goes on serving.",
+    description = "Each case runs under load, with its fault at the placement leader and at another node. It prints "
+        + "the longest gap in service, the verdict on the clients' history, and how soon the cluster reacted.")
+public final class SickCommand extends ClusterTrialCommand {
+  private static final Duration REACTION_MAX = Duration.ofSeconds(30);
+  /** By default the background check takes a day for all regions. */
+  private static final List<String> QUICK_CHECKS = List.of("--check-interval", "15s");
+
+  @Option(names = "--only", paramLabel = "CASES", split = ",",
+      description = "Some of hanging-disk, clock-step, cut-link, one-way-link, far-node, starved, old-folder, "
+          + "damaged-table, overload, latency. Default: all but the last two.")
+  private List<String> only = List.of();
+
+  @Option(names = "--at", paramLabel = "NODES", split = ",", defaultValue = "leader,other",
+      description = "Where the fault is: at the placement leader, at another node, or both. Default: ${DEFAULT-VALUE}.")
+  private List<String> at;
+
+  @Option(names = "--seconds", paramLabel = "S", defaultValue = "15",
+      description = "How long each fault lasts at least. Default: ${DEFAULT-VALUE}.")
+  private int seconds;
+
+  @Option(names = "--gap-seconds", paramLabel = "S", defaultValue = "10",
+      description = "How long a healthy node may fail to serve the keys of a region. Default: ${DEFAULT-VALUE}.")
+  private int gapSeconds;
+
+  @Option(names = "--minutes", paramLabel = "M", defaultValue = "10",
+      description = "How long the overload lasts. Default: ${DEFAULT-VALUE}.")
+  private double minutes;
+
+  @Override
+  protected boolean run(PrintWriter out) throws IOException, InterruptedException {
+    checkAtLeast("--seconds", seconds, 1);
+    checkAtLeast("--gap-seconds", gapSeconds, 1);
+    check(minutes > 0, "--minutes = " + minutes + ": must be more than 0");
+    for (String place : at)
+      check(List.of("leader", "other").contains(place), "--at = " + place + ": must be leader or other");
+    List<SickTrial.Step> steps = new ArrayList<>();
+    for (SickCase each : only.isEmpty() ? SickCase.OF_ONE_NODE : only.stream().map(this::named).toList()) {
+      for (String place : SickCase.OF_ONE_NODE.contains(each) ? at : List.of("other"))
+        steps.add(new SickTrial.Step(each, place.equals("leader")));
+    }
+    TrialPlan plan = plan(WorkloadKind.BASIC, "sick%s --at %s --seconds %d --gap-seconds %d --minutes %s".formatted(
+        only.isEmpty() ? "" : " --only " + String.join(",", only), String.join(",", at), seconds, gapSeconds, minutes));
+    SickLimits limits = new SickLimits(Duration.ofSeconds(seconds), Duration.ofSeconds(gapSeconds), REACTION_MAX,
+        Duration.ofMillis((long) (minutes * TimeUnit.MINUTES.toMillis(1))));
+    return finish(plan, SickTrial.run(plan.with(QUICK_CHECKS), limits, steps, out));
+  }
+
+  private SickCase named(String name) {
+    Optional<SickCase> found = Stream.of(SickCase.values()).filter(each -> each.option().equals(name)).findAny();
+    check(found.isPresent(), "--only: there is no " + name + "; --help names the cases");
+    return found.orElseThrow();
+  }
+}

@@ -1,0 +1,93 @@
+package io.vertikv.proof.chaos.sick;
+
+import io.vertikv.proof.chaos.TrialPlan;
+import io.vertikv.proof.chaos.cluster.ChaosCluster;
+import io.vertikv.proof.chaos.cluster.FaultLibrary;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+
+/** Runs the cases one after another on one cluster. A case that fails or leaves a lasting effect ends that cluster. */
+final class SickTrial {
+  /** @param atLeader the victim is the placement leader */
+  record Step(SickCase sickCase, boolean atLeader) {
+    @Override
+    public String toString() {
+      if (!SickCase.OF_ONE_NODE.contains(sickCase)) return sickCase.option();
+      return sickCase.option() + (atLeader ? " at the placement leader" : " at another node");
+    }
+  }
+
+  private final TrialPlan plan;
+  private final SickLimits limits;
+  private final PrintWriter out;
+  private final Queue<Step> steps;
+  private final List<String> failed = new ArrayList<>();
+
+  private SickTrial(TrialPlan plan, SickLimits limits, List<Step> steps, PrintWriter out) {
+    this.plan = plan;
+    this.limits = limits;
+    this.steps = new ArrayDeque<>(steps);
+    this.out = out;
+  }
+
+  /** True when all cases held. Prints how it goes. */
+  static boolean run(TrialPlan plan, SickLimits limits, List<Step> steps, PrintWriter out)
+      throws IOException, InterruptedException {
+    return new SickTrial(plan, limits, steps, out).run();
+  }
+
+  private boolean run() throws IOException, InterruptedException {
+    say("sick: %d nodes, %s; %d clients; in %s".formatted(plan.nodes(), plan.shape(), plan.load().clients(),
+        plan.folder()));
+    Optional<FaultLibrary> library = library();
+    for (int number = 1; !steps.isEmpty(); number++) {
+      Path folder = Files.createDirectories(plan.folder().resolve("cluster" + number));
+      try (ChaosCluster cluster = ChaosCluster.of(plan.shape(), plan.nodes(), plan.mainClass(), folder,
+          plan.settings())) {
+        if (library.isPresent()) cluster.preloadFaults(library.get());
+        cluster.start();
+        runUntilOneFails(cluster, folder);
+      }
+    }
+    say(failed.isEmpty()
+        ? "everything held"
+        : "FAILED: %s; data, output of the nodes and histories are in %s; again: %s"
+            .formatted(String.join(", ", failed), plan.folder(), plan.again()));
+    return failed.isEmpty();
+  }
+
+  /** Without the library, the cases that need it fail by name, and the others run. */
+  private Optional<FaultLibrary> library() throws InterruptedException {
+    try {
+      return Optional.of(FaultLibrary.compile(plan.folder()));
+    } catch (IOException missing) {
+      say("syncs cannot be delayed and clocks cannot be shifted: " + missing.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private void runUntilOneFails(ChaosCluster cluster, Path folder) throws InterruptedException {
+    try (ClusterReports reports = new ClusterReports(cluster)) {
+      while (!steps.isEmpty()) {
+        Step step = steps.remove();
+        say(step + " (" + folder.getFileName() + ")");
+        SickRun run = new SickRun(cluster, reports, limits, line -> say("  " + line));
+        boolean held = run.run(step, plan);
+        if (!held) failed.add(step.toString());
+        if (!held || !run.leftNoTrace()) return;
+      }
+    }
+  }
+
+  private void say(String line) {
+    out.println(line);
+    out.flush();
+  }
+}
