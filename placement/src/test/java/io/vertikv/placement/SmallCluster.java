@@ -87,7 +87,8 @@ public final class SmallCluster {
   }
 
   public ClusterView view() {
-    return new ClusterView(state, new ClusterView.SoftTables(stores, regions, operators), store -> store == slow ? 0 : 1,
+    return new ClusterView(state, new ClusterView.SoftTables(stores, regions, operators),
+        store -> store == slow ? 0 : 1,
         new SplittableRandom(1), now);
   }
 

@@ -107,7 +107,9 @@ public final class KnownNodes {
   boolean isAvoided(int node) { return unreachable[node] || checks.isCutOff(node); }
 
   /** Whether this node is avoided and some other is not. */
-  boolean hasBetter(int node) { return isAvoided(node) && !isAvoided(preferred(node).get(0)); }
+  boolean hasBetter(int node) {
+    return isAvoided(node) && !isAvoided(preferred(node).get(0));
+  }
 
   /** The node has been found cut off. */
   void leave(int node) {

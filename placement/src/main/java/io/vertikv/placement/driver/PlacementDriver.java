@@ -65,7 +65,8 @@ public final class PlacementDriver {
   }
 
   private ClusterView viewAt(long now) {
-    return new ClusterView(record, new ClusterView.SoftTables(stores, regions, operators), store -> rounds.leaderShare(store, now), random, now);
+    return new ClusterView(record, new ClusterView.SoftTables(stores, regions, operators),
+        store -> rounds.leaderShare(store, now), random, now);
   }
 
   /** What the log holds has changed. */

@@ -1,6 +1,6 @@
 package io.vertikv.placement.host;
 
-import io.vertikv.store.health.StoreStatus;
+import io.vertikv.store.health.ProbedStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ import java.util.Set;
  * @param probed this store and those that answer its probes; empty while the cluster version has no probes
  */
 record LeaderChoice(long self, Set<Long> voters, List<Long> candidates, long onlyRegionLeader, Set<Long> zone,
-    Map<Long, StoreStatus> probed) {
+    Map<Long, ProbedStatus> probed) {
   private static final double GAIN_MILLIS_MIN = 30;
   private static final double GAIN_SHARE_MIN = 1.0 / 3;
   private static final double UNREACHABLE = Double.POSITIVE_INFINITY;
@@ -82,7 +82,7 @@ record LeaderChoice(long self, Set<Long> voters, List<Long> candidates, long onl
   private double costMillis(long store) {
     double sum = 0;
     long leaders = 0;
-    for (Map.Entry<Long, StoreStatus> each : probed.entrySet()) {
+    for (Map.Entry<Long, ProbedStatus> each : probed.entrySet()) {
       int led = each.getValue().leaders();
       if (led > 0) sum += led * roundTripMillis(probed, each.getKey(), store);
       leaders += led;
@@ -96,10 +96,10 @@ record LeaderChoice(long self, Set<Long> voters, List<Long> candidates, long onl
    * The network's part of a round trip; infinite if a store has not measured it. Overload must not look like distance, so the shorter of
    * both measurements counts, without the waits at the two event loops, which a probe passes twice each.
    */
-  static double roundTripMillis(Map<Long, StoreStatus> probed, long from, long to) {
+  static double roundTripMillis(Map<Long, ProbedStatus> probed, long from, long to) {
     if (from == to) return 0;
-    StoreStatus one = probed.get(from);
-    StoreStatus other = probed.get(to);
+    ProbedStatus one = probed.get(from);
+    ProbedStatus other = probed.get(to);
     if (one == null || other == null || !one.reaches(to) || !other.reaches(from)) return UNREACHABLE;
     double millis = Math.min(one.roundTripMicros().get(to), other.roundTripMicros().get(from)) / 1000.0;
     return Math.max(0, millis - 2.0 * (one.pace().lagMillis() + other.pace().lagMillis()));

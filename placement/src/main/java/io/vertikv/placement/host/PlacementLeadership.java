@@ -8,7 +8,7 @@ import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.health.PeerProbes;
 import io.vertikv.store.health.StoreCondition;
 import io.vertikv.store.health.StoreConditions;
-import io.vertikv.store.health.StoreStatus;
+import io.vertikv.store.health.ProbedStatus;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import java.util.List;
@@ -79,16 +79,16 @@ public final class PlacementLeadership {
     return peer.active() && peer.state() == ProgressState.REPLICATING;
   }
 
-  private Map<Long, StoreStatus> probed() {
+  private Map<Long, ProbedStatus> probed() {
     if (!version.supports(Feature.PROBES)) return Map.of();
-    Map<Long, StoreStatus> all = new TreeMap<>(Map.of(self, probes.own()));
+    Map<Long, ProbedStatus> all = new TreeMap<>(Map.of(self, probes.own()));
     probes.answers().forEach((store, answer) -> all.put(store, answer.status()));
     return all;
   }
 
   /** @param leader the store of the placement leader; 0: not known */
   public void measureDistance(long leader) {
-    Map<Long, StoreStatus> probed = probed();
+    Map<Long, ProbedStatus> probed = probed();
     double millis = LeaderChoice.roundTripMillis(probed, self, leader);
     boolean far = Double.isFinite(millis) && millis > FAR_MILLIS && probed.get(self).leaders() > 0;
     farSeconds = far ? farSeconds + 1 : 0;

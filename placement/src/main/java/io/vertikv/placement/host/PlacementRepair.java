@@ -71,7 +71,8 @@ public final class PlacementRepair implements PlacementVoters {
         cluster.record().hold().setting());
     Optional<Step> next = config.runs(SchedulerName.REPLICA_REPAIR) ? look.next(this::freePeerOn) : Optional.empty();
     if (next.isEmpty() && config.runs(SchedulerName.REPLICA_REPAIR))
-      next = look.enter(LeaderZone.of(cluster.record().rules(), cluster.stores(), group.leaderStore()), this::freePeerOn);
+      next = look.enter(LeaderZone.of(cluster.record().rules(), cluster.stores(), group.leaderStore()),
+          this::freePeerOn);
     if (next.isEmpty() && config.runs(SchedulerName.EVICT_LEADERS)) next = look.evict();
     if (next.isEmpty()) return;
     boolean begun = switch (next.get()) {

@@ -49,7 +49,8 @@ public final class ClusterView {
   public record SoftTables(StoreTable stores, RegionTable regions, OperatorTable operators) {}
 
   /** @param leaderShare by store; see {@link SlowStores#leaderShare} */
-  public ClusterView(ClusterState record, SoftTables beliefs, LongToDoubleFunction leaderShare, RandomGenerator random, long now) {
+  public ClusterView(ClusterState record, SoftTables beliefs, LongToDoubleFunction leaderShare, RandomGenerator random,
+      long now) {
     this.record = record;
     this.beliefs = beliefs;
     this.leaderShare = leaderShare;

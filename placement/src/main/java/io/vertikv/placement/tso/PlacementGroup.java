@@ -192,7 +192,9 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
   }
 
   /** One timestamp or limit from a clock that is ahead would keep all later ones ahead. */
-  private boolean knowsTime() { return loop.timeTrust() != TimeTrust.UNKNOWN; }
+  private boolean knowsTime() {
+    return loop.timeTrust() != TimeTrust.UNKNOWN;
+  }
 
   private void extend() {
     if (!serving || !knowsTime()) return;

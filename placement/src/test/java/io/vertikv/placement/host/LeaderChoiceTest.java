@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.host.LeaderChoice.Cause;
 import io.vertikv.placement.host.LeaderChoice.Move;
-import io.vertikv.store.health.StoreStatus;
-import io.vertikv.store.health.StoreStatus.Pace;
+import io.vertikv.store.health.ProbedStatus;
+import io.vertikv.store.health.ProbedStatus.Pace;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -32,12 +32,12 @@ class LeaderChoiceTest {
   private boolean probes = true;
 
   private Optional<Move> at(long self) {
-    Map<Long, StoreStatus> probed = new TreeMap<>();
+    Map<Long, ProbedStatus> probed = new TreeMap<>();
     for (int store = 1; probes && store <= 3; store++) {
       SortedMap<Long, Integer> micros = new TreeMap<>();
       for (int to = 1; to <= 3; to++)
         if (to != store && millis[store][to] != CUT) micros.put((long) to, millis[store][to] * 1000);
-      probed.put((long) store, new StoreStatus(null, paces[store], leaders[store], micros));
+      probed.put((long) store, new ProbedStatus(null, paces[store], leaders[store], micros));
     }
     List<Long> others = VOTERS.stream().filter(store -> store != self && !drained.contains(store)).sorted().toList();
     return new LeaderChoice(self, VOTERS, others, onlyRegionLeader, zone, probed).move();

@@ -57,7 +57,8 @@ class CanaryTest {
 
   private static List<String> traces(RespWire wire) throws IOException {
     String info = ((WireReply.Text) wire.ask("INFO", "all")).value();
-    return info.lines().filter(line -> line.matches("(db\\d+|rdb_changes_since_last_save|keyspace_\\w+|cmdstat_set):.*"))
+    return info.lines()
+        .filter(line -> line.matches("(db\\d+|rdb_changes_since_last_save|keyspace_\\w+|cmdstat_set):.*"))
         .toList();
   }
 

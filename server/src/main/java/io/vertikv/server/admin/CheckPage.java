@@ -64,5 +64,7 @@ public final class CheckPage {
         .orElse(json(notChecked, "no node leads it" + missing));
   }
 
-  private static JsonObject json(String result, String detail) { return JsonObject.of("result", result, "detail", detail); }
+  private static JsonObject json(String result, String detail) {
+    return JsonObject.of("result", result, "detail", detail);
+  }
 }

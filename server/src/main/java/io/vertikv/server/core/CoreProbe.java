@@ -7,7 +7,7 @@ import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.store.group.RaftGroup;
-import io.vertikv.store.health.StoreStatus;
+import io.vertikv.store.health.ProbedStatus;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
@@ -57,7 +57,7 @@ public interface CoreProbe {
   }
 
   /** What the store tells the others of its progress. */
-  default Supplier<StoreStatus.Pace> reportedPace(Supplier<StoreStatus.Pace> pace) {
+  default Supplier<ProbedStatus.Pace> reportedPace(Supplier<ProbedStatus.Pace> pace) {
     return pace;
   }
 

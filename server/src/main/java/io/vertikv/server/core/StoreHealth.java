@@ -15,7 +15,7 @@ import io.vertikv.store.health.SlowScore;
 import io.vertikv.store.health.StallCounter;
 import io.vertikv.store.health.StoreCondition;
 import io.vertikv.store.health.StoreConditions;
-import io.vertikv.store.health.StoreStatus;
+import io.vertikv.store.health.ProbedStatus;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.writer.LogWriter;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ public final class StoreHealth {
   private final RecentMedian starvedMillis = new RecentMedian();
   private final SlowScore score = new SlowScore();
   private LogWriter.Progress logBefore;
-  private volatile StoreStatus.Pace pace = StoreStatus.Pace.HEALTHY;
+  private volatile ProbedStatus.Pace pace = ProbedStatus.Pace.HEALTHY;
   /** The time at which the present stall reached its bound; empty: there is none. */
   private OptionalLong stalledAtNanos = OptionalLong.empty();
   /** It is stalled, and most other stores are not. */
@@ -132,15 +132,15 @@ public final class StoreHealth {
     lagMillis.add(ofSlowestLoop(sampler -> sampler.last().lagMillis()));
     starvedMillis.add(ofSlowestLoop(sampler -> sampler.last().starvedMillis()));
     samplers.forEach(LoopSampler::everySecond);
-    List<StoreStatus.Pace> others = probes.answers().values().stream().map(each -> each.status().pace()).toList();
+    List<ProbedStatus.Pace> others = probes.answers().values().stream().map(each -> each.status().pace()).toList();
     if (peer != null) measureTimestamps(others);
-    pace = new StoreStatus.Pace(Math.max(disk.seconds(), loopStallSeconds()), timestamps.seconds(),
+    pace = new ProbedStatus.Pace(Math.max(disk.seconds(), loopStallSeconds()), timestamps.seconds(),
         syncMillis.median(), lagMillis.median(), isSlow());
     if (ports.probe().performs(CoreProbe.Duty.SCORE_SLOWNESS)) score.everySecond(pace, starvedMillis.median(), others);
   }
 
   /** An idle store asks for a timestamp while another one waits, so that its answer to a probe says whether it would get any. */
-  private void measureTimestamps(List<StoreStatus.Pace> others) {
+  private void measureTimestamps(List<ProbedStatus.Pace> others) {
     TimestampClient client = peer.timestampClient();
     if (!client.isWaiting() && others.stream().anyMatch(other -> other.timestampWaitSeconds() > 0))
       TimestampRequest.of(client, _ -> {});
@@ -221,7 +221,7 @@ public final class StoreHealth {
   }
 
   /** As of the last second. Any thread. */
-  public StoreStatus.Pace pace() {
+  public ProbedStatus.Pace pace() {
     return pace;
   }
 

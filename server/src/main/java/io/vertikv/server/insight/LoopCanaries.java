@@ -19,7 +19,9 @@ final class LoopCanaries {
   static final int IDLE_REGIONS_MAX = 8;
 
   /** NOTHING_LED includes regions that lost their leadership meanwhile. */
-  enum Outcome { COMMITTED, FAILED, NOTHING_LED }
+  enum Outcome {
+    COMMITTED, FAILED, NOTHING_LED
+  }
 
   private final StoreLoop owner;
   private final NavigableSet<Long> uncommitted = new ConcurrentSkipListSet<>();
@@ -30,7 +32,9 @@ final class LoopCanaries {
   LoopCanaries(StoreLoop owner) { this.owner = owner; }
 
   /** A region whose canary waits or has failed; 0: none. Any thread. */
-  long uncommittedRegion() { return Objects.requireNonNullElse(uncommitted.ceiling(0L), 0L); }
+  long uncommittedRegion() {
+    return Objects.requireNonNullElse(uncommitted.ceiling(0L), 0L);
+  }
 
   /** Not again before {@code ended} has been told, which happens on this loop. */
   void write(Consumer<Outcome> ended) {

@@ -41,7 +41,9 @@ record NodePulse(JsonObject json) {
   }
 
   /** The details of the store's conditions, by label; none from an older release. */
-  Map<String, Object> conditions() { return json.getJsonObject("conditions", new JsonObject()).getMap(); }
+  Map<String, Object> conditions() {
+    return json.getJsonObject("conditions", new JsonObject()).getMap();
+  }
 
   Stream<HotKey> hotKeys() {
     return objects("hotKeys").stream()

@@ -82,7 +82,8 @@ final class OwnPulse {
         .put("slowScripts", frontEnd.scripts().figures().slow())
         .put("busyPercent", Math.round(100 * readings.loop().busyShares().stream().reduce(0.0, Math::max)))
         .put("diskCapacity", storage.space().capacity()).put("diskAvailable", storage.space().available())
-        .put("diskFull", Objects.requireNonNullElse(storage.room().lacking(), "")).put("slowScore", store.core().health().slowScore())
+        .put("diskFull", Objects.requireNonNullElse(storage.room().lacking(), ""))
+        .put("slowScore", store.core().health().slowScore())
         .put("certificateExpiresAt", context.certificates().map(OwnPulse::firstExpiryMillis).orElse(0L));
     putCopies(store.leases(), frontEnd.replication());
   }

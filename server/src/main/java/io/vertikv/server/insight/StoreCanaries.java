@@ -69,7 +69,9 @@ final class StoreCanaries {
   }
 
   /** For how long canaries have not been committed; 0 if the last ones were. */
-  private long waitMillis() { return loops.stream().mapToLong(OfLoop::waitMillis).max().orElse(0); }
+  private long waitMillis() {
+    return loops.stream().mapToLong(OfLoop::waitMillis).max().orElse(0);
+  }
 
   private CanaryReport report() {
     OfLoop worst = loops.stream().max(Comparator.comparingLong(OfLoop::waitMillis)).orElseThrow();

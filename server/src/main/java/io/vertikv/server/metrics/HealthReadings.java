@@ -1,7 +1,7 @@
 package io.vertikv.server.metrics;
 
 import io.vertikv.store.health.PeerProbes;
-import io.vertikv.store.health.StoreStatus;
+import io.vertikv.store.health.ProbedStatus;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -10,7 +10,7 @@ import java.util.TreeMap;
  *
  * @param stores those that answer, and this one
  */
-public record HealthReadings(StoreStatus.Pace pace, Map<Long, OfStore> stores) {
+public record HealthReadings(ProbedStatus.Pace pace, Map<Long, OfStore> stores) {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   /** @param clockOffsetMillis how far its machine's clock is ahead of the time that this store uses */
@@ -18,7 +18,7 @@ public record HealthReadings(StoreStatus.Pace pace, Map<Long, OfStore> stores) {
 
   /** On the home loop. */
   public static HealthReadings of(long store, PeerProbes probes, long nowNanos) {
-    StoreStatus own = probes.own();
+    ProbedStatus own = probes.own();
     long nowMillis = own.clocks().clusterMillis();
     Map<Long, OfStore> stores = new TreeMap<>(Map.of(store, new OfStore(0, own.clocks().systemMillis() - nowMillis)));
     probes.answers().forEach((other, answer) -> {

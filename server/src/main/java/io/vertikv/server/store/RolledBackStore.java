@@ -60,9 +60,10 @@ public final class RolledBackStore {
 
   /** The sync mode allows this loss, so the folder is not marked. A new leader does not rely on the lost entries. */
   private StartRefused powerCut() {
-    return new StartRefused("the Raft log lacks entries of the placement group that this store has acknowledged, as after "
-        + "a power failure without sync = always. Give the group another leader (`vertikv ctl transfer-leader ID "
-        + "--admin HOST:PORT` at a node that serves), and start this node again");
+    return new StartRefused(
+        "the Raft log lacks entries of the placement group that this store has acknowledged, as after "
+            + "a power failure without sync = always. Give the group another leader (`vertikv ctl transfer-leader ID "
+            + "--admin HOST:PORT` at a node that serves), and start this node again");
   }
 
   private Path marker() { return context.data().resolve(MARKER); }

@@ -42,7 +42,9 @@ public interface Engine extends EngineReader, AutoCloseable {
   default void dropTables(FamilyRange place) {}
 
   /** The files that hold the family at present; none for an engine in memory. Blocks. */
-  default List<EngineTable> tables(Family family) { return List.of(); }
+  default List<EngineTable> tables(Family family) {
+    return List.of();
+  }
 
   /**
    * Reads the whole file, bypassing the engine's cache. Blocks.

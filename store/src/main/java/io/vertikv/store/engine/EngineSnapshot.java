@@ -12,7 +12,9 @@ public interface EngineSnapshot extends EngineReader, AutoCloseable {
   TableExport export(List<FamilyRange> ranges, TableFolder into, long tableBytesMax);
 
   /** A cursor for reading much data once: it adds nothing to the cache. It must be closed before the snapshot. */
-  default EngineCursor scan(FamilyRange place) { return cursor(place.family(), place.range(), ReadTier.DISK); }
+  default EngineCursor scan(FamilyRange place) {
+    return cursor(place.family(), place.range(), ReadTier.DISK);
+  }
 
   @Override
   void close();

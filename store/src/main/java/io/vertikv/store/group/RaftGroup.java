@@ -310,9 +310,7 @@ public final class RaftGroup implements AckTarget {
   }
 
   /** See {@link RaftNode#isTransferring}. */
-  public boolean isTransferring() {
-    return node.isTransferring();
-  }
+  public boolean isTransferring() { return node.isTransferring(); }
 
   /** See {@link RaftNode#resign}. */
   public void resign() {

@@ -48,9 +48,9 @@ public final class ClusterClock implements WallClock {
   public TimeTrust trust() { return trust; }
 
   /** For the answer to a probe. */
-  public StoreStatus.Clocks readings() {
+  public ProbedStatus.Clocks readings() {
     boolean confirmed = trust == TimeTrust.CONFIRMED;
-    return new StoreStatus.Clocks(systemMillis.getAsLong(), millis(), confirmed);
+    return new ProbedStatus.Clocks(systemMillis.getAsLong(), millis(), confirmed);
   }
 
   long nanoTime() { return nanoTime.getAsLong(); }

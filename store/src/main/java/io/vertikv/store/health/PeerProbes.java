@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks every other store for its {@link StoreStatus}, once a second and when a link opens, and answers their probes. Probes use only direct
+ * Asks every other store for its {@link ProbedStatus}, once a second and when a link opens, and answers their probes. Probes use only direct
  * links. An answer counts for {@link #ROUNDS_VALID} rounds; rounds are counted instead of time, so that a pause of this process is not taken
  * for the others' silence. Used only on the home loop, except where a method says otherwise.
  */
@@ -37,15 +37,15 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
    * @param roundTripNanos smoothed over several probes
    * @param round in which the probe was sent
    */
-  public record Answer(StoreStatus status, long sentNanos, long answeredNanos, long roundTripNanos, long round) {}
+  public record Answer(ProbedStatus status, long sentNanos, long answeredNanos, long roundTripNanos, long round) {}
 
   /**
    * What this store reports, each read on the home loop.
    *
    * @param others the other stores of the cluster, reachable or not
    */
-  public record Sources(Supplier<List<Long>> others, Supplier<StoreStatus.Clocks> clocks,
-      Supplier<StoreStatus.Pace> pace, IntSupplier leaders) {}
+  public record Sources(Supplier<List<Long>> others, Supplier<ProbedStatus.Clocks> clocks,
+      Supplier<ProbedStatus.Pace> pace, IntSupplier leaders) {}
 
   private final Loop loop;
   private final Transport transport;
@@ -78,11 +78,11 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
   }
 
   /** What this store would answer. */
-  public StoreStatus own() {
+  public ProbedStatus own() {
     SortedMap<Long, Integer> roundTrips = new TreeMap<>();
     answers.forEach((store, answer) -> roundTrips.put(store,
         Math.clamp(answer.roundTripNanos() / NANOS_PER_MICRO, 0, Integer.MAX_VALUE)));
-    return new StoreStatus(sources.clocks().get(), sources.pace().get(), sources.leaders().getAsInt(), roundTrips);
+    return new ProbedStatus(sources.clocks().get(), sources.pace().get(), sources.leaders().getAsInt(), roundTrips);
   }
 
   public void everySecond() {
@@ -124,7 +124,7 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
     public void answered(byte[] payload) {
       Answer last = answers.get(store);
       if (last != null && last.sentNanos() - sentNanos > 0) return;
-      StoreStatus status;
+      ProbedStatus status;
       try {
         status = ProbeWire.decode(payload);
       } catch (MalformedBytes malformed) {

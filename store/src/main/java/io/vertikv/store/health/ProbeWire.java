@@ -23,9 +23,9 @@ final class ProbeWire {
 
   static byte[] request() { return new byte[]{(byte) RequestKind.PROBE.code()}; }
 
-  static byte[] encode(StoreStatus status) {
-    StoreStatus.Clocks clocks = status.clocks();
-    StoreStatus.Pace pace = status.pace();
+  static byte[] encode(ProbedStatus status) {
+    ProbedStatus.Clocks clocks = status.clocks();
+    ProbedStatus.Pace pace = status.pace();
     ByteWriter out = new ByteWriter().u8(VERSION);
     out.u64(clocks.systemMillis()).u64(clocks.clusterMillis()).u8(clocks.confirmed() ? 1 : 0);
     out.u32(pace.stalledSeconds()).u32(pace.timestampWaitSeconds()).u32(pace.syncMillis()).u32(pace.lagMillis());
@@ -36,16 +36,16 @@ final class ProbeWire {
   }
 
   /** @throws MalformedBytes if it is no answer to a probe */
-  static StoreStatus decode(byte[] answer) {
+  static ProbedStatus decode(byte[] answer) {
     ByteReader in = new ByteReader(answer);
     int version = in.u8();
     if (version != VERSION) throw new MalformedBytes("a store's status of version " + version);
-    StoreStatus.Clocks clocks = new StoreStatus.Clocks(in.u64(), in.u64(), in.u8() != 0);
-    StoreStatus.Pace pace = new StoreStatus.Pace(in.u32(), in.u32(), in.u32(), in.u32(), in.u8() != 0);
+    ProbedStatus.Clocks clocks = new ProbedStatus.Clocks(in.u64(), in.u64(), in.u8() != 0);
+    ProbedStatus.Pace pace = new ProbedStatus.Pace(in.u32(), in.u32(), in.u32(), in.u32(), in.u8() != 0);
     int leaders = in.u32();
     SortedMap<Long, Integer> roundTrips = new TreeMap<>();
     for (int left = in.u32(); left > 0; left--) roundTrips.put(in.u64(), in.u32());
     in.expectEnd();
-    return new StoreStatus(clocks, pace, leaders, roundTrips);
+    return new ProbedStatus(clocks, pace, leaders, roundTrips);
   }
 }

@@ -28,28 +28,28 @@ public final class SlowScore {
    *     neither the busiest store nor an idle one on a loaded machine counts as slow
    * @param others the stores that answer probes
    */
-  public void everySecond(StoreStatus.Pace own, int starvedMillis, Collection<StoreStatus.Pace> others) {
+  public void everySecond(ProbedStatus.Pace own, int starvedMillis, Collection<ProbedStatus.Pace> others) {
     Optional<String> slow = slowness(own, starvedMillis, others);
     score = slow.isPresent() ? Math.min(MAX, 2 * score) : Math.max(MIN, score - RECOVERY_PER_SECOND);
     cause = slow.orElse(cause);
   }
 
-  private static Optional<String> slowness(StoreStatus.Pace own, int starvedMillis,
-      Collection<StoreStatus.Pace> others) {
-    List<StoreStatus.Pace> writing = others.stream().filter(other -> other.syncMillis() > 0).toList();
+  private static Optional<String> slowness(ProbedStatus.Pace own, int starvedMillis,
+      Collection<ProbedStatus.Pace> others) {
+    List<ProbedStatus.Pace> writing = others.stream().filter(other -> other.syncMillis() > 0).toList();
     int syncMillis = own.syncMillis();
     boolean slowDisk = others.isEmpty()
         ? syncMillis >= SYNC_MILLIS_ALONE
-        : syncMillis >= SYNC_MILLIS_MIN && mostAreQuicker(syncMillis, writing, StoreStatus.Pace::syncMillis);
+        : syncMillis >= SYNC_MILLIS_MIN && mostAreQuicker(syncMillis, writing, ProbedStatus.Pace::syncMillis);
     if (slowDisk) return Optional.of("syncs of its log took " + syncMillis + " ms");
-    if (starvedMillis >= STARVED_MILLIS_MIN && mostAreQuicker(starvedMillis, others, StoreStatus.Pace::lagMillis))
+    if (starvedMillis >= STARVED_MILLIS_MIN && mostAreQuicker(starvedMillis, others, ProbedStatus.Pace::lagMillis))
       return Optional.of("its event loops waited " + starvedMillis + " ms for a processor");
     return Optional.empty();
   }
 
   /** Whether the much quicker ones are a majority, counting this store. */
-  private static boolean mostAreQuicker(int millis, Collection<StoreStatus.Pace> others,
-      ToIntFunction<StoreStatus.Pace> figure) {
+  private static boolean mostAreQuicker(int millis, Collection<ProbedStatus.Pace> others,
+      ToIntFunction<ProbedStatus.Pace> figure) {
     long quicker = others.stream().filter(other -> (long) RATIO * figure.applyAsInt(other) <= millis).count();
     return 2 * quicker > others.size() + 1;
   }

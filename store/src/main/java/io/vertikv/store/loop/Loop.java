@@ -18,7 +18,9 @@ public interface Loop {
   long wallMillis();
 
   /** Of {@link #wallMillis}. Read it first: the time is corrected before it is trusted. */
-  default TimeTrust timeTrust() { return TimeTrust.CONFIRMED; }
+  default TimeTrust timeTrust() {
+    return TimeTrust.CONFIRMED;
+  }
 
   /** True when the caller runs on this loop. */
   boolean inLoop();

@@ -52,9 +52,7 @@ public enum RequestKind {
    * Whether it may go through a third store. Probes measure direct links, a snapshot is useless without Raft messages, and an
    * envelope would make a second hop.
    */
-  public boolean isRelayable() {
-    return this != PROBE && this != SNAPSHOT && this != RELAY && this != RELAYED;
-  }
+  public boolean isRelayable() { return this != PROBE && this != SNAPSHOT && this != RELAY && this != RELAYED; }
 
   /** Null: none that this version knows. */
   public static RequestKind of(byte[] payload) {

@@ -246,7 +246,7 @@ class ClockComparisonTest {
       clock = new ClusterClock(this::wallMillis, this::nanoTime);
       List<Long> others = LongStream.range(0, stores.size()).filter(other -> other != id).boxed().toList();
       probes = new PeerProbes(this, this, version,
-          new PeerProbes.Sources(() -> others, clock::readings, () -> StoreStatus.Pace.HEALTHY, () -> 0));
+          new PeerProbes.Sources(() -> others, clock::readings, () -> ProbedStatus.Pace.HEALTHY, () -> 0));
       comparison = ClockComparison.open(clock, probes, version, conditions, others.isEmpty());
       return this;
     }

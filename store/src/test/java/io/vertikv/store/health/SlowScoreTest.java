@@ -3,7 +3,7 @@ package io.vertikv.store.health;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.store.health.StoreStatus.Pace;
+import io.vertikv.store.health.ProbedStatus.Pace;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -214,7 +214,9 @@ public final class RoutedGateway implements RegionGateway {
   }
 
   /** The replica here neither gets entries nor can have a read confirmed. */
-  private boolean isCutOff() { return replica != null && replica.leader().isRelayed(); }
+  private boolean isCutOff() {
+    return replica != null && replica.leader().isRelayed();
+  }
 
   private void enter(PendingOperation pending) {
     pending.enters(sender);

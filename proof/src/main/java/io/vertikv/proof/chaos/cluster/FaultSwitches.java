@@ -36,13 +36,17 @@ public final class FaultSwitches {
   }
 
   /** Each sync takes so much longer. 0 ends the fault, also for syncs that are waiting. */
-  public void delaySyncs(long millis) { switches.putLong(SYNC_DELAY_OFFSET, millis); }
+  public void delaySyncs(long millis) {
+    switches.putLong(SYNC_DELAY_OFFSET, millis);
+  }
 
   /** No sync returns until the fault ends. */
   public void hangSyncs() { delaySyncs(Long.MAX_VALUE); }
 
   /** The wall clock is so far ahead of the true time, or behind it if negative. */
-  public void shiftClock(long millis) { switches.putLong(CLOCK_SHIFT_OFFSET, millis); }
+  public void shiftClock(long millis) {
+    switches.putLong(CLOCK_SHIFT_OFFSET, millis);
+  }
 
   /** Ends both faults. */
   public void heal() {

@@ -174,10 +174,14 @@ final class SickRun {
   List<ChaosNode> others() { return cluster.nodes().stream().filter(node -> node != victim).toList(); }
 
   /** The fault begins, and the victim's own clients are not judged. */
-  void victimFallsSick(String fault) { begin(fault, List.of(victim)); }
+  void victimFallsSick(String fault) {
+    begin(fault, List.of(victim));
+  }
 
   /** The fault begins, and every node must go on serving all keys. */
-  void allMustServe(String fault) { begin(fault, List.of()); }
+  void allMustServe(String fault) {
+    begin(fault, List.of());
+  }
 
   private void begin(String fault, List<ChaosNode> sick) {
     outcomes.note(fault);

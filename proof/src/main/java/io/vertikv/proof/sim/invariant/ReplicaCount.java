@@ -75,7 +75,8 @@ public record ReplicaCount(SimCluster cluster) {
       if (group == null || !group.leads()) continue;
       Set<Long> stores = stores(group.membership(), group.addresses());
       boolean right = !group.membership().isJoint() && stores.size() >= REPLICAS && staying.containsAll(stores);
-      if (right && !leadsWhereWanted(node.id(), staying)) return " the placement group is led outside the leaders' zone";
+      if (right && !leadsWhereWanted(node.id(), staying))
+        return " the placement group is led outside the leaders' zone";
       return right ? "" : " the placement group has " + group.membership() + " on stores " + stores;
     }
     return " nobody leads the placement group";

@@ -55,7 +55,7 @@ import io.vertikv.resp.evict.EvictionPolicy;
 import io.vertikv.resp.evict.SizeLimit;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
-import io.vertikv.store.health.StoreStatus;
+import io.vertikv.store.health.ProbedStatus;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.store.loop.WallClock;
@@ -672,7 +672,7 @@ public enum Mutation {
   /** A store is slow by its own figures, whatever those of the others are. */
   SLOW_WITHOUT_A_QUICK_MAJORITY(SimFeature.OVERLOAD) {
     @Override
-    public StoreStatus.Pace reported(StoreStatus.Pace pace) { return new StoreStatus.Pace(0, 0, 1, 0, false); }
+    public ProbedStatus.Pace reported(ProbedStatus.Pace pace) { return new ProbedStatus.Pace(0, 0, 1, 0, false); }
   },
   /** The answer to an overdue request for timestamps is not used. */
   LATE_TIMESTAMPS_DROPPED(SimFeature.LATE_TIMESTAMPS, SimFeature.SERVICE_CHECK) {
@@ -752,7 +752,7 @@ public enum Mutation {
   public RegionConfig region(RegionConfig config) { return config; }
 
   /** What a store answers to probes. */
-  public StoreStatus.Pace reported(StoreStatus.Pace pace) {
+  public ProbedStatus.Pace reported(ProbedStatus.Pace pace) {
     return pace;
   }
 

@@ -59,7 +59,9 @@ public final class ChangedRow {
     public byte[] get(Family family, byte[] key, ReadTier tier) { return whole.get(family, key, tier); }
 
     @Override
-    public EngineCursor cursor(Family family, KeyRange range, ReadTier tier) { return whole.cursor(family, range, tier); }
+    public EngineCursor cursor(Family family, KeyRange range, ReadTier tier) {
+      return whole.cursor(family, range, tier);
+    }
 
     @Override
     public TableExport export(List<FamilyRange> ranges, TableFolder into, long tableBytesMax) {

@@ -180,7 +180,9 @@ public final class SimCluster implements MutatedReplica.Finder {
   }
 
   /** Where no other store may have its replica, a quarantined voter leaves before its successor joins. */
-  public int quarantines() { return quarantines; }
+  public int quarantines() {
+    return quarantines;
+  }
 
   void quarantined() { quarantines++; }
 

@@ -75,7 +75,9 @@ public final class SimNode {
 
   public SimAilments ailments() { return ailments; }
 
-  public boolean leadsPlacement() { return up() && store.placement() != null && store.replicas().oracle().group().leads(); }
+  public boolean leadsPlacement() {
+    return up() && store.placement() != null && store.replicas().oracle().group().leads();
+  }
 
   public boolean leadsAnything() {
     return leadsPlacement() || up() && store.replicas().all().stream().anyMatch(replica -> replica.group().leads());

@@ -18,7 +18,7 @@ import io.vertikv.server.core.StoreGroups;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.PeerAddresses;
-import io.vertikv.store.health.StoreStatus;
+import io.vertikv.store.health.ProbedStatus;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.rpc.RequestDispatcher;
@@ -134,7 +134,7 @@ final class SimProbe implements CoreProbe {
   }
 
   @Override
-  public Supplier<StoreStatus.Pace> reportedPace(Supplier<StoreStatus.Pace> pace) {
+  public Supplier<ProbedStatus.Pace> reportedPace(Supplier<ProbedStatus.Pace> pace) {
     return () -> mutation.reported(pace.get());
   }
 

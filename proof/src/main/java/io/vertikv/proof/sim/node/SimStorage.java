@@ -100,7 +100,8 @@ final class SimStorage implements StoreStorage {
   private SerialWorker.Factory lanes(boolean ofLog) {
     SimAilments machine = node.ailments();
     return (_, work, laneFailed) -> {
-      SimWorker lane = new SimWorker(cluster.time(), work, () -> node.diskNanos() + (ofLog ? machine.logDelayNanos() : 0),
+      SimWorker lane = new SimWorker(cluster.time(), work,
+          () -> node.diskNanos() + (ofLog ? machine.logDelayNanos() : 0),
           step -> machine.access(ofLog, step), laneFailed);
       lanes.add(lane);
       return lane;

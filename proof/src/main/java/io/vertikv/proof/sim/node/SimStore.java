@@ -128,7 +128,8 @@ public final class SimStore {
         profile.front()
             ? Optional.of(new CoreConfig.Front(resp, mutation.route(profile.route()), profile.cleaning(), 0))
             : Optional.empty(),
-        new CheckConfig(cluster.has(SimFeature.CONSISTENCY_CHECKS) ? CHECK_INTERVAL_MILLIS : 0, CHECK_BYTES_PER_SECOND));
+        new CheckConfig(cluster.has(SimFeature.CONSISTENCY_CHECKS) ? CHECK_INTERVAL_MILLIS : 0,
+            CHECK_BYTES_PER_SECOND));
   }
 
   /** Ends the running task; its loop then reports the failure. */
@@ -158,7 +159,9 @@ public final class SimStore {
   public StoreHealth health() { return core.health(); }
 
   /** How often its consistency checks have found a fault. */
-  public long suspicions() { return core.checks().suspicions(); }
+  public long suspicions() {
+    return core.checks().suspicions();
+  }
 
   NodeCore core() { return core; }
 

@@ -321,7 +321,8 @@ public final class FaultProfile {
     int room = forService(ROOM_FOR_SERVICE);
     return new RouteConfig(requestIds, (leaderMillis + draw.nextInt(2_000)) * SimScheduler.MILLI,
         (answerMillis + draw.nextInt(2_000)) * SimScheduler.MILLI, 1 + draw.nextInt(20),
-        new RouteConfig.Limits(room + 2 + draw.nextInt(100), 1 << 20, 1 + draw.nextInt(2_000), 1 << 16, outcomeBytesMax(),
+        new RouteConfig.Limits(room + 2 + draw.nextInt(100), 1 << 20, 1 + draw.nextInt(2_000), 1 << 16,
+            outcomeBytesMax(),
             room + 2 + draw.nextInt(100), 1 << 20, Math.max(stores - 1, 1 + draw.nextInt(10))));
   }
 

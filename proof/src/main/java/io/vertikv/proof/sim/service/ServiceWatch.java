@@ -100,7 +100,9 @@ final class ServiceWatch {
         repliedNanosMax(client) / MILLI, promise.situation());
   }
 
-  private long waitedNanos(SteadyClient client) { return now() - Math.max(client.unservedNanos(), clients.get(client)); }
+  private long waitedNanos(SteadyClient client) {
+    return now() - Math.max(client.unservedNanos(), clients.get(client));
+  }
 
   /** A transaction may meet the locks of its predecessor, whose last step was lost. Their time limit does not run faster here. */
   private long servedNanosMax(SteadyClient client) {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.group.HandLoop;
 import io.vertikv.store.health.PeerProbes;
-import io.vertikv.store.health.StoreStatus;
+import io.vertikv.store.health.ProbedStatus;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
@@ -99,7 +99,7 @@ class RelayTest {
 
   @Test
   void aSlowRelayIsReplacedOnlyByAHealthyOne() {
-    relay.pace = new StoreStatus.Pace(0, 0, 0, 0, true);
+    relay.pace = new ProbedStatus.Pace(0, 0, 0, 0, true);
     rounds(2);
     assertEquals(spare.id, origin.routes.relayTo(target.id));
     spare.pace = relay.pace;
@@ -195,13 +195,13 @@ class RelayTest {
     final List<String> heard = new ArrayList<>();
     final List<Consumer<byte[]>> answers = new ArrayList<>();
     final List<Long> found = new ArrayList<>();
-    StoreStatus.Pace pace = StoreStatus.Pace.HEALTHY;
+    ProbedStatus.Pace pace = ProbedStatus.Pace.HEALTHY;
 
     Store(long id) {
       this.id = id;
       List<Long> others = LongStream.rangeClosed(1, 4).filter(other -> other != id).boxed().toList();
       probes = new PeerProbes(loop, this, ClusterVersion.newest(),
-          new PeerProbes.Sources(() -> others, () -> new StoreStatus.Clocks(0, 0, false), () -> pace, () -> 0));
+          new PeerProbes.Sources(() -> others, () -> new ProbedStatus.Clocks(0, 0, false), () -> pace, () -> 0));
       routes = new RelayRoutes(
           new RelayRoutes.Environment(loop, this, this::linked, () -> others, probes::answers, found::add));
       transport = new RelayedTransport(loop, this, this::linked, routes);

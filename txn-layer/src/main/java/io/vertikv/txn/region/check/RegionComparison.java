@@ -91,7 +91,8 @@ final class RegionComparison {
       try {
         index = leader.executor().proposeCheck();
       } finally {
-        Round round = new Round(index, leader.region().epoch(), leader.group().membership(), leader.group().addresses());
+        Round round = new Round(index, leader.region().epoch(), leader.group().membership(),
+            leader.group().addresses());
         home.execute(() -> collect(round, then));
       }
     }));
@@ -121,7 +122,8 @@ final class RegionComparison {
       long alive = answer.kind() == CheckAnswer.Kind.READING ? home.nanoTime() : aliveNanos;
       if (answer.isFinal()) then.accept(answer);
       else if (home.nanoTime() - alive > SILENCE_NANOS_MAX) then.accept(CheckAnswer.failed(answer.text()));
-      else home.schedule(pauseMillis, () -> poll(store, read, Math.min(2 * pauseMillis, POLL_MILLIS_MAX), alive, then));
+      else
+        home.schedule(pauseMillis, () -> poll(store, read, Math.min(2 * pauseMillis, POLL_MILLIS_MAX), alive, then));
     });
   }
 }

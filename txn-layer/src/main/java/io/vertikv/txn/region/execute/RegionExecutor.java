@@ -245,7 +245,9 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
   public boolean leading() { return leading; }
 
   /** Whether an operation waits for its turn, or a batch for its commit; on the loop. */
-  public boolean hasWaitingWork() { return runner.hasWork() || !runner.quiet(); }
+  public boolean hasWaitingWork() {
+    return runner.hasWork() || !runner.quiet();
+  }
 
   /** Runs the task, once, as soon as operations are run; on the loop. */
   public void whenServing(Runnable task) {

@@ -62,7 +62,8 @@ final class TransferFence {
   void advance() {
     if (target == 0) return;
     boolean abandoned = asked && close == null && group.leads() && !group.isTransferring();
-    if (abandoned || loop.nanoTime() - sinceNanos >= (close == null ? RegionConfig.HANDOVER_NANOS_MAX : MOVE_NANOS_MAX)) {
+    if (abandoned
+        || loop.nanoTime() - sinceNanos >= (close == null ? RegionConfig.HANDOVER_NANOS_MAX : MOVE_NANOS_MAX)) {
       giveUp();
       return;
     }

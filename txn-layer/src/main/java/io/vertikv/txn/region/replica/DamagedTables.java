@@ -51,7 +51,9 @@ public final class DamagedTables {
   }
 
   /** Whether a table would be discarded if the engine had no open snapshots. Any thread. */
-  public boolean awaitsEngine() { return awaitsEngine; }
+  public boolean awaitsEngine() {
+    return awaitsEngine;
+  }
 
   public void everySecond() {
     Collection<QuarantineRecord> broken = quarantine.all();

@@ -154,7 +154,9 @@ public final class RegionHost {
   public void mergeThrough(Function<Hosted, MergeHost> hosts) { mergeHosts = hosts; }
 
   /** Before anything is opened; see {@link RegionExecutor#beforeCheck}. */
-  public void beforeCheck(ObjLongConsumer<Hosted> task) { beforeCheck = task; }
+  public void beforeCheck(ObjLongConsumer<Hosted> task) {
+    beforeCheck = task;
+  }
 
   /** Opens every replica that was {@link #found}, except those that are quarantined or turn out to be broken. Blocks. */
   public List<Hosted> openFound(ReplicaFactory replicaFactory, ReplicaQuarantine quarantine) {

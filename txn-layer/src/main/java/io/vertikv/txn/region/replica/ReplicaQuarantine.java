@@ -113,7 +113,9 @@ public final class ReplicaQuarantine implements ReplicaGuard.Breakdown {
   public void serve(Store by) { store = by; }
 
   /** Before the start: a removed replica stays until it passes this test. */
-  void destroyOnly(Predicate<QuarantineRecord> test) { mayBeDestroyed = test; }
+  void destroyOnly(Predicate<QuarantineRecord> test) {
+    mayBeDestroyed = test;
+  }
 
   private void keep(QuarantineRecord found) {
     LOG.error("region {} is broken here, and peer {} takes no part in it: {}", found.region(), found.peer(),

@@ -19,7 +19,9 @@ public final class SafeQuarantine {
   private final BiPredicate<Loop, Long> reaches;
 
   /** @param reaches whether a store makes progress, and a loop has a connection to it; called on that loop */
-  public SafeQuarantine(BiPredicate<Loop, Long> reaches) { this.reaches = reaches; }
+  public SafeQuarantine(BiPredicate<Loop, Long> reaches) {
+    this.reaches = reaches;
+  }
 
   /** On the replica's loop. False: it stays in service, or has left it before. */
   public boolean tryFor(RegionHost.Hosted replica, String reason) {

@@ -55,7 +55,8 @@ class CheckScheduleTest {
   void aStoreThatRunsForTenMinutesAtATimeChecksAllRegions() {
     run(restarted(), START, 10 * MINUTE, true);
     Set<Long> checked = new HashSet<>();
-    for (int life = 0; life < 6; life++) checked.addAll(run(restarted(), START + 2 * DAY + life * HOUR, 10 * MINUTE, true));
+    for (int life = 0; life < 6; life++)
+      checked.addAll(run(restarted(), START + 2 * DAY + life * HOUR, 10 * MINUTE, true));
     assertEquals(REGIONS, checked);
   }
 

@@ -52,13 +52,15 @@ class ReplicaChecksumTest {
 
   @Test
   void itCoversWhatTheLogDeterminesAndNothingElse() {
-    List<Consumer<EngineBatch>> others = List.of(_ -> {}, batch -> batch.put(Family.WRITE, bytes("b050"), bytes("value1")),
+    List<Consumer<EngineBatch>> others = List.of(_ -> {},
+        batch -> batch.put(Family.WRITE, bytes("b050"), bytes("value1")),
         batch -> batch.delete(Family.WRITE, bytes("b099")),
         batch -> batch.delete(Family.WRITE, bytes("b099")).put(Family.WRITE, bytes("b099v"), bytes("alue9")),
         batch -> batch.put(Family.TTL, RegionKeys.reminder(bytes("b"), 1, bytes("b001")), new byte[0]),
         state(state -> state.counters = new long[]{1}), state(state -> state.index = 1));
     assertEquals(others.size(), others.stream().map(change -> checksum(100, change)).distinct().count());
-    List<Consumer<EngineBatch>> same = List.of(_ -> {}, batch -> batch.put(Family.WRITE, bytes("d"), bytes("neighbour")),
+    List<Consumer<EngineBatch>> same = List.of(_ -> {},
+        batch -> batch.put(Family.WRITE, bytes("d"), bytes("neighbour")),
         batch -> batch.put(Family.HISTORY, HistoryKeys.of(bytes("b001"), 7), bytes("old")),
         state(state -> state.historyFloor = 9), state(state -> state.counters = new long[8]));
     assertEquals(1, same.stream().map(change -> checksum(100, change)).distinct().count());

@@ -10,7 +10,7 @@ import java.util.TreeMap;
  * @param leaders the regions that it leads
  * @param roundTripMicros by store, for all that answer its own probes over a direct link
  */
-public record StoreStatus(Clocks clocks, Pace pace, int leaders, SortedMap<Long, Integer> roundTripMicros) {
+public record ProbedStatus(Clocks clocks, Pace pace, int leaders, SortedMap<Long, Integer> roundTripMicros) {
 
   /**
    * Milliseconds since 1970, read when the probe was answered.
@@ -32,7 +32,7 @@ public record StoreStatus(Clocks clocks, Pace pace, int leaders, SortedMap<Long,
     public static final Pace HEALTHY = new Pace(0, 0, 0, 0, false);
   }
 
-  public StoreStatus {
+  public ProbedStatus {
     roundTripMicros = Collections.unmodifiableSortedMap(new TreeMap<>(roundTripMicros));
   }
 
