@@ -47,6 +47,10 @@ public sealed interface RequestOutcome {
     for (io.vertikv.proof.run.WireReply reply : replies)
       if (reply instanceof Failure(String message) && code(message).equals(TOO_OLD) && !request.mayReadSnapshot())
         return new Strange(message);
+    // The reads behind a refused BEGIN READONLY run on their own and change nothing, and COMMIT finds no transaction.
+    if (request.isOpenTransaction() && request.mayReadSnapshot() && last instanceof Failure
+        && replies.getFirst() instanceof Failure(String message) && ofError(message) instanceof Refused refused)
+      return refused;
     if (last instanceof Failure(String message))
       return code(message).equals(TOO_OLD) ? new Refused(message) : ofError(message);
     for (io.vertikv.proof.run.WireReply reply : replies)
