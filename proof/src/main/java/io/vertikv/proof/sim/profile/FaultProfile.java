@@ -279,7 +279,10 @@ public final class FaultProfile {
 
   private boolean limitsReplies() { return has(PIPELINES) || has(LONG_REPLIES); }
 
-  private int outcomeBytesMax() { return has(CHANGE_FEED) ? PAGE_BYTES_MAX : 1 << 16; }
+  /** A page of the large set holds at least one member and the key of the next, which together exceed the small limit. */
+  private int outcomeBytesMax() {
+    return has(CHANGE_FEED) || has(SimFeature.LARGE_VALUES) ? PAGE_BYTES_MAX : 1 << 16;
+  }
 
   /** The chance that a client's connection breaks while it waits for an answer. */
   public double reset() {
