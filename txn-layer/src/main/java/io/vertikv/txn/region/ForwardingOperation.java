@@ -32,6 +32,9 @@ public abstract class ForwardingOperation implements RegionOperation {
   public boolean mayNeedOtherKeys() { return operation.mayNeedOtherKeys(); }
 
   @Override
+  public boolean coversRange() { return operation.coversRange(); }
+
+  @Override
   public boolean mayRunLong() { return operation.mayRunLong(); }
 
   @Override

@@ -51,6 +51,11 @@ public interface RegionOperation {
     return false;
   }
 
+  /** True if it reads or deletes a range of keys, of which {@link #keys} names only one end. Asked where it is submitted. */
+  default boolean coversRange() {
+    return false;
+  }
+
   /**
    * Asked right before it is run. True: one that it must not overtake was sent back from this region, and so is this one, with
    * {@link RegionFailure.NotLeader}.

@@ -60,10 +60,10 @@ final class OvertakenReads {
     return common[0];
   }
 
-  /** It names no key, or may need others besides. */
+  /** It names no key, or may use keys that it does not name. */
   private static boolean isOnAll(PendingOperation pending) {
     boolean[] names = new boolean[1];
     pending.keys(key -> names[0] = true);
-    return !names[0] || pending.mayNeedOtherKeys() || pending.operation().mayCloseRegions();
+    return !names[0] || pending.coversRange() || pending.mayNeedOtherKeys() || pending.operation().mayCloseRegions();
   }
 }

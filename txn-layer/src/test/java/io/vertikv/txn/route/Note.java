@@ -128,6 +128,9 @@ public class Note implements RegionOperation {
   public boolean mayNeedOtherKeys() { return text.endsWith("*"); }
 
   @Override
+  public boolean coversRange() { return text.endsWith("~"); }
+
+  @Override
   public Lane lane() { return lane; }
 
   @Override

@@ -557,6 +557,27 @@ class RegionRouterTest {
     assertInstanceOf(RegionFailure.Unavailable.class, read.failure);
   }
 
+  @Test
+  void aRangeReadIsNotSentAgainAfterAWriteOfAnotherKey() {
+    losesReplies(Note.on(Mode.READ, "a.1~", lane, 1, false), writeInLane("b.2"));
+  }
+
+  @Test
+  void aReadIsNotSentAgainAfterARangeWrite() {
+    losesReplies(Note.on(Mode.READ, "b.1", lane, 1, false), writeInLane("a.2~"));
+  }
+
+  /** Both run, and both replies are lost: the write must be recalled, and the read refused. */
+  private void losesReplies(Note read, Note write) {
+    cluster.wire.dumb.add(2L);
+    cluster.run(read, write);
+    cluster.wire.dumb.remove(2L);
+    cluster.wire.cut(2);
+    cluster.time.pass(200);
+    done(write);
+    assertInstanceOf(RegionFailure.Unavailable.class, read.failure);
+  }
+
   /** The time for the answers to the reads is over, that for the one to the write is not. */
   @Test
   void aReadIsNotSentAgainWhenTheWriteBehindItWasDoneMeanwhile() {

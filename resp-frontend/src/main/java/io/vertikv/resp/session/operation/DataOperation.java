@@ -122,6 +122,9 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
   public boolean mayNeedOtherKeys() { return run.mayNeedOtherKeys(); }
 
   @Override
+  public boolean coversRange() { return route.onRange; }
+
+  @Override
   public boolean onlyOverwrites() { return run.onlyOverwrites(); }
 
   @Override

@@ -111,6 +111,9 @@ public final class ExecOperation extends DataReply {
   public boolean mayNeedOtherKeys() { return run.mayNeedOtherKeys(); }
 
   @Override
+  public boolean coversRange() { return onData.stream().anyMatch(queued -> queued.route().onRange); }
+
+  @Override
   public boolean onlyOverwrites() {
     return watched.isEmpty() && run.commands().stream().allMatch(CommandRun::onlyOverwrites);
   }

@@ -74,6 +74,7 @@ class SessionOperationReaderTest {
   private final List<Boolean> anywhere = new ArrayList<>();
   private final List<Long> staleness = new ArrayList<>();
   private final List<Boolean> needy = new ArrayList<>();
+  private final List<Boolean> ranges = new ArrayList<>();
   private final FrontLoop frontLoop = new FrontLoop(here, loop, new Away());
   private final StringBuilder replies = new StringBuilder();
   private final List<byte[]> outcomes = new ArrayList<>();
@@ -125,6 +126,7 @@ class SessionOperationReaderTest {
       staleness.add(operation.staleNanosMax());
       RegionOperation remote = reader.read(new ByteReader(out.toByteArray()));
       assertEquals(operation.mode(), remote.mode());
+      ranges.add(operation.coversRange());
       needy.add(remote.mayNeedOtherKeys());
       assertEquals(operation.mayNeedOtherKeys(), remote.mayNeedOtherKeys());
       assertEquals(count(operation::routingKeys), count(remote::routingKeys));
@@ -319,6 +321,13 @@ class SessionOperationReaderTest {
   void theOtherNodeKnowsWhatMayNeedKeysThatItDoesNotName() {
     ask("GET a", "SORT l BY w_*", "MULTI", "SORT l BY w_*", "EXEC", "MULTI", "GET a", "EXEC", "WATCH a", "RANDOMKEY");
     assertEquals(List.of(false, true, true, false, false, false), needy);
+  }
+
+  @Test
+  void theRouterKnowsWhichCommandsCoverARange() {
+    ask("RAW.GET a", "RAW.SCAN a z", "RAW.CHECKSUM a z", "RAW.DELRANGE a z", "MULTI", "GET a", "RAW.SCAN a z", "EXEC",
+        "MULTI", "GET a", "EXEC");
+    assertEquals(List.of(false, true, true, true, true, false), ranges);
   }
 
   @Test
