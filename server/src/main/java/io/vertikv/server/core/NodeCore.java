@@ -89,7 +89,7 @@ public final class NodeCore {
   private PeerProbes openProbes() {
     Loop home = ports.links().home();
     PeerProbes opened = new PeerProbes(home, ports.links().transport(home), ports.version(),
-        new PeerProbes.Sources(ports.member()::otherStores,
+        new PeerProbes.Sources(ports.probe().performs(CoreProbe.Duty.PROBE_STORES) ? ports.member()::otherStores : List::of,
             ports.links().clock()::readings,
             ports.probe().reportedPace(() -> health().pace()),
             () -> routing == null ? 0 : routing.replicas().led()));
@@ -279,7 +279,7 @@ public final class NodeCore {
     @Override
     public void connected(long other) {
       clocks.connected();
-      probes.probe(other);
+      if (ports.probe().performs(CoreProbe.Duty.PROBE_STORES)) probes.probe(other);
       if (ports.probe().performs(CoreProbe.Duty.COUNT_GENERATIONS)) store.rollbackCheck().announce(other);
       groups.connected(other);
       connectFeatures(other);

@@ -94,6 +94,8 @@ final class SimProbe implements CoreProbe {
       // The wait after each start hides the faults that need a quick restart.
       case COUNT_GENERATIONS -> cluster.has(SimFeature.OLDER_COPIES)
           && (mutation == Mutation.NONE || mutation == Mutation.GENERATIONS_FORGOTTEN);
+      // With many starts and broken links, probes and relays would take a third of a run's events.
+      case PROBE_STORES -> !cluster.profile().looksAtRaftAlone();
       case MOVE_PLACEMENT_LEADER -> mutation != Mutation.PLACEMENT_LEADER_STAYS;
       // A copy must not expire keys itself.
       case HOUSEKEEPING -> !cluster.profile().isPlain();

@@ -188,6 +188,11 @@ public final class FaultProfile {
     region = isPlain() ? RegionConfig.defaults() : drawRegion(random.of("region"));
   }
 
+  /** The run looks for a fault of elections or leases, with clients that call the regions directly. */
+  public boolean looksAtRaftAlone() {
+    return (focus == Focus.ELECTIONS || focus == Focus.ISOLATED_LEADERS) && !front() && !has(PLACEMENT);
+  }
+
   private double between(String knob, double least, double most) { return random.of(knob).nextDouble(least, most); }
 
   private boolean oneIn(String knob, int runs) { return random.of(knob).nextInt(runs) == 0; }
