@@ -89,7 +89,8 @@ public final class NodeCore {
   private PeerProbes openProbes() {
     Loop home = ports.links().home();
     PeerProbes opened = new PeerProbes(home, ports.links().transport(home), ports.version(),
-        new PeerProbes.Sources(ports.probe().performs(CoreProbe.Duty.PROBE_STORES) ? ports.member()::otherStores : List::of,
+        new PeerProbes.Sources(
+            ports.probe().performs(CoreProbe.Duty.PROBE_STORES) ? ports.member()::otherStores : List::of,
             ports.links().clock()::readings,
             ports.probe().reportedPace(() -> health().pace()),
             () -> routing == null ? 0 : routing.replicas().led()));

@@ -425,6 +425,8 @@ public final class RaftGroup implements AckTarget {
     return peers.storeOf(node.leader());
   }
 
+  public long electionTimeoutNanos() { return host.raft().electionTimeoutNanos(); }
+
   public long term() { return node.term(); }
 
   public long commitIndex() { return node.commitIndex(); }

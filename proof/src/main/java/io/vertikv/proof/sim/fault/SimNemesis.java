@@ -26,6 +26,7 @@ import io.vertikv.txn.region.split.SplitListener;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -40,12 +41,15 @@ public final class SimNemesis {
   private static final long USUAL_DISK_MICROS = 300;
   private static final int CALLS_TO_CUT_MAX = 12;
   private static final int CHILDREN_MAX = 3;
+  /** At each look; a term then lasts about two round trips. */
+  private static final double TERM_ENDS = 0.25;
   private static final double LOOP_MOVE = 0.02;
 
   private final SimCluster cluster;
   private final RandomGenerator random;
   private final FaultProfile profile;
   private final double loopMove;
+  private long endedTerm;
   private boolean gone;
 
   public SimNemesis(SimCluster cluster, RandomGenerator random) {
@@ -74,7 +78,7 @@ public final class SimNemesis {
       if (!node.up() && !node.refuses() && !node.lost() && chance(profile.restart)) cluster.restart(node);
     boolean written = cluster.ledger().reference().appliedEntries() > 1;
     if (profile.has(SimFeature.RETENTION) && written) cluster.acts(SimFeature.RETENTION);
-    if (chance(profile.heal)) cluster.network().heal();
+    if (!profile.hasShortTerms() && chance(profile.heal)) cluster.network().heal();
     List<SimNode> up = cluster.nodes().stream().filter(SimNode::up).toList();
     if (up.isEmpty()) return;
     cluster.look();
@@ -87,7 +91,8 @@ public final class SimNemesis {
     troubleDisks(one);
     if (chance(profile.campaign)) campaign(one.store());
     if (leader != null) troubleGroup(leader, up);
-    if (chance(profile.partition)) partition(one);
+    if (profile.hasShortTerms()) endTerm(leaders);
+    else if (chance(profile.partition)) partition(one);
     if (chance(profile.pause))
       pause(one, random.nextLong(3 * profile.electionMillis * SimScheduler.MILLI));
     if (!chance(profile.crash)) return;
@@ -283,6 +288,19 @@ public final class SimNemesis {
         if (!oneWay || !deaf) cluster.network().cut(side.id(), other.id());
         if (!oneWay || deaf) cluster.network().cut(other.id(), side.id());
       }
+    }
+  }
+
+  /** Cuts off the newest leader, and lets the one before it back. */
+  private void endTerm(List<SimReplica> leaders) {
+    SimReplica newest = leaders.stream().max(Comparator.comparingLong(each -> each.group().term())).orElse(null);
+    if (newest == null || newest.group().term() <= endedTerm || !chance(TERM_ENDS)) return;
+    endedTerm = newest.group().term();
+    cluster.network().heal();
+    for (SimNode other : cluster.nodes()) {
+      if (other.id() == newest.store().id()) continue;
+      cluster.network().cut(newest.store().id(), other.id());
+      cluster.network().cut(other.id(), newest.store().id());
     }
   }
 

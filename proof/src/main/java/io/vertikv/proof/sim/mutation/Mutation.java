@@ -127,7 +127,7 @@ public enum Mutation {
     }
   },
   /** A leader commits entries of older terms by counting replicas (paper, figure 8). */
-  OLD_TERMS_COMMITTED_BY_COUNTING(Focus.ELECTIONS, PARTITIONS) {
+  OLD_TERMS_COMMITTED_BY_COUNTING(Focus.SHORT_TERMS) {
     @Override
     public Transport transport(Transport transport, long self, MutatedReplica.Finder cluster) {
       return new EagerCommits(transport, self, cluster);

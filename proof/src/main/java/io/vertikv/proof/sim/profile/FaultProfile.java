@@ -143,7 +143,8 @@ public final class FaultProfile {
     boolean cuts = focus == Focus.ISOLATED_LEADERS;
     boolean sleep = focus == Focus.SLEEP;
     boolean splits = focus == Focus.CRASHED_SPLITS;
-    electionMillis = 60 + (storm || cuts || focus == Focus.LONG_PAUSES ? 0 : random.of("election").nextInt(140));
+    electionMillis = 60
+        + (storm || cuts || hasShortTerms() || focus == Focus.LONG_PAUSES ? 0 : random.of("election").nextInt(140));
     crash = storm || splits ? 0.06 : sleep ? 0.002 : swarm.rate(CRASHES, 0.02);
     restart = storm ? 0.5 : sleep ? 0.002 : between("restart", 0.02, 0.12);
     powerCut = swarm.rate(POWER_CUTS, 1);
@@ -190,14 +191,18 @@ public final class FaultProfile {
 
   /** The run looks for a fault of elections or leases, with clients that call the regions directly. */
   public boolean looksAtRaftAlone() {
-    return (focus == Focus.ELECTIONS || focus == Focus.ISOLATED_LEADERS) && !front() && !has(PLACEMENT);
+    return (focus == Focus.ELECTIONS || focus == Focus.ISOLATED_LEADERS || hasShortTerms()) && !front()
+        && !has(PLACEMENT);
   }
+
+  public boolean hasShortTerms() { return focus == Focus.SHORT_TERMS; }
 
   private double between(String knob, double least, double most) { return random.of(knob).nextDouble(least, most); }
 
   private boolean oneIn(String knob, int runs) { return random.of(knob).nextInt(runs) == 0; }
 
   private long drawDelayMicros() {
+    if (hasShortTerms()) return USUAL_DELAY_MICROS_MAX;
     boolean fast = focus == Focus.ISOLATED_LEADERS || swarm.snapshotsSurvive() || oneIn("delay", 2);
     int usual = has(SLOW_NETWORK) ? 60_000 : has(STORMS) && !front() ? 40_000 : fast ? 500 : USUAL_DELAY_MICROS_MAX;
     if (has(PLACEMENT)) return Math.min(usual, DELAY_TO_ORACLE_MICROS_MAX);
@@ -362,8 +367,10 @@ public final class FaultProfile {
 
   public RaftConfig raft() {
     RandomGenerator draw = random.of("raft");
-    boolean oneByOne = focus == Focus.ELECTIONS;
-    return new RaftConfig(electionMillis, HEARTBEAT_MILLIS, DRIFT_PERMILLE, oneByOne ? 100 : 100 + draw.nextInt(2_000),
+    boolean oneByOne = focus == Focus.ELECTIONS || hasShortTerms();
+    int appendBytes = hasShortTerms() ? 1 : 100;
+    return new RaftConfig(electionMillis, HEARTBEAT_MILLIS, DRIFT_PERMILLE,
+        oneByOne ? appendBytes : 100 + draw.nextInt(2_000),
         oneByOne ? 1 : 1 + draw.nextInt(16), 500 + draw.nextInt(20_000), 200, 1 << 20, 100, 50);
   }
 

@@ -31,6 +31,9 @@ public enum Focus {
   PLAIN(Set.of(FRONT_END), Set.of()),
   /** Storms, and entries that travel one by one. */
   ELECTIONS(Set.of(STORMS), Set.of()),
+  /** Each leader is cut off soon after its election, so the logs end in uncommitted entries of many terms. */
+  SHORT_TERMS(Set.of(PARTITIONS), Set.of(CRASHES, PAUSES, MESSAGE_LOSS, SLOW_NETWORK, SYNC_FAILURES, WRITE_FAILURES,
+      FULL_LOGS)),
   /** Few requests are remembered. */
   FORGETTING(Set.of(CRASHES), Set.of(STORMS, SLOW_NETWORK)),
   /** Leaders are cut off, also while they hand over, and little else happens. */

@@ -302,7 +302,9 @@ public final class OperationRunner implements MergeIntake {
   /** Ends all waits if no batch has got its timestamp, or has been committed, for several times the wait for a leader. */
   void refuseStuck() {
     boolean lacksTimestamp = batches.lacksTimestamp();
-    if (batches.stuckNanos() < config.leaderWaitNanos() * (lacksTimestamp ? TIMESTAMP_WAITS : COMMIT_WAITS)) return;
+    // A short region.leader-wait must not turn an election of the placement group into unknown outcomes.
+    long waitNanos = Math.max(config.leaderWaitNanos(), 2 * group.electionTimeoutNanos());
+    if (batches.stuckNanos() < waitNanos * (lacksTimestamp ? TIMESTAMP_WAITS : COMMIT_WAITS)) return;
     String reason = lacksTimestamp ? "the leader gets no timestamps" : "the region's log is not written by a majority";
     RegionFailure unavailable = new RegionFailure.Unavailable(reason);
     batches.giveUpWaiting(new RegionFailure.Unknown(reason), unavailable);
