@@ -67,11 +67,13 @@ groups:
           summary: "{{ $labels.instance }} has not committed a test write for {{ $value | humanizeDuration }}."
           action: Open the console, which names the region. Check the disks and the network of its replicas and of the placement leader.
       - alert: VertikvDiskStalled
-        expr: vertikv_store_condition{condition="disk-stalled"} == 1
-        for: 1m
+        # The node exits after a minute, so this alert cannot wait that long.
+        expr: >-
+          max_over_time(vertikv_store_condition{condition="disk-stalled"}[5m]) == 1
+          and ignoring (condition) max_over_time(vertikv_store_stalled_seconds[5m]) >= 20
         labels: {severity: critical}
         annotations:
-          summary: "A write or sync of the Raft log on {{ $labels.instance }} does not return."
+          summary: "A write or sync of the Raft log on {{ $labels.instance }} has not returned for 20 s or more."
           action: Check the disk and the kernel's log. Do not restart another node meanwhile.
       - alert: VertikvLoopStalled
         expr: vertikv_store_condition{condition="loop-stalled"} == 1
@@ -95,11 +97,13 @@ groups:
           summary: "{{ $labels.instance }} is much slower than the other nodes, which take over its leaders."
           action: Check its disk, its CPU limit and other programs on its machine.
       - alert: VertikvClockOffset
-        expr: vertikv_store_condition{condition="clock-offset"} == 1
+        expr: >-
+          vertikv_store_condition{condition="clock-offset"} == 1
+          or increase(vertikv_store_conditions_total{condition="clock-offset"}[10m]) > 0
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "The clock of {{ $labels.instance }} differs from the cluster's time, and is not used."
+          summary: "The clock of {{ $labels.instance }} differs from the cluster's time, or did so in the last ten minutes."
           action: Repair the time synchronization of its machine. The console shows the difference.
       - alert: VertikvLinkDown
         expr: vertikv_store_condition{condition="link-down"} == 1

@@ -392,10 +392,13 @@ tests:
         eval_time: 3m
         exp_samples: [{labels: '{alertname="VertikvWritesDoNotCommit",vertikv_cluster="sick"}', value: 1}]
 
-  - interval: 1m
+  # The sick node exits after a minute. The other one has a stall of a few seconds.
+  - interval: 20s
     input_series:
-      - {series: 'vertikv_store_condition{vertikv_cluster="sick",condition="disk-stalled"}', values: 1+0x3}
-      - {series: 'vertikv_store_condition{vertikv_cluster="well",condition="disk-stalled"}', values: 1+0x0 0 0 0}
+      - {series: 'vertikv_store_condition{vertikv_cluster="sick",condition="disk-stalled"}', values: 0 1 1 1 stale}
+      - {series: 'vertikv_store_stalled_seconds{vertikv_cluster="sick"}', values: 0 10 30 50 stale}
+      - {series: 'vertikv_store_condition{vertikv_cluster="well",condition="disk-stalled"}', values: 0 1 0 0 0}
+      - {series: 'vertikv_store_stalled_seconds{vertikv_cluster="well"}', values: 0 5 0 0 0}
     promql_expr_test:
       - expr: *fired
         eval_time: 3m
@@ -432,6 +435,16 @@ tests:
     input_series:
       - {series: 'vertikv_store_condition{vertikv_cluster="sick",condition="clock-offset"}', values: 1+0x3}
       - {series: 'vertikv_store_condition{vertikv_cluster="well",condition="clock-offset"}', values: 1+0x0 0 0 0}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="VertikvClockOffset",vertikv_cluster="sick"}', value: 1}]
+
+  # A step that begins and ends between two scrapes.
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_store_conditions_total{vertikv_cluster="sick",condition="clock-offset"}', values: 0 1 1 1}
+      - {series: 'vertikv_store_conditions_total{vertikv_cluster="well",condition="clock-offset"}', values: 1 1 1 1}
     promql_expr_test:
       - expr: *fired
         eval_time: 3m

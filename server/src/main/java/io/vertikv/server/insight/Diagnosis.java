@@ -204,7 +204,8 @@ final class Diagnosis {
       add("write-stall", WARNING, "stores", its, disk + " does not keep up, so writes are held back.",
           "Write less, use a faster disk or add a node.");
     else if (node.number("slowScore") >= PlacementSetting.SLOW_STORE_SCORE.standard()
-        && !hasAny(node, StoreCondition.DISK_STALLED, StoreCondition.SLOW))
+        && !hasAny(node, StoreCondition.DISK_STALLED, StoreCondition.LOOP_STALLED, StoreCondition.NO_TIMESTAMPS,
+            StoreCondition.SLOW))
       add("disk-slow", WARNING, "stores", its, disk + " syncs slowly.",
           "Check the disk and what else uses it. Drain the store if clients are waiting.");
     if (node.number("engineErrors") > 0)

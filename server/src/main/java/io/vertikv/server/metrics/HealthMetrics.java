@@ -1,5 +1,6 @@
 package io.vertikv.server.metrics;
 
+import static io.vertikv.server.metrics.MetricFamily.counters;
 import static io.vertikv.server.metrics.MetricFamily.gauge;
 import static io.vertikv.server.metrics.MetricFamily.gauges;
 
@@ -16,7 +17,9 @@ final class HealthMetrics {
 
   static final List<MetricFamily<?>> ALL = List.of(
       gauges("vertikv_store_condition", "1 while this store has the condition.", "condition",
-          HealthMetrics::conditions),
+          now -> byCondition(each -> now.store().conditions().present().containsKey(each) ? 1 : 0)),
+      counters("vertikv_store_conditions_total", "How often the condition has begun.", "condition",
+          now -> byCondition(now.store().conditions()::timesBegun)),
       gauge("vertikv_store_stalled_seconds",
           "The longest time for which this store's log or one of its loops has made no progress.",
           now -> now.store().health().pace().stalledSeconds()),
@@ -33,10 +36,9 @@ final class HealthMetrics {
 
   private HealthMetrics() {}
 
-  private static Map<String, Double> conditions(ServerReadings now) {
+  private static Map<String, Double> byCondition(ToDoubleFunction<StoreCondition> figure) {
     Map<String, Double> all = new LinkedHashMap<>();
-    for (StoreCondition each : StoreCondition.values())
-      all.put(each.label(), now.store().conditions().contains(each) ? 1.0 : 0.0);
+    for (StoreCondition each : StoreCondition.values()) all.put(each.label(), figure.applyAsDouble(each));
     return all;
   }
 

@@ -2,7 +2,7 @@ package io.vertikv.server.metrics;
 
 import io.vertikv.store.engine.EngineStats;
 import io.vertikv.store.group.GroupSnapshots;
-import io.vertikv.store.health.StoreCondition;
+import io.vertikv.store.health.StoreConditions;
 import io.vertikv.store.loop.Durations;
 import io.vertikv.store.raftlog.writer.LogWriter;
 import io.vertikv.store.rpc.RpcCounters;
@@ -13,7 +13,6 @@ import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.merge.MergeCounters;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** What a store has to tell metrics at one moment; what lies on its loop, as of a second ago. */
 public record StoreReadings(OfLoop loop, RegionMeters region, EngineStats engine, LogWriter.Counters log,
@@ -21,7 +20,7 @@ public record StoreReadings(OfLoop loop, RegionMeters region, EngineStats engine
     long logLiveBytes, Durations syncs, long garbageForgotten, MergeCounters merges, RpcCounters wire,
     TransactionCounters transactions, long safePointLagMillis, HistoryDemands.Readings history,
     ClusterVersion version, long id, OfDisk disk,
-    Optional<PlacementReadings> placement, Set<StoreCondition> conditions, HealthReadings health) {
+    Optional<PlacementReadings> placement, StoreConditions conditions, HealthReadings health) {
 
   /**
    * The file system of the data folder.

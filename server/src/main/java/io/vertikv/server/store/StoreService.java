@@ -326,7 +326,7 @@ public final class StoreService implements Service {
         disk.writer().queueBytes(), disk.logBytes(), disk.syncs(), forgotten, host.mergeCounters(), wire.counters(),
         core.routing().counters(), host.safePoint().lagMillis(loop.wallMillis()), core.history().readings(),
         version, member.store(),
-        disk.readings(core.health().slowScore()), gauges.placement(), core.store().conditions().present().keySet(),
+        disk.readings(core.health().slowScore()), gauges.placement(), core.store().conditions(),
         gauges.health());
   }
 

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  */
 public final class ServiceProbes implements AutoCloseable {
   private static final int POLL_MILLIS = 100;
-  /** Longer than any command may wait within the server. */
+  /** Longer than the default limit of a gap. */
   private static final int ANSWER_MILLIS = 15_000;
 
   private final ServiceGaps gaps;

@@ -3,6 +3,7 @@ package io.vertikv.proof.chaos.sick;
 import io.vertikv.proof.chaos.PlacementView;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
+import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.WireReply;
@@ -28,7 +29,7 @@ final class ClusterReports implements AutoCloseable {
   private static final int ANSWER_MILLIS = 10_000;
 
   /** A Raft group as one of its replicas sees it. @param leaderStore 0: none is known */
-  record Group(long id, boolean placement, long leaderStore, long term, long appliedIndex) {}
+  record Group(long id, boolean placement, long leaderStore, long term) {}
 
   private final ChaosCluster cluster;
   private final List<AdminPort> admins;
@@ -47,6 +48,14 @@ final class ClusterReports implements AutoCloseable {
   /** The labels of the conditions whose metric is 1. */
   List<String> conditions(ChaosNode node) throws IOException, InterruptedException {
     return CONDITION.matcher(admin(node).page("/metrics")).results().map(found -> found.group(1)).toList();
+  }
+
+  /** How many conditions have begun at the node since its start. */
+  long conditionsBegun(ChaosNode node) throws IOException, InterruptedException {
+    List<String> counters = admin(node).page("/metrics").lines()
+        .filter(line -> line.startsWith("vertikv_store_conditions_total{")).toList();
+    if (counters.isEmpty()) throw new ChaosFailed(node.name() + " does not count its conditions");
+    return counters.stream().mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ')))).sum();
   }
 
   /** The checks of /readyz that fail; none if the node is ready. */
@@ -70,7 +79,7 @@ final class ClusterReports implements AutoCloseable {
     for (ChaosNode node : asked) {
       for (JsonObject row : rows(node, "/cluster", "groups")) {
         Group seen = new Group(row.getLong("group"), row.getString("name").equals("placement"),
-            row.getLong("leaderStore"), row.getLong("term"), row.getLong("appliedIndex"));
+            row.getLong("leaderStore"), row.getLong("term"));
         groups.merge(seen.id, seen, BinaryOperator.maxBy(informed));
       }
     }

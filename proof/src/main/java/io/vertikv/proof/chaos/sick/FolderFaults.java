@@ -10,10 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** The cases in which a node's data folder is older than it should be, or damaged. */
 final class FolderFaults {
@@ -31,14 +28,11 @@ final class FolderFaults {
     victim.copyData(copy);
     victim.resume();
     Thread.sleep(COPY_AGE);
-    Map<Long, Long> applied = run.reports.groups(run.others()).stream()
-        .collect(Collectors.toMap(ClusterReports.Group::id, ClusterReports.Group::appliedIndex));
     victim.kill();
     victim.restoreData(copy);
     Folders.delete(copy);
     victim.start();
-    run.outcomes.expect("the node has rebuilt its replicas, or has ended", SickRun.RECOVERY_MAX,
-        () -> !victim.isUp() || hasCaughtUp(run, applied));
+    run.outcomes.expect("the node has ended", SickRun.RECOVERY_MAX, () -> !victim.isUp());
     run.hold();
     if (victim.isUp()) return;
     int code = victim.awaitEnd();
@@ -46,12 +40,6 @@ final class FolderFaults {
     run.outcomes.require(code == ExitCode.NOT_STARTED && advises,
         "it ends with code 3 and says what to do; the code is " + code);
     run.expectReported(StoreCondition.DATA_ROLLED_BACK, run.others());
-  }
-
-  private static boolean hasCaughtUp(SickRun run, Map<Long, Long> applied) throws IOException, InterruptedException {
-    return run.reports.failedChecks(run.victim()).isEmpty() && run.reports.hasAllReplicas()
-        && run.reports.groups(List.of(run.victim())).stream()
-            .allMatch(group -> group.appliedIndex() >= applied.getOrDefault(group.id(), 0L));
   }
 
   static void damagedTable(SickRun run) throws IOException, InterruptedException {
@@ -70,7 +58,7 @@ final class FolderFaults {
         () -> Files.readString(victim.output()).contains("damaged table " + table.getFileName() + " is discarded"));
     run.outcomes.awaitExpected();
     run.outcomes.expect("all regions have their replicas again", SickRun.RECOVERY_MAX,
-        () -> hasCaughtUp(run, Map.of()));
+        () -> run.reports.failedChecks(victim).isEmpty() && run.reports.hasAllReplicas());
     run.hold();
     run.outcomes.require(data.wrong(victim.redisPort()) == 0, "all values in the table are right");
   }

@@ -5,9 +5,11 @@ import io.vertikv.proof.chaos.cluster.ChaosNode;
 import java.io.IOException;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** All nodes get more writes than they can handle. None is sick, so none may report a condition or end. */
@@ -20,42 +22,54 @@ final class Overload {
 
   static void run(SickRun run) throws IOException, InterruptedException {
     List<ChaosNode> nodes = run.cluster.nodes();
-    long termsBefore = terms(run);
+    long termsBefore = terms(run, false);
+    long placementTermBefore = terms(run, true);
+    List<Long> begunBefore = new ArrayList<>();
+    for (ChaosNode node : nodes) begunBefore.add(run.reports.conditionsBegun(node));
     run.allMustServe(CONNECTIONS_PER_NODE + " connections to each node send pipelines of " + PIPELINE + " writes");
     try (Writers writers = new Writers()) {
       for (int i = 0; i < CONNECTIONS_PER_NODE * nodes.size(); i++) {
         String prefix = "overload:" + i + ":";
         writers.add(nodes.get(i % nodes.size()), IntStream.range(0, PIPELINE).mapToObj(key -> prefix + key).toList());
       }
-      Map<String, Integer> seen = watch(run);
-      // Leaders move for sickness only off a store that has a condition.
+      Map<String, Integer> seen = watch(run, writers);
+      // Regions' leaders move for sickness only off a store that has a condition.
       run.outcomes.require(seen.isEmpty(),
-          "no node has a condition or is unready" + (seen.isEmpty() ? "" : ": " + seen));
-      run.outcomes.require(writers.acknowledged() > 0, writers.acknowledged() + " of these writes were acknowledged");
+          "no node is unready or silent, and writes go on in each minute" + (seen.isEmpty() ? "" : ": " + seen));
+      run.outcomes.note(writers.acknowledged() + " of these writes were acknowledged");
     }
-    run.outcomes.note((terms(run) - termsBefore) + " elections, including transfers that balance the load");
+    for (ChaosNode node : nodes) {
+      long begun = run.reports.conditionsBegun(node) - begunBefore.get(node.index());
+      run.outcomes.require(begun == 0, node.name() + " has had " + begun + " conditions");
+    }
+    long elections = terms(run, true) - placementTermBefore;
+    run.outcomes.require(elections == 0, "the placement group has had " + elections + " elections");
+    run.outcomes.note((terms(run, false) - termsBefore) + " elections of regions, including transfers that balance the load");
   }
 
   /** Each alarm, and at how many polls it was seen. */
-  private static Map<String, Integer> watch(SickRun run) throws IOException, InterruptedException {
+  private static Map<String, Integer> watch(SickRun run, Writers writers) throws IOException, InterruptedException {
     Map<String, Integer> seen = new TreeMap<>();
     long beganNanos = System.nanoTime();
-    while (System.nanoTime() - beganNanos < run.limits.overload().toNanos()) {
+    long writtenNanos = beganNanos;
+    for (long written = 0; System.nanoTime() - beganNanos < run.limits.overload().toNanos(); Thread.sleep(POLL)) {
       for (ChaosNode node : run.cluster.nodes()) {
         if (node.hasEndedByItself()) throw new ChaosFailed(node.name() + " has ended, see " + node.output());
         try {
-          for (String label : run.reports.conditions(node)) seen.merge(node.name() + " " + label, 1, Integer::sum);
           if (!run.reports.failedChecks(node).isEmpty()) seen.merge(node.name() + " unready", 1, Integer::sum);
         } catch (HttpTimeoutException late) {
-          run.outcomes.note("the admin port of " + node.name() + " did not answer in time");
+          seen.merge(node.name() + " silent", 1, Integer::sum);
         }
       }
-      Thread.sleep(POLL);
+      if (writers.acknowledged() > written) writtenNanos = System.nanoTime();
+      written = writers.acknowledged();
+      if (System.nanoTime() - writtenNanos > TimeUnit.MINUTES.toNanos(1)) seen.merge("no writes", 1, Integer::sum);
     }
     return seen;
   }
 
-  private static long terms(SickRun run) throws IOException, InterruptedException {
-    return run.reports.groups(run.cluster.nodes()).stream().mapToLong(ClusterReports.Group::term).sum();
+  private static long terms(SickRun run, boolean ofPlacement) throws IOException, InterruptedException {
+    return run.reports.groups(run.cluster.nodes()).stream().filter(group -> group.placement() == ofPlacement)
+        .mapToLong(ClusterReports.Group::term).sum();
   }
 }

@@ -54,6 +54,7 @@ final class ReadLatency {
       for (int i = 0; i < WRITERS; i++)
         writers.add(region.leader, List.of(EvenSplit.keyIn("latency:" + i + ":", place, regions)));
       run.prepare("the writers write", () -> writers.acknowledged() >= WRITERS);
+      long before = writers.acknowledged();
       double[] waits = new double[READS];
       SplittableRandom random = new SplittableRandom(1);
       for (int i = 0; i < READS; i++) {
@@ -64,11 +65,12 @@ final class ReadLatency {
         waits[i] = (System.nanoTime() - sentNanos) / 1e6 / (2 * ONE_WAY_MILLIS);
         if (!reply.equals(new WireReply.Text("v"))) throw new ChaosFailed("GET " + region.key + ": " + reply);
       }
+      long writes = writers.acknowledged() - before;
       Arrays.sort(waits);
       double mean = Arrays.stream(waits).sum() / READS;
-      run.outcomes.require(mean <= ROUND_TRIPS_MAX, String.format(Locale.ROOT,
+      run.outcomes.require(mean <= ROUND_TRIPS_MAX && writes >= READS / 2, String.format(Locale.ROOT,
           "a GET at %s waits %.2f round trips on average (median %.2f, longest %.2f), beside %,d writes",
-          region.leader.name(), mean, waits[READS / 2], waits[READS - 1], writers.acknowledged()));
+          region.leader.name(), mean, waits[READS / 2], waits[READS - 1], writes));
     }
   }
 }

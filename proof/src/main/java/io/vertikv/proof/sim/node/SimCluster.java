@@ -26,6 +26,7 @@ import io.vertikv.store.rpc.StoreAddress;
 import io.vertikv.txn.change.ChangeFormat;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,7 +78,7 @@ public final class SimCluster implements MutatedReplica.Finder {
   private long gateway;
   private final Optional<PlacementRule> rule;
   private boolean calm;
-  private int quarantines;
+  private final Map<Long, Integer> quarantines = new HashMap<>();
 
   public SimCluster(SimRandom random, SimScheduler time, SimTrace trace, Mutation mutation, FaultProfile profile) {
     this.random = random;
@@ -180,11 +181,11 @@ public final class SimCluster implements MutatedReplica.Finder {
   }
 
   /** Where no other store may have its replica, a quarantined voter leaves before its successor joins. */
-  public int quarantines() {
-    return quarantines;
+  public int quarantines(long region) {
+    return quarantines.getOrDefault(region, 0);
   }
 
-  void quarantined() { quarantines++; }
+  void quarantined(long region) { quarantines.merge(region, 1, Integer::sum); }
 
   public Votes votes() { return votes; }
 

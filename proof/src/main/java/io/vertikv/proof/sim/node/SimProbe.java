@@ -163,7 +163,7 @@ final class SimProbe implements CoreProbe {
       SimViolation.check(store.engine().changedRow().wasIn(replica.region().range()),
           "store %s quarantines its sound replica of region %s", store.id(), region);
       store.trace("quarantines its replica of", region, 0);
-      cluster.quarantined();
+      cluster.quarantined(region);
       quarantine.broke(region, evidence);
     };
   }
