@@ -193,7 +193,8 @@ public final class StoreHealth {
       evacuate(Set.of(), leaves ? progressing(answer -> answer.status().isHealthy()) : Set.of());
       return;
     }
-    Predicate<PeerProbes.Answer> recent = answer -> answer.sentNanos() - stalledAtNanos.getAsLong() >= 0;
+    Predicate<PeerProbes.Answer> recent = answer -> answer.sentNanos() - stalledAtNanos.getAsLong() >= 0
+        && hasQuickerDisk(answer.status().pace());
     // A slow store is better than a stalled one, and counts as slow for minutes after it has recovered.
     Set<Long> progressing = progressing(recent);
     // A store that lacks only timestamps can still serve reads, which a successor that also lacks them could not.
@@ -202,6 +203,12 @@ public final class StoreHealth {
         : progressing(recent.and(answer -> answer.status().pace().timestampWaitSeconds() == 0));
     evacuates = 2 * better.size() > probes.stores();
     evacuate(better, progressing);
+  }
+
+  /** If all disks take seconds for a sync, another store may have just finished one. */
+  private boolean hasQuickerDisk(ProbedStatus.Pace other) {
+    return disk.seconds() < STALL_SECONDS
+        || (long) SlowScore.RATIO * other.syncMillis() <= (long) disk.seconds() * MILLIS_PER_SECOND;
   }
 
   /** Both are the stores that may take over; none: those leaders stay. */

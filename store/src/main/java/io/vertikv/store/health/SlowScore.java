@@ -12,9 +12,10 @@ import java.util.function.ToIntFunction;
  */
 public final class SlowScore {
   public static final int MAX = 100;
+  /** Much slower means so many times slower. */
+  public static final int RATIO = 4;
   private static final double MIN = 1;
   private static final double RECOVERY_PER_SECOND = MAX / 300.0;
-  private static final int RATIO = 4;
   private static final int SYNC_MILLIS_MIN = 100;
   private static final int STARVED_MILLIS_MIN = 10;
   /** For a store that has no other to compare itself with. */

@@ -79,6 +79,7 @@ public final class LogWriter implements LogSink {
   private boolean written;
   /** When the oldest byte that is not synced was written. */
   private long unsyncedSince;
+  private long batchBeganNanos;
   private long reserveFailedNanos;
   /** Closed while the disk was full: what follows a batch that was dropped cannot be written either. */
   private boolean dropping;
@@ -290,7 +291,8 @@ public final class LogWriter implements LogSink {
   }
 
   private long writeBatch() {
-    if (!log.unsynced()) unsyncedSince = nanoTime.getAsLong();
+    batchBeganNanos = nanoTime.getAsLong();
+    if (!log.unsynced()) unsyncedSince = batchBeganNanos;
     if (log.write(operations) == WriteOutcome.NO_SPACE) {
       diskFull = true;
       lacksSpace();
@@ -360,7 +362,7 @@ public final class LogWriter implements LogSink {
     log.sync();
     long until = nanoTime.getAsLong();
     syncNanos.accept(until - from);
-    syncNanosSum.addAndGet(until - (config.mode() instanceof SyncMode.Always ? unsyncedSince : from));
+    syncNanosSum.addAndGet(until - (written && config.mode() instanceof SyncMode.Always ? batchBeganNanos : from));
     Counters now = counters;
     counters = new Counters(now.bytes, now.operations, now.batches, now.syncs + 1);
   }
