@@ -36,7 +36,7 @@ class OlderCopyTest {
   @Timeout(600)
   void aNodeExitsUntilItIsResetOrTheWholeClusterGoesBack() throws Exception {
     try (ChaosCluster cluster = ChaosCluster.of(3, Main.class, folder,
-        List.of("--sync", "always", "--log-segment-size", "4MiB", "--disk-free-min", "16MiB"))) {
+        List.of("--sync", "always", "--log-segment-size", "4MiB"))) {
       for (ChaosNode node : cluster.nodes()) node.configure("--store-name", "node-" + node.index());
       cluster.start();
       awaitReply(cluster.node(0), OK, "SET", "key", "before");
