@@ -16,6 +16,7 @@ public enum CloseReason {
   UNREAD_REPLY(Level.WARN, "it reads nothing, and limits.total-output-buffer or memory.sockets is full"), //
   UNREAD_STREAM(Level.WARN, "it has stopped reading a streamed reply"), //
   BROKEN_STREAM(Level.WARN, "the rest of a streamed reply cannot be read"), //
+  REFUSED_BEGIN(Level.WARN, "its BEGIN SNAPSHOT got no timestamp in time"), //
   SLOW_SUBSCRIBER(Level.WARN, "its unread messages exceed limits.subscriber-output-buffer or the soft limit"), //
   SUBSCRIBER_MEMORY(Level.WARN, "it is the furthest behind, and limits.total-subscriber-output-buffer is full"), //
   BUS_TIMEOUT(Level.INFO, "its conversation on the event bus has timed out"), //

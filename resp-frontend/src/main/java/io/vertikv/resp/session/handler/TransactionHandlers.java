@@ -9,6 +9,7 @@ import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Savepoints;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.client.WatchedKey;
 import io.vertikv.resp.session.client.Watches;
 import io.vertikv.resp.session.operation.ExecOperation;
@@ -95,7 +96,11 @@ public final class TransactionHandlers {
     if (!session.frontEnd().supports(Feature.RANGE_TRANSACTIONS)) throw Errors.UNKNOWN_TO_SOME;
     return beginAtSnapshot(session, (begun, told, failed) -> {
       begun.lockOnly(session.login()::mayLock);
-      begun.isolateOnSnapshot(scope, told, failed);
+      begun.isolateOnSnapshot(scope, told, failure -> {
+        // Writes that were pipelined behind it would run one by one, outside of a transaction.
+        session.closeAfterReplies(CloseReason.REFUSED_BEGIN);
+        failed.accept(failure);
+      });
     });
   }
 
