@@ -26,11 +26,14 @@ import org.slf4j.LoggerFactory;
  * A connection that another store's loop made with us. It belongs to whichever of our loops accepted it; what arrives is
  * sorted by the loops that own it, and each of them gets all of one read in one task. So messages for one group keep their
  * order. What other loops have been handed and not taken is bounded: above the limit nothing more is read, while heartbeats
- * still go out, so that a busy store is not taken for a dead one.
+ * still go out, so that a busy store is not taken for a dead one. If a loop takes no request at all, the connection ends,
+ * and so does each one that brings it another request before it runs again.
  */
 final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
   private static final Logger LOG = LoggerFactory.getLogger(IncomingLink.class);
   private static final int HELD_MILLIS = 5;
+  /** A loop may take nothing for so many times the silence of a link. */
+  private static final int SILENCES_OF_LOOP = 2;
 
   private final LoopTransport transport;
   private final LinkConnection connection;
@@ -40,6 +43,7 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
   private final FrameWriter writer;
   private final ReceivedBatch[] deliveries;
   private final AtomicLong handedBytes = new AtomicLong();
+  private final HandedRequests handedRequests;
   private volatile boolean paused;
   private SilenceTimer silence;
   private Hello hello;
@@ -64,7 +68,10 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
     this.writer = new FrameWriter(connection, config.limits().frameBytesTarget());
     this.silence = silenceOf(config.intervals().handshakeMillis());
     this.deliveries = new ReceivedBatch[transport.exchange().loops()];
+    this.handedRequests = new HandedRequests(deliveries.length, config.intervals().beats(blockedMillisMax()));
   }
+
+  private int blockedMillisMax() { return SILENCES_OF_LOOP * config.intervals().silenceMillis(); }
 
   private SilenceTimer silenceOf(int millis) {
     return new SilenceTimer(config.intervals().beats(millis));
@@ -215,7 +222,15 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
   private void hand(LoopTransport owner, ReceivedBatch delivery) {
     long store = from.store();
     long handed = handedBytes.addAndGet(delivery.bytes);
+    // Requests may also wait in the socket, behind what fills the limit.
+    boolean awaited = !delivery.questions.isEmpty() || handed > config.limits().handedBytesMax();
+    if (awaited && owner.isBlocked()) {
+      end();
+      return;
+    }
+    if (awaited) handedRequests.handed(owner.index());
     owner.loop().execute(() -> {
+      if (awaited) handedRequests.taken(owner.index());
       owner.deliver(store, delivery);
       taken(delivery.bytes);
     });
@@ -320,7 +335,15 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
       if (!wroteSinceBeat) writer.heartbeat();
       flush();
       wroteSinceBeat = false;
+      handedRequests.beat().ifPresent(this::endForBlockedLoop);
     }
+  }
+
+  private void endForBlockedLoop(int loop) {
+    LOG.warn("closed the connection of store {} from {}: event loop {} has taken none of its requests for {} ms",
+        from.store(), connection.remote(), loop, blockedMillisMax());
+    transport.exchange().loop(loop).markBlocked();
+    end();
   }
 
   /** Whoever does not speak the language gets no answer. */

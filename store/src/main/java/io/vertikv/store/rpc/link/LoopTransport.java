@@ -41,6 +41,7 @@ public final class LoopTransport implements Transport {
   private Loop.Cancellable beat;
   private final RefusalLog refusals = new RefusalLog(LOG::warn);
   private final Runnable flushTask = this::flushAtEndOfTurn;
+  private volatile boolean blocked;
   private boolean stopped;
   /** Something was queued since the flush task last ran. */
   private boolean queued;
@@ -67,6 +68,15 @@ public final class LoopTransport implements Transport {
   Exchange exchange() { return exchange; }
 
   int index() { return index; }
+
+  /** Any thread. It lasts until the loop has run the tasks that it has. */
+  void markBlocked() {
+    blocked = true;
+    loop.execute(() -> blocked = false);
+  }
+
+  /** Any thread. */
+  boolean isBlocked() { return blocked; }
 
   public Loop loop() { return loop; }
 

@@ -351,6 +351,46 @@ class LinkTest {
   }
 
   @Test
+  void aRequestForABlockedLoopIsLostSoonAndTheNextOneAtOnce() {
+    one.connectTo(two);
+    time.block(two.transports.get(1).loop(), 8000);
+    assertEquals(List.of("LOST"), endsWithin("a", 1200));
+    time.run(4000);
+    assertEquals(List.of("b"), endsWithin("b", 10));
+    assertEquals(List.of("LOST"), endsWithin("a", 10));
+    time.run(6000);
+    assertEquals(List.of("a"), endsWithin("a", 10));
+  }
+
+  private List<String> endsWithin(String question, long millis) {
+    Outcome sent = ask(question, 60_000);
+    transport().flush();
+    time.run(millis);
+    return sent.ends;
+  }
+
+  @Test
+  void aRequestIsLostSoonIfItWaitsBehindMessagesForABlockedLoop() {
+    one.connectTo(two);
+    time.block(two.transports.get(1).loop(), 1500);
+    for (int i = 0; i < 2; i++) {
+      transport().send(2, append(1, 3000));
+      transport().flush();
+      time.run(1);
+    }
+    assertEquals(List.of("LOST"), endsWithin("b", 1200));
+  }
+
+  @Test
+  void aLoopThatIsSlowAgainAndAgainKeepsItsLink() {
+    one.connectTo(two);
+    for (int i = 0; i < 5; i++) {
+      time.block(two.transports.get(1).loop(), 900);
+      assertEquals(List.of("a"), endsWithin("a", 905));
+    }
+  }
+
+  @Test
   void answersWaitForRoomInOrder() {
     one.connectTo(two);
     MemoryNet.End answering = net.last().other();

@@ -1,7 +1,9 @@
 package io.vertikv.store.rpc.link;
 
 import io.vertikv.store.loop.Loop;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.PriorityQueue;
 
 /** A clock that moves when told to, and loops on it: all tasks of one run in one thread, in the order of their times. */
@@ -15,6 +17,18 @@ final class VirtualTime {
   private long start = nanos;
   private long numbers;
   private Loop current;
+  private Loop blocked;
+  private final List<Runnable> waiting = new ArrayList<>();
+
+  /** That loop runs nothing for so long, while the others go on. */
+  void block(Loop loop, long millis) {
+    blocked = loop;
+    at(millis * 1_000_000, () -> {
+      blocked = null;
+      waiting.forEach(loop::execute);
+      waiting.clear();
+    });
+  }
 
   /** Runs everything that is due within the next milliseconds. */
   void run(long millis) {
@@ -51,6 +65,10 @@ final class VirtualTime {
       }
 
       private void on(Runnable task) {
+        if (this == blocked) {
+          waiting.add(task);
+          return;
+        }
         current = this;
         task.run();
         current = null;
