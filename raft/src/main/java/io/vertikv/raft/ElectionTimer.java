@@ -37,6 +37,11 @@ final class ElectionTimer {
     deadline = elapsed + leastNanos + turn;
   }
 
+  /** Beyond the longest timeout that another replica may have drawn. */
+  void letOthersGoFirst() {
+    deadline += 2 * minNanos;
+  }
+
   void expire() { elapsed = deadline; }
 
   boolean isExpired() { return elapsed >= deadline; }

@@ -231,6 +231,7 @@ final class Leader implements Role {
   void resign() {
     wake();
     stepDown();
+    replica.timer.letOthersGoFirst();
   }
 
   private void stepDown() { transitions.becomeFollower(replica.ballot.term(), 0); }
