@@ -21,6 +21,8 @@ final class LeaderTracker {
   /** Who leads by the word of one who does not; 0: nobody has said. */
   private long hinted;
   private long refusedBy;
+  /** The leader that the route names, once it has refused. It may be sick, and then each guess at it costs seconds. */
+  private long former;
   private int hops;
   private int tried;
   /** Refusals in a row by those who were only guessed to lead. */
@@ -59,6 +61,7 @@ final class LeaderTracker {
   boolean despairs(RegionRoute route) {
     if (vain < Math.max(1, route.stores().size())) return false;
     vain = 0;
+    former = 0;
     return true;
   }
 
@@ -102,9 +105,12 @@ final class LeaderTracker {
   }
 
   private long guess(RegionRoute route) {
+    if (route.leaderStore() == refusedBy) former = refusedBy;
     if (hinted != 0) return hinted;
-    if (route.leaderStore() != 0 && route.leaderStore() != refusedBy) return route.leaderStore();
+    if (route.leaderStore() != 0 && route.leaderStore() != former) return route.leaderStore();
     List<Long> stores = route.stores();
-    return stores.isEmpty() ? 0 : stores.get(Math.floorMod(tried++, stores.size()));
+    if (stores.isEmpty()) return 0;
+    long next = stores.get(Math.floorMod(tried++, stores.size()));
+    return next == former ? stores.get(Math.floorMod(tried++, stores.size())) : next;
   }
 }

@@ -738,9 +738,14 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
     activate();
     merging.advance();
     // Nobody leads, or the leader does not know yet what it may answer: nothing has been done for those who wait.
-    if (!serving && runner.waitedNanos() >= config.leaderWaitNanos()) {
+    if (!serving && runner.waitedNanos() >= leaderWaitNanos()) {
       runner.refuseAll(new RegionFailure.Unavailable("no leader serves the region"));
     }
+  }
+
+  /** After an election's time, the others may have a leader that this replica does not hear. The router then needs time to find it. */
+  private long leaderWaitNanos() {
+    return leading ? config.leaderWaitNanos() : Math.min(config.leaderWaitNanos(), 2 * group.electionTimeoutNanos());
   }
 
   /** About once a second: where nobody writes any more, requests that nobody asks for any more are forgotten too. */

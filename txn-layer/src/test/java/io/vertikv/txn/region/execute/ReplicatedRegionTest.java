@@ -238,7 +238,7 @@ class ReplicatedRegionTest {
     replicas.loop.until(() -> left.group.leader() == 0);
     TestOperation write = put("a", "x");
     left.submit(write);
-    replicas.loop.elapse(4_500);
+    replicas.loop.elapse(1_500);
     assertFalse(write.isDone());
     replicas.loop.elapse(1_000);
     assertInstanceOf(RegionFailure.Unavailable.class, write.failure);
