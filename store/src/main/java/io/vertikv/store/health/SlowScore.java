@@ -7,13 +7,15 @@ import java.util.function.ToIntFunction;
 
 /**
  * How slow a store is beside the others, from 1 to 100, like TiKV's slow score. It doubles in each second in which the store is much slower than
- * most others, so a hiccup means nothing, and falls from 100 to 1 in five minutes. Stores that are all slow are overloaded, and keep a score of 1.
- * Written by one thread.
+ * most others, and halves in each other second, so hiccups do not add up. Once the store counts as slow, it falls from 100 to 1 in five minutes
+ * instead. Stores that are all slow are overloaded, and keep a low score. Written by one thread.
  */
 public final class SlowScore {
   public static final int MAX = 100;
-  /** Much slower means so many times slower. */
+  /** A disk is much slower if it is so many times slower. */
   public static final int RATIO = 4;
+  /** Waits for a processor differ more: among overloaded stores, by several times for many seconds. */
+  private static final int LAG_RATIO = 10;
   private static final double MIN = 1;
   private static final double RECOVERY_PER_SECOND = MAX / 300.0;
   private static final int SYNC_MILLIS_MIN = 100;
@@ -31,7 +33,8 @@ public final class SlowScore {
    */
   public void everySecond(ProbedStatus.Pace own, int starvedMillis, Collection<ProbedStatus.Pace> others) {
     Optional<String> slow = slowness(own, starvedMillis, others);
-    score = slow.isPresent() ? Math.min(MAX, 2 * score) : Math.max(MIN, score - RECOVERY_PER_SECOND);
+    double lower = own.slow() ? score - RECOVERY_PER_SECOND : score / 2;
+    score = Math.clamp(slow.isPresent() ? 2 * score : lower, MIN, MAX);
     cause = slow.orElse(cause);
   }
 
@@ -41,17 +44,23 @@ public final class SlowScore {
     int syncMillis = own.syncMillis();
     boolean slowDisk = others.isEmpty()
         ? syncMillis >= SYNC_MILLIS_ALONE
-        : syncMillis >= SYNC_MILLIS_MIN && mostAreQuicker(syncMillis, writing, ProbedStatus.Pace::syncMillis);
+        : syncMillis >= SYNC_MILLIS_MIN && mostAreQuicker(syncMillis, RATIO, writing, SlowScore::syncAndLagMillis);
     if (slowDisk) return Optional.of("syncs of its log took " + syncMillis + " ms");
-    if (starvedMillis >= STARVED_MILLIS_MIN && mostAreQuicker(starvedMillis, others, ProbedStatus.Pace::lagMillis))
+    if (starvedMillis >= STARVED_MILLIS_MIN
+        && mostAreQuicker(starvedMillis, LAG_RATIO, others, ProbedStatus.Pace::lagMillis))
       return Optional.of("its event loops waited " + starvedMillis + " ms for a processor");
     return Optional.empty();
   }
 
+  /** Where all stores wait for processors, the syncs of one may wait several times, and those of another not at all. */
+  private static int syncAndLagMillis(ProbedStatus.Pace pace) {
+    return Math.clamp((long) pace.syncMillis() + pace.lagMillis(), 0, Integer.MAX_VALUE);
+  }
+
   /** Whether the much quicker ones are a majority, counting this store. */
-  private static boolean mostAreQuicker(int millis, Collection<ProbedStatus.Pace> others,
+  private static boolean mostAreQuicker(int millis, int ratio, Collection<ProbedStatus.Pace> others,
       ToIntFunction<ProbedStatus.Pace> figure) {
-    long quicker = others.stream().filter(other -> (long) RATIO * figure.applyAsInt(other) <= millis).count();
+    long quicker = others.stream().filter(other -> (long) ratio * figure.applyAsInt(other) <= millis).count();
     return 2 * quicker > others.size() + 1;
   }
 

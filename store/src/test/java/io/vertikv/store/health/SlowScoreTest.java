@@ -32,9 +32,10 @@ class SlowScoreTest {
     pass(score, 1, SLOW_DISK, 0, QUICK, QUICK);
     assertEquals(100, score.score());
     assertEquals("syncs of its log took 300 ms", score.cause());
-    pass(score, 240, QUICK, 0, QUICK, QUICK);
+    Pace recovering = new Pace(0, 0, 2, 1, true);
+    pass(score, 240, recovering, 0, QUICK, QUICK);
     assertTrue(score.score() > 10, "too early: " + score.score());
-    pass(score, 60, QUICK, 0, QUICK, QUICK);
+    pass(score, 60, recovering, 0, QUICK, QUICK);
     assertEquals(1, score.score());
   }
 
@@ -42,8 +43,9 @@ class SlowScoreTest {
   void hiccupsDoNotAddUp() {
     SlowScore score = new SlowScore();
     for (int i = 0; i < 100; i++) {
-      pass(score, 2, SLOW_DISK, 0, QUICK, QUICK);
-      pass(score, 10, QUICK, 0, QUICK, QUICK);
+      pass(score, 6, SLOW_DISK, 0, QUICK, QUICK);
+      assertEquals(64, score.score());
+      pass(score, 6, QUICK, 0, QUICK, QUICK);
     }
     assertEquals(1, score.score());
   }
@@ -52,6 +54,18 @@ class SlowScoreTest {
   void aStarvedStoreIsSlowButABusyOneIsNot() {
     assertEquals(100, afterAMinute(STARVED, 65, QUICK, QUICK));
     assertEquals(1, afterAMinute(STARVED, 0, QUICK, QUICK));
+  }
+
+  @Test
+  void syncsThatWaitForAProcessorAsAllStoresDoAreNoSlowDisk() {
+    assertEquals(1, afterAMinute(pace(100, 24), 24, pace(15, 26), pace(10, 28)));
+    assertEquals(100, afterAMinute(pace(300, 24), 24, pace(15, 26), pace(10, 28)));
+  }
+
+  @Test
+  void theStoreThatWaitsLongestForProcessorsInAnOverloadIsNotSlow() {
+    assertEquals(1, afterAMinute(pace(2, 93), 77, pace(2, 10), pace(2, 14)));
+    assertEquals(100, afterAMinute(pace(2, 685), 668, pace(2, 10), pace(2, 14)));
   }
 
   @Test
