@@ -84,11 +84,12 @@ public final class StoreLoop {
     host = store.host();
     dispatcher = index == 0 ? store.dispatcher() : new RequestDispatcher();
     Transport transport = ports.links().transport(loop);
-    raftTransport = ports.probe().raftTransport(store.rollbackCheck().guard(transport));
+    boolean awaitsGenerations = ports.probe().performs(CoreProbe.Duty.AWAIT_GENERATIONS);
+    raftTransport = ports.probe().raftTransport(awaitsGenerations ? store.rollbackCheck().guard(transport) : transport);
     wire = newWire();
     groups = new LoopGroups(dispatcher, this::unknownGroup);
     groups.onBreakdown(this::broke);
-    groups.admit(store.rollbackCheck()::admits);
+    if (awaitsGenerations) groups.admit(store.rollbackCheck()::admits);
     snapshots = ports.snapshots().open(loop, groups, this::region);
     clock = new GroupClock(loop, ports.config().tickMillis());
     notices = new RemovalNotices(loop, transport, groups, new Removal());

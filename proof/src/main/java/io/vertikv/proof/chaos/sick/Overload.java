@@ -44,7 +44,8 @@ final class Overload {
     }
     long elections = terms(run, true) - placementTermBefore;
     run.outcomes.require(elections == 0, "the placement group has had " + elections + " elections");
-    run.outcomes.note((terms(run, false) - termsBefore) + " elections of regions, including transfers that balance the load");
+    run.outcomes
+        .note((terms(run, false) - termsBefore) + " elections of regions, including transfers that balance the load");
   }
 
   /** Each alarm, and at how many polls it was seen. */

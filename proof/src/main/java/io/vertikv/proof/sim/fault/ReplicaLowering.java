@@ -66,7 +66,8 @@ public final class ReplicaLowering {
     if (guarded.isEmpty() || !isWithinDelay()) return;
     for (RegionLedger each : cluster.ledger().all()) {
       Membership members = cluster.ledger().reference().membership(each.region());
-      SimViolation.check(!guarded.contains(each.region()) || members.voters().size() + cluster.quarantines(each.region()) >= HIGH,
+      SimViolation.check(
+          !guarded.contains(each.region()) || members.voters().size() + cluster.quarantines(each.region()) >= HIGH,
           "region %s has only the voters %s, while the lower number of replicas can be undone", each.region(), members);
     }
   }

@@ -9,14 +9,15 @@ import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
  * One fault that leaves a node half alive, from its beginning until {@link #end}.
  *
- * @param kind one of {@link SimFeature#SICKNESSES}
+ * @param kind one of {@link SimFeature#LASTING_FAULTS}
  * @param other the far end of a cut link; for other kinds, {@code node}
- * @param delayNanos added to a log write, a turn of a loop, a round trip or an answer with timestamps at that node; 0 for a hang and a cut
+ * @param delayNanos added to a log write, a turn of a loop, a round trip or an answer with timestamps at that node; 0 for other kinds
  */
 public record Sickness(SimFeature kind, SimNode node, SimNode other, long delayNanos, Runnable cure) {
   /** A connection that is silent for so long is broken: a server's two seconds. */
@@ -69,6 +70,21 @@ public record Sickness(SimFeature kind, SimNode node, SimNode other, long delayN
         cluster.trace().note(node.id(), "has late timestamps", nanos / SimScheduler.MILLI, 0);
         machine.delayTimestamps(nanos);
         yield () -> machine.delayTimestamps(0);
+      }
+      case BLOCKED_LOOP -> {
+        node.store().blockLoop(random);
+        yield node.store()::unblockLoop;
+      }
+      case LOST_TIMESTAMPS -> {
+        cluster.trace().note(node.id(), "gets no timestamps", 0, 0);
+        machine.loseTimestamps(true);
+        yield () -> machine.loseTimestamps(false);
+      }
+      case WRONG_CLOCK -> {
+        long millis = TimeUnit.HOURS.toMillis(random.nextBoolean() ? 1 : -1);
+        cluster.trace().note(node.id(), "has a wrong clock", millis, 0);
+        node.clock().set(millis);
+        yield () -> node.clock().set(-millis);
       }
       case CUT_LINKS -> new CutLink(cluster, node, other, random)::repair;
       default -> throw new IllegalArgumentException(kind + " is no sickness");

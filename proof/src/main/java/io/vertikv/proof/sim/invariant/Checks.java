@@ -236,7 +236,7 @@ public final class Checks {
       for (SimReplica replica : cluster.replicas()) {
         RaftGroup group = replica.group();
         boolean well = group.wantsTicks() || group.isRetired() || replica.isEmpty() || isLed(cluster, replica);
-        if (well || replica.store().isPaused() || !votes(cluster, replica)) {
+        if (well || replica.store().isPaused() || replica.store().isPaused(replica) || !votes(cluster, replica)) {
           leaderless.remove(replica);
           continue;
         }

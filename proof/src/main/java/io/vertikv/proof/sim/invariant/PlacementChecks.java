@@ -79,7 +79,8 @@ public final class PlacementChecks {
         Membership now = cluster.ledger().reference().membership(each.region());
         Membership before = seen.put(each.region(), now);
         if (before == null || before.equals(now)) continue;
-        check(now.voters().size() + cluster.quarantines(each.region()) >= ReplicaCount.REPLICAS, "region %s has only the voters %s",
+        check(now.voters().size() + cluster.quarantines(each.region()) >= ReplicaCount.REPLICAS,
+            "region %s has only the voters %s",
             each.region(), now);
         PeerSet voters = now.voters();
         for (int i = 0; i < voters.size(); i++)

@@ -316,6 +316,8 @@ public enum Mutation {
   },
   /** No store tells another one which generation of its folder it has seen. */
   GENERATIONS_FORGOTTEN(SimFeature.OLDER_COPIES),
+  /** A store exchanges Raft messages from its start, before the others have confirmed the generation of its folder. */
+  VOTES_BEFORE_GENERATION_IS_CONFIRMED(SimFeature.OLDER_COPIES),
   /** A restart forgets the region's clock, and a new leader goes by its own. */
   REGION_CLOCK_FORGOTTEN(CRASHES, CLOCK_JUMPS) {
     @Override
@@ -646,6 +648,8 @@ public enum Mutation {
   },
   /** A node neither hears of stored directives nor reads them unasked. */
   STORED_CONFIG_NOT_SHARED(STORED_CONFIG),
+  /** The placement leader ignores its round trips to the regions' leaders. */
+  DISTANT_PLACEMENT_LEADER_STAYS(SimFeature.SERVICE_CHECK, SimFeature.LONG_DELAYS),
   /** No store relays requests. */
   NO_RELAY(SimFeature.SERVICE_CHECK, SimFeature.CUT_LINKS) {
     @Override
@@ -667,6 +671,12 @@ public enum Mutation {
   STALLED_STORE_KEEPS_LEADERS(SimFeature.SERVICE_CHECK, SimFeature.HANGING_DISKS),
   /** It tries to hand them over, and goes on leading if that fails. */
   STALLED_LEADER_NEVER_RESIGNS(SimFeature.SERVICE_CHECK, SimFeature.HANGING_DISKS),
+  /** A store whose disk hangs runs on beyond {@code disk.stall-max}. */
+  STALLED_DISK_NEVER_EXITS(SimFeature.SERVICE_CHECK, SimFeature.HANGING_DISKS),
+  /** A store with a blocked event loop keeps the leaders of its other loops. */
+  BLOCKED_STORE_KEEPS_LEADERS(SimFeature.BLOCKED_LOOP),
+  /** A store that alone gets no timestamps keeps its leaders. */
+  STORE_WITHOUT_TIMESTAMPS_KEEPS_LEADERS(SimFeature.LOST_TIMESTAMPS),
   /** The slow score stays at 1. */
   SLOWNESS_NOT_SCORED(SimFeature.SERVICE_CHECK, SimFeature.STARVED_NODES),
   /** A store is slow by its own figures, whatever those of the others are. */
@@ -699,6 +709,11 @@ public enum Mutation {
   BATCHES_WAIT_FOR_EVER(SimFeature.SILENT_ORACLE) {
     @Override
     public RegionConfig region(RegionConfig config) { return Sabotage.withoutDeadlines(config); }
+  },
+  /** A snapshot or a transaction over several regions that gets no timestamp has no deadline. */
+  COORDINATORS_WAIT_FOR_EVER(SimFeature.SILENT_ORACLE) {
+    @Override
+    public RouteConfig route(RouteConfig config) { return Sabotage.withoutDeadlines(config); }
   },
   /** A restart forgets up to where requests were forgotten. */
   FLOORS_FORGOTTEN(Focus.FORGETTING) {

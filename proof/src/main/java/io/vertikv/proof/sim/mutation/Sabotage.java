@@ -18,6 +18,7 @@ import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.route.RouteConfig;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -142,6 +143,10 @@ public final class Sabotage {
       @Override
       public void failed(RegionFailure failure) { read.failed(failure); }
     };
+  }
+
+  static RouteConfig withoutDeadlines(RouteConfig c) {
+    return new RouteConfig(c.requestIds(), TimeUnit.DAYS.toNanos(1), c.answerWaitNanos(), c.retryMillis(), c.limits());
   }
 
   static RegionConfig withoutDeadlines(RegionConfig c) {

@@ -24,7 +24,7 @@ public final class SimAilments {
   private long logDelayNanos;
   private long periodNanos;
   private long timestampDelayNanos;
-  private boolean dropsTimestamps;
+  private boolean losesTimestamps;
 
   SimAilments(SimScheduler time) { this.time = time; }
 
@@ -52,12 +52,12 @@ public final class SimAilments {
     timestampDelayNanos = nanos;
   }
 
-  /** While true, it answers no request for timestamps, and is otherwise healthy. */
-  public void dropTimestamps(boolean drops) {
-    dropsTimestamps = drops;
+  /** While true, its requests for timestamps get no answer from another store. It is otherwise healthy. */
+  public void loseTimestamps(boolean loses) {
+    losesTimestamps = loses;
   }
 
-  boolean dropsTimestamps() { return dropsTimestamps; }
+  boolean losesTimestamps() { return losesTimestamps; }
 
   long timestampDelayNanos() { return timestampDelayNanos; }
 

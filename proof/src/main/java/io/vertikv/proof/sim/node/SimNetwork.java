@@ -35,6 +35,7 @@ public final class SimNetwork {
   private long raftDroppedTo;
   private long handOversDroppedFrom;
   private boolean calm;
+  private boolean keepsOrder;
 
   /** Stores tell each other what they run, and may want no connection then. */
   public interface Greeting {
@@ -54,6 +55,11 @@ public final class SimNetwork {
   public void calm() {
     calm = true;
     heal();
+  }
+
+  /** From here on messages arrive in order, as on a sound connection. A leader refuses operations that overtake each other. */
+  public void keepOrder() {
+    keepsOrder = true;
   }
 
   boolean isCalm() { return calm; }
@@ -131,7 +137,7 @@ public final class SimNetwork {
     }
     long delay = delayNanos() + extraNanos[(int) from] + extraNanos[(int) to];
     int link = (int) link(from, to);
-    if (profile.orderly() || !doubles && losesConnections()) {
+    if (keepsOrder || profile.orderly() || !doubles && losesConnections()) {
       lastArrival[link] = Math.max(lastArrival[link] + 1, time.nowNanos() + delay);
       delay = lastArrival[link] - time.nowNanos();
     } else {

@@ -78,7 +78,9 @@ final class SimProbe implements CoreProbe {
   @Override
   public boolean performs(Duty duty) {
     return switch (duty) {
-      case EVACUATE -> mutation != Mutation.STALLED_STORE_KEEPS_LEADERS;
+      case EVACUATE -> mutation != Mutation.STALLED_STORE_KEEPS_LEADERS
+          && mutation != Mutation.BLOCKED_STORE_KEEPS_LEADERS
+          && mutation != Mutation.STORE_WITHOUT_TIMESTAMPS_KEEPS_LEADERS;
       case RESIGN -> mutation != Mutation.STALLED_LEADER_NEVER_RESIGNS;
       case SCORE_SLOWNESS -> mutation != Mutation.SLOWNESS_NOT_SCORED;
       case RECOVER_SPLITS -> !mutation.forgetsSplits();
@@ -93,10 +95,12 @@ final class SimProbe implements CoreProbe {
       case KEEP_HISTORY_IN_DOUBT -> mutation != Mutation.DEMANDS_LOST_IN_RESTART;
       // The wait after each start hides the faults that need a quick restart.
       case COUNT_GENERATIONS -> cluster.has(SimFeature.OLDER_COPIES)
-          && (mutation == Mutation.NONE || mutation == Mutation.GENERATIONS_FORGOTTEN);
+          && (mutation == Mutation.NONE || mutation.needs().contains(SimFeature.OLDER_COPIES));
+      case AWAIT_GENERATIONS -> mutation != Mutation.VOTES_BEFORE_GENERATION_IS_CONFIRMED;
       // With many starts and broken links, probes and relays would take a third of a run's events.
       case PROBE_STORES -> !cluster.profile().looksAtRaftAlone();
-      case MOVE_PLACEMENT_LEADER -> mutation != Mutation.PLACEMENT_LEADER_STAYS;
+      case MOVE_PLACEMENT_LEADER -> mutation != Mutation.PLACEMENT_LEADER_STAYS
+          && mutation != Mutation.DISTANT_PLACEMENT_LEADER_STAYS;
       // A copy must not expire keys itself.
       case HOUSEKEEPING -> !cluster.profile().isPlain();
     };
@@ -126,9 +130,8 @@ final class SimProbe implements CoreProbe {
 
   private RequestDispatcher.RequestHandler faulty(RequestDispatcher.RequestHandler oracle) {
     return (from, payload, answer) -> {
-      SimAilments machine = cluster.node(store.id()).ailments();
-      if (machine.dropsTimestamps()) return;
-      long delayNanos = machine.timestampDelayNanos();
+      if (cluster.node(from).ailments().losesTimestamps()) return;
+      long delayNanos = cluster.node(store.id()).ailments().timestampDelayNanos();
       oracle.asked(from, payload, delayNanos == 0
           ? answer
           : said -> cluster.time().handOverAfter(delayNanos, () -> store.loop().execute(() -> answer.accept(said))));

@@ -50,12 +50,13 @@ import java.util.stream.Collectors;
  * {@link SimRefusal} if the disk does not let it start.
  */
 public final class SimStore {
+  /** Its {@code disk.stall-max}, in rounds. */
+  public static final int DISK_STALL_SECONDS_MAX = 60;
 
   private static final int TICK_MILLIS = 5;
   private static final long CHECK_INTERVAL_MILLIS = 400;
   private static final long CHECK_BYTES_PER_SECOND = 32 << 10;
   private static final int SECOND_MILLIS = 1000;
-  private static final int DISK_STALL_SECONDS_MAX = 60;
 
   private final SimNode node;
   private final SimCluster cluster;
@@ -75,6 +76,8 @@ public final class SimStore {
   private final SimFront front;
   /** Null if the run has no placement. */
   private final SimPlacement placement;
+  /** Null: none is. */
+  private BlockedLoop blocked;
   private boolean dead;
   private long runsSinceNanos;
 
@@ -124,7 +127,7 @@ public final class SimStore {
         mutation.format(SimCluster.changeFormat(profile)),
         new ClusterCommand.PutStore(id(), new StoreAddresses(node.name(), "", ""),
             profile.placement().labels(id()), cluster.isGateway(id())),
-        node.name(), DISK_STALL_SECONDS_MAX,
+        node.name(), mutation == Mutation.STALLED_DISK_NEVER_EXITS ? 0 : DISK_STALL_SECONDS_MAX,
         profile.front()
             ? Optional.of(new CoreConfig.Front(resp, mutation.route(profile.route()), profile.cleaning(), 0))
             : Optional.empty(),
@@ -210,7 +213,25 @@ public final class SimStore {
 
   void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
     trace("gets a request of kind " + RequestKind.of(payload), fromStore, 0);
-    deliver(core.loops().loopOfRequest(payload), mailbox -> mailbox.asked(fromStore, payload, answer));
+    int index = core.loops().loopOfRequest(payload);
+    deliver(index, mailbox -> mailbox.asked(fromStore, payload, answer));
+    if (blocked != null) blocked.asked(loops.get(index), fromStore);
+  }
+
+  /** One loop runs nothing until {@link #unblockLoop}. */
+  public void blockLoop(RandomGenerator random) {
+    blocked = new BlockedLoop(cluster, this, loops.get(random.nextInt(loops.size())));
+  }
+
+  public void unblockLoop() {
+    blocked.end();
+    blocked = null;
+  }
+
+  /** A replica on a blocked loop cannot learn that it was replaced. */
+  public boolean leadsOnRunningLoop() {
+    return node.leadsPlacement() && !isPaused()
+        || replicas.all().stream().anyMatch(each -> each.group().leads() && !isPaused(each));
   }
 
   private void deliver(int index, Consumer<Mailbox> delivery) {
@@ -281,6 +302,8 @@ public final class SimStore {
   }
 
   public boolean isPaused() { return loop.isPaused(); }
+
+  public boolean isPaused(SimReplica replica) { return ((SimLoop) replica.loop()).isPaused(); }
 
   /** As the log keeper does, a step at a time. */
   public void flush() { engine.flush(); }

@@ -214,7 +214,9 @@ public final class FaultProfile {
    * so long for a lock that deadlocks can be found.
    */
   private RegionConfig drawRegion(RandomGenerator draw) {
-    boolean forgets = focus == Focus.FORGETTING || (front() || !swarm.focused()) && !oneIn("forgets requests", 3);
+    // A forgotten request is tried at each store several times, with rests that do not run faster here as the bound for service does.
+    boolean forgets = focus == Focus.FORGETTING
+        || (front() || !swarm.focused()) && !has(SimFeature.SERVICE_CHECK) && !oneIn("forgets requests", 3);
     int batchBytes = 100 + draw.nextInt(3_000);
     return new RegionConfig(draw.nextInt(30_000), batchBytes, ENTRY_BYTES_MAX, batchBytes + draw.nextInt(6_000),
         1 + draw.nextInt(8), 1 + draw.nextInt(3),

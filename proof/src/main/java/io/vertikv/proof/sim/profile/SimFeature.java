@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a run may have or lack: a part of the cluster, a workload or a kind of fault. Each has its own draw ({@link Swarm}).
@@ -24,12 +25,18 @@ public enum SimFeature {
   /** The replicas of each region are compared a few times a second. */
   CONSISTENCY_CHECKS(Kind.CLUSTER, 40, FRONT_END),
   RETENTION(Kind.CLUSTER, 50),
-  /** The run ends with one lasting fault, during which clients must be served: one of its {@link #SICKNESSES}, or any if it has none. */
+  /** The run ends with one lasting fault, during which clients must be served: one of its {@link #LASTING_FAULTS}, or any if it has none. */
   SERVICE_CHECK(Kind.CLUSTER, 30, PLACEMENT, FRONT_END),
   /** That fault is instead that requests for timestamps get no answer. */
   SILENT_ORACLE(Kind.CLUSTER, 10, SERVICE_CHECK),
   /** That fault is instead that all nodes are equally slow. */
   OVERLOAD(Kind.CLUSTER, 15, SERVICE_CHECK),
+  /** That fault may also be that one event loop of a node does not run. */
+  BLOCKED_LOOP(Kind.CLUSTER, 20, SERVICE_CHECK),
+  /** That fault may also be that one node's requests for timestamps get no answer. */
+  LOST_TIMESTAMPS(Kind.CLUSTER, 20, SERVICE_CHECK),
+  /** That fault may also be that one node's wall clock is wrong by an hour. */
+  WRONG_CLOCK(Kind.CLUSTER, 20, SERVICE_CHECK),
   /** If that fault has cost a slow store its leaders, the run goes on until it gets some back. */
   RECOVERY(Kind.CLUSTER, 10, SERVICE_CHECK),
 
@@ -121,6 +128,9 @@ public enum SimFeature {
   /** The faults that leave a node half alive. A run that looks for one thing has only those that it names. */
   public static final List<SimFeature> SICKNESSES = List.of(HANGING_DISKS, DEGRADED_DISKS, CUT_LINKS, LONG_DELAYS,
       STARVED_NODES, LATE_TIMESTAMPS);
+  /** Those, and the ones that only the service check has. */
+  public static final List<SimFeature> LASTING_FAULTS = Stream
+      .concat(SICKNESSES.stream(), Stream.of(BLOCKED_LOOP, LOST_TIMESTAMPS, WRONG_CLOCK)).toList();
 
   /** A run that looks for a mutation draws only faults, and histories unless it names a workload. */
   public enum Kind {

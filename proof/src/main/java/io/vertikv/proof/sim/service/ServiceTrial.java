@@ -25,7 +25,7 @@ public final class ServiceTrial {
   private static final int ANSWERS_PER_TIMESTAMP = 8;
   /** With these, the sick node's own clients are owed only a reply. */
   private static final List<SimFeature> OF_MACHINES = List.of(SimFeature.HANGING_DISKS, SimFeature.DEGRADED_DISKS,
-      SimFeature.STARVED_NODES);
+      SimFeature.STARVED_NODES, SimFeature.BLOCKED_LOOP, SimFeature.LOST_TIMESTAMPS);
 
   private final SimCluster cluster;
   private final RandomGenerator random;
@@ -49,10 +49,11 @@ public final class ServiceTrial {
     // A lost store that ran an earlier program keeps the cluster at a version without probes.
     if (!cluster.programs().isUpgraded()) return;
     cluster.nodes().forEach(SimNode::endLingeringFaults);
+    cluster.network().keepOrder();
     List<SimNode> members = members();
     prepare(members);
-    List<SimFeature> kinds = SimFeature.SICKNESSES.stream().filter(cluster::has).toList();
-    SimFeature kind = pick(kinds.isEmpty() ? SimFeature.SICKNESSES : kinds);
+    List<SimFeature> kinds = SimFeature.LASTING_FAULTS.stream().filter(cluster::has).toList();
+    SimFeature kind = pick(kinds.isEmpty() ? SimFeature.LASTING_FAULTS : kinds);
     if (cluster.has(SimFeature.SILENT_ORACLE)) silenceOracle();
     else if (cluster.has(SimFeature.OVERLOAD)) overload();
     else if (kind == SimFeature.LATE_TIMESTAMPS) delayTimestamps(members);
@@ -87,11 +88,15 @@ public final class ServiceTrial {
     watch.add(new SteadyClient(cluster, node, SteadyClient.Request.WRITE, single, random));
     watch.add(new SteadyClient(cluster, node, SteadyClient.Request.TRANSACTION,
         ServiceRegions.counters("block:" + node.id()), random));
+    watch.add(new SteadyClient(cluster, node, SteadyClient.Request.SNAPSHOT,
+        ServiceRegions.counters("snapshot:" + node.id()), random));
   }
 
   private void sicken(SimFeature kind) {
     SimNode victim = victim();
     if (victim.leadsPlacement()) cluster.trace().note(victim.id(), "falls sick as placement's leader", 0, 0);
+    // Their deadlines may be timers of the loop that does not run.
+    if (kind == SimFeature.BLOCKED_LOOP) watch.rest(client -> client.node() == victim);
     Sickness sickness = Sickness.begin(kind, victim, cluster, random);
     boolean victimServes = !OF_MACHINES.contains(kind);
     watch.promise(new Promise(sickness.toString(), sickness.delayNanos(),
@@ -100,6 +105,7 @@ public final class ServiceTrial {
     watch.pass(ServiceWatch.ROUNDS_TO_SERVE);
     slowness.expectRelief(sickness);
     finish(kind);
+    if (kind == SimFeature.HANGING_DISKS) slowness.expectExit(victim);
     sickness.end();
   }
 
@@ -146,11 +152,11 @@ public final class ServiceTrial {
     SteadyClient reader = new SteadyClient(cluster, cluster.node(leader.store().id()), SteadyClient.Request.READ,
         List.of(ServiceRegions.counter(tag, "unwritten")), random);
     watch.add(reader);
-    cluster.nodes().forEach(node -> node.ailments().dropTimestamps(true));
+    cluster.nodes().forEach(node -> node.ailments().loseTimestamps(true));
     watch.promise(new Promise("a silence of the oracle", 0, client -> client == reader && tenure.lasts()));
     watch.pass(ServiceWatch.ROUNDS_TO_SERVE);
     finish(SimFeature.SILENT_ORACLE);
-    cluster.nodes().forEach(node -> node.ailments().dropTimestamps(false));
+    cluster.nodes().forEach(node -> node.ailments().loseTimestamps(false));
   }
 
   private void finish(SimFeature fault) {

@@ -80,6 +80,12 @@ final class ServiceWatch {
     return clients.keySet().stream().anyMatch(promise.covers());
   }
 
+  /** Stops these clients, and waits for their last replies. */
+  void rest(Predicate<SteadyClient> which) {
+    clients.keySet().stream().filter(which).forEach(SteadyClient::stop);
+    until(() -> clients.keySet().stream().filter(which).allMatch(SteadyClient::idle));
+  }
+
   void pass(int rounds) {
     long endNanos = now() + rounds * ROUND_NANOS;
     until(() -> now() >= endNanos);
@@ -106,7 +112,8 @@ final class ServiceWatch {
 
   /** A transaction may meet the locks of its predecessor, whose last step was lost. Their time limit does not run faster here. */
   private long servedNanosMax(SteadyClient client) {
-    boolean locks = client.request() == SteadyClient.Request.TRANSACTION;
+    boolean locks = client.request() == SteadyClient.Request.TRANSACTION
+        || client.request() == SteadyClient.Request.SNAPSHOT;
     return ROUNDS_TO_SERVE * ROUND_NANOS + ELECTIONS_TO_SERVE * cluster.profile().electionMillis * MILLI
         + STEPS_PER_REQUEST * (cluster.profile().healedDelayMicros() * MICRO + promise.delayNanos())
         + (locks ? TransactionCleaner.SILENCE_NANOS_MAX : 0);

@@ -8,11 +8,12 @@ import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
+import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.store.health.SlowScore;
 import java.util.List;
 
-/** A store that is stalled, or slower than the others, loses its leaders and gets some back later; among equally slow stores none does. */
+/** A store that is stalled, slower than the others or far from them loses its leaders and gets some back later; among equally slow stores none does. */
 final class SlowStoreChecks {
   private static final int ELECTIONS_TO_EVACUATE = 4;
   /** A server's 30 seconds, twice: a round of a starved store lasts up to two here. */
@@ -21,6 +22,11 @@ final class SlowStoreChecks {
   private static final int ROUNDS_TO_RECOVER = 400;
   /** More than a store needs to become slow. */
   private static final int ROUNDS_OF_OVERLOAD = 24;
+  /** Twice what a move needs, since a probe that is lost starts its count anew. */
+  private static final int ROUNDS_TO_MOVE_PLACEMENT = 20;
+  /** Twice the least gain for which the placement leader moves. */
+  private static final long FAR_NANOS = 60 * SimScheduler.MILLI;
+  private static final int FAR_TIMES_USUAL = 8;
 
   private final SimCluster cluster;
   private final ServiceWatch watch;
@@ -38,9 +44,12 @@ final class SlowStoreChecks {
 
   /** Call it {@link ServiceWatch#ROUNDS_TO_SERVE} after the beginning of the sickness. */
   void expectRelief(Sickness sickness) {
-    if (sickness.kind() == SimFeature.HANGING_DISKS) expectEvacuation(sickness);
-    if (sickness.kind() == SimFeature.DEGRADED_DISKS || sickness.kind() == SimFeature.STARVED_NODES)
-      expectEviction(sickness);
+    switch (sickness.kind()) {
+      case HANGING_DISKS, BLOCKED_LOOP -> expectEvacuation(sickness);
+      case DEGRADED_DISKS, STARVED_NODES -> expectEviction(sickness);
+      case LONG_DELAYS -> expectNearerPlacementLeader(sickness);
+      default -> {}
+    }
   }
 
   /** The clients may not notice at once: a leader commits without its own log, until too much is unapplied. */
@@ -48,11 +57,41 @@ final class SlowStoreChecks {
     SimNode node = sickness.node();
     long endNanos = watch.now() + ELECTIONS_TO_EVACUATE * cluster.profile().electionMillis * SimScheduler.MILLI;
     watch.until(() -> {
-      if (!node.leadsAnything() || !majorities.existWithout(node) || !regions.haveVoterOn(node)) return true;
+      if (!node.up() || !node.store().leadsOnRunningLoop()) return true;
+      if (!majorities.existWithout(node) || !regions.haveVoterOn(node)) return true;
       check(watch.now() < endNanos, "during %s, it still leads %s regions%s", sickness, led(node),
           node.leadsPlacement() ? " and placement" : "");
       return false;
     });
+  }
+
+  /** A disk that is not written is not measured. */
+  void expectExit(SimNode node) {
+    int incarnation = node.incarnation();
+    watch.until(() -> {
+      if (!node.up() || node.incarnation() != incarnation) return true;
+      int rounds = node.store().health().pace().stalledSeconds();
+      check(rounds <= SimStore.DISK_STALL_SECONDS_MAX, "store %s runs on after a stall of %s rounds", node.id(),
+          rounds);
+      return rounds == 0;
+    });
+  }
+
+  private void expectNearerPlacementLeader(Sickness sickness) {
+    SimNode node = sickness.node();
+    long endNanos = watch.now() + ROUNDS_TO_MOVE_PLACEMENT * ROUND_NANOS;
+    watch.until(() -> {
+      if (!node.leadsPlacement() || !isClearlyFar(sickness)) return true;
+      check(watch.now() < endNanos, "during %s, it still leads placement, and %s regions", sickness, led(node));
+      return false;
+    });
+  }
+
+  /** Most regions are led elsewhere, the delay far exceeds that of other links, and no rule or other sickness keeps the group there. */
+  private boolean isClearlyFar(Sickness sickness) {
+    long usualNanos = cluster.profile().healedDelayMicros() * SimScheduler.MICRO;
+    return 2 * led(sickness.node()) <= cluster.ledger().all().size() && canBeRelieved(sickness)
+        && sickness.delayNanos() >= Math.max(FAR_NANOS, FAR_TIMES_USUAL * usualNanos);
   }
 
   private void expectEviction(Sickness sickness) {

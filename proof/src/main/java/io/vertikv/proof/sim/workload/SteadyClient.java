@@ -24,9 +24,12 @@ public final class SteadyClient implements ClientConnection.Client {
   private static final long REST_NANOS_MAX = 2 * FaultProfile.ROUND_NANOS;
   private static final long RETRY_NANOS = 20 * SimScheduler.MILLI;
 
-  /** A transaction raises two counters in one block. */
   public enum Request {
-    READ, WRITE, TRANSACTION
+    READ, WRITE,
+    /** Raises two counters in one block. */
+    TRANSACTION,
+    /** Raises one counter in a pipelined {@code BEGIN SNAPSHOT}. */
+    SNAPSHOT
   }
 
   /** A key that only INCR changes, with the least and the greatest value that the replies so far allow. */
@@ -114,6 +117,9 @@ public final class SteadyClient implements ClientConnection.Client {
     if (request == Request.TRANSACTION) {
       commands.addFirst(List.of("MULTI"));
       commands.add(List.of("EXEC"));
+    } else if (request == Request.SNAPSHOT) {
+      commands.addFirst(List.of("BEGIN", "SNAPSHOT"));
+      commands.add(List.of("COMMIT"));
     }
     return commands;
   }
@@ -146,13 +152,18 @@ public final class SteadyClient implements ClientConnection.Client {
   public void heard(WireReply reply) {
     check(askedNanos != NOT_WAITING, "%s was answered what it had not asked: %s", this, reply);
     replies.add(reply);
+    check(request != Request.SNAPSHOT || replies.size() == 1 || !(replies.getFirst() instanceof WireReply.Failure),
+        "%s was answered %s outside of the transaction that was refused", this, reply);
     if (replies.size() < commands().size()) return;
     if (reply instanceof WireReply.Failure(String message)) failed(message);
+    else if (request == Request.SNAPSHOT) succeeded(List.of(replies.get(1)));
     else succeeded(reply instanceof WireReply.Items(List<WireReply> items) ? items : List.of(reply));
   }
 
   private void failed(String message) {
-    RequestOutcome outcome = RequestOutcome.ofError(message);
+    RequestOutcome outcome = request == Request.SNAPSHOT && message.startsWith(RequestOutcome.TOO_OLD)
+        ? new RequestOutcome.Refused(message)
+        : RequestOutcome.ofError(message);
     check(!(outcome instanceof RequestOutcome.Strange), "%s was answered: %s", this, message);
     if (outcome instanceof RequestOutcome.Refused && request != Request.READ) current().forEach(each -> each.most--);
     retry(message);
