@@ -85,12 +85,11 @@ final class LeaderTracker {
    * @param view what the replica here knows; null: there is none here
    */
   boolean set(boolean patient, LeaderView view, RegionRoute route) {
+    target = 0;
+    // Before the guess: one that is not used would skip a store.
+    if (!patient && hops >= HOPS_AT_ONCE) return false;
     long leader = view == null ? guess(route) : known(patient, view.leaderStore(), route);
-    boolean tooSoon = !patient && (leader == refusedBy || hops >= HOPS_AT_ONCE);
-    if (leader == 0 || tooSoon) {
-      target = 0;
-      return false;
-    }
+    if (leader == 0 || !patient && leader == refusedBy) return false;
     target = leader;
     hops++;
     return true;

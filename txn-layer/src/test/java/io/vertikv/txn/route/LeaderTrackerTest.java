@@ -28,6 +28,20 @@ class LeaderTrackerTest {
     assertEquals(List.of(1L), refusedGuesses(1));
   }
 
+  @Test
+  void restsBetweenGuessesSkipNoStore() {
+    RegionRoute route = new RegionRoute(2, KeyRange.ALL, RegionEpoch.FIRST, 1, List.of(1L, 2L, 3L));
+    List<Long> targets = new ArrayList<>();
+    for (int i = 0; i < 9; i++) {
+      tracker.despairs(route);
+      assertTrue(tracker.set(false, null, route) || tracker.set(true, null, route));
+      targets.add(tracker.target());
+      tracker.refused();
+      tracker.attemptEnds();
+    }
+    assertEquals(List.of(1L, 2L, 3L, 1L, 2L, 3L, 1L, 2L, 3L), targets);
+  }
+
   private List<Long> refusedGuesses(int count) {
     List<Long> targets = new ArrayList<>();
     for (int i = 0; i < count; i++) {
