@@ -278,7 +278,7 @@ public final class ServerMetrics implements MultiCollector {
       counter("vertikv_wire_messages_sent", "Raft messages sent to other stores.",
           now -> now.store().wire().messagesSent.sum()),
       counter("vertikv_wire_messages_dropped",
-          "Raft messages dropped because there was no connection or its queue was full.",
+          "Raft messages dropped because there was no connection, its queue was full, or an event loop was blocked.",
           now -> now.store().wire().messagesDropped.sum()),
       counter("vertikv_wire_messages_received", "Raft messages received from other stores.",
           now -> now.store().wire().messagesReceived.sum()),

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** What a store's wire has done since the start, over all loops; written by loops, read by anyone. */
 public final class RpcCounters {
   public final LongAdder messagesSent = new LongAdder();
-  /** Raft messages that found no open link or a full queue. */
+  /** Raft messages that found no open link, a full queue or a blocked loop. */
   public final LongAdder messagesDropped = new LongAdder();
   public final LongAdder messagesReceived = new LongAdder();
   public final LongAdder requestsSent = new LongAdder();

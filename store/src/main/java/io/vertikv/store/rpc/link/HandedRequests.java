@@ -9,30 +9,41 @@ import java.util.concurrent.atomic.AtomicLongArray;
  */
 final class HandedRequests {
   private final long[] handed;
+  /** The number of the last delivery that had a request. */
+  private final long[] lastWithRequest;
   private final AtomicLongArray taken;
   private final long[] takenAtLastBeat;
   private final SilenceTimer[] silences;
 
   HandedRequests(int loops, int beatsMax) {
     handed = new long[loops];
+    lastWithRequest = new long[loops];
     taken = new AtomicLongArray(loops);
     takenAtLastBeat = new long[loops];
     silences = new SilenceTimer[loops];
     for (int i = 0; i < loops; i++) silences[i] = new SilenceTimer(beatsMax);
   }
 
-  void handed(int loop) { handed[loop]++; }
+  void handed(int loop, boolean withRequest) {
+    handed[loop]++;
+    if (withRequest) lastWithRequest[loop] = handed[loop];
+  }
 
   /** On that loop. */
   void taken(int loop) {
     taken.incrementAndGet(loop);
   }
 
-  /** One more beat has passed. Returns a loop that has had requests for too many, and has taken none. */
-  OptionalInt beat() {
+  /**
+   * One more beat has passed. Returns a loop that has had requests for too many, and has taken nothing.
+   *
+   * @param paused the link does not read, so requests may wait in the socket behind any delivery
+   */
+  OptionalInt beat(boolean paused) {
     for (int i = 0; i < handed.length; i++) {
       long now = taken.get(i);
-      if (now == handed[i] || now != takenAtLastBeat[i]) silences[i].heard();
+      long awaited = paused ? handed[i] : lastWithRequest[i];
+      if (now >= awaited || now != takenAtLastBeat[i]) silences[i].heard();
       else if (silences[i].beat()) return OptionalInt.of(i);
       takenAtLastBeat[i] = now;
     }

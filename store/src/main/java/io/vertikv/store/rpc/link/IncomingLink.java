@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * sorted by the loops that own it, and each of them gets all of one read in one task. So messages for one group keep their
  * order. What other loops have been handed and not taken is bounded: above the limit nothing more is read, while heartbeats
  * still go out, so that a busy store is not taken for a dead one. If a loop takes no request at all, the connection ends,
- * and so does each one that brings it another request before it runs again.
+ * and so does each one that brings it another request before it runs again. Raft messages for it are dropped meanwhile.
  */
 final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
   private static final Logger LOG = LoggerFactory.getLogger(IncomingLink.class);
@@ -221,16 +221,15 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
 
   private void hand(LoopTransport owner, ReceivedBatch delivery) {
     long store = from.store();
-    long handed = handedBytes.addAndGet(delivery.bytes);
-    // Requests may also wait in the socket, behind what fills the limit.
-    boolean awaited = !delivery.questions.isEmpty() || handed > config.limits().handedBytesMax();
-    if (awaited && owner.isBlocked()) {
-      end();
+    if (owner.isBlocked()) {
+      counters.messagesDropped.add(delivery.messages.size());
+      if (!delivery.questions.isEmpty()) end();
       return;
     }
-    if (awaited) handedRequests.handed(owner.index());
+    long handed = handedBytes.addAndGet(delivery.bytes);
+    handedRequests.handed(owner.index(), !delivery.questions.isEmpty());
     owner.loop().execute(() -> {
-      if (awaited) handedRequests.taken(owner.index());
+      handedRequests.taken(owner.index());
       owner.deliver(store, delivery);
       taken(delivery.bytes);
     });
@@ -335,7 +334,7 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
       if (!wroteSinceBeat) writer.heartbeat();
       flush();
       wroteSinceBeat = false;
-      handedRequests.beat().ifPresent(this::endForBlockedLoop);
+      handedRequests.beat(paused).ifPresent(this::endForBlockedLoop);
     }
   }
 

@@ -382,6 +382,37 @@ class LinkTest {
   }
 
   @Test
+  void soItIsIfMessagesForAnotherLoopHaveFilledTheRestOfTheLimit() {
+    MemoryStore three = new MemoryStore(time, net, MemoryStore.identity(3), CONFIG, 3);
+    one.connectTo(three);
+    time.block(three.transports.get(1).loop(), 1500);
+    for (int group = 1; group <= 2; group++) {
+      transport().send(3, append(group, 3000));
+      transport().flush();
+      time.run(1);
+    }
+    Outcome sent = outcome();
+    transport().request(3, new byte[]{0}, transport().loop().nanoTime() + 60_000_000_000L, sent);
+    transport().flush();
+    time.run(1200);
+    assertEquals(List.of("LOST"), sent.ends);
+    three.stop();
+  }
+
+  @Test
+  void messagesDoNotPileUpForABlockedLoop() {
+    one.connectTo(two);
+    time.block(two.transports.get(1).loop(), 8000);
+    assertEquals(List.of("LOST"), endsWithin("a", 1200));
+    time.run(4000);
+    send(10);
+    time.run(6000);
+    assertEquals(5, groups(two, 0).size());
+    assertEquals(List.of(), groups(two, 1));
+    assertEquals(5, two.exchange.counters().messagesDropped.sum());
+  }
+
+  @Test
   void aLoopThatIsSlowAgainAndAgainKeepsItsLink() {
     one.connectTo(two);
     for (int i = 0; i < 5; i++) {
