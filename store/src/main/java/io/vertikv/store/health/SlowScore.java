@@ -7,7 +7,7 @@ import java.util.function.ToIntFunction;
 
 /**
  * How slow a store is beside the others, from 1 to 100, like TiKV's slow score. It doubles in each second in which the store is much slower than
- * most others, and halves in each other second, so hiccups do not add up. Once the store counts as slow, it falls from 100 to 1 in five minutes
+ * most others, and halves in each other second, so hiccups do not add up. Once the store counts as slow, it falls by one every three seconds
  * instead. Stores that are all slow are overloaded, and keep a low score. Written by one thread.
  */
 public final class SlowScore {
