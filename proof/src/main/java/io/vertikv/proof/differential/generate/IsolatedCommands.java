@@ -26,6 +26,8 @@ public final class IsolatedCommands {
       + "|CLIENT.(GETNAME|SETNAME|SETINFO|NO-EVICT|NO-TOUCH|GETREDIR|TRACKINGINFO|HELP)");
   private static final Pattern GIVES_TTL = Pattern
       .compile("(?s)(P?EXPIRE(AT)?|P?SETEX|RESTORE\\S*) .*|(SET|GETEX|MSETEX) .* (EX|PX)(AT)? .*");
+  /** One of the two is an error, by the eviction policy. The reference has none. */
+  private static final Pattern ASKS_USAGE = Pattern.compile("(?s)OBJECT (IDLETIME|FREQ) .*");
   /** A reference could not repeat the choice of SPOP, and a block over several regions takes no range of raw keys. */
   private static final Pattern NOT_IN_BLOCKS = Pattern.compile("SPOP|RAW.(SCAN|AGGREGATE|CHECKSUM|DELRANGE)");
   private static final int COMMANDS_PER_FAMILY = 40;
@@ -37,20 +39,20 @@ public final class IsolatedCommands {
   private final CommandGenerator commands;
   private final WordGenerator words;
   private final IsolatedWords isolated;
-  private final boolean keyTtls;
+  private final boolean withoutEviction;
   private List<CommandLine> family = LINES;
   private int leftOfFamily;
 
   /**
    * @param databases the three that commands may name, with 0 first
-   * @param keyTtls   false: no key gets a TTL, which would let a volatile policy evict it
+   * @param withoutEviction false: no key gets a TTL, which would let a volatile policy evict it, and no reply depends on the policy
    */
-  public IsolatedCommands(long seed, List<Integer> databases, boolean keyTtls) {
+  public IsolatedCommands(long seed, List<Integer> databases, boolean withoutEviction) {
     commands = new CommandGenerator(new Random(seed), true, true);
     words = commands.words();
     isolated = new IsolatedWords(databases);
     words.isolate(isolated);
-    this.keyTtls = keyTtls;
+    this.withoutEviction = withoutEviction;
   }
 
   private static List<CommandLine> lines() {
@@ -116,9 +118,13 @@ public final class IsolatedCommands {
     }
   }
 
+  private static boolean dependsOnEviction(TestCommand command) {
+    String line = String.join(" ", command.words()).toUpperCase(Locale.ROOT);
+    return GIVES_TTL.matcher(line).matches() || ASKS_USAGE.matcher(line).matches();
+  }
+
   private boolean isIsolated(TestCommand command) {
-    if (!keyTtls && GIVES_TTL.matcher(String.join(" ", command.words()).toUpperCase(Locale.ROOT)).matches())
-      return false;
+    if (!withoutEviction && dependsOnEviction(command)) return false;
     if (!command.word(0).startsWith("EVAL")) return true;
     // A slow script takes real time, and the simulator has its own. Without its key, an argument would be taken for one.
     String script = command.words().get(1);
