@@ -213,17 +213,24 @@ final class StepSender implements RegionGateway {
     private void unknown(PendingOperation pending, RegionFailure failure) {
       boolean writes = !pending.reads();
       pending.uncertain |= writes;
-      if (writes && !pending.isNamed() || ++pending.unknowns >= RoutedGateway.UNKNOWNS_MAX) pending.fail(failure);
-      else again(pending);
+      if (writes && !pending.isNamed() || ++pending.unknowns >= RoutedGateway.UNKNOWNS_MAX) {
+        leaveTarget(pending);
+        pending.fail(failure);
+      } else {
+        again(pending);
+      }
+    }
+
+    private void leaveTarget(PendingOperation pending) {
+      if (pending.attempt < since) return;
+      tracker.refused();
+      tracker.attemptEnds();
+      tracker.rest();
     }
 
     /** Never within the call of the one that has just refused: it may be in the middle of refusing more. */
     private void again(PendingOperation pending) {
-      if (pending.attempt >= since) {
-        tracker.refused();
-        tracker.attemptEnds();
-        tracker.rest();
-      }
+      leaveTarget(pending);
       returning.add(pending);
       if (turning || resting) return;
       turning = true;

@@ -69,6 +69,27 @@ class StepSenderTest {
   }
 
   @Test
+  void theNextStepAvoidsAStoreAtWhichOneWasGivenUp() {
+    RouteConfig usual = RouteConfig.defaults();
+    RegionsCluster unnamed = new RegionsCluster(new RouteConfig(false, usual.leaderWaitNanos(), usual.answerWaitNanos(),
+        usual.retryMillis(), usual.limits()));
+    unnamed.away.add(FIRST);
+    unnamed.wire.deaf.add(2L);
+    unnamed.lead(FIRST, 3);
+    Note lost = write("a.lost");
+    unnamed.router.steps().submit(lost);
+    unnamed.router.steps().flush();
+    unnamed.wire.cut(2);
+    assertInstanceOf(RegionFailure.Unknown.class, lost.failure);
+
+    Note next = write("a.next");
+    unnamed.router.steps().submit(next);
+    unnamed.router.steps().flush();
+    unnamed.time.pass(100);
+    done(next);
+  }
+
+  @Test
   void whatMayHaveBeenDoneIsAskedForUnderItsName() {
     cluster.wire.dumb.add(2L);
     Note lost = write("a.1");
