@@ -165,8 +165,8 @@ public final class FaultProfile {
     chill = between("chill", 0, 0.05);
     oracleAway = swarm.rate(ORACLE_OUTAGES, 0.1);
     readsHere = oneIn("reads at followers", 2) ? 0 : between("reads here", 0, 0.7);
-    // Writes without ids are for a region with one voter, whose leader never changes, so they keep no order here.
-    requestIds = oneIn("request ids", 2) || deposes() || keepsOrder();
+    // Writes without ids are for a region with one voter, whose leader never changes, so they keep no order here, and are owed no service.
+    requestIds = oneIn("request ids", 2) || deposes() || keepsOrder() || has(SimFeature.SERVICE_CHECK);
     restMillis = onlyRanges() ? 3 : cuts ? 150 : sleep ? 8_000 : oneIn("rest", 4) ? 100 : 20;
     patienceMillis = oneIn("patience", 2) ? IMPATIENT_MILLIS : 5_000;
     clientPatienceMillis = 500 + random.of("client patience").nextInt(6_000);

@@ -52,7 +52,8 @@ public final class Swarm {
         : forced.isEmpty() && isVariant(SimFeature.EVICTION) && !has(SimFeature.UPGRADE);
     if (snapshotsSurvive) absent.addAll(END_SNAPSHOTS);
     for (SimFeature each : SimFeature.values()) {
-      boolean writes = each.kind() == SimFeature.Kind.HISTORY || each.kind() == SimFeature.Kind.WORKLOAD;
+      boolean writes = each.kind() == SimFeature.Kind.HISTORY || each.kind() == SimFeature.Kind.WORKLOAD
+          || each == SimFeature.SERVICE_CHECK;
       if (cacheIsAlone && writes && each != SimFeature.EVICTION) absent.add(each);
     }
     draw(absent);
