@@ -67,10 +67,11 @@ groups:
           summary: "{{ $labels.instance }} has not committed a test write for {{ $value | humanizeDuration }}."
           action: Open the console, which names the region. Check the disks and the network of its replicas and of the placement leader.
       - alert: VertikvDiskStalled
-        # The node exits after a minute, so this alert cannot wait that long.
+        # The node exits after a minute, so the expression remembers the stall.
         expr: >-
           max_over_time(vertikv_store_condition{condition="disk-stalled"}[5m]) == 1
           and ignoring (condition) max_over_time(vertikv_store_stalled_seconds[5m]) >= 20
+        for: 1m
         labels: {severity: critical}
         annotations:
           summary: "A write or sync of the Raft log on {{ $labels.instance }} has not returned for 20 s or more."
