@@ -333,12 +333,11 @@ public final class FaultProfile {
     RandomGenerator draw = random.of("route");
     int leaderMillis = 100 + forService(1_000);
     int answerMillis = 100 + forService(2_000);
-    int room = forService(ROOM_FOR_SERVICE);
+    int operations = forService(ROOM_FOR_SERVICE) + 2;
     return new RouteConfig(requestIds, (leaderMillis + draw.nextInt(2_000)) * SimScheduler.MILLI,
         (answerMillis + draw.nextInt(2_000)) * SimScheduler.MILLI, 1 + draw.nextInt(20),
-        new RouteConfig.Limits(room + 2 + draw.nextInt(100), 1 << 20, 1 + draw.nextInt(2_000), 1 << 16,
-            outcomeBytesMax(),
-            room + 2 + draw.nextInt(100), 1 << 20, Math.max(stores - 1, 1 + draw.nextInt(10))));
+        new RouteConfig.Limits(operations + draw.nextInt(100), 1 << 20, 1 + draw.nextInt(2_000), 1 << 16,
+            outcomeBytesMax(), operations + draw.nextInt(100), 1 << 20, Math.max(stores - 1, 1 + draw.nextInt(10))));
   }
 
   public PlacementProfile placement() { return placement; }
