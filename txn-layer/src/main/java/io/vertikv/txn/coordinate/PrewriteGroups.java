@@ -177,8 +177,9 @@ final class PrewriteGroups {
     @Override
     public void failed(RegionFailure failure) {
       returned();
-      // A defect may be that of another member.
-      if (failure instanceof RegionFailure.Defect && members.size() > 1) tellAll(told -> told.lost(false));
+      // A defect may be that of another member, and each may be small enough alone.
+      boolean ofOthers = failure instanceof RegionFailure.Defect || failure instanceof RegionFailure.TooLarge;
+      if (ofOthers && members.size() > 1) tellAll(told -> told.lost(false));
       else tellAll(told -> told.failed(failure));
     }
 
