@@ -121,11 +121,20 @@ final class SimProbe implements CoreProbe {
       return SimPrograms.withoutNames(store.id(), handler);
     if (kind == RequestKind.CONFIG && mutation == Mutation.STORED_CONFIG_NOT_SHARED) return (_, _, _) -> {};
     if (kind == RequestKind.RELAY) return mutation.relayHandler(handler);
+    if (kind == RequestKind.LEADERS) return traced(kind, handler);
     if (kind == RequestKind.GENERATION && mutation == Mutation.GENERATIONS_FORGOTTEN)
       return Sabotage.answeringWithZeros(handler);
     if (kind == RequestKind.CHECK && mutation == Mutation.ODD_REPLICA_KEPT) return withoutReplacing(handler);
     if (kind == RequestKind.HISTORY) return mutation.historyHandler(handler);
     return kind == RequestKind.TIMESTAMPS ? faulty(cluster.timestamps().watch(store.id(), handler)) : handler;
+  }
+
+  /** For a kind that only arrives inside of a relayed request, so that {@link SimStore#asked} does not see it. */
+  private RequestDispatcher.RequestHandler traced(RequestKind kind, RequestDispatcher.RequestHandler handler) {
+    return (fromStore, payload, answer) -> {
+      store.trace("gets a request of kind " + kind, fromStore, 0);
+      handler.asked(fromStore, payload, answer);
+    };
   }
 
   private RequestDispatcher.RequestHandler faulty(RequestDispatcher.RequestHandler oracle) {
