@@ -66,7 +66,13 @@ public final class GarbageScan implements ApplyTarget {
     }
     workers.execute(() -> {
       EngineBatch drops = new EngineBatch();
-      collector.step(safePoint, VERSIONS_PER_STEP, drops);
+      try {
+        collector.step(safePoint, VERSIONS_PER_STEP, drops);
+      } catch (RuntimeException damage) {
+        // The replica breaks, and cannot be closed and replaced while a pass is under way.
+        loop.execute(replica::ended);
+        throw damage;
+      }
       loop.execute(() -> drop(drops));
     });
   }

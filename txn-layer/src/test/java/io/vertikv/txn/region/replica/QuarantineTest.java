@@ -10,9 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
+import io.vertikv.txn.mvcc.HistoryKeys;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.TestOperation;
@@ -91,6 +93,17 @@ class QuarantineTest {
     meetDamage();
     assertOthersServe();
     stores.loop.until(() -> second.replica(RIGHT) == null);
+    replaceOnTheSameStore();
+    assertNull(second.ended);
+  }
+
+  @Test
+  void damageThatAPassOverTheHistoryMeetsIsReplacedToo() {
+    byte[] key = HistoryKeys.of(new KeyRange(bytes("x"), bytes("y"))).start();
+    second.engine.write(new EngineBatch().put(Family.HISTORY, key, new byte[]{99}));
+    second.replica(RIGHT).executor().scanForGarbage(() -> {});
+    stores.loop.until(() -> second.quarantine().holds(RIGHT, 12));
+    assertOthersServe();
     replaceOnTheSameStore();
     assertNull(second.ended);
   }
