@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -60,6 +61,7 @@ class ConsistencyCheckTest {
       victim.stop();
       victim.start();
       victim.awaitReady();
+      awaitLastingTables(victim.data(), victim.adminPort());
 
       Path table = TableDamage.flipByte(victim.data());
       await(victim, table + " is discarded", () -> !Files.exists(table));
@@ -89,7 +91,7 @@ class ConsistencyCheckTest {
     try (NodeProcess node = NodeProcess.launch(Main.class, data, log, SHAPE.flags(List.of()));
         RespWire wire = SHAPE.login().connect(node.awaitPort());
         AdminPort admin = new AdminPort(node.adminPort())) {
-      await("all regions are checked", () -> check(node.adminPort()).code == 0);
+      awaitLastingTables(data, node.adminPort());
       assertEquals(1, check(node.adminPort(), "--region", "999999").code);
 
       Path table = TableDamage.flipByte(data);
@@ -103,6 +105,18 @@ class ConsistencyCheckTest {
       assertEquals(new WireReply.Text("OK"), ask(wire, "SET", "after", "the check"));
       assertEquals(0, node.terminate());
     }
+  }
+
+  /**
+   * The engine rewrites the tables of a clean stop when the first snapshot is released, and a compaction that meets the
+   * damage before the check does ends the node.
+   */
+  private static void awaitLastingTables(Path data, int adminPort) throws Exception {
+    await("all regions are checked", () -> check(adminPort).code == 0);
+    await("the tables outlast a check", () -> {
+      Set<Path> before = TableDamage.tables(data);
+      return check(adminPort).code == 0 && before.equals(TableDamage.tables(data));
+    });
   }
 
   private static void write(ChaosNode node) throws IOException {

@@ -6,23 +6,28 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Damages the engine of a node, which may be running. */
 public final class TableDamage {
   private TableDamage() {}
 
+  /** The table files of a node, also one that a compaction is writing. */
+  public static Set<Path> tables(Path data) throws IOException {
+    try (Stream<Path> files = Files.list(data.resolve(StoreDisk.ENGINE_FOLDER))) {
+      return files.filter(file -> file.toString().endsWith(".sst")).collect(Collectors.toSet());
+    }
+  }
+
   /**
    * Changes a byte among the rows of the largest table file, and returns that file. A node has tables after a clean
    * stop.
    */
   public static Path flipByte(Path data) throws IOException {
-    Path table;
-    try (Stream<Path> files = Files.list(data.resolve(StoreDisk.ENGINE_FOLDER))) {
-      table = files.filter(file -> file.toString().endsWith(".sst"))
-          .max(Comparator.comparingLong(file -> file.toFile().length()))
-          .orElseThrow(() -> new IOException(data + " has no table file"));
-    }
+    Path table = tables(data).stream().max(Comparator.comparingLong(file -> file.toFile().length()))
+        .orElseThrow(() -> new IOException(data + " has no table file"));
     try (RandomAccessFile file = new RandomAccessFile(table.toFile(), "rw")) {
       file.seek(file.length() / 2);
       int before = file.read();
