@@ -10,8 +10,11 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -40,6 +43,8 @@ final class BenchmarkParts {
       new Part("observed", 1, false, BenchmarkParts::observed),
       new Part("tests", 1, false, BenchmarkParts::tests),
       new Part("sync", 1, true, BenchmarkParts::sync),
+      new Part("batches", 1, false, parts -> parts.batches(1)),
+      new Part("batches", 3, false, parts -> parts.batches(3)),
       new Part("set", 3, true, BenchmarkParts::replicatedSet),
       new Part("get", 3, false, BenchmarkParts::replicatedGet),
       new Part("pubsub", 3, false, parts -> parts.pubsub(parts.replicated())),
@@ -250,6 +255,23 @@ final class BenchmarkParts {
     Contender ours = running.getFirst();
     if (running.size() > 1) row(title, running, load);
     else compare(title, List.of(new Side(ours, load), new Side(ours.as(simplerName, ours.port()), simpler)));
+  }
+
+  /** Transactions without hash tags. */
+  private void batches(int nodes) throws IOException, InterruptedException {
+    stopServers();
+    table.section((nodes == 1 ? "One node" : "Three nodes, all clients at one,")
+        + " with fsync, 16 regions, two loops and a lease; "
+        + "peers on one node with appendfsync always");
+    for (Competitor each : competitors) running.add(servers.shaped(each, nodes));
+    SequencedMap<String, BenchmarkLoad> loads = new LinkedHashMap<>();
+    loads.put("enqueue script", script("local n=redis.call('INCR',KEYS[1]) redis.call('HSET','q:job:'..n,'d',n) "
+        + "return redis.call('LPUSH',KEYS[2],n)", "2 q:id q:wait"));
+    loads.put("script on two keys",
+        script("redis.call('INCR',KEYS[1]) return redis.call('INCR',KEYS[2])", "2 a:{n} b:{n}"));
+    loads.put("MSET of 10", load("MSET" + " {key} {value}".repeat(10)));
+    for (BenchmarkLoad each : loads.values()) prepare(each, nodes * settings.prepareSeconds() / loads.size());
+    for (Map.Entry<String, BenchmarkLoad> each : loads.entrySet()) row(each.getKey(), running, each.getValue());
   }
 
   // ---- measured once

@@ -5,6 +5,7 @@ import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.Executables;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.RedisProcess;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.tools.folder.Folders;
 import io.vertx.core.json.JsonArray;
@@ -82,6 +83,28 @@ final class Contenders {
     return new Contender(competitor.name(), false, port, port, List.of(node.pid()));
   }
 
+  /** One node or three that sync every write, in the production shape without a password. A peer is one plain server. */
+  Contender shaped(Competitor competitor, int nodeCount) throws IOException, InterruptedException {
+    if (competitor.isPeer()) return single(competitor, "always");
+    List<ChaosPorts> ports = new ArrayList<>();
+    while (ports.size() < nodeCount) ports.add(ports(PORTS_PER_NODE));
+    List<String> flags = Shape.OPEN.flags(List.of());
+    ChaosPorts first = ports.getFirst();
+    List<Long> pids;
+    if (nodeCount == 1) {
+      List<String> options = new ArrayList<>(flags);
+      options.addAll(
+          List.of("--port=" + first.redis(), "--node-port=0", "--admin-port=" + first.admin(), "--sync=always"));
+      NodeProcess node = startNode(competitor, newFolder(), options);
+      node.awaitPort();
+      pids = List.of(node.pid());
+    } else {
+      pids = startCluster(competitor, ports, flags);
+    }
+    Shape.OPEN.establish(ports.stream().map(ChaosPorts::redis).toList(), first.admin());
+    return new Contender(competitor.name(), false, first.redis(), ports.getLast().redis(), pids);
+  }
+
   /** Three processes that sync every write: a master with two replicas, or a cluster with one region. */
   Contender replicated(Competitor competitor) throws IOException, InterruptedException {
     if (!competitor.isPeer()) return cluster(competitor);
@@ -99,20 +122,27 @@ final class Contenders {
   private Contender cluster(Competitor competitor) throws IOException, InterruptedException {
     List<ChaosPorts> ports = new ArrayList<>();
     while (ports.size() < NODES) ports.add(ports(PORTS_PER_NODE));
+    Contender cluster = new Contender(competitor.name(), false, 0, 0, startCluster(competitor, ports, List.of()));
+    clusters.put(cluster.pids(), ports);
+    return split(cluster, 1);
+  }
+
+  /** Returns the process ids. */
+  private List<Long> startCluster(Competitor competitor, List<ChaosPorts> ports, List<String> flags)
+      throws IOException, InterruptedException {
     String join = ports.stream().map(each -> "127.0.0.1:" + each.node()).collect(Collectors.joining(","));
     List<NodeProcess> started = new ArrayList<>();
     for (ChaosPorts own : ports) {
       List<String> options = new ArrayList<>(List.of("--cluster=compare-" + ports.getFirst().node(), "--join=" + join,
           "--port=" + own.redis(), "--node-port=" + own.node(), "--admin-port=" + own.admin(), "--sync=always"));
+      options.addAll(flags);
       if (firstPort != 0)
         options.addAll(List.of("--discovery-port=" + (own.node() + 1), "--discovery-bus-port=" + (own.node() + 2),
             "--server-cluster-client-offset=" + (PORTS_PER_NODE - 1)));
       started.add(startNode(competitor, newFolder(), options));
     }
     for (NodeProcess node : started) node.awaitPort();
-    Contender cluster = new Contender(competitor.name(), false, 0, 0, started.stream().map(NodeProcess::pid).toList());
-    clusters.put(cluster.pids(), ports);
-    return split(cluster, 1);
+    return started.stream().map(NodeProcess::pid).toList();
   }
 
   /** Three members of etcd, which sync every write. They may have no leader yet. */
