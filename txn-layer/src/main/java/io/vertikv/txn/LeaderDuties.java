@@ -55,6 +55,23 @@ public interface LeaderDuties {
   /** Replaces {@link RegionAccess#leases}, from the next log entry on. */
   void retain(RetentionLeases next);
 
+  /**
+   * For a waiter that is only told of an element, and takes it in a later operation. Takes effect at once.
+   *
+   * @param elements that the key has for waiters of this kind; at least 1
+   * @return false: as many others have been told, and have not {@linkplain #passTurn passed their turns}
+   */
+  boolean takeTurn(Waiter place, byte[] key, long elements);
+
+  /** A client that had a turn has taken an element, found none, or left. Only on the loop. */
+  void passTurn(Waiter place, byte[] key);
+
+  /** True if the request was certainly not done or answered here. Only on the loop. */
+  boolean isNew(Participant.Request request);
+
+  /** The request counts as done if this operation's writes stand. Only on the loop. */
+  void remember(Participant.Request request);
+
   /** The operation waits for a log entry of its own batch, even if that is empty. Only on the loop. */
   void forceEntry();
 

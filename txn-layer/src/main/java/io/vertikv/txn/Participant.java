@@ -18,6 +18,13 @@ public interface Participant {
    */
   record Held(byte[] key, boolean alone) {}
 
+  /**
+   * An operation of another node that a transaction has run; see {@code RequestId}.
+   *
+   * @param outcome empty: too large to be remembered
+   */
+  record Request(long stream, long sequence, byte[] outcome) {}
+
   /** What a prepared transaction keeps others from, beside its units. */
   enum Reach {
     UNITS,
@@ -92,6 +99,9 @@ public interface Participant {
 
   /** True when no other transaction has written in the region since this one closed it, see {@link LeaderDuties#close}. */
   boolean isClosedSince(long since);
+
+  /** Waits while the transaction with this record is prepared. */
+  void awaitRelease(byte[] record);
 
   /** Waits until nobody else holds or has locked one of these. */
   void awaitUnlocked(List<byte[]> units);

@@ -1,7 +1,10 @@
 package io.vertikv.resp.command;
 
+import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.KeyEntry;
 import io.vertikv.resp.type.ValueType;
+import io.vertikv.resp.type.list.RedisList;
+import io.vertikv.resp.type.zset.RedisZset;
 import io.vertikv.txn.Tx;
 import java.util.List;
 
@@ -29,6 +32,11 @@ public interface Wait {
 
   /** Whether the key at this position gives it reason to run. Writes nothing. */
   boolean isReady(Tx tx, Args args, int keyAt);
+
+  /** Of a key that is ready: so many waiters of this kind may find something. Those that find nothing wait on, and those beyond it follow in turn. */
+  default long elements(Tx tx, Args args, int keyAt) {
+    return 1;
+  }
 
   /** Of a key that is not ready: when it will be, if nobody writes it; {@link Long#MAX_VALUE}: never. */
   default long millisUntilReady(Tx tx, Args args, int keyAt) {
@@ -68,6 +76,12 @@ public interface Wait {
     public boolean isReady(Tx tx, Args args, int keyAt) {
       KeyEntry entry = KeyEntry.of(tx, args.key(keyAt));
       return entry.exists() && entry.header().type() == type;
+    }
+
+    @Override
+    public long elements(Tx tx, Args args, int keyAt) {
+      Key key = args.key(keyAt);
+      return type == ValueType.LIST ? RedisList.of(tx, key).size() : RedisZset.of(tx, key).size();
     }
   }
 }

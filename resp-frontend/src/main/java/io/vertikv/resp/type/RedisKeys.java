@@ -192,6 +192,13 @@ public final class RedisKeys {
         within.unbounded() ? all.end() : new ByteWriter().raw(all.start()).raw(within.end()).toByteArray());
   }
 
+  /** Of an element, score block or rank node of the key with this header; 0 for any other key. */
+  static long generationOfRow(byte[] header, byte[] row) {
+    if (row.length < header.length + GENERATION) return 0;
+    byte tag = row[header.length - 1];
+    return tag == ELEMENT || tag == SCORES || tag == RANKS ? (long) U64.get(row, header.length) : 0;
+  }
+
   static boolean isStage(byte[] bytes) { return bytes[0] == DATA && bytes[OrderedBytes.endOf(bytes, FIXED)] == STAGE; }
 
   private static KeyRange part(Key key, byte tag, long generation) {

@@ -115,6 +115,27 @@ public final class RedisUnits implements KeyUnits {
     return !header.expiredAt(nowMillis) && FieldDeadlines.of(header).count() == 0;
   }
 
+  @Override
+  public boolean hasRows(byte[] start, byte[] value) {
+    return hasHeader(start) && Header.decode(value).encoding().hasParts();
+  }
+
+  /** The sweep of a large removal rewrites rows and leaves the header. */
+  @Override
+  public boolean changesOnlyWithVersion(byte[] start, byte[] value) {
+    return hasRows(start, value) && !Removals.of(Header.decode(value)).hidesRows();
+  }
+
+  @Override
+  public long uniqueIdOf(byte[] start, byte[] key) {
+    return hasHeader(start) ? RedisKeys.generationOfRow(start, key) : 0;
+  }
+
+  @Override
+  public KeyRange rowsOfSameId(byte[] start, byte[] key) {
+    return KeyRange.prefix(Arrays.copyOf(key, start.length + Long.BYTES));
+  }
+
   private static boolean hasHeader(byte[] start) { return nameAt(start) > 0 && !RawKeys.isRaw(start); }
 
   @Override

@@ -203,6 +203,9 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
       public boolean isClosedSince(long since) { return true; }
 
       @Override
+      public void awaitRelease(byte[] record) {}
+
+      @Override
       public void awaitUnlocked(List<byte[]> units) {}
 
       @Override
@@ -545,6 +548,18 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
 
   @Override
   public void forceEntry() { throw new UnsupportedOperationException(); }
+
+  @Override
+  public boolean takeTurn(Waiter place, byte[] key, long elements) { return true; }
+
+  @Override
+  public void passTurn(Waiter place, byte[] key) {}
+
+  @Override
+  public boolean isNew(Participant.Request request) { throw new UnsupportedOperationException(); }
+
+  @Override
+  public void remember(Participant.Request request) { throw new UnsupportedOperationException(); }
 
   @Override
   public Set<Long> copies(Waiter place, byte[] key, int wanted) { throw new UnsupportedOperationException(); }

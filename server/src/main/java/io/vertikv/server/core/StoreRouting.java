@@ -10,8 +10,11 @@ import io.vertikv.txn.coordinate.Coordinator;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.coordinate.TransactionCleaner;
 import io.vertikv.txn.coordinate.TransactionCounters;
+import io.vertikv.txn.coordinate.UnitClaims;
 import io.vertikv.txn.region.RegionGateway;
+import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.replica.RegionHost;
+import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.RegionRouter;
 import io.vertikv.txn.route.RouteConfig;
 import io.vertikv.txn.route.RoutedGateway;
@@ -30,7 +33,8 @@ import java.util.function.LongConsumer;
 public final class StoreRouting {
 
   /** What a loop does for the regions that it leads. */
-  private record OfLoop(RegionRouter router, TransactionCleaner cleaner, FullDisk fullDisk) {}
+  private record OfLoop(RegionRouter router, CrossRegionExecutor coordinator, TransactionCleaner cleaner,
+      FullDisk fullDisk) {}
 
   private final SharedStore store;
   private final NodePorts ports;
@@ -39,6 +43,7 @@ public final class StoreRouting {
   private final ReadTimestamps reads;
   private final RouteCache routes = new RouteCache();
   private final TransactionCounters counters = new TransactionCounters();
+  private final UnitClaims claims = new UnitClaims();
   private final StoreReplicas replicas;
   /** By loop. */
   private final List<OfLoop> ofLoops = new ArrayList<>();
@@ -71,7 +76,8 @@ public final class StoreRouting {
   private OfLoop ofLoop(StoreLoop owner) {
     Loop at = owner.loop();
     RegionRouter router = router(at);
-    return new OfLoop(router, new TransactionCleaner(coordinator(at, router)),
+    Coordinator coordinator = coordinator(at, router);
+    return new OfLoop(router, ports.probe().coordinator(coordinator), new TransactionCleaner(coordinator),
         new FullDisk(at, ports.links().transport(at), ports.storage().room(), () -> led(owner)));
   }
 
@@ -91,8 +97,16 @@ public final class StoreRouting {
             told -> timestamp(at, told), reads, ports.version()),
         ports.secureRandom().get(), config.leaderWaitNanos(), counters);
     coordinator.runLongOperationsOn(ports.storage().wideScriptWorkers(), store.host().work());
+    coordinator.shareClaims(claims);
+    coordinator.handOverUnless(this::leads);
     coordinator.watchDisk(() -> ports.storage().room().lacking());
     return coordinator;
+  }
+
+  private boolean leads(byte[] key) {
+    RegionRoute route = routes.find(key);
+    RoutedGateway.Replica replica = route == null ? null : replicas.find(route.region());
+    return replica != null && replica.leader().leaderStore() == ports.store();
   }
 
   private void timestamp(Loop at, LongConsumer told) {
@@ -106,7 +120,7 @@ public final class StoreRouting {
     for (StoreLoop each : loops.all()) {
       Loop at = each.loop();
       dispatchers.add(new OperationDispatcher(at, ports.links().transport(at), replicas, () -> readers.apply(at),
-          RedisUnits.INSTANCE, config.limits()));
+          RedisUnits.INSTANCE, config.limits(), ofLoops.get(each.index()).coordinator));
       each.handle(RequestKind.OPERATIONS, dispatchers.getLast());
     }
     replicas.onLeaving(replica -> dispatchers.get(loops.of(replica).index()).forget(replica.id()));

@@ -158,6 +158,11 @@ public final class ServerMetrics implements MultiCollector {
   private static final List<MetricFamily<?>> TRANSACTIONS = List.of(
       counter("vertikv_transactions_committed", "Committed transactions, interactive or over several regions.",
           now -> now.store().transactions().committed.sum()),
+      counter("vertikv_transaction_batches", "Batches in which commands over several regions were attempted.",
+          now -> now.store().transactions().batches.sum()),
+      counter("vertikv_transactions_handed_over",
+          "Commands on contended keys that were sent to another node's coordinator.",
+          now -> now.store().transactions().handedOver.sum()),
       counter("vertikv_transactions_rolled_back",
           "Commit attempts that were rolled back; a command over several regions is retried.",
           now -> now.store().transactions().rolledBack.sum()),

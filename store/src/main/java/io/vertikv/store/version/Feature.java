@@ -119,7 +119,12 @@ public enum Feature {
   /** Stores probe each other's clocks, progress and links. */
   PROBES(14),
   /** Leaders compare the replicas of their regions. */
-  CONSISTENCY_CHECKS(14);
+  CONSISTENCY_CHECKS(14),
+
+  /** A region may apply a transaction before its primary is committed, and a prewrite may follow that transaction without a read. */
+  TRANSACTION_BATCHES(15),
+  /** A leader wakes no more clients that wait on several regions than a key has elements. */
+  WAITING_IN_TURN(15);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -37,6 +37,8 @@ public abstract sealed class Action
   /** A prewrite of an open transaction that has read ranges, or that commits at once. */
   static final int PREWRITE_OPEN = 14;
   static final int STAGE_STEP = 15;
+  /** A prewrite with predecessors, or with requests of other nodes. */
+  static final int PREWRITE_AFTER = 16;
 
   /** False: it only reads. */
   public abstract boolean writes();
@@ -73,6 +75,7 @@ public abstract sealed class Action
       case READ_PAGES -> ReadUnits.readFrom(in, true);
       case PREWRITE -> Prewrite.readFrom(in, false);
       case PREWRITE_BLIND -> Prewrite.readBlindFrom(in, units);
+      case PREWRITE_AFTER -> Prewrite.readAfterFrom(in, units);
       case PREWRITE_OPEN -> Prewrite.readOpenFrom(in);
       case READ_RANGE -> ReadRange.readFrom(in, units);
       case CHECK_RANGES -> CheckRanges.readFrom(in);

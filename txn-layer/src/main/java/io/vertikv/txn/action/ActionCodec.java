@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.Participant;
 import io.vertikv.txn.WatchedRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,18 @@ final class ActionCodec {
   private ActionCodec() {}
 
   /** Of things that take at least a byte each, so that nothing is allocated for what cannot be there. */
+  static void requests(List<Participant.Request> all, ByteWriter out) {
+    out.varint(all.size());
+    for (Participant.Request each : all) out.u64(each.stream()).varint(each.sequence()).sized(each.outcome());
+  }
+
+  static List<Participant.Request> requests(ByteReader in) {
+    int count = count(in);
+    List<Participant.Request> all = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) all.add(new Participant.Request(in.u64(), in.varint(), in.sized()));
+    return all;
+  }
+
   static int count(ByteReader in) {
     long count = in.varint();
     if (count < 0 || count > in.remaining())

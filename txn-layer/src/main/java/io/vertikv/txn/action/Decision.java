@@ -19,8 +19,8 @@ import java.util.function.Consumer;
  * remembers afterwards, which may be something else than was wished: whoever decides first, decides.
  *
  * <pre>
- * body:    wish u8 | for another u8 | commit_ts u64 | record key sized
- * outcome: state u8 (0: nothing is remembered) | ts u64 | primary sized | others count varint, sized*
+ * body:    wish u8 | flags u8: 1 for another, 2 asks for the version | commit_ts u64 | record key sized
+ * outcome: state u8 (0: nothing is remembered) | ts u64 | primary sized | others count varint, sized* | [version u64, if asked for]
  * </pre>
  *
  * <b>The timestamp of a transaction</b> matters to readers of the past. It is the greatest of those that
@@ -36,9 +36,13 @@ public final class Decision extends Action {
     /** What is the state? A transaction that is not known here never will be: it is rolled back. */
     CHECK,
     /** The primary was committed, and so are all others: nobody will ask any more. */
-    FORGET
+    FORGET,
+    /** A commit before that of the primary, by a coordinator that knows all records to be prepared. The record stays, as the proof of that. */
+    APPLY
   }
 
+  private static final int FOR_ANOTHER = 1;
+  private static final int ASKS_FOR_VERSION = 2;
   private static final byte[] NONE = new byte[0];
   private static final Version UNKNOWN = () -> 0;
 
@@ -46,6 +50,8 @@ public final class Decision extends Action {
   private final boolean forAnother;
   private final long commitTs;
   private final byte[] key;
+  private boolean asksForVersion;
+  private Version version = UNKNOWN;
   private State state;
   private Version ts = UNKNOWN;
   private byte[] primary = NONE;
@@ -63,6 +69,17 @@ public final class Decision extends Action {
     this.forAnother = forAnother;
     this.commitTs = commitTs;
     this.key = key;
+  }
+
+  /** Before it is sent; see {@link #versionTs}. */
+  public Decision askingForVersion() {
+    asksForVersion = true;
+    return this;
+  }
+
+  /** The version that the transaction's writes have got in this step; 0: not known. */
+  public long versionTs() {
+    return version.commitTs() == Version.UNDECIDED ? 0 : version.commitTs();
   }
 
   public byte[] key() { return key; }
@@ -92,10 +109,11 @@ public final class Decision extends Action {
     Participant region = LeaderDuties.of(tx).participant();
     LeaderDuties.of(tx).actFor(Bytes.of(key));
     TransactionRecord known = TransactionRecord.find(tx, key);
+    version = UNKNOWN;
     TransactionRecord now = switch (wish) {
-      case COMMIT -> known != null && known.state() == State.PREPARED && !lacksTimestamp(tx, known)
+      case COMMIT, APPLY -> known != null && known.state() == State.PREPARED && !lacksTimestamp(tx, known)
           ? commit(tx, region, known)
-          : known;
+          : endApplied(tx, region, known);
       case ROLLBACK -> known != null && known.state() == State.PREPARED
           ? rollBack(tx, region, known)
           : rollBackEnded(tx, region, known);
@@ -124,7 +142,13 @@ public final class Decision extends Action {
     return commitTs == 0 && prepared.isPrimary() && LeaderDuties.of(tx).keepsHistory();
   }
 
-  /** Only a primary with others remembers: those are asked by nobody once it is committed. */
+  private TransactionRecord endApplied(Tx tx, Participant region, TransactionRecord known) {
+    if (wish == Intent.COMMIT && known != null && known.state() == State.COMMITTED && !known.isPrimary())
+      end(tx, region, known, known.commitTs());
+    return known;
+  }
+
+  /** A record stays only while somebody may ask for it: the primary for its others, and another one for the primary. */
   private TransactionRecord commit(Tx tx, Participant region, TransactionRecord prepared) {
     boolean backdated = commitTs != 0 && LeaderDuties.of(tx).keepsHistory();
     LeaderDuties.of(tx).writeAsOf(backdated ? commitTs : LeaderDuties.LATE);
@@ -133,8 +157,14 @@ public final class Decision extends Action {
     LeaderDuties.of(tx).writeAsOf(0);
     region.release();
     TransactionRecord committed = prepared.committed(commitTs);
-    if (prepared.isPrimary() && !prepared.others().isEmpty()) committed.put(tx, key, prepared);
+    boolean stays = prepared.isPrimary() ? !prepared.others().isEmpty() : wish == Intent.APPLY;
+    if (stays) committed.put(tx, key, prepared);
     else end(tx, region, prepared, commitTs);
+    // This ends the region's batch, so that no later write of the units has their version.
+    if (asksForVersion || stays && tx.supports(Feature.TRANSACTION_BATCHES)) {
+      Version ofBatch = tx.version(key);
+      version = backdated ? () -> commitTs : ofBatch;
+    }
     return committed;
   }
 
@@ -159,24 +189,27 @@ public final class Decision extends Action {
 
   @Override
   public void writeTo(ByteWriter out) {
-    out.u8(DECISION).u8(wish.ordinal()).u8(forAnother ? 1 : 0).u64(commitTs).sized(key);
+    out.u8(DECISION).u8(wish.ordinal()).u8((forAnother ? FOR_ANOTHER : 0) | (asksForVersion ? ASKS_FOR_VERSION : 0))
+        .u64(commitTs).sized(key);
   }
 
   static Decision readFrom(ByteReader in) {
     int wish = in.u8();
-    boolean forAnother = in.u8() != 0;
+    int flags = in.u8();
     long commitTs = in.u64();
     byte[] key = in.sized();
     if (wish >= Intent.values().length || key.length < TransactionId.BYTES) {
       throw new MalformedBytes("no decision about a transaction");
     }
-    return new Decision(Intent.values()[wish], forAnother, commitTs, key);
+    Decision decision = new Decision(Intent.values()[wish], (flags & FOR_ANOTHER) != 0, commitTs, key);
+    return (flags & ASKS_FOR_VERSION) == 0 ? decision : decision.askingForVersion();
   }
 
   @Override
   public void writeOutcome(ByteWriter out) {
     out.u8(state == null ? 0 : (int) state.dueMillis()).u64(ts()).sized(primary);
     ActionCodec.keys(others, out);
+    if (asksForVersion) out.u64(versionTs());
   }
 
   @Override
@@ -187,5 +220,7 @@ public final class Decision extends Action {
     ts = () -> known;
     primary = in.sized();
     others = ActionCodec.keys(in);
+    long versionTs = asksForVersion ? in.u64() : 0;
+    version = () -> versionTs;
   }
 }

@@ -2,6 +2,7 @@ package io.vertikv.txn.action;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
@@ -17,9 +18,10 @@ import java.util.List;
  *
  * @param uniqueId  the greatest that the transaction gave out; 0: none
  * @param clearance comes first; written by {@link TransactionRecord}, which says whether there is any
+ * @param requests  that the region remembers as done; written in the same way
  */
 public record Effects(List<Write> writes, List<Reminder> reminders, List<Count> counts, long uniqueId,
-    RegionWideChange clearance) {
+    RegionWideChange clearance, List<Participant.Request> requests) {
   public static final Effects NONE = new Effects(List.of(), List.of(), List.of(), 0);
 
   /** @param value null: deleted */
@@ -34,12 +36,22 @@ public record Effects(List<Write> writes, List<Reminder> reminders, List<Count> 
     this(writes, reminders, counts, uniqueId, RegionWideChange.NONE);
   }
 
+  /** Of a transaction that has run only operations of its own node. */
+  public Effects(List<Write> writes, List<Reminder> reminders, List<Count> counts, long uniqueId,
+      RegionWideChange clearance) {
+    this(writes, reminders, counts, uniqueId, clearance, List.of());
+  }
+
   Effects after(RegionWideChange first) {
-    return new Effects(writes, reminders, counts, uniqueId, first);
+    return new Effects(writes, reminders, counts, uniqueId, first, requests);
   }
 
   Effects counting(List<Count> instead) {
-    return new Effects(writes, reminders, instead, uniqueId, clearance);
+    return new Effects(writes, reminders, instead, uniqueId, clearance, requests);
+  }
+
+  Effects answering(List<Participant.Request> done) {
+    return new Effects(writes, reminders, counts, uniqueId, clearance, done);
   }
 
   long valueBytes() {
@@ -59,6 +71,7 @@ public record Effects(List<Write> writes, List<Reminder> reminders, List<Count> 
     }
     for (Reminder reminder : reminders) tx.remind(reminder.key(), reminder.oldDueMillis(), reminder.newDueMillis());
     for (Count count : counts) tx.count(count.counter(), count.delta());
+    for (Participant.Request request : requests) LeaderDuties.of(tx).remember(request);
     if (uniqueId != 0) region.raiseUniqueId(uniqueId);
   }
 

@@ -15,7 +15,9 @@ import io.vertikv.txn.WatchedRange;
 import io.vertikv.txn.action.TransactionRecord.State;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -27,10 +29,13 @@ import java.util.function.Consumer;
  * <p>A <em>blind</em> prewrite has units that the coordinator has not read. Each must be absent or {@linkplain KeyUnits#isPlain plain}, and the region
  * adds the absent ones to the counts of its record.
  *
+ * <p>It does wait for its <em>predecessors</em>: transactions of its coordinator that are prepared in all their regions, and so wait for nobody.
+ *
  * <pre>
  * body:    locker, 16 bytes | closed since u64, 0: it was not | record key sized | record ({@link TransactionRecord}) | (per held unit: there u8 | commit_ts u64)*
  * of an open transaction, before the body: at once u8 | snapshot u64 | count varint | watched range*
- * there:   0 absent, 1 present; only in a blind prewrite: 2 not read
+ * with predecessors or requests, before the kind: kind u8 | count varint | record key sized* | requests, as in the record
+ * there:   0 absent, 1 present; only in a blind prewrite: 2 not read; 3 as written by the predecessor whose index stands for commit_ts
  * outcome: verdict u8 | [timestamp u64, if the verdict has the bit 0x80]
  * </pre>
  */
@@ -59,25 +64,37 @@ public final class Prewrite extends Action {
   public record Open(boolean atOnce, long snapshotTs, List<WatchedRange> ranges) {}
 
   /** How a held unit was when the transaction read it. @param commitTs 0: it was never there, as far as is known */
-  public record Expected(boolean there, long commitTs, boolean read) {
-    public static final Expected NOT_READ = new Expected(false, 0, false);
+  public record Expected(Kind kind, long commitTs) {
+    /** The order is on the wire. */
+    public enum Kind { ABSENT, PRESENT, NOT_READ, WRITTEN_BY_PREDECESSOR }
 
-    public Expected(boolean there, long commitTs) { this(there, commitTs, true); }
+    public static final Expected NOT_READ = new Expected(Kind.NOT_READ, 0);
+
+    public Expected(boolean there, long commitTs) { this(there ? Kind.PRESENT : Kind.ABSENT, commitTs); }
+
+    /** @param predecessor its index */
+    public static Expected writtenBy(int predecessor) {
+      return new Expected(Kind.WRITTEN_BY_PREDECESSOR, predecessor);
+    }
+
+    boolean read() { return kind != Kind.NOT_READ; }
+
+    boolean there() { return kind == Kind.PRESENT || kind == Kind.WRITTEN_BY_PREDECESSOR; }
   }
 
-  private static final int NOT_READ = 2;
   private static final int WITH_TS = 0x80;
   private static final Version NO_TS = () -> 0;
 
   private final TransactionId locker;
   private final long closedSince;
   private final byte[] key;
-  private final TransactionRecord record;
+  private TransactionRecord record;
   private final List<Expected> expected;
   /** Null: all units were read. */
   private KeyUnits blind;
   /** Null: it is of a single operation, or of a cluster that does not know this yet. */
   private Open open;
+  private List<byte[]> predecessors = List.of();
   private Verdict verdict;
   private Version preparedAt = NO_TS;
 
@@ -117,7 +134,21 @@ public final class Prewrite extends Action {
     return prewrite;
   }
 
+  /** Before it is sent. @param records of its predecessors in this region */
+  public Prewrite after(List<byte[]> records) {
+    predecessors = records;
+    return this;
+  }
+
+  /** Before it is sent. @param requests of operations of other nodes, which this region is to remember with the commit */
+  public Prewrite answering(List<Participant.Request> requests) {
+    record = record.answering(requests);
+    return this;
+  }
+
   public byte[] key() { return key; }
+
+  public List<Held> held() { return record.held(); }
 
   /** If so, {@link Verdict#PREPARED} means committed, and no verdict leaves anything to roll back. */
   public boolean commitsAtOnce() {
@@ -143,6 +174,7 @@ public final class Prewrite extends Action {
   @Override
   public void keys(Consumer<byte[]> each) {
     each.accept(key);
+    predecessors.forEach(each);
     for (Held unit : record.held()) each.accept(unit.key());
   }
 
@@ -165,6 +197,7 @@ public final class Prewrite extends Action {
     } else if (!region.admits()) {
       verdict = Verdict.CLOSED;
     } else {
+      predecessors.forEach(region::awaitRelease);
       Verdict checked = check(tx, region);
       if (checked == Verdict.PREPARED) prepare(tx, region);
       else refuse(tx, region, checked);
@@ -173,6 +206,7 @@ public final class Prewrite extends Action {
 
   private Verdict check(Tx tx, Participant region) {
     if (!isClosed(region) || !region.isFree(record.held())) return Verdict.CONFLICT;
+    if (!areNew(tx, record.effects().requests())) return Verdict.CONFLICT;
     if (!isAsExpected(tx)) return open == null ? Verdict.CONFLICT : Verdict.CHANGED;
     return open == null || open.ranges().stream().allMatch(region::isUnchanged) ? Verdict.PREPARED : Verdict.CONFLICT;
   }
@@ -219,6 +253,14 @@ public final class Prewrite extends Action {
         record.effects().counting(counts));
   }
 
+  /** One that was sent again has been answered as not run, and a network may deliver one twice. */
+  private static boolean areNew(Tx tx, List<Participant.Request> requests) {
+    if (requests.isEmpty()) return true;
+    Set<List<Long>> names = new HashSet<>();
+    return requests.stream()
+        .allMatch(each -> LeaderDuties.of(tx).isNew(each) && names.add(List.of(each.stream(), each.sequence())));
+  }
+
   private boolean isClosed(Participant region) { return closedSince == 0 || region.isClosedSince(closedSince); }
 
   private boolean isAsExpected(Tx tx) {
@@ -230,6 +272,10 @@ public final class Prewrite extends Action {
       long evictedTs = LeaderDuties.of(tx).evictedVersion(unit);
       boolean there = evictedTs != 0 || tx.get(unit) != null;
       if (there != then.there()) return false;
+      if (then.kind() == Expected.Kind.WRITTEN_BY_PREDECESSOR) {
+        if (isWrittenBy(tx, unit, predecessors.get((int) then.commitTs()))) continue;
+        return false;
+      }
       if (there && (evictedTs != 0 ? evictedTs : tx.version(unit).commitTs()) != then.commitTs()) return false;
       // An absent unit has no version. If it came and went since the snapshot, another transaction has written it first.
       if (!there && open != null && open.snapshotTs() != 0
@@ -239,18 +285,41 @@ public final class Prewrite extends Action {
     return true;
   }
 
+  /** A commit ends its batch of the region, so its record and its writes have a version that no other write of the unit has. */
+  private static boolean isWrittenBy(Tx tx, byte[] unit, byte[] predecessor) {
+    TransactionRecord committed = TransactionRecord.find(tx, predecessor);
+    if (committed == null || !committed.isAsCommitted()) return false;
+    Version version = tx.version(unit);
+    Version ofCommit = tx.version(predecessor);
+    if (version.commitTs() == Version.UNDECIDED) return version.equals(ofCommit);
+    return version.commitTs() == ofCommit.commitTs() || version.commitTs() == committed.commitTs();
+  }
+
   @Override
   public void writeTo(ByteWriter out) {
+    if (!predecessors.isEmpty() || !record.effects().requests().isEmpty()) {
+      ActionCodec.keys(predecessors, out.u8(PREWRITE_AFTER));
+      ActionCodec.requests(record.effects().requests(), out);
+    }
     if (open == null) out.u8(blind != null ? PREWRITE_BLIND : record.clears() ? PREWRITE_CLEARING : PREWRITE);
     else ActionCodec.watched(open.ranges(), out.u8(PREWRITE_OPEN).u8(open.atOnce() ? 1 : 0).u64(open.snapshotTs()));
     out.raw(locker.toByteArray()).u64(closedSince).sized(key);
     record.writeTo(out);
-    for (Expected unit : expected) out.u8(!unit.read() ? NOT_READ : unit.there() ? 1 : 0).u64(unit.commitTs());
+    for (Expected unit : expected) out.u8(unit.kind().ordinal()).u64(unit.commitTs());
   }
 
-  static Prewrite readFrom(ByteReader in, boolean clears) { return readFrom(in, clears, null); }
+  static Prewrite readFrom(ByteReader in, boolean clears) { return readFrom(in, clears, null, 0); }
 
-  static Prewrite readBlindFrom(ByteReader in, KeyUnits units) { return readFrom(in, false, units); }
+  static Prewrite readBlindFrom(ByteReader in, KeyUnits units) { return readFrom(in, false, units, 0); }
+
+  static Prewrite readAfterFrom(ByteReader in, KeyUnits units) {
+    List<byte[]> predecessors = ActionCodec.keys(in);
+    List<Participant.Request> requests = ActionCodec.requests(in);
+    int kind = in.u8();
+    if (kind != PREWRITE && kind != PREWRITE_BLIND) throw new MalformedBytes("predecessors of a step of kind " + kind);
+    return readFrom(in, false, kind == PREWRITE_BLIND ? units : null, predecessors.size()).after(predecessors)
+        .answering(requests);
+  }
 
   static Prewrite readOpenFrom(ByteReader in) {
     Open open = new Open(in.u8() != 0, in.u64(), ActionCodec.watched(in));
@@ -259,7 +328,7 @@ public final class Prewrite extends Action {
     return prewrite;
   }
 
-  private static Prewrite readFrom(ByteReader in, boolean clears, KeyUnits blind) {
+  private static Prewrite readFrom(ByteReader in, boolean clears, KeyUnits blind, int predecessors) {
     TransactionId locker = TransactionId.read(in);
     long closedSince = in.u64();
     byte[] key = in.sized();
@@ -268,14 +337,19 @@ public final class Prewrite extends Action {
       throw new MalformedBytes("a prewrite that prepares nothing");
     }
     List<Expected> expected = new ArrayList<>(record.held().size());
-    for (int i = 0; i < record.held().size(); i++) {
-      int there = in.u8();
-      long commitTs = in.u64();
-      expected.add(blind != null && there == NOT_READ ? Expected.NOT_READ : new Expected(there != 0, commitTs));
-    }
+    for (int i = 0; i < record.held().size(); i++) expected.add(readExpected(in, blind != null, predecessors));
     return blind == null
         ? new Prewrite(locker, closedSince, key, record, expected)
         : blind(locker, key, record, expected, blind);
+  }
+
+  private static Expected readExpected(ByteReader in, boolean blind, int predecessors) {
+    int code = in.u8();
+    long commitTs = in.u64();
+    if (blind && code == Expected.Kind.NOT_READ.ordinal()) return Expected.NOT_READ;
+    if (code != Expected.Kind.WRITTEN_BY_PREDECESSOR.ordinal()) return new Expected(code != 0, commitTs);
+    if (commitTs < 0 || commitTs >= predecessors) throw new MalformedBytes("a prewrite has no predecessor " + commitTs);
+    return Expected.writtenBy((int) commitTs);
   }
 
   @Override

@@ -47,6 +47,11 @@ public final class ReadUnits extends Action {
     public static Wanted whole(byte[] unit, byte[] end) { return new Wanted(unit, end, unit, 0); }
 
     boolean hasRows() { return end.length > 0; }
+
+    boolean isOneRow() {
+      return from.length > unit.length && end.length == from.length + 1 && end[from.length] == 0
+          && Arrays.equals(from, 0, from.length, end, 0, from.length);
+    }
   }
 
   public record Row(byte[] key, byte[] value) {}
@@ -65,7 +70,7 @@ public final class ReadUnits extends Action {
   private long clockMillis;
   private long uniqueId;
   private boolean tooLarge;
-  /** Null: the coordinator does not ask whether the units are {@link #stable}. */
+  /** Null: the coordinator does not ask whether the units are {@linkplain #isStable stable}. */
   private ReadMark mark;
   private long era;
   private boolean stable;
@@ -143,6 +148,13 @@ public final class ReadUnits extends Action {
     return stable;
   }
 
+  /** The same for one of them. */
+  public boolean isStable(Seen unit) {
+    if (stable()) return true;
+    long commitTs = unit.version().commitTs();
+    return mark != null && era == mark.era() && unit.value() != null && commitTs > 0 && commitTs <= mark.commitTs();
+  }
+
   /** What this reading proves of its region, once it has its outcome. */
   public ReadMark newMark() {
     long commitTs = 0;
@@ -152,6 +164,12 @@ public final class ReadUnits extends Action {
 
   /** Goes one row beyond what there is room for; returns the first key that was not read. */
   private static byte[] read(Tx tx, Wanted unit, long bytesMax, List<Row> rows) {
+    if (unit.isOneRow()) {
+      // A scan would need the engine, and open a cursor there.
+      byte[] value = tx.get(unit.from());
+      if (value != null) rows.add(new Row(unit.from(), value));
+      return unit.end();
+    }
     long bytes = 0;
     try (Cursor cursor = tx.scan(new KeyRange(unit.from(), unit.end()), Direction.FORWARD)) {
       while (cursor.next()) {

@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.Participant;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.Participant.Reach;
 import io.vertikv.txn.TransactionId;
@@ -17,7 +18,7 @@ import java.util.List;
  * 2.2); it names the others, and they name it.
  *
  * <pre>
- *                 ┌─ commit ───► COMMITTED (the primary, until all others are) ─► none
+ *                 ┌─ commit ───► COMMITTED (the primary until all others are; an applied one until the primary is) ─► none
  * none ─ prewrite ─► PREPARED ─┴─ rollback ─► ROLLED_BACK ─┐
  *   └──── rollback, or asked for in vain ─────────────────► ROLLED_BACK ─ after a while ─► none
  * </pre>
@@ -29,10 +30,10 @@ import java.util.List;
  * has that of a rollback.
  *
  * <pre>
- * version u8 = 3, 4 when the transaction clears the region, 5 when it has read ranges | state u8 | primary sized | others count varint, sized* | held count varint, (key sized | alone u8)* | all u8 | effects
- *     | clearance | ranges count varint, (start sized | end sized)* | commit_ts u64
+ * version u8 = 3, 4 when the transaction clears the region, 5 when it has read ranges, 6 when it has run operations of other nodes | state u8 | primary sized | others count varint, sized* | held count varint, (key sized | alone u8)* | all u8 | effects
+ *     | clearance | ranges count varint, (start sized | end sized)* | requests count varint, (stream u64 | sequence varint | outcome sized)* | commit_ts u64
  * primary: empty in the primary itself. held, all and effects: only while PREPARED; all not in versions 1 and 2.
- * clearance ({@link RegionWideChange}): only in version 4. ranges: only in version 5.
+ * clearance ({@link RegionWideChange}): only in version 4. ranges: only in version 5. requests: only in version 6.
  * commit_ts: only when COMMITTED, and not in version 1
  * </pre>
  *
@@ -68,6 +69,7 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
 
   /** A prewrite that comes so late is refused, whatever is remembered: its coordinator has given up long before. */
   static final long PREWRITE_MILLIS_MAX = 60_000;
+  private static final int WITH_REQUESTS = 6;
   private static final int WITH_RANGES = 5;
   private static final int CLEARING = 4;
   private static final int VERSION = 3;
@@ -90,6 +92,10 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
     return new TransactionRecord(state, primary, others, held, all, effects, read, commitTs);
   }
 
+  TransactionRecord answering(List<Participant.Request> requests) {
+    return new TransactionRecord(state, primary, others, held, all, effects.answering(requests), ranges, commitTs);
+  }
+
   static TransactionRecord rolledBack() {
     return new TransactionRecord(State.ROLLED_BACK, ITSELF, List.of(), List.of(), false, null, List.of(), 0);
   }
@@ -104,8 +110,12 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
   }
 
   private long dueMillis() {
-    boolean ended = state == State.COMMITTED && others.isEmpty();
-    return ended ? State.ROLLED_BACK.dueMillis() : state.dueMillis();
+    return state == State.COMMITTED && !isAsCommitted() ? State.ROLLED_BACK.dueMillis() : state.dueMillis();
+  }
+
+  /** True for a record as its commit has left it, which other records still depend on; false for an {@link #ended} one. */
+  boolean isAsCommitted() {
+    return state == State.COMMITTED && !(isPrimary() && others.isEmpty());
   }
 
   public boolean isPrimary() { return primary.length == 0; }
@@ -149,18 +159,21 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
   }
 
   private void encode(ByteWriter out) {
-    writeTo(out.u8(clears() ? CLEARING : ranges.isEmpty() ? VERSION : WITH_RANGES));
+    boolean answers = effects != null && !effects.requests().isEmpty();
+    writeTo(out.u8(clears() ? CLEARING : answers ? WITH_REQUESTS : ranges.isEmpty() ? VERSION : WITH_RANGES));
+    if (answers) ActionCodec.requests(effects.requests(), out);
     if (!ranges.isEmpty()) ActionCodec.ranges(ranges, out);
   }
 
   public static TransactionRecord decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     int version = in.u8();
-    if (version > WITH_RANGES || version < WITHOUT_COMMIT_TS) {
+    if (version > WITH_REQUESTS || version < WITHOUT_COMMIT_TS) {
       throw new MalformedBytes("a transaction's record of version " + version);
     }
     TransactionRecord record = readFrom(in, version);
     if (version == WITH_RANGES) record = record.restingOn(ActionCodec.ranges(in));
+    if (version == WITH_REQUESTS) record = record.answering(ActionCodec.requests(in));
     in.expectEnd();
     return record;
   }

@@ -4,6 +4,8 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.Lock;
 import io.vertikv.txn.action.TransactionHeartbeat;
+import io.vertikv.txn.coordinate.gather.GatheredTx;
+import io.vertikv.txn.coordinate.step.WaitChain;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.Arrays;
 import java.util.Collection;
@@ -52,6 +54,9 @@ final class AcquiredLocks {
 
   boolean has(byte[] unit) { return held.contains(unit); }
 
+  /** What it is waiting for in one region. */
+  List<byte[]> awaited() { return asked; }
+
   boolean isEmpty() { return held.isEmpty(); }
 
   /**
@@ -88,6 +93,7 @@ final class AcquiredLocks {
     }
     asked = List.of();
     if (failure == null) {
+      home.answers().answered(part.getFirst());
       held.addAll(part);
       part.forEach(missing::remove);
       next();

@@ -1,5 +1,6 @@
 package io.vertikv.txn.coordinate;
 
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.TimeTrust;
@@ -8,19 +9,30 @@ import io.vertikv.store.version.Feature;
 import io.vertikv.txn.ExpiryTime;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.coordinate.gather.GatheredTx;
+import io.vertikv.txn.coordinate.gather.RecentRows;
+import io.vertikv.txn.coordinate.step.Contention;
+import io.vertikv.txn.coordinate.step.ReadMarks;
+import io.vertikv.txn.coordinate.step.RegionAnswers;
+import io.vertikv.txn.coordinate.step.StepBatcher;
+import io.vertikv.txn.coordinate.step.TransactionResolver;
 import io.vertikv.txn.mvcc.HistoryScope;
+import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.execute.WorkBudget;
 import io.vertikv.txn.route.CrossRegionExecutor;
+import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.split.KeyUnits;
 import io.vertikv.txn.stage.StageHost;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +40,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -44,6 +57,8 @@ public final class Coordinator implements CrossRegionExecutor {
   static final int MOVED_MILLIS = 5;
   /** A step of a large value is this many times smaller than what is written at once: a few milliseconds of work. */
   private static final int STEPS_AT_ONCE = 32;
+  /** A region gives out an id with each reading. */
+  private static final int UNIQUE_IDS_AHEAD = 256;
   static final RegionFailure MOVING = new RegionFailure.Unavailable(
       "the regions of its keys keep changing");
 
@@ -66,11 +81,21 @@ public final class Coordinator implements CrossRegionExecutor {
   private final StepBatcher steps;
   private final Contention contention;
   private final SnapshotDeadlines snapshots;
-  private final PrewriteGroups groups = new PrewriteGroups(this);
+  private final RegionAnswers answers;
+  private final BatchScheduler scheduler = new BatchScheduler(this);
+  private final Handovers handovers = new Handovers(this);
+  private final RecentRows recentRows = new RecentRows();
+  /** The pipelines that have begun in this task of the loop, in that order, and by their lanes. */
+  private final List<MemberPipeline> arrived = new ArrayList<>();
+  private final Map<Lane, MemberPipeline> collecting = new HashMap<>();
   private final ReadMarks marks = new ReadMarks();
   private final TransactionResolver settlement;
   private final TransactionResolver settlementForOthers;
   private final TransactionCounters counters;
+  private UnitClaims claims = new UnitClaims();
+  /** The greatest that a batch has given out or heard of. */
+  private long lastUniqueId;
+  private long lastMillis;
   /** Null: all operations stay on the loop. */
   private BlockingWorkers workers;
   private WorkBudget work;
@@ -89,7 +114,8 @@ public final class Coordinator implements CrossRegionExecutor {
     this.patienceNanos = patienceNanos;
     this.counters = counters;
     this.steps = new StepBatcher(loop, environment.regions, environment.routes);
-    this.contention = new Contention(loop);
+    this.answers = new RegionAnswers(loop, steps);
+    this.contention = new Contention(loop, answers);
     this.snapshots = new SnapshotDeadlines(loop, patienceNanos);
     this.settlement = new TransactionResolver(steps, false);
     this.settlementForOthers = new TransactionResolver(steps, true);
@@ -110,9 +136,50 @@ public final class Coordinator implements CrossRegionExecutor {
     roomLacking = lacking;
   }
 
+  /** Before the first operation. @param ofNode the same for all coordinators of a process */
+  public void shareClaims(UnitClaims ofNode) {
+    claims = ofNode;
+  }
+
+  /** Before the first operation. @param ledHere whether this store leads the region of a key; without it no operation goes to another node */
+  public void handOverUnless(Predicate<byte[]> ledHere) {
+    handovers.ledHere(ledHere);
+  }
+
   @Override
   public void run(RegionOperation operation, Consumer<RegionFailure> end) {
-    loop.execute(() -> new DistributedOperation(this, operation, end).begin());
+    MemberPipeline pipeline = collecting.get(operation.lane());
+    if (pipeline == null) {
+      pipeline = new MemberPipeline(loop);
+      if (arrived.isEmpty()) loop.execute(this::scheduleArrived);
+      arrived.add(pipeline);
+      if (operation.lane() != null) collecting.put(operation.lane(), pipeline);
+    }
+    pipeline.members.add(new Member(operation, end, pipeline, random.nextLong(), units()));
+  }
+
+  @Override
+  public void takeOver(Handover handover, RequestId request, Consumer<RegionFailure> end) {
+    MemberPipeline pipeline = new MemberPipeline(loop);
+    Member member = new Member(handover.operation(), failure -> {
+      if (failure == null) handover.markDone();
+      end.accept(failure instanceof RegionFailure.Unknown ? failure : null);
+    }, pipeline, random.nextLong(), units());
+    member.foreign = new Member.Foreign(handover, request);
+    member.staysHere = true;
+    // Under other settings than its sender's it may name other units.
+    member.declared.add(Bytes.of(handover.unit()));
+    pipeline.members.add(member);
+    scheduler.submit(pipeline);
+  }
+
+  @Override
+  public boolean collects(Lane lane) { return collecting.containsKey(lane); }
+
+  private void scheduleArrived() {
+    arrived.forEach(scheduler::submit);
+    arrived.clear();
+    collecting.clear();
   }
 
   @Override
@@ -154,7 +221,44 @@ public final class Coordinator implements CrossRegionExecutor {
 
   Contention contention() { return contention; }
 
-  PrewriteGroups groups() { return groups; }
+  RegionAnswers answers() { return answers; }
+
+  BatchScheduler scheduler() { return scheduler; }
+
+  Handovers handovers() { return handovers; }
+
+  RecentRows recentRows() { return recentRows; }
+
+  UnitClaims claims() { return claims; }
+
+  /** For a new batch: probably above the unique ids of all its regions. */
+  long uniqueIdsFrom() {
+    return lastUniqueId + UNIQUE_IDS_AHEAD;
+  }
+
+  /** The time of the last batch; 0: not known. */
+  long lastMillis() {
+    return lastMillis;
+  }
+
+  /** A batch that starts from this one's units may read nothing, and must not fall behind its unique ids or its time. */
+  void learnFrom(GatheredTx tx) {
+    lastUniqueId = Math.max(lastUniqueId, tx.greatestUniqueId());
+    lastMillis = loop.timeTrust() == TimeTrust.UNKNOWN
+        ? 0
+        : ExpiryTime.of(loop).after(Math.max(lastMillis, tx.nowMillis()));
+  }
+
+  /** What the task throws reaches the loop later, and not the caller. */
+  void runApart(Runnable task) {
+    try {
+      task.run();
+    } catch (RuntimeException defect) {
+      loop.execute(() -> {
+        throw defect;
+      });
+    }
+  }
 
   ReadMarks marks() { return marks; }
 

@@ -3,6 +3,7 @@ package io.vertikv.txn.coordinate;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.ReadUnits;
+import io.vertikv.txn.coordinate.gather.GatheredTx;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.List;
 import java.util.function.Consumer;

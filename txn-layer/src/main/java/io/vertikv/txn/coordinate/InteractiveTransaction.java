@@ -7,6 +7,8 @@ import io.vertikv.txn.ExpiryTime;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.ReadUnits;
+import io.vertikv.txn.coordinate.gather.GatheredTx;
+import io.vertikv.txn.coordinate.gather.SpansUnits;
 import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
@@ -14,6 +16,7 @@ import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.route.WalkingOperation;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -21,7 +24,7 @@ import java.util.function.Predicate;
 
 /**
  * A transaction whose operations are answered at once. It reads from the leaders and writes to itself; that all is as it
- * was read is checked when it is committed, as for every operation over several regions ({@link DistributedOperation}). So it is strictly serializable, and
+ * was read is checked when it is committed, as for every operation over several regions ({@link TransactionBatch}). So it is strictly serializable, and
  * whoever loses has to begin anew. As soon as it comes upon a change it fails.
  *
  * <p>One that locks first ({@link #lockFirst}) keeps others off what its writing operations name, before it reads that. As long as its {@link AcquiredLocks}
@@ -31,6 +34,9 @@ import java.util.function.Predicate;
  * writes ({@link #isolateOnSnapshot}) compares only what it has written or locked.
  */
 final class InteractiveTransaction implements OpenTransaction {
+  /** Of the operations and units that one reading looks ahead. */
+  private static final int AHEAD_MAX = 64;
+
   private final Coordinator home;
   private final GatheredTx tx;
   private final TransactionId id;
@@ -155,7 +161,19 @@ final class InteractiveTransaction implements OpenTransaction {
       if (locksNow() && !locks.has(home.units().startOf(key))) tx.wantAgain(key);
       else tx.want(key);
     });
+    if (isCurrent && tx.wantedCount() > 0) readAhead();
     fetch(tx.wanted());
+  }
+
+  /** The keys of a pipeline come in one round. Locks keep their order, and a snapshot keeps nothing between operations. */
+  private void readAhead() {
+    if (locksFrom <= submitted || onlyReads()) return;
+    Iterator<RegionOperation> later = waiting.iterator();
+    for (int i = 0; i < AHEAD_MAX && later.hasNext(); i++) {
+      later.next().routingKeys(key -> {
+        if (tx.wantedCount() < AHEAD_MAX) tx.want(key);
+      });
+    }
   }
 
   private boolean locksNow() { return begun >= locksFrom && running.mode() != Mode.READ; }

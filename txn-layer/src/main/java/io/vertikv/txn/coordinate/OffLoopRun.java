@@ -1,6 +1,8 @@
 package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.txn.coordinate.gather.GatheredTx;
+import io.vertikv.txn.coordinate.gather.SpansUnits;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.execute.WorkMemory;
@@ -13,7 +15,7 @@ import java.util.function.Consumer;
  *
  * <p>The worker and the loop take turns with the {@link GatheredTx}; they never use it at the same time.
  */
-final class OffLoopRun {
+final class OffLoopRun implements GatheredTx.Worker {
   /** Brings what the transaction wants; on the loop. The first call comes before the operation starts. */
   interface Fetcher {
     /** @param then null: the run may continue */
@@ -80,8 +82,8 @@ final class OffLoopRun {
     tx.advanceClock(startedMillis + TimeUnit.NANOSECONDS.toMillis(home.loop().nanoTime() - startedNanos));
   }
 
-  /** On the worker. If the fetch fails, this throws through the operation. */
-  void fetch() {
+  @Override
+  public void fetch() {
     if (failure == null && !home.workers().await(this::fetchOnLoop)) failure = STOPPING;
     if (failure != null) throw NotInMemory.INSTANCE;
   }
@@ -93,6 +95,6 @@ final class OffLoopRun {
     }));
   }
 
-  /** For the worker. */
-  WorkMemory memory() { return memory; }
+  @Override
+  public WorkMemory memory() { return memory; }
 }

@@ -5,10 +5,14 @@ import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.Prewrite.Verdict;
 import io.vertikv.txn.action.TransactionRecord.State;
+import io.vertikv.txn.coordinate.gather.GatheredTx;
+import io.vertikv.txn.coordinate.gather.GatheredUnit;
+import io.vertikv.txn.coordinate.step.CommitPhase;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.function.Function;
 
 /** Prewrites what a transaction has written, as a rule in all regions at once, and says what came of it. */
 final class PrewritePhase {
@@ -26,8 +30,8 @@ final class PrewritePhase {
     /** Nothing was done, or {@link RegionFailure.Unknown}. */
     void failed(RegionFailure failure);
 
-    /** Before {@link #lost} or {@link #failed}: a region has not prepared it, for another reason than a conflict. */
-    default void refused() {}
+    /** Before {@link #committed}, if this coordinator commits it. The parts of both are in the same order. */
+    default void committing(List<Prewrite> parts, CommitPhase phase) {}
 
     /** After the outcome: the regions have released its units, or could not be reached. */
     default void released() {}
@@ -58,7 +62,7 @@ final class PrewritePhase {
 
   /** @param locker the name under which the transaction has read, and locked if it has */
   static void of(Coordinator home, GatheredTx tx, TransactionId locker, Listener told) {
-    of(home, tx, plan(home, tx, locker, home.random().nextLong()), false, told);
+    of(home, tx, plan(home, tx, locker, home.random().nextLong(), _ -> null), false, told);
   }
 
   /** @param locked each unit was locked before it was read */
@@ -66,15 +70,16 @@ final class PrewritePhase {
     new PrewritePhase(home, plan, tx.settingsNumber(), told).prewrite(!locked && tx.bytes() > AT_ONCE_BYTES_MAX);
   }
 
-  /** On the thread that has the transaction. @param unique a random number, for the name of its records */
-  static List<Prewrite> plan(Coordinator home, GatheredTx tx, TransactionId locker, long unique) {
-    return plan(home, List.of(tx), locker, unique);
-  }
-
-  static List<Prewrite> plan(Coordinator home, List<GatheredTx> all, TransactionId locker, long unique) {
+  /**
+   * On the thread that has the transaction.
+   *
+   * @param unique   a random number, for the name of its records
+   * @param holderOf the committed transaction that may still hold a unit, or null
+   */
+  static List<Prewrite> plan(Coordinator home, GatheredTx tx, TransactionId locker, long unique,
+      Function<GatheredUnit, CommitPhase.Part> holderOf) {
     // Regions refuse what is old by their clocks, which are known only now.
-    long nowMillis = all.stream().mapToLong(GatheredTx::clockMillis).max().orElseThrow();
-    return new PrewritePlan(home, all, locker, new TransactionId(nowMillis, unique)).prewrites();
+    return new PrewritePlan(home, tx, locker, new TransactionId(tx.clockMillis(), unique), holderOf).prewrites();
   }
 
   private void prewrite(boolean inTurn) {
@@ -111,14 +116,15 @@ final class PrewritePhase {
     conflict |= failure == null && part.verdict() == Verdict.CONFLICT;
     if (failure == null ? part.verdict() == Verdict.PREPARED : failure instanceof RegionFailure.Unknown)
       prepared.add(part.key());
-    if (failure != null || part.verdict() == Verdict.MUST_READ) told.refused();
+    if (failure != null || part.verdict() == Verdict.MUST_READ) home.answers().prewritten(part.key(), false);
+    else if (part.verdict() == Verdict.PREPARED) home.answers().prewritten(part.key(), true);
     if (--open > 0) return;
     byte[] primary = parts.getFirst().key();
     List<byte[]> others = parts.subList(1, parts.size()).stream().map(Prewrite::key).toList();
     if (conflict || changed) home.counters().conflicts.increment();
     if (all) {
-      committed();
       commit(primary, others);
+      committed();
     } else if (prepared.size() < parts.size()) {
       // One record will never be prepared, so no node can commit, and the primary need not be reached.
       home.settlement().rollBackEach(prepared, () -> rolledBack(State.ROLLED_BACK));
@@ -141,9 +147,16 @@ final class PrewritePhase {
   /** The transaction's timestamp is the greatest of its prewrites; see {@link Decision}. */
   private void commit(byte[] primary, List<byte[]> others) {
     LongSummaryStatistics stamps = parts.stream().mapToLong(Prewrite::ts).summaryStatistics();
-    if (stamps.getMin() > 0) home.settlement().commit(stamps.getMax(), primary, others, told::released);
-    else if (home.supports(Feature.HISTORY_ON_DEMAND)) home.settlement().findTsAndCommit(primary, told::released);
-    else home.settlement().commit(0, primary, others, told::released);
+    if (stamps.getMin() > 0) {
+      CommitPhase phase = new CommitPhase(home.steps(), home.supports(Feature.TRANSACTION_BATCHES), parts,
+          stamps.getMax(), told::released);
+      phase.start();
+      told.committing(parts, phase);
+    } else if (home.supports(Feature.HISTORY_ON_DEMAND)) {
+      home.settlement().findTsAndCommit(primary, told::released);
+    } else {
+      home.settlement().commit(primary, others, told::released);
+    }
   }
 
   private void committed() {

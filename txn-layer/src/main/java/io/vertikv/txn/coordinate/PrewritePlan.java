@@ -5,43 +5,50 @@ import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.Version;
 import io.vertikv.txn.WatchedRange;
 import io.vertikv.txn.action.Effects;
 import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.RegionWideChange;
 import io.vertikv.txn.action.TransactionRecord;
+import io.vertikv.txn.coordinate.gather.GatheredTx;
+import io.vertikv.txn.coordinate.gather.GatheredUnit;
+import io.vertikv.txn.coordinate.gather.RangeReads;
+import io.vertikv.txn.coordinate.gather.ScannedKeyspace;
+import io.vertikv.txn.coordinate.step.CommitPhase;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * What an operation has touched and written, cut by regions: one {@link Prewrite} for each, the first of them the primary. What is counted is
- * counted there: of counters only the sum over all regions means anything. A plan may also be for several transactions that share no unit and have closed
- * no region ({@link PrewriteGroups}).
+ * counted there: of counters only the sum over all regions means anything.
  */
 final class PrewritePlan {
   private final Coordinator home;
-  private final List<GatheredTx> all;
-  /** The first, and the only one if it has closed regions. */
   private final GatheredTx tx;
   private final TransactionId locker;
   private final TransactionId id;
+  private final Function<GatheredUnit, CommitPhase.Part> holderOf;
 
   /** @param id of the records */
-  PrewritePlan(Coordinator home, List<GatheredTx> all, TransactionId locker, TransactionId id) {
+  PrewritePlan(Coordinator home, GatheredTx tx, TransactionId locker, TransactionId id,
+      Function<GatheredUnit, CommitPhase.Part> holderOf) {
     this.home = home;
-    this.all = all;
-    this.tx = all.getFirst();
+    this.tx = tx;
     this.locker = locker;
     this.id = id;
+    this.holderOf = holderOf;
   }
 
   /** One region's. */
   private static final class Part {
     final byte[] key;
-    final List<GatheredTx.Unit> units;
+    final List<GatheredUnit> units;
     /** Of the region, when the operation has gone through it; 0: it has not. */
     final long closedSince;
     final RegionWideChange clearance;
@@ -49,7 +56,7 @@ final class PrewritePlan {
     final List<Effects.Write> writes = new ArrayList<>();
     final List<Effects.Reminder> reminders = new ArrayList<>();
 
-    Part(byte[] key, List<GatheredTx.Unit> units, long closedSince, RegionWideChange clearance) {
+    Part(byte[] key, List<GatheredUnit> units, long closedSince, RegionWideChange clearance) {
       this.clearance = clearance;
       this.key = key;
       this.units = units;
@@ -57,7 +64,7 @@ final class PrewritePlan {
     }
 
     boolean writes() {
-      for (GatheredTx.Unit unit : units) if (unit.written) return true;
+      for (GatheredUnit unit : units) if (unit.written) return true;
       return false;
     }
   }
@@ -66,16 +73,20 @@ final class PrewritePlan {
     List<Part> parts = cut();
     beginWithWriter(parts);
     Map<Bytes, Part> byUnit = new HashMap<>();
-    for (Part part : parts) for (GatheredTx.Unit unit : part.units) byUnit.put(Bytes.of(unit.start), part);
-    for (GatheredTx each : all) distribute(each, byUnit);
+    for (Part part : parts) for (GatheredUnit unit : part.units) byUnit.put(Bytes.of(unit.start), part);
+    distribute(byUnit);
     return prewrites(parts);
   }
 
-  private void distribute(GatheredTx from, Map<Bytes, Part> byUnit) {
-    for (OverlayCursor.Entry entry : from.written()) {
-      partOf(entry.key(), byUnit).writes.add(new Effects.Write(entry.key(), entry.value()));
+  private void distribute(Map<Bytes, Part> byUnit) {
+    for (OverlayCursor.Entry entry : tx.written()) {
+      List<Effects.Write> writes = partOf(entry.key(), byUnit).writes;
+      // A region ignores the deletion of an absent key, but whoever watches this one must find that it came and went.
+      byte[] created = entry.value() == null ? tx.createdValue(entry.key()) : null;
+      if (created != null) writes.add(new Effects.Write(entry.key(), created));
+      writes.add(new Effects.Write(entry.key(), entry.value()));
     }
-    for (BufferedTx.Reminder reminder : from.reminders()) {
+    for (BufferedTx.Reminder reminder : tx.reminders()) {
       partOf(reminder.key(), byUnit).reminders
           .add(new Effects.Reminder(reminder.key(), reminder.oldDueMillis(), reminder.newDueMillis()));
     }
@@ -84,12 +95,10 @@ final class PrewritePlan {
   /** What lies in a region that the operation has gone through goes there in one part, and it has one even when it has nothing. */
   private List<Part> cut() {
     List<Part> parts = new ArrayList<>();
-    List<GatheredTx.Unit> elsewhere = new ArrayList<>();
-    Map<ScannedKeyspace.Region, List<GatheredTx.Unit>> through = new LinkedHashMap<>();
+    List<GatheredUnit> elsewhere = new ArrayList<>();
+    Map<ScannedKeyspace.Region, List<GatheredUnit>> through = new LinkedHashMap<>();
     for (ScannedKeyspace.Region region : tx.regions()) through.put(region, new ArrayList<>());
-    for (GatheredTx each : all) {
-      for (GatheredTx.Unit unit : each.touched()) through.getOrDefault(each.regionOf(unit), elsewhere).add(unit);
-    }
+    for (GatheredUnit unit : tx.touched()) through.getOrDefault(tx.regionOf(unit), elsewhere).add(unit);
     through.forEach((region, units) -> {
       // What is agreed on may rest on a key beside which no transaction can be remembered.
       byte[] place = units.isEmpty() || tx.settled() != null
@@ -110,12 +119,12 @@ final class PrewritePlan {
   }
 
   /** A unit or a range. @param place the first key of a unit beside which a record can lie */
-  private record Read(byte[] place, GatheredTx.Unit unit, WatchedRange range) {}
+  private record Read(byte[] place, GatheredUnit unit, WatchedRange range) {}
 
   /** A range whose region has been split since needs no cutting: its prewrite fails, and it is read again in parts. */
-  private List<Read> reads(List<GatheredTx.Unit> units) {
+  private List<Read> reads(List<GatheredUnit> units) {
     List<Read> reads = new ArrayList<>(units.size());
-    for (GatheredTx.Unit unit : units) reads.add(new Read(unit.start, unit, null));
+    for (GatheredUnit unit : units) reads.add(new Read(unit.start, unit, null));
     if (tx.ranges() == null) return reads;
     for (RangeReads.Span span : tx.ranges().spans()) {
       for (WatchedRange part : span.parts) {
@@ -148,16 +157,17 @@ final class PrewritePlan {
     byte[] primary = parts.getFirst().key;
     List<byte[]> others = parts.subList(1, parts.size()).stream().map(part -> part.key).toList();
     List<Prewrite> prewrites = new ArrayList<>(parts.size());
-    long uniqueId = all.stream().mapToLong(GatheredTx::lastUniqueId).max().orElseThrow();
+    long uniqueId = tx.lastUniqueId();
     for (Part part : parts) {
       boolean decides = part.key == primary;
       Effects effects = new Effects(part.writes, part.reminders, decides ? counts() : List.of(), uniqueId,
           part.clearance);
       List<Held> held = new ArrayList<>(part.units.size());
       List<Prewrite.Expected> expected = new ArrayList<>(part.units.size());
-      for (GatheredTx.Unit unit : part.units) {
+      List<byte[]> predecessors = new ArrayList<>(0);
+      for (GatheredUnit unit : part.units) {
         held.add(new Held(unit.start, unit.written));
-        expected.add(unit.assumed ? Prewrite.Expected.NOT_READ : new Prewrite.Expected(unit.there(), unit.commitTs));
+        expected.add(expected(unit, predecessors));
       }
       TransactionRecord record = TransactionRecord.prepared(decides ? new byte[0] : primary,
           decides ? others : List.of(), held, effects);
@@ -166,22 +176,35 @@ final class PrewritePlan {
         prewrites.add(Prewrite.of(open, locker, part.key, record, expected));
         continue;
       }
-      prewrites.add(expected.contains(Prewrite.Expected.NOT_READ)
+      Prewrite prewrite = expected.contains(Prewrite.Expected.NOT_READ)
           ? Prewrite.blind(locker, part.key, record, expected, home.units())
           : new Prewrite(locker, part.closedSince, part.key,
-              part.closedSince == 0 ? record : record.restingOnAll(), expected));
+              part.closedSince == 0 ? record : record.restingOnAll(), expected);
+      prewrites.add(prewrite.after(predecessors));
     }
     return prewrites;
   }
 
+  /** Adds the records that the region must have applied before it checks this unit. */
+  private Prewrite.Expected expected(GatheredUnit unit, List<byte[]> predecessors) {
+    CommitPhase.Part holder = holderOf.apply(unit);
+    if (holder != null) indexIn(predecessors, holder);
+    if (unit.assumed) return Prewrite.Expected.NOT_READ;
+    if (unit.commitTs() != Version.UNDECIDED) return new Prewrite.Expected(unit.there(), unit.commitTs());
+    return Prewrite.Expected.writtenBy(indexIn(predecessors, unit.writer()));
+  }
+
+  private static int indexIn(List<byte[]> records, CommitPhase.Part part) {
+    for (int i = 0; i < records.size(); i++) if (Arrays.equals(records.get(i), part.record)) return i;
+    records.add(part.record);
+    return records.size() - 1;
+  }
+
   private List<Effects.Count> counts() {
     List<Effects.Count> counts = new ArrayList<>();
-    for (GatheredTx each : all) {
-      // Only the regions know which units of a blind transaction are new.
-      if (each.isBlind()) continue;
-      long[] deltas = each.counts();
-      for (int i = 0; i < deltas.length; i++) if (deltas[i] != 0) counts.add(new Effects.Count(i, deltas[i]));
-    }
+    // Only the regions know which units of a blind transaction are new.
+    long[] deltas = tx.isBlind() ? new long[0] : tx.counts();
+    for (int i = 0; i < deltas.length; i++) if (deltas[i] != 0) counts.add(new Effects.Count(i, deltas[i]));
     return counts;
   }
 }

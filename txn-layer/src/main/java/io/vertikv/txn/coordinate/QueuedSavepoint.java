@@ -1,6 +1,7 @@
 package io.vertikv.txn.coordinate;
 
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.coordinate.gather.GatheredTx;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;

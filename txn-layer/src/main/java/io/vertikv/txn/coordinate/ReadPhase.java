@@ -3,11 +3,16 @@ package io.vertikv.txn.coordinate;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.ReadUnits;
+import io.vertikv.txn.coordinate.gather.GatheredTx;
+import io.vertikv.txn.coordinate.step.ReadMarks;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -31,18 +36,20 @@ final class ReadPhase {
   }
 
   private final Queue<Question> waiting = new ArrayDeque<>(0);
+  private final Set<List<ReadUnits.Wanted>> unanswered = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Coordinator home;
   private final long bytesMax;
   private final GatheredTx tx;
   private final Listener told;
+  private Collection<List<ReadUnits.Wanted>> parts = List.of();
   private int open;
   private long askedBytes;
   private boolean same = true;
-  /** All units had their values when this phase began. */
-  private boolean stable;
   private RegionFailure refusal;
 
-  private ReadPhase(Coordinator home, GatheredTx tx, Listener told) {
+  ReadPhase(Coordinator home, GatheredTx tx, Listener told) {
     bytesMax = home.work() == null ? Long.MAX_VALUE : Math.max(ReadUnits.BYTES_MAX, home.work().bytesMax());
+    this.home = home;
     this.tx = tx;
     this.told = told;
   }
@@ -50,26 +57,12 @@ final class ReadPhase {
   /** @param reader may have locked them */
   static void of(Coordinator home, GatheredTx tx, TransactionId reader, List<ReadUnits.Wanted> wanted,
       Listener told) {
-    new ReadPhase(home, tx, told).ask(home, home.byRegion(wanted, ReadUnits.Wanted::unit), reader);
+    new ReadPhase(home, tx, told).ask(reader, wanted, false);
   }
 
-  /** The first reading of an operation that cannot write, of first keys only; see {@link GatheredTx#isSnapshot}. */
-  static void first(Coordinator home, GatheredTx tx, TransactionId reader, List<ReadUnits.Wanted> wanted,
-      Listener told) {
-    ReadPhase phase = new ReadPhase(home, tx, told);
-    Collection<List<ReadUnits.Wanted>> parts = home.byRegion(wanted, ReadUnits.Wanted::unit);
-    phase.stable = true;
-    phase.open = parts.size();
-    if (parts.isEmpty()) told.gathered(true);
-    // Steps are answered in later turns, so all marks were learned before the first step is sent.
-    for (List<ReadUnits.Wanted> part : parts) {
-      long region = home.regionOf(part.getFirst().unit());
-      ReadUnits reading = ReadUnits.marked(reader, part, home.marks().of(region));
-      phase.askInTurn(part, () -> home.steps().ask(reading, tx.settingsNumber(), failure -> {
-        if (failure == null) home.marks().learn(region, reading.newMark());
-        phase.read(reading, part, failure);
-      }));
-    }
+  /** The units of the questions that are under way. */
+  List<byte[]> unanswered() {
+    return parts.stream().filter(unanswered::contains).flatMap(List::stream).map(ReadUnits.Wanted::unit).toList();
   }
 
   /** Reads units as of now, but only for the clocks and unique ids of their regions. */
@@ -79,7 +72,7 @@ final class ReadPhase {
     Collection<List<ReadUnits.Wanted>> parts = home.byRegion(wanted, ReadUnits.Wanted::unit);
     phase.open = parts.size();
     if (parts.isEmpty()) told.gathered(true);
-    for (List<ReadUnits.Wanted> part : parts) phase.askClock(home, part, reader);
+    for (List<ReadUnits.Wanted> part : parts) phase.askClock(part, reader);
   }
 
   /**
@@ -109,7 +102,7 @@ final class ReadPhase {
     });
   }
 
-  private void askClock(Coordinator home, List<ReadUnits.Wanted> part, TransactionId reader) {
+  private void askClock(List<ReadUnits.Wanted> part, TransactionId reader) {
     ReadUnits reading = new ReadUnits(reader, List.of(ReadUnits.Wanted.first(part.getFirst().unit())));
     home.steps().ask(reading, tx.settingsNumber(), failure -> {
       if (failure == null) tx.learnClock(reading);
@@ -118,17 +111,29 @@ final class ReadPhase {
     });
   }
 
-  private void ask(Coordinator home, Collection<List<ReadUnits.Wanted>> parts, TransactionId reader) {
+  /** @param marked the first reading of operations that cannot write, of first keys only; see {@link ReadMarks} */
+  void ask(TransactionId reader, List<ReadUnits.Wanted> wanted, boolean marked) {
+    parts = home.byRegion(wanted, ReadUnits.Wanted::unit);
     open = parts.size();
     if (open == 0) told.gathered(true);
+    // Steps are answered in later turns, so all marks were learned before the first step is sent.
     for (List<ReadUnits.Wanted> part : parts) {
       // A read of the past brings no unique id, which a new collection needs.
       if (tx.writesOnSnapshot() && !part.stream().allMatch(unit -> home.units().ordered().contains(unit.unit()))) {
         open++;
-        askClock(home, part, reader);
+        askClock(part, reader);
       }
-      ReadUnits reading = new ReadUnits(reader, tx.asOf(), part);
-      askInTurn(part, () -> home.steps().ask(reading, tx.settingsNumber(), failure -> read(reading, part, failure)));
+      long region = marked ? home.regionOf(part.getFirst().unit()) : 0;
+      ReadUnits reading = marked
+          ? ReadUnits.marked(reader, part, home.marks().of(region))
+          : new ReadUnits(reader, tx.asOf(), part);
+      askInTurn(part, () -> {
+        unanswered.add(part);
+        home.steps().ask(reading, tx.settingsNumber(), failure -> {
+          if (marked && failure == null) home.marks().learn(region, reading.newMark());
+          read(reading, part, failure);
+        });
+      });
     }
   }
 
@@ -158,7 +163,8 @@ final class ReadPhase {
     if (tx.largestBytes() > ReadUnits.BYTES_MAX)
       refusal = new RegionFailure.TooLarge(tx.largestBytes(), ReadUnits.BYTES_MAX);
     if (tx.heldBytes() > bytesMax) refusal = new RegionFailure.TooLarge(tx.heldBytes(), bytesMax);
-    stable &= failure == null && reading.stable();
+    unanswered.remove(part);
+    if (failure == null) home.answers().answered(part.getFirst().unit());
     askedBytes -= answerBytesMax(part);
     if (refusal != null) {
       open -= waiting.size();
@@ -170,7 +176,6 @@ final class ReadPhase {
 
   private void end() {
     if (--open > 0) return;
-    tx.readStable(stable);
     if (refusal == null) told.gathered(same);
     else if (refusal instanceof RegionFailure.Unknown)
       told.refused(new RegionFailure.Unavailable("no leader has answered"));

@@ -4,6 +4,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.Lock;
 import io.vertikv.txn.action.TransactionHeartbeat;
+import io.vertikv.txn.coordinate.gather.GatheredTx;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableSet;

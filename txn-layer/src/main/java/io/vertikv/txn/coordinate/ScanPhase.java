@@ -4,6 +4,8 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.RegionScan;
+import io.vertikv.txn.coordinate.gather.GatheredTx;
+import io.vertikv.txn.coordinate.gather.ScannedKeyspace;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionRoute;
 import java.util.ArrayList;

@@ -5,6 +5,10 @@ import java.util.concurrent.atomic.LongAdder;
 /** What has become of transactions over several regions and of open ones since the start, over all loops of a process. */
 public final class TransactionCounters {
   public final LongAdder committed = new LongAdder();
+  /** Attempts of one or more operations that share their reads and their commit. */
+  public final LongAdder batches = new LongAdder();
+  /** Operations that were sent to the coordinator of another node. */
+  public final LongAdder handedOver = new LongAdder();
   /** Those that had prepared something, or tried to; each attempt counts. */
   public final LongAdder rolledBack = new LongAdder();
   /** Somebody else had changed what one had read, or had it in hand. */

@@ -1,8 +1,10 @@
 package io.vertikv.txn.route;
 
+import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RequestId;
 import java.util.function.Consumer;
 
 /**
@@ -10,11 +12,22 @@ import java.util.function.Consumer;
  */
 public interface CrossRegionExecutor {
   /**
-   * The operation is run here, perhaps several times.
+   * The operation is run on this loop or another one, perhaps several times.
    *
-   * @param end told once, never within this call; null: it has its outcome, and everything that it rests on is committed
+   * @param end told once, on this loop, never within this call; null: it has its outcome, and everything that it rests on is committed
    */
   void run(RegionOperation operation, Consumer<RegionFailure> end);
+
+  /**
+   * Runs an operation of another node, or leaves it {@linkplain Handover#isDone undone}.
+   *
+   * @param request null: it has no name
+   * @param end     as above; a failure means that the outcome is not known
+   */
+  void takeOver(Handover handover, RequestId request, Consumer<RegionFailure> end);
+
+  /** True while a further operation of this lane would be run behind those that it has just been given. */
+  boolean collects(Lane lane);
 
   /** One that stays open, over keys of any regions. */
   OpenTransaction begin();

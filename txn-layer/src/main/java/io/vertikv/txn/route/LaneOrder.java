@@ -1,6 +1,7 @@
 package io.vertikv.txn.route;
 
 import io.vertikv.txn.region.Lane;
+import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -15,7 +16,9 @@ import java.util.PriorityQueue;
  *   under way        │  waits         │  wait             all are over: the next one sets out, with all behind it up to one that stands alone
  * </pre>
  *
- * That one has to stand alone may turn out when it comes back, because its region was split meanwhile. It takes its place by when it was
+ * Operations over several regions that follow each other set out together, since their coordinator keeps their order.
+ *
+ * <p>That one has to stand alone may turn out when it comes back, because its region was split meanwhile. It takes its place by when it was
  * submitted, so those behind it that have come back too wait for it.
  */
 final class LaneOrder {
@@ -23,7 +26,10 @@ final class LaneOrder {
   interface Sink {
     boolean standsAlone(PendingOperation pending);
 
-    /** Follows {@link #standsAlone} at once. Never tells an outcome within this call. */
+    /** True if a coordinator would run it behind those of its lane that are under way. */
+    boolean joins(PendingOperation pending);
+
+    /** Follows {@link #standsAlone} or {@link #joins} at once. Never tells an outcome within this call. */
     void open(PendingOperation pending);
   }
 
@@ -31,12 +37,12 @@ final class LaneOrder {
     final Lane lane;
     final PriorityQueue<PendingOperation> waiting = new PriorityQueue<>(
         Comparator.comparingLong(pending -> pending.submission));
-    /** Under way; null: none is that stands alone. */
-    PendingOperation alone;
+    /** Under way: one that stands alone, and those that have joined it. */
+    final ArrayDeque<PendingOperation> alone = new ArrayDeque<>(1);
 
     Queue(Lane lane) { this.lane = lane; }
 
-    boolean isEmpty() { return alone == null && waiting.isEmpty(); }
+    boolean isEmpty() { return alone.isEmpty() && waiting.isEmpty(); }
   }
 
   private final Sink door;
@@ -56,6 +62,7 @@ final class LaneOrder {
       queue = new Queue(pending.lane());
       queues.put(queue.lane, queue);
     }
+    queue.alone.remove(pending);
     queue.waiting.add(pending);
     advance(queue);
     return true;
@@ -63,8 +70,9 @@ final class LaneOrder {
 
   /** It has set out before, and those that wait here wait for it. */
   private static boolean passes(PendingOperation pending, boolean alone, Queue queue) {
-    if (queue.alone != null) return queue.alone == pending;
-    return !alone && pending.submission < queue.waiting.element().submission;
+    boolean first = queue.waiting.isEmpty() || pending.submission < queue.waiting.element().submission;
+    if (queue.alone.isEmpty()) return !alone && first;
+    return queue.alone.size() == 1 && queue.alone.element() == pending && first;
   }
 
   /** Whoever was told an outcome has taken it. True: {@link #advance} is to follow, in a task of its own. */
@@ -72,9 +80,9 @@ final class LaneOrder {
     if (queues.isEmpty()) return false;
     Queue queue = queues.get(pending.lane());
     if (queue == null) return false;
-    if (queue.alone == pending) queue.alone = null;
+    queue.alone.remove(pending);
     if (queue.isEmpty()) queues.remove(queue.lane);
-    return queue.alone == null && !queue.waiting.isEmpty() && queue.lane.underWay() == queue.waiting.size();
+    return queue.alone.isEmpty() && !queue.waiting.isEmpty() && queue.lane.underWay() == queue.waiting.size();
   }
 
   void advance(Lane lane) {
@@ -83,13 +91,17 @@ final class LaneOrder {
   }
 
   private void advance(Queue queue) {
-    while (queue.alone == null && !queue.waiting.isEmpty()) {
+    while (queue.alone.isEmpty() && !queue.waiting.isEmpty()) {
       PendingOperation first = queue.waiting.element();
       boolean alone = door.standsAlone(first);
       if (alone && queue.lane.underWay() > queue.waiting.size()) return;
       queue.waiting.remove();
-      if (alone) queue.alone = first;
+      if (alone) queue.alone.add(first);
       door.open(first);
+    }
+    while (!queue.alone.isEmpty() && !queue.waiting.isEmpty() && door.joins(queue.waiting.element())) {
+      queue.alone.add(queue.waiting.remove());
+      door.open(queue.alone.getLast());
     }
     if (queue.isEmpty()) queues.remove(queue.lane);
   }

@@ -256,6 +256,13 @@ public final class RegionRouter implements RegionGateway {
     }
 
     @Override
+    public boolean joins(PendingOperation pending) {
+      if (wide == null || !wide.collects(pending.lane())) return false;
+      placement.look(pending);
+      return placement.several && pending.settings == pending.lane().settings() && isCoordinated(pending);
+    }
+
+    @Override
     public void open(PendingOperation pending) {
       environment.intake().beginsLate(pending);
       RegionRouter.this.open(pending);
@@ -277,14 +284,12 @@ public final class RegionRouter implements RegionGateway {
 
   private void spread(PendingOperation pending) {
     if (!pending.reads() && pending.lane() != null) pending.lane().written().anywhere();
-    // One that may have been done, when its keys lay in one region, cannot be done again without its name.
-    boolean once = pending.reads() || !pending.uncertain;
-    if (once && pending.operation() instanceof WalkingOperation walking && walking.walks()) {
+    if (isDoneOnce(pending) && pending.operation() instanceof WalkingOperation walking && walking.walks()) {
       walking.walk(() -> {
         if (walking.walks()) pending.succeed();
         else spread(pending);
       });
-    } else if (once && wide != null && !pending.ofOneLeader && mayBeWide(pending.operation())) {
+    } else if (isCoordinated(pending)) {
       wide.run(pending.operation(), failure -> {
         if (failure == null) pending.succeed();
         else if (failure instanceof RegionFailure.OtherSettings) placeAnew(pending);
@@ -293,6 +298,16 @@ public final class RegionRouter implements RegionGateway {
     } else {
       loop.execute(() -> pending.fail(new RegionFailure.SeveralRegions()));
     }
+  }
+
+  /** One that may have been done, when its keys lay in one region, cannot be done again without its name. */
+  private static boolean isDoneOnce(PendingOperation pending) {
+    return pending.reads() || !pending.uncertain;
+  }
+
+  private boolean isCoordinated(PendingOperation pending) {
+    boolean walks = pending.operation() instanceof WalkingOperation walking && walking.walks();
+    return wide != null && isDoneOnce(pending) && !walks && !pending.ofOneLeader && mayBeWide(pending.operation());
   }
 
   /** By other settings its keys may lie elsewhere, and even in one region. */

@@ -75,6 +75,26 @@ public interface KeyUnits {
     return false;
   }
 
+  /** False if the unit with this value under its first key certainly has no other rows. */
+  default boolean hasRows(byte[] start, byte[] value) {
+    return false;
+  }
+
+  /** True if no row that can be seen with this value under the first key changes without a write of that key. */
+  default boolean changesOnlyWithVersion(byte[] start, byte[] value) {
+    return false;
+  }
+
+  /** The {@linkplain io.vertikv.txn.Tx#uniqueId unique id} that this key of the unit lies under; 0: none. */
+  default long uniqueIdOf(byte[] start, byte[] key) {
+    return 0;
+  }
+
+  /** A range around a key that has a {@link #uniqueIdOf}, in which all keys have the same. */
+  default KeyRange rowsOfSameId(byte[] start, byte[] key) {
+    throw new IllegalStateException("no row lies under a unique id");
+  }
+
   /** The unit that begins with this key, for people: see {@link #printable}. */
   default String nameOf(byte[] start) {
     return printable(start);

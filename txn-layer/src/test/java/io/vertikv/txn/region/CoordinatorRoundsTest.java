@@ -167,7 +167,7 @@ class CoordinatorRoundsTest {
   }
 
   @Test
-  void theMembersOfAGroupThatFailsCommitAlone() {
+  void theMembersOfABatchThatFailsCommitInSmallerOnes() {
     at("n", put("n", "!"));
 
     run(new SetAll("1", "b", "o"), new SetAll("2", "c", "n"), new SetAll("3", "d", "p"));
@@ -177,7 +177,7 @@ class CoordinatorRoundsTest {
   }
 
   @Test
-  void transactionsOnOneKeyDoNotShareAGroup() {
+  void transactionsOnOneKeySeeEachOthersWrites() {
     TestOperation[] appends = IntStream.range(0, 4).mapToObj(i -> new OnKeys(Mode.WRITE, List.of("a", "n" + i), tx -> {
       tx.put(bytes("a"), bytes(text(tx.get(bytes("a"))) + "x"));
       tx.put(bytes("n" + i), bytes("1"));
@@ -190,7 +190,7 @@ class CoordinatorRoundsTest {
   }
 
   @Test
-  void groupsThatMeetOtherWritersLoseNoIncrementAndDoNoneTwice() {
+  void batchesThatMeetOtherWritersLoseNoIncrementAndDoNoneTwice() {
     SplittableRandom random = new SplittableRandom(7);
     Map<String, Integer> expected = new TreeMap<>();
     List<TestOperation> all = new ArrayList<>();
@@ -210,7 +210,14 @@ class CoordinatorRoundsTest {
         }));
         start(all.getLast());
       }
-      if (i % 20 == 19) await(all.getLast());
+      if (i % 20 == 19) {
+        // Between the batch's read and its prewrite.
+        regions.delay("Prewrite");
+        expected.merge(keys.getFirst(), 1, Integer::sum);
+        at(keys.getFirst(), TestOperation.append(keys.getFirst(), "x"));
+        regions.deliverDelayed();
+        await(all.getLast());
+      }
     }
     all.forEach(this::await);
 

@@ -32,6 +32,9 @@ public final class DividedRegion {
   public final List<String> steps = new ArrayList<>();
   /** Steps of this name stay under way until {@link #deliverDelayed}; null: none does. */
   private String delayedName;
+  private boolean delaysOne;
+  /** So do all steps for this region; null: for none. */
+  private RegionRoute silent;
   private final List<Runnable> delayed = new ArrayList<>();
   private final RouteCache routes = new RouteCache();
   /** Of the first region. */
@@ -55,7 +58,10 @@ public final class DividedRegion {
       steps.add(operation.toString());
       byte[][] first = new byte[1][];
       operation.routingKeys(key -> { if (first[0] == null) first[0] = key; });
-      if (operation.toString().equals(delayedName)) delayed.add(() -> submitTo(first[0], operation));
+      boolean named = operation.toString().equals(delayedName);
+      if (named && delaysOne) delayedName = null;
+      if (named || silent != null && routes.find(first[0]).equals(silent))
+        delayed.add(() -> submitTo(first[0], operation));
       else submitTo(first[0], operation);
     }
 
@@ -70,7 +76,20 @@ public final class DividedRegion {
     delayedName = null;
   }
 
+  /** The same, but later steps of that name pass even in the same turn. */
+  public void delayOne(String step) {
+    delaysOne = true;
+    delay(step);
+    delaysOne = false;
+  }
+
+  /** Keeps all steps from the region of this key. */
+  public void silence(String key) {
+    silent = routes.find(bytes(key));
+  }
+
   public void deliverDelayed() {
+    silent = null;
     delayed.forEach(Runnable::run);
     delayed.clear();
   }

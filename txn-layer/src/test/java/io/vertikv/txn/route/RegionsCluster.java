@@ -3,10 +3,12 @@ package io.vertikv.txn.route;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteSource;
@@ -51,7 +53,7 @@ final class RegionsCluster implements Replicas, RouteSource {
     for (long store = 1; store <= 3; store++) {
       long here = store;
       OperationDispatcher dispatcher = new OperationDispatcher(regionLoop, wire,
-          region -> replicas.get(new Place(region, here)), () -> Note::decode, new SingleKeys(), config.limits());
+          region -> replicas.get(new Place(region, here)), () -> Note::decode, new SingleKeys(), config.limits(), null);
       dispatchers.put(store, dispatcher);
       handlers.put(store, dispatcher);
     }
@@ -84,6 +86,14 @@ final class RegionsCluster implements Replicas, RouteSource {
           end.accept(null);
         });
       }
+
+      @Override
+      public void takeOver(Handover handover, RequestId request, Consumer<RegionFailure> end) {
+        throw new UnsupportedOperationException();
+      }
+
+      @Override
+      public boolean collects(Lane lane) { return false; }
 
       @Override
       public OpenTransaction begin() { throw new UnsupportedOperationException(); }

@@ -29,7 +29,7 @@ public final class RouteCluster {
       replicas.put(store, replica);
       views.put(store, view);
       servers.put(store, new OperationServer(new RoutedGateway.Replica(REGION, store, region, replica, replica, view),
-          Note::decode, new SingleKeys(), wire, config.limits()));
+          Note::decode, new SingleKeys(), wire, config.limits(), null));
     }
     gateway = new RoutedGateway(home, wire,
         new RoutedGateway.Replica(REGION, 1, region, replicas.get(1L), replicas.get(1L), views.get(1L)), config,

@@ -450,6 +450,30 @@ public enum Mutation {
       return StepSabotage.of(operation, StepSabotage.Fault.ALWAYS_STABLE);
     }
   },
+  /** The members of a pipeline keep no order when they change their batch. */
+  BATCH_ORDER_IGNORED(REGIONS, SimFeature.JOBS) {
+    @Override
+    public RegionOperation member(RegionOperation operation) {
+      return new BatchSabotage(operation, BatchSabotage.Fault.NO_ORDER);
+    }
+
+    @Override
+    public boolean joinsAnyPipeline() { return true; }
+  },
+  /** A key that a script computes counts as absent for good. */
+  GUESSES_NOT_CHECKED(REGIONS, SimFeature.JOBS) {
+    @Override
+    public RegionOperation member(RegionOperation operation) {
+      return new BatchSabotage(operation, BatchSabotage.Fault.GUESS_BELIEVED);
+    }
+  },
+  /** A unit that a batch has taken from its predecessor counts as unchanged. */
+  PREDECESSORS_BELIEVED(REGIONS, SimFeature.JOBS) {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return StepSabotage.of(operation, StepSabotage.Fault.PREDECESSOR_BELIEVED);
+    }
+  },
   /** A new leader does not know what transactions over several regions hold (R4). */
   HOLDS_FORGOTTEN(REGIONS, BANK, LEADER_TRANSFERS) {
     @Override
@@ -865,6 +889,13 @@ public enum Mutation {
   public boolean hidesClock() { return false; }
 
   public boolean hidesTransactions() { return false; }
+
+  /** An operation over several regions, before its coordinator gets it. */
+  public RegionOperation member(RegionOperation operation) {
+    return operation;
+  }
+
+  public boolean joinsAnyPipeline() { return false; }
 
   public boolean rollsBackAlone() { return false; }
 

@@ -1,16 +1,20 @@
 package io.vertikv.proof.sim.mutation;
 
+import io.vertikv.resp.type.RedisUnits;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.Version;
 import io.vertikv.txn.action.Decision;
 import io.vertikv.txn.action.Lock;
 import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.RegionScan;
+import io.vertikv.txn.action.TransactionRecord;
 import io.vertikv.txn.region.CommitTimes;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RequestId;
+import java.util.Arrays;
 import java.util.function.Consumer;
 
 /** A step of a transaction that does not do what it should at its region; see {@link Mutation}. */
@@ -26,6 +30,8 @@ final class StepSabotage implements RegionOperation {
     ALWAYS_STABLE(ReadUnits.class, "isCommittedBefore", true),
     /** A commit takes the timestamp of its batch, and does not say so. */
     NOT_BACKDATED(Decision.class, "writeAsOf", null),
+    /** The record of a committed predecessor has whatever version was asked for before it. */
+    PREDECESSOR_BELIEVED(Prewrite.class, "version", null),
     /** Others may write in a region that is said to be closed. */
     NEVER_CLOSED(RegionScan.class, "close", 1L),
     /** What was said to be closed is said to have been so all the time. */
@@ -61,7 +67,17 @@ final class StepSabotage implements RegionOperation {
   @Override
   public void run(Tx tx) { step.run(fault.dropped.isEmpty() ? tx : sabotaged(tx)); }
 
-  private Tx sabotaged(Tx tx) { return InterceptedTx.of(tx, fault.dropped, _ -> fault.answer); }
+  private Tx sabotaged(Tx tx) {
+    if (fault != Fault.PREDECESSOR_BELIEVED) return InterceptedTx.of(tx, fault.dropped, _ -> fault.answer);
+    Version[] last = new Version[1];
+    return InterceptedTx.of(tx, fault.dropped, arguments -> {
+      byte[] key = (byte[]) arguments[0];
+      boolean isRecord = !Arrays.equals(RedisUnits.INSTANCE.startOf(key), key);
+      if (!isRecord || TransactionRecord.decode(tx.get(key)).state() != TransactionRecord.State.COMMITTED)
+        last[0] = tx.version(key);
+      return last[0];
+    });
+  }
 
   @Override
   public void completed() {

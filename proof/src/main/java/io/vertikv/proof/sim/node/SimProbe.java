@@ -29,10 +29,12 @@ import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.Freshness;
+import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.apply.RegionMachine;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.merge.MergeAnswer;
@@ -43,6 +45,7 @@ import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.replica.ReplicaGuard;
 import io.vertikv.txn.region.replica.SafeQuarantine;
 import io.vertikv.txn.route.CrossRegionExecutor;
+import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.RegionLeader;
 import io.vertikv.txn.route.RoutedGateway;
 import io.vertikv.txn.route.wire.OperationReader;
@@ -344,12 +347,23 @@ final class SimProbe implements CoreProbe {
       boolean slow = cluster.has(SimFeature.SLOW_SCRIPTS) && !cluster.node(store.id()).slowScriptsEnded()
           && cluster.node(store.id()).frontRandom().nextInt(SLOW_EVERY) == 0;
       if (slow) store.acts(SimFeature.SLOW_SCRIPTS);
-      coordinator.run(slow ? new SlowOperation(operation) : operation, failure -> {
+      coordinator.run(mutation.member(slow ? new SlowOperation(operation) : operation), failure -> {
         store.trace(
             "is asked over several regions" + (failure == null ? "" : ", " + failure.getClass().getSimpleName()), 0, 0);
         end.accept(failure);
       });
     }
+
+    @Override
+    public void takeOver(Handover handover, RequestId request, Consumer<RegionFailure> end) {
+      coordinator.takeOver(handover, request, failure -> {
+        store.trace(handover.isDone() ? "has coordinated for another node" : "hands an operation back", 0, 0);
+        end.accept(failure);
+      });
+    }
+
+    @Override
+    public boolean collects(Lane lane) { return coordinator.collects(lane) || mutation.joinsAnyPipeline(); }
 
     @Override
     public OpenTransaction begin() { return mutation.transaction(coordinator.begin()); }

@@ -2,6 +2,7 @@ package io.vertikv.proof.sim.node;
 
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.ForwardingOperation;
+import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 
@@ -17,6 +18,9 @@ final class SlowOperation extends ForwardingOperation {
 
   @Override
   public boolean mayCloseRegions() { return operation.mayCloseRegions(); }
+
+  @Override
+  public Lane lane() { return operation.lane(); }
 
   @Override
   public void run(Tx tx) {

@@ -9,6 +9,7 @@ import static io.vertikv.proof.sim.profile.SimFeature.EXPIRY;
 import static io.vertikv.proof.sim.profile.SimFeature.FILTERS;
 import static io.vertikv.proof.sim.profile.SimFeature.FRONT_END;
 import static io.vertikv.proof.sim.profile.SimFeature.GENERATED_COMMANDS;
+import static io.vertikv.proof.sim.profile.SimFeature.JOBS;
 import static io.vertikv.proof.sim.profile.SimFeature.JSON;
 import static io.vertikv.proof.sim.profile.SimFeature.KEYSPACE_EVENTS;
 import static io.vertikv.proof.sim.profile.SimFeature.LARGE_REMOVALS;
@@ -85,6 +86,7 @@ public final class Workloads implements SimTraffic {
     boolean upgrading = cluster.programs().present();
     boolean snapshotsMayEnd = cluster.profile().snapshotsMayEnd();
     boolean plain = !cluster.profile().swarm().focused();
+    start(JOBS, Jobs::new);
     online(STREAMS, "XADD", random -> new StreamWorkload(Workloads::violation, plain && random.nextBoolean()));
     online(CHANGE_FEED, "CHANGES", _ -> new CopyWorkload(Workloads::violation, reference().losses(), plain));
     online(SNAPSHOTS, "(RAW.)?GET", _ -> new SnapshotWorkload(Workloads::violation, snapshotsMayEnd));

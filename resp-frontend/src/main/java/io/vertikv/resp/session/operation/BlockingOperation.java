@@ -12,6 +12,7 @@ import io.vertikv.resp.session.client.BlockedCommand;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RequestId;
@@ -63,6 +64,8 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
   private boolean spreads;
   /** One of several regions has said that there is something. */
   private boolean signalled;
+  /** The position of the key for which it has a turn; {@link WaitRun#WHOLE}: it has none. */
+  private int turnAt = WaitRun.WHOLE;
   /** Of a relative wait, as its first run has found them; see {@link Wait#lastWords}. */
   private List<byte[]> lastWords = List.of();
   /** Under this name it may have been served; null: it was not. */
@@ -145,6 +148,7 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
   @Override
   public void completed() {
     doubted = null;
+    passTurn();
     if (run.foundNothing() && wait.isRelative(args)) args = args.endingWith(lastWords);
     // To wait on beside a key that has something would be to look for ever.
     boolean otherType = waits && !signalled && !wait.endsWithKey()
@@ -158,6 +162,7 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
 
   @Override
   public void failed(RegionFailure failure) {
+    passTurn();
     if (over) return;
     if (neverRan(failure) && (waits || doubted != null)) {
       if (release == null) session.loop().schedule(AGAIN_MILLIS, this::lookAgain);
@@ -222,11 +227,27 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
   private void stay(int only) { stay(only, Math.max(1, session.loop().nanoTime() - sinceNanos)); }
 
   private void stay(int only, long waitedNanos) {
-    stays.add(WaitOperation.begin(session,
-        new WaitRun(new CommandRun(route, args, session.frontEnd().replyMemory()), only, waitedNanos), this));
+    boolean inTurn = only != WaitRun.WHOLE && route.mode != Mode.READ
+        && session.frontEnd().supports(Feature.WAITING_IN_TURN);
+    stays.add(send(only, waitedNanos, inTurn ? WaitRun.Turn.TAKES : WaitRun.Turn.NONE));
     // Only after it is sent: a client on another loop that sees it in blocked_clients must queue behind it.
     if (!counted) session.frontEnd().clients().blocked(1);
     counted = true;
+  }
+
+  private WaitOperation send(int only, long waitedNanos, WaitRun.Turn turn) {
+    CommandRun command = new CommandRun(route, args, session.frontEnd().replyMemory());
+    return WaitOperation.begin(session, new WaitRun(command, only, waitedNanos, turn), this);
+  }
+
+  private void passTurn() {
+    pass(turnAt);
+    turnAt = WaitRun.WHOLE;
+  }
+
+  /** If that is lost, the leader ends the turn after a second. */
+  private void pass(int keyAt) {
+    if (keyAt != WaitRun.WHOLE) send(keyAt, 1, WaitRun.Turn.PASSES);
   }
 
   private void tick() {
@@ -237,9 +258,13 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
 
   @Override
   public void completed(WaitOperation stay) {
-    if (over || !stays.remove(stay)) return;
+    if (over || !stays.remove(stay)) {
+      pass(stay.turnAt());
+      return;
+    }
     boolean served = !stay.command().foundNothing();
     if (spreads) {
+      turnAt = stay.turnAt();
       signalled = served;
       withdrawAll();
       lookAgain();
@@ -358,6 +383,7 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
 
   private void close() {
     over = true;
+    passTurn();
     session.intake().waits(0);
     if (timer != null) timer.cancel();
     if (counted) session.frontEnd().clients().blocked(-1);

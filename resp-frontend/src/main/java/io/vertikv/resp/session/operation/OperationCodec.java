@@ -37,6 +37,7 @@ import java.util.function.Function;
  *       12 traced   trace id 2 × u64 | span id u64 | an operation of another kind, from its version on
  *       13 share    from sized | as of ts u64 | command
  *       14 page     see {@link PageRun}
+ *       16, 17    as 6, for one key: a wait that takes a turn, and the end of that turn
  *       20 untouched  an operation of a client with NO-TOUCH, from its version on; inside 12
  * command: db varint | [0 | client sized | user sized] | count varint | argument sized*      with a {@link Caller}
  * watched: key | stored db varint | commit_ts u64 | flags u8: 1 existed, 2 had expired, 4 since varint follows
@@ -59,6 +60,8 @@ final class OperationCodec {
   static final int PAST_SHARE = 13;
   static final int PAGE = 14;
   static final int TIMED_PAGE = 15;
+  static final int WAIT_FOR_TURN = 16;
+  static final int PASS_TURN = 17;
   static final int UNTOUCHED = 20;
 
   private static final int VERSION = 1;

@@ -77,7 +77,9 @@ public final class SessionOperationReader implements OperationReader {
       case OperationCodec.PAST_SHARE -> ShareRun.asOf(in.sized(), in.u64(), command(in));
       case OperationCodec.PAGE -> PageRun.readFrom(in, frontEnd.routes());
       case OperationCodec.TIMED_PAGE -> PageRun.readTimed(in, frontEnd.routes());
-      case OperationCodec.WAIT -> wait(in);
+      case OperationCodec.WAIT -> wait(in, WaitRun.Turn.NONE);
+      case OperationCodec.WAIT_FOR_TURN -> wait(in, WaitRun.Turn.TAKES);
+      case OperationCodec.PASS_TURN -> wait(in, WaitRun.Turn.PASSES);
       case OperationCodec.FIRST_LOOK -> new FirstLookRun(blocking(in, WaitRun.WHOLE));
       case OperationCodec.VISIT -> new TaskRun(in.sized(), in.u64(), RegionTask.readFrom(in));
       default -> throw new MalformedBytes("an operation of unknown kind " + kind);
@@ -107,10 +109,11 @@ public final class SessionOperationReader implements OperationReader {
     return command;
   }
 
-  private WaitRun wait(ByteReader in) {
+  private WaitRun wait(ByteReader in, WaitRun.Turn turn) {
     long waitedNanos = in.varint();
     long only = in.varint();
-    return new WaitRun(blocking(in, only), (int) only, waitedNanos);
+    if (turn != WaitRun.Turn.NONE && only == WaitRun.WHOLE) throw new MalformedBytes("a turn for no key");
+    return new WaitRun(blocking(in, only), (int) only, waitedNanos, turn);
   }
 
   private BlockRun block(ByteReader in) {

@@ -37,6 +37,9 @@ final class WaitOperation extends RunOperation<WaitRun> implements WaitingOperat
 
   CommandRun command() { return run.command(); }
 
+  /** See {@link WaitRun#turnAt}. */
+  int turnAt() { return run.turnAt(); }
+
   WaitHandle sent() { return sent; }
 
   @Override

@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.execute;
 
+import io.vertikv.txn.Participant;
 import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
@@ -38,6 +39,16 @@ final class Deduplicator {
     requests.pending(request, outcome, batches.open());
     batches.remembers(outcome);
   }
+
+  /** By the open batch, which commits the request's transaction. */
+  void noteDone(Participant.Request done) {
+    byte[] outcome = done.outcome();
+    requests.pending(new RequestId(done.stream(), done.sequence(), false), outcome.length == 0 ? null : outcome,
+        batches.open());
+    batches.remembers(outcome);
+  }
+
+  boolean isNew(RequestId request) { return requests.look(request) instanceof RequestMemory.New; }
 
   /** True when the request was done before, or may have been: then the operation has its outcome, or a gate. */
   boolean isKnown(RequestId request, RegionOperation operation) {

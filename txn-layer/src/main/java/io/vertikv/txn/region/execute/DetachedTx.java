@@ -303,6 +303,19 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   @Override
   public void forceEntry() { throw onlyOnLoop(); }
 
+  /** One client too many is woken at worst. */
+  @Override
+  public boolean takeTurn(Waiter place, byte[] key, long elements) { return true; }
+
+  @Override
+  public void passTurn(Waiter place, byte[] key) { throw onlyOnLoop(); }
+
+  @Override
+  public boolean isNew(Participant.Request request) { throw onlyOnLoop(); }
+
+  @Override
+  public void remember(Participant.Request request) { throw onlyOnLoop(); }
+
   @Override
   public Set<Long> copies(Waiter place, byte[] key, int wanted) { throw onlyOnLoop(); }
 

@@ -37,6 +37,7 @@ import io.vertikv.txn.region.once.RequestMemory;
 import io.vertikv.txn.region.once.RequestWindow;
 import io.vertikv.txn.region.wait.ParkedOperation;
 import io.vertikv.txn.region.wait.ReplicationWaiters;
+import io.vertikv.txn.region.wait.Turns;
 import io.vertikv.txn.region.wait.Waiters;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -128,7 +129,9 @@ public final class OperationRunner implements MergeIntake {
     this.table = new KeyTable(parts.cache(), parts.random().nextLong(), unapplied);
     this.lookAhead = new LookAhead(table);
     this.memory = new WorkMemory(parts.work());
-    this.tx = new RegionTx(parts, config, bounds, table, index, unapplied, memory);
+    this.waiters = new Waiters(outcomes, loop, flush);
+    this.tx = new RegionTx(parts, config, bounds, table, index, unapplied, memory, new Turns(loop, waiters::runAgain),
+        this::isNew);
     this.detached = new DetachedRuns(parts, bounds, index);
     this.batches = new BatchQueue(parts, bounds, config, reads, unapplied, index, flush, this::noteDeletes);
     this.once = new Deduplicator(batches, outcomes);
@@ -137,7 +140,6 @@ public final class OperationRunner implements MergeIntake {
         outcomes, flush);
     this.lockWaiters = new LockWaiters(loop, tx, parking);
     this.traffic = new RegionTraffic(parts.random());
-    this.waiters = new Waiters(outcomes, loop, flush);
     this.replicationWaiters = new ReplicationWaiters(outcomes, flush);
     this.changes = parts.changes();
     this.journal = new RegionJournal(parts.engine(), bounds, tx, index, unapplied, batches);
@@ -610,9 +612,14 @@ public final class OperationRunner implements MergeIntake {
     CommittedChanges.Listener told = changes.listener();
     if (told != null && tx.wrote())
       batches.gate(gate, new AfterCommitTask(List.of(tx.changes(operation.origin(), told))));
-    if (tx.locks().acts()) tx.locks().settle(loop.nanoTime()).forEach(parking::wake);
+    if (tx.locks().acts()) {
+      tx.remembered().forEach(once::noteDone);
+      tx.locks().settle(loop.nanoTime()).forEach(parking::wake);
+    }
     if (!waiters.isEmpty()) feed(operation);
   }
+
+  private boolean isNew(RequestId request) { return once.isNew(request); }
 
   private RegionFailure refusalOf(RegionOperation operation, long writtenBytes) {
     long most = config.entryBytesMax();

@@ -32,6 +32,7 @@ import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.RegionConfig;
+import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.apply.DueCursor;
 import io.vertikv.txn.region.apply.SafePoint;
 import io.vertikv.txn.region.batch.Batch;
@@ -45,6 +46,7 @@ import io.vertikv.txn.region.cache.RowCache;
 import io.vertikv.txn.region.cache.UnappliedBatches;
 import io.vertikv.txn.region.lock.EndedTransactions;
 import io.vertikv.txn.region.lock.LockTable;
+import io.vertikv.txn.region.wait.Turns;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -55,6 +57,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 
@@ -121,6 +124,9 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   private final WorkMemory memory;
   private final ClusterVersion version;
   private final LockTable locks;
+  private final Turns turns;
+  private final Predicate<RequestId> isNew;
+  private final ArrayList<Participant.Request> remembered = new ArrayList<>(0);
   private final RecentDeletes deletes = new RecentDeletes();
   private final ScanDependencies scanDependencies = new ScanDependencies();
   /** From {@link #undoCount} on they hold nothing. */
@@ -167,7 +173,9 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   private List<Runnable> following;
 
   RegionTx(RegionExecutor.Parts parts, RegionConfig config, RegionBounds bounds, KeyTable table, PendingIndex index,
-      UnappliedBatches unapplied, WorkMemory memory) {
+      UnappliedBatches unapplied, WorkMemory memory, Turns turns, Predicate<RequestId> isNew) {
+    this.isNew = isNew;
+    this.turns = turns;
     this.version = parts.version();
     this.memory = memory;
     this.keepsHistory = config.retentionMillis() > 0;
@@ -226,6 +234,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     waiter = null;
     following = null;
     missing.clear();
+    if (!remembered.isEmpty()) remembered.clear();
     locks.beginOperation();
   }
 
@@ -652,6 +661,25 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   public void await(Waiter place, List<byte[]> keys) {
     waiter = place;
     place.keys = keys.stream().map(Bytes::of).toList();
+  }
+
+  @Override
+  public boolean takeTurn(Waiter place, byte[] key, long elements) { return turns.take(key, place.kind, elements); }
+
+  @Override
+  public void passTurn(Waiter place, byte[] key) { turns.pass(key, place.kind); }
+
+  @Override
+  public boolean isNew(Participant.Request request) {
+    return isNew.test(new RequestId(request.stream(), request.sequence(), false));
+  }
+
+  @Override
+  public void remember(Participant.Request request) { remembered.add(request); }
+
+  /** The requests of other operations that this one has done. */
+  List<Participant.Request> remembered() {
+    return remembered;
   }
 
   @Override

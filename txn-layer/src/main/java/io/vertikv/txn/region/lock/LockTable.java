@@ -346,6 +346,12 @@ public final class LockTable implements Participant {
   }
 
   @Override
+  public void awaitRelease(byte[] record) {
+    LockHolder other = all.get(Bytes.of(record));
+    if (other != null && other.prepared) stopAt(other);
+  }
+
+  @Override
   public void awaitUnlocked(List<byte[]> units) {
     for (byte[] unit : units) {
       LockableKey row = rows.apply(unit);

@@ -125,9 +125,14 @@ public final class Waiters implements Waiter.Owner {
     line.timerNanos = dueNanos;
     line.timer = loop.schedule(delayMillis, () -> {
       line.timer = null;
-      written(line.key.array(), false);
-      flush.run();
+      runAgain(line.key.array());
     });
+  }
+
+  /** The key counts as written. */
+  public void runAgain(byte[] key) {
+    written(key, false);
+    flush.run();
   }
 
   /** An operation has written or deleted the key, and nothing has run since. */

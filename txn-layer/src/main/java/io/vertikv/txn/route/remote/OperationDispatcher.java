@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.Replicas;
 import io.vertikv.txn.route.RouteConfig;
 import io.vertikv.txn.route.RoutedGateway;
@@ -28,11 +29,16 @@ public final class OperationDispatcher implements RequestDispatcher.RequestHandl
   private final Supplier<OperationReader> readers;
   private final KeyUnits units;
   private final RouteConfig.Limits limits;
+  private final CrossRegionExecutor coordinator;
   private final Map<Long, OperationServer> servers = new HashMap<>();
 
-  /** @param readers gives one for each region */
+  /**
+   * @param readers     gives one for each region
+   * @param coordinator of the same loop
+   */
   public OperationDispatcher(Loop loop, Transport transport, Replicas replicas, Supplier<OperationReader> readers,
-      KeyUnits units, RouteConfig.Limits limits) {
+      KeyUnits units, RouteConfig.Limits limits, CrossRegionExecutor coordinator) {
+    this.coordinator = coordinator;
     this.loop = loop;
     this.transport = transport;
     this.replicas = replicas;
@@ -76,7 +82,7 @@ public final class OperationDispatcher implements RequestDispatcher.RequestHandl
   private OperationServer server(RoutedGateway.Replica replica) {
     OperationServer server = servers.get(replica.region());
     if (server == null || !server.serves(replica)) {
-      server = new OperationServer(replica, readers.get(), units, transport, limits);
+      server = new OperationServer(replica, readers.get(), units, transport, limits, coordinator);
       servers.put(replica.region(), server);
     }
     return server;

@@ -11,6 +11,8 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.route.ActionOperation;
+import io.vertikv.txn.route.CrossRegionExecutor;
+import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.ReplicationOperation;
 import io.vertikv.txn.route.RouteConfig;
 import io.vertikv.txn.route.RoutedGateway;
@@ -38,6 +40,7 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
   private final KeyUnits units;
   private final Transport transport;
   private final RouteConfig.Limits limits;
+  private final CrossRegionExecutor coordinator;
   private final WaitServer waits;
   private final SequencedMap<Long, StreamOrder> streams = new LinkedHashMap<>(16, 0.75f, true);
   private int underWay;
@@ -45,7 +48,8 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
 
   /** @param transport of the region's loop, through which the requests came */
   public OperationServer(RoutedGateway.Replica replica, OperationReader reader, KeyUnits units, Transport transport,
-      RouteConfig.Limits limits) {
+      RouteConfig.Limits limits, CrossRegionExecutor coordinator) {
+    this.coordinator = coordinator;
     this.replica = replica;
     this.reader = reader;
     this.units = units;
@@ -101,20 +105,30 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
     RegionOperation operation = own != null ? own : reader.read(ask.operation());
     // One that was sent before may have been done: that is for the region to say.
     boolean again = ask.request() != null && ask.request().again();
-    RegionFailure unwanted = again || own != null ? null : reader.refusal(operation);
+    RegionOperation ofClient = own instanceof Handover handover ? handover.operation() : own == null ? operation : null;
+    RegionFailure unwanted = again || ofClient == null ? null : reader.refusal(ofClient);
     if (unwanted != null) {
       refuse(ask, unwanted, answer);
       return;
     }
     underWay++;
     underWayBytes += bytes;
-    replica.gateway().submit(new ServedOperation(operation, fromStore, ask, order, bytes, answer));
+    ServedOperation served = new ServedOperation(operation, fromStore, ask, order, bytes, answer);
+    if (own instanceof Handover handover && !again && replica.leader().leaderStore() == replica.store()) {
+      coordinator.takeOver(handover, ask.request(), failure -> {
+        if (failure == null) served.completed();
+        else served.failed(failure);
+      });
+      return;
+    }
+    replica.gateway().submit(served);
     replica.gateway().flush();
   }
 
   /** Null: it is one of a client's. */
   private RegionOperation ownOperation(ByteReader in) {
     if (ActionOperation.isNext(in)) return ActionOperation.read(in, units);
+    if (Handover.isNext(in)) return Handover.read(in, reader);
     return ReplicationOperation.isNext(in) ? ReplicationOperation.read(in) : null;
   }
 

@@ -3,26 +3,32 @@ package io.vertikv.txn.route.remote;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.route.ActionOperation;
 
 /** An operation of another store's front end: its outcome goes back as bytes. */
 abstract class RemoteOperation extends ForwardingOperation {
   private byte[] outcome;
+  private boolean recalled;
 
   RemoteOperation(RegionOperation operation) { super(operation); }
 
   @Override
   public void run(Tx tx) {
     outcome = null;
+    recalled = false;
     operation.run(tx);
   }
 
-  /** Encoded once, for the log and for the answer. */
+  /** Encoded once, for the log and for the answer. That of a step gains its timestamps between the two. */
   @Override
   public byte[] outcome() {
-    if (outcome == null) outcome = operation.outcome();
+    if (outcome == null || !recalled && operation instanceof ActionOperation) outcome = operation.outcome();
     return outcome;
   }
 
   @Override
-  public void recall(byte[] before) { outcome = before; }
+  public void recall(byte[] before) {
+    outcome = before;
+    recalled = true;
+  }
 }

@@ -1,4 +1,4 @@
-package io.vertikv.txn.coordinate;
+package io.vertikv.txn.coordinate.gather;
 
 import com.dynatrace.hash4j.hashing.HashStream64;
 import com.dynatrace.hash4j.hashing.Hashing;
@@ -18,7 +18,7 @@ import java.util.Map;
  * The range reads of an open transaction. Pages are kept only while the operation that needs them runs. What remains of a page is a
  * {@link Span}: the part that the operation has passed, and a digest of its rows. Used by the thread that has the transaction.
  */
-final class RangeReads {
+public final class RangeReads {
   private static final int FIRST_ROWS = 128;
   /** An operation on the loop runs again for each page, so pages grow. */
   private static final int GROWTH = 4;
@@ -26,13 +26,13 @@ final class RangeReads {
   private static final int SPAN_BYTES = 240;
 
   /** A range on which the transaction rests. */
-  static final class Span {
+  public static final class Span {
     /** The sum of its rows' hashes, so it depends neither on the direction nor on the pages. */
-    long digest;
+    public long digest;
     /** Adjacent, in key order, and each within one region. */
-    List<WatchedRange> parts = List.of();
+    public List<WatchedRange> parts = List.of();
 
-    KeyRange range() { return new KeyRange(parts.getFirst().range().start(), parts.getLast().range().end()); }
+    public KeyRange range() { return new KeyRange(parts.getFirst().range().start(), parts.getLast().range().end()); }
   }
 
   private final Runnable miss;
@@ -60,27 +60,27 @@ final class RangeReads {
   void checkNothing() { checked = false; }
 
   /** Before an operation. @param rows that it will probably pass; 0: not known */
-  void expect(int rows) {
+  public void expect(int rows) {
     firstRows = rows == 0 ? FIRST_ROWS : Math.min(rows, ReadRange.ROWS_MAX);
   }
 
   /** The page that the last run has missed, asked for once; null: none. */
-  Query wanted() {
+  public Query wanted() {
     Query query = wanted;
     wanted = null;
     return query;
   }
 
-  void learn(ReadRange page) {
+  public void learn(ReadRange page) {
     pages.put(page.query(), page);
     for (Row row : page.rows()) pageBytes += row.key().length + row.value().length;
   }
 
   /** The run is abandoned, and has no effect. */
-  void undoRun() { spans.subList(settled, spans.size()).clear(); }
+  public void undoRun() { spans.subList(settled, spans.size()).clear(); }
 
   /** The operation has its outcome. */
-  void endOperation() {
+  public void endOperation() {
     spans.subList(settled, spans.size()).removeIf(span -> span.parts.isEmpty());
     for (; settled < spans.size(); settled++) {
       KeyRange range = spans.get(settled).range();
@@ -94,16 +94,16 @@ final class RangeReads {
     pageBytes = 0;
   }
 
-  List<Span> spans() { return spans; }
+  public List<Span> spans() { return spans; }
 
   long pageBytes() { return pageBytes; }
 
   /** Of what is kept until the transaction ends. */
-  long bytes() {
+  public long bytes() {
     return spanBytes + (long) SPAN_BYTES * (spans.size() - settled);
   }
 
-  long hash(Row row) { return hasher.reset().putByteArray(row.key()).putByteArray(row.value()).getAsLong(); }
+  public long hash(Row row) { return hasher.reset().putByteArray(row.key()).putByteArray(row.value()).getAsLong(); }
 
   /** @param range not empty */
   Cursor cursor(KeyRange range, Direction direction) {

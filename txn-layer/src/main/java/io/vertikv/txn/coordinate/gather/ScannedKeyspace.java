@@ -1,4 +1,4 @@
-package io.vertikv.txn.coordinate;
+package io.vertikv.txn.coordinate.gather;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
@@ -16,16 +16,16 @@ import java.util.TreeMap;
 /**
  * What a transaction has seen of the key space as a whole: first keys of units, page by page, and what regions have counted. Each page says where
  * it ends, and each region what it is, so that splits meanwhile neither hide a unit nor show it twice. What is missing is {@link #missing}, and the
- * operation continues or runs again once {@link ScanPhase} has brought it.
+ * operation continues or runs again once {@code ScanPhase} has brought it.
  */
-final class ScannedKeyspace {
+public final class ScannedKeyspace {
   private static final int ANY_COUNTER = 0;
   private static final int READ_AHEAD_MAX = 256;
 
   /** A region that the transaction has closed: as long as that lasts, all that was seen of it is still so. */
-  static final class Region {
-    final KeyRange range;
-    final long closedSince;
+  public static final class Region {
+    public final KeyRange range;
+    public final long closedSince;
     private final Map<Integer, Long> counts = new HashMap<>();
     /** By the last run. */
     private boolean touched;
@@ -39,7 +39,7 @@ final class ScannedKeyspace {
   /**
    * @param counter or {@link RegionScan#NO_COUNTER}: units are missing
    */
-  record Missing(KeyRange range, int counter) {}
+  public record Missing(KeyRange range, int counter) {}
 
   private record Page(KeyRange range, List<RegionScan.Head> heads, Region region) {
     /** Of the first unit from this key on. */
@@ -67,18 +67,18 @@ final class ScannedKeyspace {
   }
 
   /** For another run. */
-  void begin() {
+  public void begin() {
     missing = null;
     for (Region region : regions) region.touched = false;
   }
 
   /** What the last run has missed; null: nothing. */
-  Missing missing() { return missing; }
+  public Missing missing() { return missing; }
 
-  boolean isEmpty() { return regions.isEmpty(); }
+  public boolean isEmpty() { return regions.isEmpty(); }
 
   /** What the last run rests on. */
-  List<Region> touched() {
+  public List<Region> touched() {
     return regions.stream().filter(region -> region.touched).toList();
   }
 
@@ -89,13 +89,13 @@ final class ScannedKeyspace {
   }
 
   /** Null: it is not closed. */
-  Region regionOf(byte[] key) {
+  public Region regionOf(byte[] key) {
     Map.Entry<byte[], Region> before = byStart.floorEntry(key);
     return before != null && before.getValue().range.contains(key) ? before.getValue() : null;
   }
 
   /** True when nobody need be asked for what is wanted from this key on. */
-  boolean knows(byte[] from, int counter) {
+  public boolean knows(byte[] from, int counter) {
     if (counter == RegionScan.NO_COUNTER) return pageOf(from) != null;
     Region region = regionOf(from);
     return region != null && region.counts.containsKey(counter);
@@ -106,7 +106,7 @@ final class ScannedKeyspace {
     return before != null && before.getValue().range.contains(key) ? before.getValue() : null;
   }
 
-  void learn(RegionScan regionScan) {
+  public void learn(RegionScan regionScan) {
     Region region = byStart.get(regionScan.region().start());
     if (region == null || region.closedSince != regionScan.closedSince()) {
       region = new Region(regionScan.region(), regionScan.closedSince());
@@ -120,7 +120,7 @@ final class ScannedKeyspace {
     for (RegionScan.Head head : regionScan.heads()) bytes += head.unit().length + head.outline().length;
   }
 
-  long bytes() { return bytes; }
+  public long bytes() { return bytes; }
 
   private void miss(byte[] from, byte[] until, int counter) {
     missing = new Missing(new KeyRange(from, until), counter);
@@ -142,12 +142,12 @@ final class ScannedKeyspace {
   }
 
   /** The transaction rests on every region there is. */
-  void all() {
+  public void all() {
     count(ANY_COUNTER);
   }
 
   /** Over all regions. */
-  long count(int counter) {
+  public long count(int counter) {
     long sum = 0;
     byte[] from = KeyRange.ALL.start();
     while (true) {
@@ -161,7 +161,9 @@ final class ScannedKeyspace {
   }
 
   /** First keys of units, with the outlines of their values. */
-  Cursor scan(KeyRange range) { return new Walk(range); }
+  public Cursor scan(KeyRange range) {
+    return new Walk(range);
+  }
 
   private final class Walk implements Cursor {
     private final KeyRange range;

@@ -1,4 +1,4 @@
-package io.vertikv.txn.coordinate;
+package io.vertikv.txn.coordinate.step;
 
 import io.vertikv.txn.Participant.ReadMark;
 import java.util.HashMap;
@@ -8,13 +8,13 @@ import java.util.Map;
  * For each region, the newest version that this coordinator has read there. A unit with no newer version has had its value since before the next read
  * was sent; if that holds for all units of an operation, it needs no second read. On the coordinator's loop.
  */
-final class ReadMarks {
+public final class ReadMarks {
   private final Map<Long, ReadMark> byRegion = new HashMap<>();
 
-  ReadMark of(long region) { return byRegion.getOrDefault(region, ReadMark.NONE); }
+  public ReadMark of(long region) { return byRegion.getOrDefault(region, ReadMark.NONE); }
 
   /** A mark that came from another region than the one that was asked does no harm: only the region of its era accepts it. */
-  void learn(long region, ReadMark mark) {
+  public void learn(long region, ReadMark mark) {
     ReadMark known = of(region);
     if (mark.era() != known.era() || mark.commitTs() > known.commitTs()) byRegion.put(region, mark);
   }

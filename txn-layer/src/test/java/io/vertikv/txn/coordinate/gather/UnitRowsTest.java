@@ -1,4 +1,4 @@
-package io.vertikv.txn.coordinate;
+package io.vertikv.txn.coordinate.gather;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,4 +1,4 @@
-package io.vertikv.txn.coordinate;
+package io.vertikv.txn.coordinate.step;
 
 import io.vertikv.txn.Participant.Obstacle;
 import io.vertikv.txn.Participant.Wait;
@@ -18,7 +18,7 @@ import java.util.List;
  * other, unless one has given up within the last round: by the time that a lock is waited for, or because its client has gone. Then one is given up in vain.
  * Everybody in a circle learns of it, and only the youngest gives up.
  */
-final class WaitChain {
+public final class WaitChain {
   private final TransactionId owner;
   private final KeyUnits units;
   private long number;
@@ -26,30 +26,30 @@ final class WaitChain {
   private List<Wait> waits = List.of();
   private boolean told;
 
-  WaitChain(TransactionId owner, KeyUnits units) {
+  public WaitChain(TransactionId owner, KeyUnits units) {
     this.owner = owner;
     this.units = units;
   }
 
   /** It waits for something else, or no more. */
-  void begin() {
+  public void begin() {
     number++;
     waits = List.of();
   }
 
   /** What regions are to know now. */
-  List<Wait> tell() {
+  public List<Wait> tell() {
     told = !waits.isEmpty();
     return waits;
   }
 
   /** Regions believe that it waits, and it does not. */
-  boolean isOutdated() { return told && waits.isEmpty(); }
+  public boolean isOutdated() { return told && waits.isEmpty(); }
 
   /**
    * Takes up who is in the way; null: nobody is. True: the transaction is part of a circle, and is the one to give up.
    */
-  boolean closes(Obstacle obstacle) {
+  public boolean closes(Obstacle obstacle) {
     waits = List.of();
     if (obstacle == null) return false;
     List<Wait> all = new ArrayList<>(List.of(new Wait(owner, units.nameOf(obstacle.unit()), number)));
@@ -68,7 +68,7 @@ final class WaitChain {
   }
 
   /** Of a circle, for people: {@code 5f wants "a" of 77, which wants "b" of 5f}. */
-  String describe() {
+  public String describe() {
     StringBuilder text = new StringBuilder(waits.getFirst().transaction().toString());
     for (int i = 0; i < waits.size(); i++) {
       text.append(i == 0 ? " wants " : ", which wants ").append(waits.get(i).key()).append(" of ")

@@ -1,4 +1,4 @@
-package io.vertikv.txn.coordinate;
+package io.vertikv.txn.coordinate.gather;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
@@ -21,6 +21,11 @@ final class UnitRows {
   private static final int PAGE_BYTES_MAX = (int) (ReadUnits.BYTES_MAX / 2);
   private static final int GROWTH = 4;
   private static final int SCATTERED_PAGES = 12;
+  /** In a shared batch. */
+  private static final int SMALL_PAGE_BYTES = 4 << 10;
+  private static final int SMALL_PAGE_BYTES_MAX = 256 << 10;
+  /** The objects of a row or of a range. */
+  private static final int ENTRY_BYTES = 96;
 
   private final NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
   /** The ends of the ranges that were read, by their starts; none touches another. */
@@ -30,7 +35,7 @@ final class UnitRows {
   private int pages;
   private long bytes;
 
-  NavigableMap<byte[], byte[]> rows() { return rows; }
+  public NavigableMap<byte[], byte[]> rows() { return rows; }
 
   /** Over a range that is known. It keeps no iterator, since more rows may be learned while it is open. */
   Cursor cursor(KeyRange range, Direction direction) {
@@ -62,7 +67,7 @@ final class UnitRows {
   }
 
   /** Of all rows that are known. */
-  long bytes() { return bytes; }
+  public long bytes() { return bytes; }
 
   /** The first key from this one on of which nothing is known. */
   byte[] knownUntil(byte[] key) {
@@ -70,11 +75,34 @@ final class UnitRows {
     return range != null && Arrays.compareUnsigned(range.getValue(), key) > 0 ? range.getValue() : key;
   }
 
-  ReadUnits.Wanted next(byte[] unit, byte[] end, byte[] missed) {
+  public ReadUnits.Wanted next(byte[] unit, byte[] end, byte[] missed) {
     if (pages == 0) return new ReadUnits.Wanted(unit, end, unit, FIRST_PAGE_BYTES);
     if (pages == SCATTERED_PAGES) return new ReadUnits.Wanted(unit, end, knownUntil(unit), PAGE_BYTES_MAX);
     long wanted = Arrays.equals(missed, lastEnd) ? GROWTH * lastBytes : 0;
     return new ReadUnits.Wanted(unit, end, missed, Math.clamp(wanted, PAGE_BYTES, PAGE_BYTES_MAX));
+  }
+
+  /** The first page in a shared batch. */
+  static ReadUnits.Wanted beginning(byte[] unit, byte[] end) {
+    return new ReadUnits.Wanted(unit, end, unit, SMALL_PAGE_BYTES);
+  }
+
+  ReadUnits.Wanted nextSmall(byte[] unit, byte[] end, byte[] missed) {
+    long wanted = Arrays.equals(missed, lastEnd) ? GROWTH * lastBytes : 0;
+    return new ReadUnits.Wanted(unit, end, missed, Math.clamp(wanted, SMALL_PAGE_BYTES, SMALL_PAGE_BYTES_MAX));
+  }
+
+  boolean isUnread() { return pages == 0; }
+
+  /** For the next transaction, whose pages start small. */
+  void forgetPages() {
+    pages = 1;
+    lastBytes = 0;
+  }
+
+  /** Roughly. */
+  long heapBytes() {
+    return bytes + (long) ENTRY_BYTES * (rows.size() + 2 * covered.size());
   }
 
   /** For a row that the operation has announced. It does not count as a page, since many come in one round trip. */
@@ -84,7 +112,7 @@ final class UnitRows {
 
   private static byte[] successor(byte[] key) { return Arrays.copyOf(key, key.length + 1); }
 
-  void learn(KeyRange range, List<ReadUnits.Row> read) {
+  public void learn(KeyRange range, List<ReadUnits.Row> read) {
     if (!Arrays.equals(range.end(), successor(range.start()))) pages++;
     lastBytes = 0;
     for (ReadUnits.Row row : read) {
@@ -92,12 +120,28 @@ final class UnitRows {
       lastBytes += its;
       if (rows.put(row.key(), row.value()) == null) bytes += its;
     }
+    lastEnd = cover(range);
+  }
+
+  void learnEmpty(KeyRange range) { cover(range); }
+
+  /** A committed write. @param value null: deleted */
+  public void write(byte[] key, byte[] value) {
+    byte[] before = value == null ? rows.remove(key) : rows.put(key, value);
+    if (before != null) bytes -= key.length + before.length;
+    if (value != null) bytes += key.length + value.length;
+    if (Arrays.equals(knownUntil(key), key)) cover(new KeyRange(key, successor(key)));
+  }
+
+  /** Returns the end of the known range that it has become part of. */
+  private byte[] cover(KeyRange range) {
     Map.Entry<byte[], byte[]> before = covered.floorEntry(range.start());
     byte[] start = before != null && Arrays.compareUnsigned(before.getValue(), range.start()) >= 0
         ? before.getKey()
         : range.start();
-    lastEnd = knownUntil(range.end());
-    covered.subMap(start, true, lastEnd, true).clear();
-    covered.put(start, lastEnd);
+    byte[] end = knownUntil(range.end());
+    covered.subMap(start, true, end, true).clear();
+    covered.put(start, end);
+    return end;
   }
 }

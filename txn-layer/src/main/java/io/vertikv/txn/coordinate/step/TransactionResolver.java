@@ -1,4 +1,4 @@
-package io.vertikv.txn.coordinate;
+package io.vertikv.txn.coordinate.step;
 
 import io.vertikv.txn.Version;
 import io.vertikv.txn.action.Decision;
@@ -12,30 +12,29 @@ import java.util.function.Consumer;
  * Ends transactions, whoever began them. The primary record decides: it is committed or rolled back first, and the others follow what it
  * says, even when that is not what was wished. So any number of these may work on one transaction at the same time.
  *
- * <p>What cannot be reached is left as it is: {@link TransactionCleaner} comes back to it.
+ * <p>What cannot be reached is left as it is: {@code TransactionCleaner} comes back to it.
  */
-final class TransactionResolver {
+public final class TransactionResolver {
   private final StepBatcher steps;
   private final boolean forOthers;
 
   /** @param forOthers it ends transactions that others have begun, who may be alive and ask how they have ended */
-  TransactionResolver(StepBatcher steps, boolean forOthers) {
+  public TransactionResolver(StepBatcher steps, boolean forOthers) {
     this.steps = steps;
     this.forOthers = forOthers;
   }
 
   /**
-   * Only when all records are prepared.
+   * Only when all records are prepared, in a cluster whose transactions have no timestamps. A primary that needs one has it looked up.
    *
-   * @param commitTs 0: a primary that needs one has it looked up
    * @param released runs once, when all are committed or cannot be reached
    */
-  void commit(long commitTs, byte[] primary, List<byte[]> others, Runnable released) {
-    decide(decision(Intent.COMMIT, commitTs, primary), others, state -> {}, released);
+  public void commit(byte[] primary, List<byte[]> others, Runnable released) {
+    decide(decision(Intent.COMMIT, 0, primary), others, state -> {}, released);
   }
 
   /** The same when a prewrite has not told its timestamp. */
-  void findTsAndCommit(byte[] primary, Runnable released) {
+  public void findTsAndCommit(byte[] primary, Runnable released) {
     ask(Intent.CHECK, primary, found -> {
       if (found == null || found.state() == State.ROLLED_BACK) released.run();
       else if (found.state() == State.PREPARED) askAll(found, released);
@@ -44,12 +43,12 @@ final class TransactionResolver {
   }
 
   /** @param then what the primary says, or null when it cannot be asked; the others may yet have to follow */
-  void rollBack(byte[] primary, List<byte[]> others, Consumer<State> then) {
+  public void rollBack(byte[] primary, List<byte[]> others, Consumer<State> then) {
     decide(decision(Intent.ROLLBACK, 0, primary), others, then, () -> {});
   }
 
   /** In any order. Only when another record of the transaction is known never to be prepared. */
-  void rollBackEach(List<byte[]> records, Runnable then) {
+  public void rollBackEach(List<byte[]> records, Runnable then) {
     askEach(Intent.ROLLBACK, 0, records, answers -> then.run());
   }
 
@@ -71,13 +70,13 @@ final class TransactionResolver {
   private void followCommit(Decision primary, List<byte[]> others, Runnable released) {
     askEach(Intent.COMMIT, primary.ts(), others, committed -> {
       if (!others.isEmpty() && committed.size() == others.size())
-        steps.postpone(decision(Intent.FORGET, 0, primary.key()));
+        steps.postpone(decision(Intent.FORGET, 0, primary.key()), _ -> {});
       released.run();
     });
   }
 
   /** For a record whose coordinator is silent. */
-  void settle(byte[] record) {
+  public void settle(byte[] record) {
     ask(Intent.CHECK, record, found -> {
       if (found == null || found.state() == State.ROLLED_BACK) return;
       if (found.primary().length == 0) settlePrimary(found, record);
@@ -105,7 +104,8 @@ final class TransactionResolver {
         released.run();
         return;
       }
-      boolean prepared = found.stream().allMatch(other -> other.state() == State.PREPARED);
+      // One that is committed already has the transaction's timestamp, which is the greatest.
+      boolean prepared = found.stream().noneMatch(other -> other.state() == State.ROLLED_BACK);
       long commitTs = found.stream().mapToLong(Decision::ts).reduce(primary.ts(), Math::max);
       decide(prepared ? decision(Intent.COMMIT, commitTs, primary.key()) : decision(Intent.ROLLBACK, 0, primary.key()),
           others, state -> {}, released);

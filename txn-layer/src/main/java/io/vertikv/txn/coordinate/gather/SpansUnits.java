@@ -1,9 +1,9 @@
-package io.vertikv.txn.coordinate;
+package io.vertikv.txn.coordinate.gather;
 
 /** What a {@link GatheredTx} throws when an operation wants what no transaction over several regions can give. Control flow. */
-final class SpansUnits extends RuntimeException {
+public final class SpansUnits extends RuntimeException {
   private static final long serialVersionUID = 1L;
-  static final SpansUnits INSTANCE = new SpansUnits();
+  public static final SpansUnits INSTANCE = new SpansUnits();
 
   private SpansUnits() { super("it reads more than single keys", null, false, false); }
 }

@@ -1,0 +1,95 @@
+package io.vertikv.txn.coordinate;
+
+import io.vertikv.txn.region.RegionFailure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The members of one batch, in the order in which they take effect, and the ways in which they leave it. Those of one pipeline stand together. A member
+ * that leaves without an outcome takes the later ones of its pipeline along, and a pipeline goes back to the scheduler when none of its members is left here.
+ */
+final class BatchMembers {
+  private final Coordinator home;
+  private final List<Member> members;
+
+  BatchMembers(Coordinator home, List<Member> members) {
+    this.home = home;
+    this.members = members;
+  }
+
+  int size() { return members.size(); }
+
+  boolean isEmpty() { return members.isEmpty(); }
+
+  Member get(int at) { return members.get(at); }
+
+  boolean any(Predicate<Member> test) {
+    for (Member member : members) if (test.test(member)) return true;
+    return false;
+  }
+
+  /** Not to be changed. */
+  List<Member> all() { return members; }
+
+  /** This member goes on in a batch of its own. */
+  void dismiss(int at, Member.Place place) {
+    Member member = members.get(at);
+    member.place = place;
+    while (at < members.size() && members.get(at).pipeline == member.pipeline)
+      leave(members.remove(at), home.scheduler()::resubmit);
+  }
+
+  /** These go on in a later batch. */
+  void postponeFrom(int at) {
+    List<Member> later = members.subList(at, members.size());
+    for (Member member : later) leave(member, home.scheduler()::resubmit);
+    later.clear();
+  }
+
+  /** Ends the members that have succeeded and are first in their pipelines. */
+  void succeed(Predicate<Member> done) {
+    List<Member> all = List.copyOf(members);
+    members.clear();
+    for (Member member : all) {
+      if (member.pipeline.first() == member && done.test(member)) end(member, null, home.scheduler()::resubmit);
+      else members.add(member);
+    }
+  }
+
+  /**
+   * All leave. One that is not first in its pipeline by then is tried again, whatever its failure.
+   *
+   * @param failureOf null: it is tried again
+   * @return the pipelines that are to go on
+   */
+  List<MemberPipeline> fail(Function<Member, RegionFailure> failureOf) {
+    List<MemberPipeline> left = new ArrayList<>();
+    for (Member member : members) {
+      RegionFailure failure = failureOf.apply(member);
+      if (failure != null && member.pipeline.first() == member) end(member, failure, left::add);
+      else leave(member, left::add);
+    }
+    members.clear();
+    return left;
+  }
+
+  /** Ends all members of all pipelines, also those that wait, since they must not overtake these. */
+  void handBack(RegionFailure failure) {
+    for (MemberPipeline pipeline : fail(_ -> failure)) {
+      while (!pipeline.members.isEmpty()) pipeline.endFirst(home.loop(), failure);
+    }
+  }
+
+  private void end(Member member, RegionFailure failure, Consumer<MemberPipeline> goesOn) {
+    member.pipeline.endFirst(home.loop(), failure);
+    leave(member, goesOn);
+  }
+
+  private static void leave(Member member, Consumer<MemberPipeline> goesOn) {
+    member.footprint = null;
+    if (--member.pipeline.running == 0 && !member.pipeline.members.isEmpty()) goesOn.accept(member.pipeline);
+  }
+}

@@ -1,0 +1,50 @@
+package io.vertikv.txn.coordinate;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.version.Feature;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.route.Handover;
+import io.vertikv.txn.route.wire.PortableOperation;
+import java.util.Comparator;
+import java.util.function.Predicate;
+
+/**
+ * Sends writers of contended units to the store that leads the least of those units, where they share batches with those of all other nodes. A pipeline
+ * stays: it fills a batch by itself, and takes its turn by locks. On the coordinator's loop.
+ */
+final class Handovers {
+  private final Coordinator home;
+  /** Whether this store leads the region of a key. */
+  private Predicate<byte[]> ledHere = _ -> true;
+
+  Handovers(Coordinator home) { this.home = home; }
+
+  void ledHere(Predicate<byte[]> test) { ledHere = test; }
+
+  /** True if it has left; it comes back to the scheduler if it was not run there. */
+  boolean takes(MemberPipeline pipeline) {
+    Member member = pipeline.first();
+    if (home.contention().isQuiet() || pipeline.members.size() > 1 || !mayLeave(member)) return false;
+    Bytes unit = member.declared.stream().filter(home.contention()::isLikely)
+        .filter(each -> !home.units().isReadMostly(each.array())).min(Comparator.naturalOrder()).orElse(null);
+    if (unit == null || ledHere.test(unit.array())) return false;
+    // Nothing loses here any more, which would let the units seem free.
+    member.declared.forEach(home.contention()::renew);
+    member.staysHere = true;
+    Handover[] sent = new Handover[1];
+    sent[0] = new Handover(unit.array(), (PortableOperation) member.operation, failure -> {
+      if (failure instanceof RegionFailure.Unknown || failure == null && sent[0].isDone())
+        pipeline.endFirst(home.loop(), failure);
+      else home.scheduler().resubmit(pipeline);
+    });
+    home.counters().handedOver.increment();
+    home.steps().send(sent[0]);
+    return true;
+  }
+
+  private boolean mayLeave(Member member) {
+    return !member.staysHere && member.place == Member.Place.SHARED && !member.onlyReads()
+        && member.operation instanceof PortableOperation && !member.operation.mayComputeMuch()
+        && home.supports(Feature.TRANSACTION_BATCHES);
+  }
+}

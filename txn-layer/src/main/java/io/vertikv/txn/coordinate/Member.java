@@ -1,0 +1,106 @@
+package io.vertikv.txn.coordinate;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.Participant;
+import io.vertikv.txn.coordinate.gather.GatheredUnit;
+import io.vertikv.txn.coordinate.gather.RunFootprint;
+import io.vertikv.txn.region.RegionConfig;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.route.Handover;
+import io.vertikv.txn.split.KeyUnits;
+import io.vertikv.txn.stage.Stages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** One operation over several regions, from its submission to its outcome, through all batches that it is in. */
+final class Member {
+  /** Where it runs. It only moves on in this order. */
+  enum Place {
+    /** In a batch with whatever else has arrived. */
+    SHARED,
+    /** In a batch of its own, where it may also scan regions and stage large values. */
+    ALONE,
+    /** The same, as an {@link OffLoopRun}. */
+    WORKER
+  }
+
+  /** Of a member that another node has handed over. @param request null: it has no name */
+  record Foreign(Handover handover, RequestId request) {
+    /** As it is remembered if the last run commits. */
+    Participant.Request done() {
+      byte[] outcome = handover.outcomeIfDone();
+      return new Participant.Request(request.stream(), request.sequence(),
+          outcome.length > RegionConfig.OUTCOME_BYTES_MAX ? new byte[0] : outcome);
+    }
+  }
+
+  /** After so many lost attempts it locks all its units before it reads them, so that it does not starve. */
+  private static final int LOSSES_MAX = 2;
+  /** One attempt of a script, or of any run off the loop, may outlast all patience, so time alone does not end it. */
+  private static final int SLOW_ATTEMPTS_MIN = 16;
+  /** With more it runs alone. */
+  private static final int SHARED_UNITS_MAX = 256;
+
+  final RegionOperation operation;
+  final Consumer<RegionFailure> end;
+  final MemberPipeline pipeline;
+  final long seed;
+  final Stages stages = new Stages();
+  /** The units that it names. */
+  final List<Bytes> declared = new ArrayList<>();
+  /** The units that its last attempt has touched, or was about to read. */
+  List<Bytes> needed = List.of();
+  Place place;
+  /** Null: it is of this node. */
+  Foreign foreign;
+  /** It has come from another node, or back from one. */
+  boolean staysHere;
+  /** It joins no larger batch. */
+  int batchMax = Integer.MAX_VALUE;
+  int losses;
+  /** Its units have not fitted into one reading. */
+  boolean readsInParts;
+  /** The time of its last attempt; the next one is not earlier. */
+  long clockMillis;
+  /** Of its run in the batch; null: it has not run, or was undone. */
+  RunFootprint footprint;
+  /** 0: it has not been in a batch. */
+  long deadlineNanos;
+
+  Member(RegionOperation operation, Consumer<RegionFailure> end, MemberPipeline pipeline, long seed, KeyUnits units) {
+    this.operation = operation;
+    this.end = end;
+    this.pipeline = pipeline;
+    this.seed = seed;
+    operation.keys(key -> declared.add(Bytes.of(units.startOf(key))));
+    boolean shares = operation.mode() != RegionOperation.Mode.EXCLUSIVE && declared.size() <= SHARED_UNITS_MAX;
+    place = shares ? Place.SHARED : Place.ALONE;
+  }
+
+  boolean onlyReads() { return operation.mode() == RegionOperation.Mode.READ; }
+
+  boolean locksAll() { return losses >= LOSSES_MAX; }
+
+  /** The units that it will probably touch; some more than once. */
+  List<Bytes> units() {
+    if (needed.isEmpty()) return declared;
+    List<Bytes> all = new ArrayList<>(declared);
+    all.addAll(needed);
+    return all;
+  }
+
+  /** Before its run is undone, or its attempt ends. @param awaited what it was about to read */
+  void rememberNeeds(List<Bytes> awaited, KeyUnits units) {
+    List<Bytes> all = new ArrayList<>(awaited);
+    if (footprint != null) for (GatheredUnit unit : footprint.touched) all.add(Bytes.of(units.startOf(unit.start)));
+    if (!all.isEmpty()) needed = all;
+  }
+
+  boolean isLate(long nowNanos) {
+    boolean slow = place == Place.WORKER || operation.mayRunLong();
+    return nowNanos - deadlineNanos >= 0 && (losses >= SLOW_ATTEMPTS_MIN || !slow);
+  }
+}

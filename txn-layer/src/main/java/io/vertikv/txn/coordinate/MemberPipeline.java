@@ -1,0 +1,37 @@
+package io.vertikv.txn.coordinate;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.region.RegionFailure;
+import java.util.ArrayDeque;
+
+/**
+ * Operations of one connection that take effect in their order. Its first members are in one batch, and the others wait for that. It belongs to one
+ * coordinator at a time.
+ */
+final class MemberPipeline {
+  final ArrayDeque<Member> members = new ArrayDeque<>(1);
+  /** How often it was passed to another loop, or had to wait for one more unit, since it was last in a batch. */
+  int detours;
+  /** The unit that it has waited for last. */
+  Bytes awaited;
+  /** How many of its members are in a batch. */
+  int running;
+  private final Loop origin;
+
+  MemberPipeline(Loop origin) { this.origin = origin; }
+
+  Member first() { return members.getFirst(); }
+
+  /**
+   * Tells the first member's outcome, on the loop that it came from.
+   *
+   * @param failure null: it has succeeded
+   */
+  void endFirst(Loop here, RegionFailure failure) {
+    Member ended = members.removeFirst();
+    ended.stages.close();
+    if (here == origin) ended.end.accept(failure);
+    else origin.execute(() -> ended.end.accept(failure));
+  }
+}

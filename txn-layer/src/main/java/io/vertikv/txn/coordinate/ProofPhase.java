@@ -1,0 +1,70 @@
+package io.vertikv.txn.coordinate;
+
+import io.vertikv.txn.action.ReadUnits;
+import io.vertikv.txn.coordinate.gather.GatheredTx;
+import io.vertikv.txn.coordinate.gather.GatheredUnit;
+import io.vertikv.txn.coordinate.gather.ScannedKeyspace;
+import java.util.List;
+
+/**
+ * Ends a batch that has written nothing. Each member must have seen the state of one moment. If its readings do not show that, its units are read a second
+ * time: if they have the same versions, all of them were as it saw them between the two readings.
+ */
+final class ProofPhase {
+  /** Of one step that checks what a run on a worker has read. */
+  private static final int UNITS_MAX = 4_096;
+
+  private final TransactionBatch batch;
+  private final GatheredTx tx;
+  private final boolean inParts;
+
+  ProofPhase(TransactionBatch batch) {
+    this.batch = batch;
+    this.tx = batch.tx;
+    this.inParts = batch.members.get(0).place == Member.Place.WORKER;
+  }
+
+  void start() {
+    List<ScannedKeyspace.Region> regions = tx.regions();
+    if (regions.isEmpty()) {
+      batch.succeed(this::sawOneMoment);
+      if (!batch.members.isEmpty()) readAgain(tx.touched());
+    } else if (regions.size() == 1 && tx.touched().isEmpty()) {
+      batch.succeed(_ -> true);
+    } else {
+      batch.scans.confirm(regions, failure -> batch.unless(failure, () -> readAgain(tx.touched())));
+    }
+  }
+
+  /** The moment of one reading will not do within a pipeline: a later member may have an earlier reading. */
+  private boolean sawOneMoment(Member member) {
+    List<GatheredUnit> units = member.footprint.touched;
+    if (tx.areSnapshot(units)) return true;
+    long reading = units.getFirst().reading;
+    return member.pipeline.running == 1 && reading != GatheredUnit.CARRIED
+        && units.stream().allMatch(unit -> unit.reading == reading);
+  }
+
+  /** Several steps prove as much as one: each starts after all first readings have ended. */
+  private void readAgain(List<GatheredUnit> touched) {
+    int count = inParts ? fitting(touched) : touched.size();
+    if (inParts) tx.evictIfFull();
+    tx.beginPass();
+    batch.read(touched.stream().limit(count).map(unit -> ReadUnits.Wanted.first(unit.start)).toList(), false, same -> {
+      if (same && count < touched.size()) {
+        readAgain(touched.subList(count, touched.size()));
+        return;
+      }
+      batch.succeed(member -> same || !member.footprint.isOutdated());
+      if (!batch.members.isEmpty()) batch.runAgain();
+    }, batch::refused);
+  }
+
+  private static int fitting(List<GatheredUnit> units) {
+    int count = 0;
+    long bytes = 0;
+    while (count < Math.min(units.size(), UNITS_MAX) && bytes <= GatheredTx.CACHED_BYTES_MAX)
+      bytes += units.get(count++).valueBytes;
+    return count;
+  }
+}

@@ -1,0 +1,112 @@
+package io.vertikv.txn.coordinate;
+
+import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.txn.action.ReadUnits;
+import io.vertikv.txn.coordinate.gather.GatheredTx;
+import io.vertikv.txn.coordinate.gather.Misses;
+import io.vertikv.txn.coordinate.gather.RunFootprint;
+import java.util.List;
+
+/**
+ * Runs the members of a shared batch in their order on its overlay, each behind a savepoint. After a miss the later members still run, so that one
+ * reading brings what all of them miss; then they run again. A member that needs more than a shared batch gives leaves it.
+ */
+final class RunPhase {
+  /** Of one member, and of all. */
+  private static final long MEMBER_BYTES_MAX = 256 << 10;
+  private static final long BYTES_MAX = 1 << 20;
+  /** Of one pass over the members: some milliseconds. */
+  private static final long ROWS_MAX = 16_384;
+  private static final int READINGS_MAX = 8;
+
+  private final Coordinator home;
+  private final GatheredTx tx;
+  private final BatchMembers members;
+  private final Misses misses = new Misses();
+  /** The members before this one have run on all that they needed, or on guesses. */
+  private int complete;
+  private int readings;
+
+  RunPhase(Coordinator home, GatheredTx tx, BatchMembers members) {
+    this.home = home;
+    this.tx = tx;
+    this.members = members;
+  }
+
+  /** True if all remaining members have run to their ends, perhaps on guesses. */
+  boolean isComplete() {
+    return complete == members.size();
+  }
+
+  /** Runs those that have to. Returns what must be read before the next call. */
+  List<ReadUnits.Wanted> run() {
+    repeatFromFirstOutdated();
+    if (readings++ > READINGS_MAX) stopWaitingForMisses();
+    long rowsMax = tx.spentRows() + ROWS_MAX;
+    for (int at = complete; at < members.size();) {
+      if (at > 0 && (tx.writtenBytes() > BYTES_MAX || tx.spentRows() > rowsMax)) members.postponeFrom(at);
+      else if (staysAfterRun(at)) at++;
+    }
+    return misses.takeWith(tx.guesses());
+  }
+
+  private void repeatFromFirstOutdated() {
+    int valid = 0;
+    if (tx.keepsEarlierRuns()) while (valid < complete && !members.get(valid).footprint.isOutdated()) valid++;
+    complete = valid;
+    for (int at = members.size() - 1; at >= valid; at--) undo(members.get(at));
+    tx.beginPass();
+  }
+
+  /** One key leads to the next. Those before it need not wait for that, and the first member needs the larger pages of a batch of its own. */
+  private void stopWaitingForMisses() {
+    if (isComplete()) return;
+    if (complete > 0) members.postponeFrom(complete);
+    else members.dismiss(0, Member.Place.ALONE);
+  }
+
+  private void undo(Member member) {
+    if (member.footprint != null) tx.undo(member.footprint);
+    member.footprint = null;
+  }
+
+  private boolean staysAfterRun(int at) {
+    Member member = members.get(at);
+    RunFootprint footprint = tx.beginMember(member.seed);
+    member.footprint = footprint;
+    tx.runOnLoop(home.mayLeaveLoop(member.operation), 0);
+    try {
+      member.operation.run(tx);
+    } catch (NotInMemory _) {
+      return staysAfterMiss(at);
+    } catch (RuntimeException _) {
+      // Alone it runs on no guess. If it fails there too, that is reported.
+      return leave(at, Member.Place.ALONE);
+    }
+    if (tx.writtenBytes() - footprint.writtenBytes > MEMBER_BYTES_MAX && members.size() > 1)
+      return leave(at, Member.Place.ALONE);
+    tx.endMember();
+    // A command may pass over a miss, if it can do without.
+    tx.wanted();
+    if (complete == at) complete++;
+    return true;
+  }
+
+  private boolean staysAfterMiss(int at) {
+    Member member = members.get(at);
+    if (tx.tookTime()) return leave(at, member.footprint.guesses == 0 ? Member.Place.WORKER : Member.Place.ALONE);
+    if (tx.needsOwnBatch()) return leave(at, Member.Place.ALONE);
+    if (member.operation.mayRunLong()) member.declared.forEach(tx::wantFirstRows);
+    misses.add(tx.wanted());
+    member.rememberNeeds(List.of(), home.units());
+    undo(member);
+    return true;
+  }
+
+  private boolean leave(int at, Member.Place place) {
+    tx.wanted();
+    undo(members.get(at));
+    members.dismiss(at, place);
+    return false;
+  }
+}

@@ -1,0 +1,438 @@
+package io.vertikv.txn.coordinate;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.loop.TimeTrust;
+import io.vertikv.store.version.Feature;
+import io.vertikv.txn.Participant;
+import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.Version;
+import io.vertikv.txn.action.Prewrite;
+import io.vertikv.txn.action.ReadUnits;
+import io.vertikv.txn.coordinate.gather.GatheredTx;
+import io.vertikv.txn.coordinate.gather.GatheredUnit;
+import io.vertikv.txn.coordinate.gather.RecentRows;
+import io.vertikv.txn.coordinate.step.CommitPhase;
+import io.vertikv.txn.region.RegionFailure;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * One attempt of operations over several regions that take effect together, in their order. A lone operation is a batch of one.
+ *
+ * <pre>
+ *   lock what is contended ─► read ─► run ─┬─ nothing written ─► {@link ProofPhase} ─► done
+ *                              ▲       │   └─ {@link PrewritePhase} ─► done; {@link CommitPhase} follows
+ *                              └ misses┘
+ * </pre>
+ *
+ * Members that only overwrite may skip the read, and the prewrite checks what they have assumed. After a loss the members go back to the scheduler, for
+ * batches of half the size. docs/protocol.md says why this is strictly serializable.
+ */
+final class TransactionBatch {
+  static final RegionFailure CHANGED = new RegionFailure.Unavailable("its keys keep changing");
+  private static final RegionFailure CONTENDED = new RegionFailure.Unavailable(
+      "other clients keep changing the same keys");
+  private static final int PAUSE_MILLIS_MAX = 64;
+  /** After a larger reading the loop serves its sockets before the run. */
+  private static final int QUICK_UNITS_MAX = 100;
+
+  final Coordinator home;
+  final BatchMembers members;
+  final GatheredTx tx;
+  final TransactionId id;
+  final RegionLocks closures;
+  final ScanPhase scans;
+  private final AcquiredLocks locks;
+  private final RoundTimer rounds;
+  /** Null: it is a shared batch. */
+  private final LoneRun lone;
+  /** Null: no batch waits for this one, and it takes nothing from another. */
+  private Claim claim;
+  private RunPhase runs;
+
+  TransactionBatch(Coordinator home, List<Member> lineup, Claim claim) {
+    this.home = home;
+    this.claim = claim;
+    members = new BatchMembers(home, lineup);
+    tx = home.gather(lineup.stream().mapToLong(member -> member.clockMillis).reduce(home.lastMillis(), Math::max));
+    id = new TransactionId(tx.nowMillis(), home.random().nextLong());
+    locks = new AcquiredLocks(home, id, tx::busy);
+    closures = new RegionLocks(home, id, tx::busy);
+    scans = new ScanPhase(home, tx, id, closures);
+    rounds = new RoundTimer(home, claim != null);
+    lone = lineup.getFirst().place == Member.Place.SHARED ? null : new LoneRun(this, lineup.getFirst());
+  }
+
+  void start() {
+    long deadlineNanos = home.loop().nanoTime() + home.patienceNanos();
+    for (Member member : members.all()) if (member.deadlineNanos == 0) member.deadlineNanos = deadlineNanos;
+    if (members.any(member -> member.foreign != null || member.operation.mayCloseRegions())) tx.overlook(home.clears());
+    if (home.work() != null) tx.stageIn(lone == null ? null : members.get(0).stages, home.work().bytesAtOnceMax());
+    // Staging writes rows and leaves their unit's version.
+    tx.inherit(members.get(0).stages.isEmpty() ? home.recentRows() : new RecentRows(), home.uniqueIdsFrom());
+    home.counters().batches.increment();
+    if (lone == null) tx.share(this::carried);
+    if (claim != null) claim.hurryPredecessors();
+    if (lone == null || !lone.start()) lockAndRead();
+  }
+
+  // ---- locking and reading
+
+  void lockAndRead() {
+    List<Bytes> contended = contended();
+    if (contended.isEmpty() && runsBlind()) run();
+    else lock(contended, failure -> unless(failure, this::readFirst));
+  }
+
+  private List<Bytes> contended() {
+    Member first = members.get(0);
+    if (members.size() == 1 && (first.locksAll() || !first.stages.isEmpty())) return first.units();
+    if (home.contention().isQuiet()) return List.of();
+    return members.all().stream().filter(member -> !member.onlyReads()).flatMap(member -> member.units().stream())
+        .filter(home.contention()::isLikely).distinct().toList();
+  }
+
+  void lock(List<Bytes> units, Consumer<RegionFailure> then) {
+    if (units.isEmpty()) {
+      then.accept(null);
+      return;
+    }
+    rounds.begin(() -> late(locks.awaited()));
+    locks.take(units.stream().map(Bytes::array).filter(unit -> !home.units().isReadMostly(unit)).toList(), failure -> {
+      rounds.end();
+      then.accept(failure);
+    });
+  }
+
+  private boolean runsBlind() {
+    if (!home.supports(Feature.BLIND_PREWRITES)) return false;
+    // Older regions answer a prewrite of held units with a conflict. A read waits for them.
+    if (claim != null && claim.hasPredecessors() && !home.supports(Feature.TRANSACTION_BATCHES)) return false;
+    if (members.any(member -> member.losses > 0 || !member.operation.onlyOverwrites()
+        || !home.answers().admitsBlind(member.declared)))
+      return false;
+    for (Member member : members.all()) member.declared.forEach(tx::assumeAbsent);
+    return true;
+  }
+
+  /** Null: it has to be read. */
+  private GatheredUnit carried(Bytes start) {
+    Claim.Held held = claim == null ? null : claim.predecessorOf(start);
+    if (held == null) return null;
+    held.holder().hurry();
+    if (!home.supports(Feature.TRANSACTION_BATCHES) || locks.has(start.array())) return null;
+    GatheredUnit unit = held.unit();
+    // Only a reading tells the region's unique ids, and its time.
+    if (unit.assumed || home.loop().timeTrust() == TimeTrust.UNKNOWN) return null;
+    boolean comparable = unit.commitTs() != Version.UNDECIDED || unit.writer().keepsRecord();
+    // An absent unit has no version: it may come and go unnoticed.
+    return unit.there() && comparable && !home.contention().isLikely(start) ? unit.carry() : null;
+  }
+
+  void readFirst() {
+    tx.forgetAssumptions();
+    runs = null;
+    for (Member member : members.all()) member.units().forEach(tx::want);
+    List<ReadUnits.Wanted> wanted = tx.wanted();
+    boolean marked = !members.any(member -> !member.onlyReads()) && home.supports(Feature.ONE_ROUND_READS);
+    read(wanted, marked, _ -> {
+      home.scheduler().read(tx.heldBytes(), wanted.size());
+      run();
+    }, this::refused);
+  }
+
+  /** @param then once all of it is there: whether what was known before is still the same */
+  void read(List<ReadUnits.Wanted> wanted, boolean marked, Consumer<Boolean> then, Consumer<RegionFailure> refused) {
+    if (wanted.isEmpty()) {
+      then.accept(true);
+      return;
+    }
+    ReadPhase phase = new ReadPhase(home, tx, new ReadPhase.Listener() {
+      @Override
+      public void gathered(boolean same) {
+        if (!rounds.end()) return;
+        // Where all regions are led here, run would follow run and no socket be read.
+        if (wanted.size() > QUICK_UNITS_MAX) home.loop().executeAfterIo(() -> then.accept(same));
+        else then.accept(same);
+      }
+
+      @Override
+      public void refused(RegionFailure failure) {
+        if (rounds.end()) refused.accept(failure);
+      }
+    });
+    rounds.begin(() -> late(phase.unanswered()));
+    phase.ask(id, wanted, marked);
+  }
+
+  /** Those who do not need these units must not wait for them. */
+  private void late(List<byte[]> unanswered) {
+    giveWay();
+    for (byte[] unit : unanswered) home.answers().silent(home.regionOf(unit));
+    Set<Bytes> units = unanswered.stream().map(Bytes::of).collect(Collectors.toSet());
+    if (members.size() == 1) {
+      rounds.awaits(units);
+      return;
+    }
+    rounds.abandon();
+    Predicate<Member> needs = member -> member.units().stream().anyMatch(units::contains);
+    boolean named = members.any(needs);
+    for (Member member : members.all()) if (!named || needs.test(member)) member.batchMax = 1;
+    resubmitAll();
+  }
+
+  // ---- running
+
+  void run() {
+    if (lone != null) {
+      lone.runOnLoop();
+      return;
+    }
+    if (runs == null) {
+      tx.begin();
+      for (Member member : members.all()) member.footprint = null;
+      runs = new RunPhase(home, tx, members);
+    }
+    List<ReadUnits.Wanted> missed = runs.run();
+    if (members.isEmpty()) end();
+    else if (missed.isEmpty() && runs.isComplete()) ran();
+    else if (tx.isBlind()) readFirst();
+    else read(missed, false, this::runOn, this::refused);
+  }
+
+  /** A value that is read in pages and changes between them would be read for ever. */
+  void runOn(boolean same) {
+    if (!same) {
+      for (Member member : members.all()) member.losses++;
+      if (members.any(member -> !member.onlyReads()))
+        home.contention().lost(tx.outdated().stream().map(unit -> Bytes.of(unit.start)).toList());
+    }
+    if (same || !members.any(member -> member.locksAll() || member.place == Member.Place.WORKER)) run();
+    else again(CHANGED);
+  }
+
+  /** For members that have written nothing, after their proof has failed. */
+  void runAgain() {
+    runs = null;
+    runOn(false);
+  }
+
+  /** All members have their outcomes. */
+  void ran() {
+    if (tx.isBlind() && !tx.onlyWrotePlainValues()) readFirst();
+    else if (tx.wrote()) prewrite(plan(), false);
+    else new ProofPhase(this).start();
+  }
+
+  // ---- writing
+
+  /** The region of a {@link Handover}'s unit remembers its request. The unit is held alone, so that a repeated request waits for that. */
+  private List<Prewrite> plan() {
+    Map<Bytes, List<Participant.Request>> requests = new HashMap<>();
+    for (Member member : members.all()) {
+      if (member.foreign == null || member.foreign.request() == null || !member.footprint.wrote) continue;
+      requests.computeIfAbsent(Bytes.of(member.foreign.handover().unit()), _ -> new ArrayList<>())
+          .add(member.foreign.done());
+    }
+    requests.keySet().forEach(tx::holdAlone);
+    List<Prewrite> plan = PrewritePhase.plan(home, tx, id, home.random().nextLong(), this::holderOf);
+    if (requests.isEmpty()) return plan;
+    for (Prewrite part : plan)
+      part.answering(part.held().stream()
+          .flatMap(held -> requests.getOrDefault(Bytes.of(held.key()), List.of()).stream()).toList());
+    return plan;
+  }
+
+  private CommitPhase.Part holderOf(GatheredUnit unit) {
+    Claim.Held held = claim == null ? null : claim.predecessorOf(Bytes.of(unit.start));
+    if (held == null || !held.holder().holds() || !home.supports(Feature.TRANSACTION_BATCHES)) return null;
+    held.holder().hurry();
+    return held.holder();
+  }
+
+  /** @param locked each unit was locked before it was read */
+  void prewrite(List<Prewrite> plan, boolean locked) {
+    home.learnFrom(tx);
+    rounds.begin(this::giveWay);
+    PrewritePhase.of(home, tx, plan, locked, new Outcome());
+  }
+
+  private final class Outcome implements PrewritePhase.Listener {
+    /** Null: no later batch starts from this one's units. */
+    private Claim committed;
+
+    @Override
+    public void committing(List<Prewrite> parts, CommitPhase phase) {
+      if (!tx.isSmallAndLocal()) return;
+      Map<Bytes, Claim.Held> held = new HashMap<>();
+      for (int i = 0; i < parts.size(); i++) {
+        for (GatheredUnit unit : tx.unitsOf(parts.get(i)))
+          held.put(Bytes.of(unit.start), new Claim.Held(unit, phase.parts().get(i)));
+      }
+      tx.applyWrites(start -> held.get(start).holder());
+      home.answers().available(held.keySet());
+      if (claim == null) return;
+      committed = claim;
+      claim = null;
+      committed.commit(held);
+      home.scheduler().passed(committed);
+    }
+
+    @Override
+    public void committed() {
+      rounds.end();
+      int writers = 0;
+      for (Member member : members.all()) if (member.footprint.wrote) writers++;
+      home.counters().committed.add(Math.max(0, writers - 1));
+      succeed(_ -> true);
+    }
+
+    @Override
+    public void lost(boolean conflict) {
+      rounds.end();
+      // Which unit it was is not known. In a large batch most are used once, and locking those would cost a round in each region.
+      if (conflict) {
+        home.contention().lost(tx.touched().stream()
+            .filter(unit -> members.size() == 1 || unit.touchers > 1 || unit.reading == GatheredUnit.CARRIED)
+            .map(unit -> Bytes.of(unit.start)).toList());
+      }
+      again(CONTENDED);
+    }
+
+    @Override
+    public void failed(RegionFailure failure) {
+      rounds.end();
+      if (failure instanceof RegionFailure.Unknown) unknown(failure);
+      else fail(failure);
+    }
+
+    @Override
+    public void released() {
+      if (committed != null) committed.release();
+    }
+  }
+
+  // ---- the end
+
+  /** Ends those members that are done, and the batch with the last of them. */
+  void succeed(Predicate<Member> done) {
+    members.succeed(member -> {
+      if (!done.test(member)) return false;
+      // One member's defect must not keep the others from their replies.
+      for (Runnable task : tx.followingOf(member.footprint)) home.runApart(task);
+      member.footprint.withdraw();
+      return true;
+    });
+    if (members.isEmpty()) end();
+  }
+
+  void unless(RegionFailure failure, Runnable next) {
+    if (failure == null) next.run();
+    else refused(failure);
+  }
+
+  /** Nothing is under way, and nothing was done. */
+  void refused(RegionFailure failure) {
+    if (Coordinator.hasMoved(failure)) again(Coordinator.MOVING);
+    else if (failure instanceof RegionFailure.Deadlock || failure == CHANGED) again(failure);
+    else if (failure == ScanPhase.INTERFERENCE)
+      again(new RegionFailure.Unavailable("other transactions are scanning all keys too"));
+    else if (failure instanceof RegionFailure.TooLarge && members.size() == 1) tooLargeToRead(failure);
+    else fail(failure);
+  }
+
+  private void tooLargeToRead(RegionFailure failure) {
+    Member member = members.get(0);
+    if (member.place == Member.Place.WORKER || !home.mayLeaveLoop(member.operation)) {
+      fail(failure);
+      return;
+    }
+    member.readsInParts = true;
+    member.place = Member.Place.WORKER;
+    resubmitAll();
+  }
+
+  /** Nothing was done. In a larger batch the cause may be another member, so each tries by itself. */
+  void fail(RegionFailure failure) {
+    if (failure instanceof RegionFailure.OtherSettings) {
+      end();
+      members.handBack(failure);
+    } else if (members.size() == 1) {
+      end();
+      members.fail(_ -> failure).forEach(home.scheduler()::resubmit);
+    } else {
+      if (failure instanceof RegionFailure.TooLarge) home.scheduler().read(ReadUnits.BYTES_MAX, members.size());
+      for (Member member : members.all()) member.batchMax = 1;
+      resubmitAll();
+    }
+  }
+
+  /** A member that has written nothing is certainly without effect. It is tried again, unless it would follow a later one of its pipeline then. */
+  private void unknown(RegionFailure failure) {
+    end();
+    members.fail(member -> {
+      if (member.footprint.wrote) return failure;
+      return member.pipeline.running == 1 ? null : new RegionFailure.Unavailable("no leader has answered");
+    }).forEach(home.scheduler()::resubmit);
+  }
+
+  /** Others are in the way: the members begin anew after a pause that grows. */
+  private void again(RegionFailure reason) {
+    if (members.any(member -> member.place == Member.Place.WORKER))
+      Coordinator.LOG.debug("a slow script over several regions has lost an attempt: {}", reason);
+    long nowNanos = home.loop().nanoTime();
+    int size = members.size();
+    int losses = members.get(0).losses;
+    remember();
+    end();
+    List<MemberPipeline> left = members.fail(member -> {
+      if (member.isLate(nowNanos)) return reason;
+      member.losses++;
+      if (size > 1) member.batchMax = member.onlyReads() && member.locksAll() ? 1 : size / 2;
+      return null;
+    });
+    Runnable resubmit = () -> left.forEach(home.scheduler()::resubmit);
+    // A blind attempt needs no pause: the read that follows waits for what was in its way.
+    if (tx.isBlind()) resubmit.run();
+    else
+      home.loop().schedule(home.random().nextInt(1 + Math.min(PAUSE_MILLIS_MAX, 1 << Math.min(losses, 10))), resubmit);
+  }
+
+  /** The members begin anew at once, and hold nothing until then. */
+  void resubmitAll() {
+    remember();
+    end();
+    members.fail(_ -> null).forEach(home.scheduler()::resubmit);
+  }
+
+  /** What an attempt has read the next one will read again, though its operation may not name it. */
+  private void remember() {
+    for (Member member : members.all()) {
+      member.clockMillis = tx.nowMillis();
+      member.rememberNeeds(lone == null ? List.of() : lone.awaited(), home.units());
+    }
+  }
+
+  private void end() {
+    giveWay();
+    locks.release();
+    closures.open();
+    home.learnFrom(tx);
+    tx.keepRows();
+    // The regions commit after the reply, and decode a copy of their own for that.
+    tx.forgetWrites();
+  }
+
+  private void giveWay() {
+    if (claim == null) return;
+    claim.release();
+    home.scheduler().passed(claim);
+    claim = null;
+  }
+}

@@ -1,0 +1,12 @@
+package io.vertikv.txn.coordinate;
+
+import io.vertikv.store.bytes.Bytes;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Which batch of this node uses a unit. Transactions on that unit go to its coordinator and follow it, so that they do not conflict. Correctness does
+ * not depend on this table. Any thread.
+ */
+public final class UnitClaims {
+  final ConcurrentHashMap<Bytes, Claim> byUnit = new ConcurrentHashMap<>();
+}

@@ -1,0 +1,83 @@
+package io.vertikv.txn.coordinate.gather;
+
+import io.vertikv.txn.Version;
+import io.vertikv.txn.action.ReadUnits;
+import io.vertikv.txn.coordinate.step.CommitPhase;
+
+/** A unit as a {@link GatheredTx} knows it. */
+public final class GatheredUnit {
+  /** For {@link #reading}: it was taken from the transaction that wrote or read it last, and that still holds it. */
+  public static final long CARRIED = -1;
+
+  public final byte[] start;
+  /** Under the first key; null: there is none, or it was evicted. */
+  public byte[] value;
+  /** Of the value; -1: there is none. */
+  public int valueBytes = -1;
+  /** The others; null: none was read. */
+  public UnitRows rows;
+  /** Which reading has brought it, from 1; those of one reading are of one moment. 0: none has. */
+  public long reading;
+  /** It had its value already when that reading was sent; see {@code ReadMarks}. */
+  boolean stable;
+  /** By the last run. */
+  public boolean touched;
+  public boolean written;
+  /** It is not read, and counts as absent. The prewrite checks that. */
+  public boolean assumed;
+  /** It counts as absent until the next reading. */
+  boolean guessed;
+  /** The last reading has shown another unit than the members saw. */
+  public boolean outdated;
+  /** A value that a run has given it while it was absent; null: none has. */
+  byte[] created;
+  /** How many members of the batch have touched it, and have written it. */
+  public int touchers;
+  int writers;
+  RunFootprint lastToucher;
+  RunFootprint lastWriter;
+  private long commitTs;
+  /** Null: {@link #commitTs} is its version. */
+  private CommitPhase.Part writer;
+
+  GatheredUnit(byte[] start) { this.start = start; }
+
+  public boolean there() { return valueBytes >= 0; }
+
+  boolean isEvicted() { return there() && value == null; }
+
+  void setValue(byte[] now) {
+    value = now;
+    valueBytes = now == null ? -1 : now.length;
+  }
+
+  /** {@link Version#UNDECIDED} until its {@link #writer} knows. */
+  public long commitTs() {
+    return writer == null ? commitTs : writer.commitTs();
+  }
+
+  /** The commit that gives it its version; null: it was read. */
+  public CommitPhase.Part writer() { return writer; }
+
+  void setVersion(long ts) {
+    commitTs = ts;
+    writer = null;
+  }
+
+  public void writtenBy(CommitPhase.Part commit) { writer = commit; }
+
+  /** One that was made and deleted meanwhile is not as it was, though absent both times. */
+  boolean isAs(ReadUnits.Seen seen) {
+    return there() == (seen.value() != null) && commitTs() == seen.version().commitTs();
+  }
+
+  /** A copy for a later transaction, without the rows. */
+  public GatheredUnit carry() {
+    GatheredUnit next = new GatheredUnit(start);
+    next.setValue(value);
+    next.commitTs = commitTs;
+    next.writer = writer;
+    next.reading = CARRIED;
+    return next;
+  }
+}

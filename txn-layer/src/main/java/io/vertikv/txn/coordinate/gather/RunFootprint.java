@@ -1,0 +1,57 @@
+package io.vertikv.txn.coordinate.gather;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** What one run of a member has touched in its batch's {@link GatheredTx}, and how that was before the run. */
+public final class RunFootprint {
+  public final int savepoint;
+  public final int following;
+  final long uniqueIds;
+  public final long writtenBytes;
+  public final List<GatheredUnit> touched = new ArrayList<>();
+  public final List<GatheredUnit> written = new ArrayList<>();
+  /** How many guessed units it has touched. */
+  public int guesses;
+  /** Once the run has ended: whether it has left writes, and the end of its tasks. */
+  public boolean wrote;
+  int followingEnd;
+
+  RunFootprint(int savepoint, int following, long uniqueIds, long writtenBytes) {
+    this.savepoint = savepoint;
+    this.following = following;
+    this.uniqueIds = uniqueIds;
+    this.writtenBytes = writtenBytes;
+  }
+
+  void touch(GatheredUnit unit) {
+    if (unit.lastToucher == this) return;
+    unit.lastToucher = this;
+    unit.touchers++;
+    touched.add(unit);
+    if (unit.guessed) guesses++;
+  }
+
+  public void write(GatheredUnit unit) {
+    if (unit.lastWriter == this) return;
+    unit.lastWriter = this;
+    unit.writers++;
+    written.add(unit);
+  }
+
+  boolean followsWriterOf(GatheredUnit unit) { return unit.writers > (unit.lastWriter == this ? 1 : 0); }
+
+  public boolean isOutdated() {
+    for (GatheredUnit unit : touched) if (unit.outdated) return true;
+    return false;
+  }
+
+  /** The batch does not rest on this run any more. */
+  public void withdraw() {
+    for (GatheredUnit unit : touched) unit.touched = --unit.touchers > 0;
+    for (GatheredUnit unit : written) {
+      unit.written = --unit.writers > 0;
+      if (!unit.written) unit.created = null;
+    }
+  }
+}

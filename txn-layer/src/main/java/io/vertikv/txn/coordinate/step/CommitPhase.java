@@ -1,0 +1,143 @@
+package io.vertikv.txn.coordinate.step;
+
+import io.vertikv.txn.Version;
+import io.vertikv.txn.action.Decision;
+import io.vertikv.txn.action.Decision.Intent;
+import io.vertikv.txn.action.Prewrite;
+import io.vertikv.txn.action.TransactionRecord.State;
+import java.util.List;
+
+/**
+ * Commits a transaction that is prepared in all its regions: the primary record, then the others, and then the primary is forgotten. A region whose
+ * units the next batch needs does not wait for the primary ({@link Part#hurry}). What cannot be reached is left to {@code TransactionCleaner}.
+ */
+public final class CommitPhase {
+  private enum Step {
+    /** For the primary. */
+    WAITING,
+    /** Its writes are being applied, and its record stays. */
+    APPLYING,
+    /** That is done. */
+    APPLIED,
+    /** Its record is being deleted, or is gone. */
+    ENDING
+  }
+
+  private final StepBatcher steps;
+  private final boolean hurries;
+  private final long commitTs;
+  private final List<Part> parts;
+  /** Null once it has run: kept rows refer to this object, and must not keep its batch in memory. */
+  private Runnable released;
+  private boolean decided;
+  /** Parts that hold their units, and records other than the primary. */
+  private int holding;
+  private int records;
+
+  /**
+   * @param hurries  all regions know {@link Intent#APPLY}, and tell the versions of their commits
+   * @param released runs once, when no region holds units any more, or one cannot be reached
+   */
+  public CommitPhase(StepBatcher steps, boolean hurries, List<Prewrite> prewrites, long commitTs, Runnable released) {
+    this.steps = steps;
+    this.hurries = hurries;
+    this.commitTs = commitTs;
+    this.parts = prewrites.stream().map(prewrite -> new Part(prewrite.key())).toList();
+    this.released = released;
+    holding = parts.size();
+    records = parts.size() - 1;
+  }
+
+  /** In the order of the prewrites. */
+  public List<Part> parts() { return parts; }
+
+  public void start() {
+    Part primary = parts.getFirst();
+    // A primary without others is deleted at its commit.
+    primary.step = records == 0 ? Step.ENDING : Step.APPLYING;
+    Decision commit = primary.decision(Intent.COMMIT);
+    steps.ask(commit, failure -> {
+      decided = failure == null && commit.state() == State.COMMITTED;
+      primary.applied(failure == null ? commit.versionTs() : 0);
+      for (Part other : parts.subList(1, parts.size())) other.follow();
+    });
+  }
+
+  private void recordEnded() {
+    if (--records == 0) steps.postpone(new Decision(Intent.FORGET, parts.getFirst().record), _ -> {});
+  }
+
+  /** The transaction in one region. */
+  public final class Part {
+    public final byte[] record;
+    private Step step = Step.WAITING;
+    private long versionTs = Version.UNDECIDED;
+    private boolean holds = true;
+
+    private Part(byte[] record) { this.record = record; }
+
+    /** The version that its writes have got; {@link Version#UNDECIDED}: not known, perhaps for ever. */
+    public long commitTs() {
+      return versionTs;
+    }
+
+    /** True while its region may still hold its units. */
+    public boolean holds() { return holds; }
+
+    /** True while a prewrite that is sent now finds the record, from which the region can tell {@link #commitTs}. */
+    public boolean keepsRecord() {
+      return hurries && step == Step.APPLYING;
+    }
+
+    /** Applies its writes now, if it still waits for the primary. */
+    public void hurry() {
+      if (!hurries || step != Step.WAITING) return;
+      step = Step.APPLYING;
+      Decision apply = decision(Intent.APPLY);
+      steps.ask(apply, failure -> {
+        applied(failure == null ? apply.versionTs() : 0);
+        if (decided) follow();
+      });
+    }
+
+    private void follow() {
+      if (step == Step.WAITING) commit();
+      else if (step == Step.APPLIED && decided) deleteRecord();
+    }
+
+    private void commit() {
+      step = Step.ENDING;
+      if (!decided) {
+        applied(0);
+        return;
+      }
+      Decision commit = decision(Intent.COMMIT);
+      steps.ask(commit, failure -> {
+        if (failure == null) recordEnded();
+        applied(failure == null ? commit.versionTs() : 0);
+      });
+    }
+
+    private void deleteRecord() {
+      step = Step.ENDING;
+      steps.postpone(new Decision(Intent.COMMIT, false, commitTs, record), failure -> {
+        if (failure == null) recordEnded();
+      });
+    }
+
+    private Decision decision(Intent intent) {
+      Decision decision = new Decision(intent, false, commitTs, record);
+      return hurries ? decision.askingForVersion() : decision;
+    }
+
+    /** @param ts 0: not known */
+    private void applied(long ts) {
+      if (ts != 0) versionTs = ts;
+      holds = false;
+      if (step == Step.APPLYING) step = Step.APPLIED;
+      if (--holding > 0) return;
+      released.run();
+      released = null;
+    }
+  }
+}

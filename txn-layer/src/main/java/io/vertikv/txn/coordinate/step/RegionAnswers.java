@@ -1,0 +1,93 @@
+package io.vertikv.txn.coordinate.step;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.loop.Loop;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * How regions have answered this coordinator lately: how long a round takes, which regions and units keep transactions waiting, and where a blind
+ * prewrite is likely to succeed. On the coordinator's loop.
+ */
+public final class RegionAnswers {
+  /** A round is late after so many times the usual time, within these limits. */
+  private static final int LATE_FACTOR = 4;
+  private static final long LATE_MILLIS_MIN = 100;
+  private static final long LATE_MILLIS_MAX = 2_000;
+  private static final int SMOOTHING = 8;
+  /** For so long a region's last answer decides whether it gets blind prewrites. */
+  private static final long ANSWER_NANOS_MAX = 1_000_000_000;
+
+  private record Prewritten(boolean prepared, long nanos) {}
+
+  private final Loop loop;
+  private final StepBatcher steps;
+  /** By region. */
+  private final Map<Long, Prewritten> prewritten = new HashMap<>();
+  /** Regions that have not answered since a round was late there. */
+  private final Set<Long> silent = new HashSet<>();
+  /** Units for which a single transaction is late. */
+  private final Set<Bytes> awaited = new HashSet<>();
+  private long roundNanos;
+
+  public RegionAnswers(Loop loop, StepBatcher steps) {
+    this.loop = loop;
+    this.steps = steps;
+  }
+
+  public long lateMillis() {
+    return Math.clamp(TimeUnit.NANOSECONDS.toMillis(LATE_FACTOR * roundNanos), LATE_MILLIS_MIN, LATE_MILLIS_MAX);
+  }
+
+  public void roundTook(long nanos) {
+    roundNanos += (nanos - roundNanos) / SMOOTHING;
+  }
+
+  public void silent(long region) { silent.add(region); }
+
+  /** The region of this key. */
+  public void answered(byte[] key) {
+    if (!silent.isEmpty()) silent.remove(steps.regionOf(key));
+  }
+
+  public void awaited(Collection<Bytes> units) { awaited.addAll(units); }
+
+  /** A wait for these has ended, or another transaction has committed on them. */
+  public void available(Collection<Bytes> units) {
+    if (!awaited.isEmpty()) units.forEach(awaited::remove);
+  }
+
+  /** True if a transaction on these units would probably keep its batch waiting. */
+  public boolean delays(List<Bytes> units) {
+    if (silent.isEmpty() && awaited.isEmpty()) return false;
+    for (Bytes unit : units) if (awaited.contains(unit) || silent.contains(steps.regionOf(unit.array()))) return true;
+    return false;
+  }
+
+  /** The region of this key has prepared a transaction, or has refused it for another reason than a conflict. */
+  public void prewritten(byte[] key, boolean prepared) {
+    long region = steps.regionOf(key);
+    long nowNanos = loop.nanoTime();
+    Prewritten last = prewritten.get(region);
+    if (!prepared || last == null || last.prepared || nowNanos - last.nanos > ANSWER_NANOS_MAX)
+      prewritten.put(region, new Prewritten(prepared, nowNanos));
+  }
+
+  /**
+   * A blind prewrite that fails costs more than the read that it saves, and if a region has no leader, it holds its units in the other regions for
+   * seconds. So each region must have prepared a transaction within the last second, and refused none.
+   */
+  public boolean admitsBlind(List<Bytes> units) {
+    long nowNanos = loop.nanoTime();
+    for (Bytes unit : units) {
+      Prewritten last = prewritten.get(steps.regionOf(unit.array()));
+      if (last == null || !last.prepared || nowNanos - last.nanos > ANSWER_NANOS_MAX) return false;
+    }
+    return !delays(units);
+  }
+}

@@ -1,0 +1,292 @@
+package io.vertikv.txn.coordinate;
+
+import static io.vertikv.txn.region.TestOperation.bytes;
+import static io.vertikv.txn.region.TestOperation.put;
+import static io.vertikv.txn.region.TestOperation.text;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.DividedRegion;
+import io.vertikv.txn.region.Lane;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.VirtualRegionLoop;
+import io.vertikv.txn.route.Handover;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Batches over two regions. Keys from "m" on lie in the second. */
+class TransactionBatchTest {
+  @TempDir
+  Path folder;
+  private DividedRegion regions;
+  private VirtualRegionLoop loop;
+
+  @BeforeEach
+  void split() throws IOException {
+    regions = new DividedRegion(folder);
+    loop = regions.replicas.loop;
+    regions.leader.run(put("a", "0"), put("z", "0"));
+    regions.splitKnown("m");
+  }
+
+  private TestOperation start(Lane lane, Function<Tx, Object> body, String... declared) {
+    TestOperation operation = new TestOperation(Mode.WRITE, lane, body) {
+      @Override
+      public void keys(Consumer<byte[]> each) { Stream.of(declared).forEach(key -> each.accept(bytes(key))); }
+    };
+    regions.coordinator.run(operation, failure -> {
+      if (failure == null) operation.completed();
+      else operation.failed(failure);
+    });
+    return operation;
+  }
+
+  private static int increment(Tx tx, String key) {
+    byte[] before = tx.get(bytes(key));
+    int next = before == null ? 1 : Integer.parseInt(text(before)) + 1;
+    tx.put(bytes(key), bytes(String.valueOf(next)));
+    return next;
+  }
+
+  private TestOperation incrementBoth() {
+    return start(null, tx -> increment(tx, "a") + "/" + increment(tx, "z"), "a", "z");
+  }
+
+  /** Counts the job under a key that is made of its number. */
+  private TestOperation enqueue() {
+    return start(null, tx -> {
+      int number = increment(tx, "a");
+      return number + "/" + increment(tx, "n" + number);
+    }, "a");
+  }
+
+  private Object result(TestOperation operation) {
+    loop.until(operation::isDone);
+    assertNull(operation.failure);
+    return operation.result;
+  }
+
+  private List<Object> results(List<TestOperation> all) { return all.stream().map(this::result).toList(); }
+
+  private Object at(String key, TestOperation operation) {
+    regions.submitTo(bytes(key), operation);
+    return result(operation);
+  }
+
+  private int sent(String step) { return Collections.frequency(regions.steps, step); }
+
+  @Test
+  void membersOnTheSameKeysRunInTheirOrderAndShareOneReadAndOnePrewrite() {
+    List<TestOperation> all = List.of(incrementBoth(), incrementBoth(), incrementBoth());
+
+    assertEquals(List.of("1/1", "2/2", "3/3"), results(all));
+    assertEquals(2, sent("ReadUnits"));
+    assertEquals(2, sent("Prewrite"));
+    assertEquals("3", at("z", TestOperation.get("z")));
+  }
+
+  @Test
+  void computedKeysAreFetchedTogetherAndMembersRunAgainFromTheFirstWrongGuess() {
+    at("n3", put("n3", "10"));
+    List<TestOperation> all = List.of(enqueue(), enqueue(), enqueue(), enqueue());
+
+    assertEquals(List.of("1/1", "2/1", "3/11", "4/1"), results(all));
+    assertEquals(List.of(1, 1, 2, 2), all.stream().map(each -> each.runs).toList());
+    assertEquals(2, sent("ReadUnits"));
+    assertEquals(0, regions.counters.conflicts.sum());
+  }
+
+  @Test
+  void aRunOnAWrongGuessLeavesNoWriteAndNoTask() {
+    at("n", put("n", "there"));
+    List<String> told = new ArrayList<>();
+
+    result(start(null, tx -> {
+      String seen = tx.get(bytes("n")) == null ? "guessed" : "read";
+      tx.put(bytes(seen), bytes("1"));
+      tx.execution().afterCommit(() -> told.add(seen));
+      return "OK";
+    }, "a"));
+
+    assertEquals(List.of("read"), told);
+    assertNull(at("guessed", TestOperation.get("guessed")));
+  }
+
+  @Test
+  void theNextBatchReadsNothingThatItsPredecessorHolds() {
+    TestOperation first = incrementBoth();
+    regions.delay("Prewrite");
+    TestOperation second = incrementBoth();
+    regions.deliverDelayed();
+
+    assertEquals(List.of("1/1", "2/2"), results(List.of(first, second)));
+    assertEquals(2, sent("ReadUnits"));
+    assertEquals(0, regions.counters.conflicts.sum());
+    assertEquals("2", at("z", TestOperation.get("z")));
+  }
+
+  @Test
+  void aBatchThatReadsNothingGivesOutIdsAboveThoseOfItsRegions() {
+    long given = (long) at("a", new TestOperation(Mode.WRITE, null, Tx::uniqueId));
+    incrementBoth();
+    regions.delay("Prewrite");
+    TestOperation second = start(null, tx -> increment(tx, "a") > 0 ? tx.uniqueId() : 0L, "a");
+    regions.deliverDelayed();
+
+    assertTrue((long) result(second) > given);
+    assertEquals(2, sent("ReadUnits"));
+  }
+
+  @Test
+  void aCommandThatWaitsForAKeyRunsBetweenTwoBatchesAndIsNotOverwritten() {
+    TestOperation first = incrementBoth();
+    regions.delay("Prewrite");
+    TestOperation second = incrementBoth();
+    regions.deliverDelayed();
+    regions.delay("Decision");
+    TestOperation single = TestOperation.increment("a", null);
+    regions.submitTo(bytes("a"), single);
+    regions.deliverDelayed();
+
+    assertEquals(List.of("1/1", "2", "3/2"), results(List.of(first, single, second)));
+    assertEquals(1, regions.counters.conflicts.sum());
+  }
+
+  @Test
+  void aRecordThatIsAppliedBeforeItsPrimaryLetsAnotherNodeCommitThat() {
+    TestOperation first = incrementBoth();
+    regions.delay("Prewrite");
+    TestOperation second = start(null, tx -> increment(tx, "z"), "z");
+    regions.deliverDelayed();
+    regions.delayOne("Decision");
+
+    assertEquals(List.of("1/1", 2), results(List.of(first, second)));
+    loop.elapse(1);
+    new TransactionCleaner(regions.coordinator).settle(regions.leader.region.silentTransactions(0));
+
+    assertEquals("1", at("a", TestOperation.get("a")));
+    loop.elapse(50);
+    assertEquals(List.of(), regions.replicas.serving(DividedRegion.CHILD).silentTransactions(0));
+  }
+
+  @Test
+  void aMemberThatFailsLeavesTheOthersTheirBatchAndItsPipelineItsOrder() {
+    Lane lane = new Lane();
+    TestOperation before = start(lane, tx -> increment(tx, "a"), "a", "z");
+    TestOperation broken = start(lane, tx -> {
+      increment(tx, "a");
+      throw new IllegalStateException("a defect of the test's making");
+    }, "a", "z");
+    TestOperation behind = start(lane, tx -> broken.isDone() + "/" + increment(tx, "a"), "a", "z");
+    TestOperation other = start(new Lane(), tx -> increment(tx, "a"), "a", "z");
+
+    assertEquals(List.of(1, 2, "true/3"), results(List.of(before, other, behind)));
+    assertEquals(new RegionFailure.Defect("a defect of the test's making"), broken.failure);
+  }
+
+  @Test
+  void aRegionThatDoesNotAnswerDelaysOnlyTheMembersThatNeedIt() {
+    TestOperation needs = start(null, tx -> increment(tx, "z"), "z");
+    TestOperation free = start(null, tx -> increment(tx, "a"), "a");
+    regions.silence("z");
+
+    loop.elapse(200);
+    assertTrue(free.isDone());
+    TestOperation needsLater = start(null, tx -> increment(tx, "y"), "y");
+    TestOperation freeLater = start(null, tx -> increment(tx, "b"), "b");
+    loop.elapse(20);
+    assertTrue(freeLater.isDone());
+    assertFalse(needs.isDone() || needsLater.isDone());
+
+    regions.deliverDelayed();
+    assertEquals(List.of(1, 1, 1, 1), results(List.of(needs, free, needsLater, freeLater)));
+  }
+
+  /** Starts an increment of both regions that another node has handed over. */
+  private Handover takeOver(RequestId request, List<RegionFailure> ends) {
+    ByteReader form = new ByteReader(new ByteWriter().u8(0xA9).u8(1).sized(bytes("z")).toByteArray());
+    Handover handover = Handover.read(form,
+        _ -> new TestOperation(Mode.WRITE, null, tx -> increment(tx, "a") + "/" + increment(tx, "z")));
+    regions.coordinator.takeOver(handover, request, ends::add);
+    return handover;
+  }
+
+  /** What the unit's region does with a handover that is sent again. */
+  private TestOperation askAgain() {
+    TestOperation again = new TestOperation(Mode.WRITE, null, tx -> {
+      tx.get(bytes("z"));
+      return "not run";
+    }).named(new RequestId(7, 1, true));
+    regions.submitTo(bytes("z"), again);
+    return again;
+  }
+
+  @Test
+  void aHandoverThatIsSentAgainWaitsForItsCommitAndRecallsItsOutcome() {
+    takeOver(new RequestId(7, 1, false), new ArrayList<>());
+    regions.delay("Decision");
+    TestOperation again = askAgain();
+    loop.elapse(20);
+    assertFalse(again.isDone());
+    regions.deliverDelayed();
+
+    assertEquals("\u00011/1", result(again));
+    assertTrue(again.recalled);
+  }
+
+  @Test
+  void aHandoverThatWasAnsweredAsNotRunNeverCommits() {
+    List<RegionFailure> ends = new ArrayList<>();
+    Handover late = takeOver(new RequestId(7, 1, false), ends);
+    regions.delay("Prewrite");
+    assertEquals("not run", result(askAgain()));
+    regions.deliverDelayed();
+    loop.until(() -> !ends.isEmpty());
+
+    assertNull(ends.getFirst());
+    assertFalse(late.isDone());
+    assertEquals("0", at("a", TestOperation.get("a")));
+  }
+
+  @Test
+  void aKeyThatOneMemberCreatesAndAnotherDeletesHasANewVersion() {
+    Function<Tx, Object> version = tx -> tx.version(bytes("n")).commitTs();
+    Object before = at("n", new TestOperation(Mode.READ, null, version));
+
+    results(List.of(start(null, tx -> increment(tx, "n"), "a", "n"), start(null, tx -> {
+      tx.delete(bytes("n"));
+      return increment(tx, "a");
+    }, "a", "n")));
+
+    assertNotEquals(before, at("n", new TestOperation(Mode.READ, null, version)));
+  }
+
+  @Test
+  void aMemberSeesTheVersionThatAnEarlierMemberGivesAKey() {
+    Function<Tx, Object> version = tx -> tx.version(bytes("z")).commitTs();
+    incrementBoth();
+
+    Object seen = result(start(null, version, "a", "z"));
+
+    assertEquals("1", at("z", TestOperation.get("z")));
+    assertEquals(at("z", new TestOperation(Mode.READ, null, version)), seen);
+  }
+}
