@@ -11,6 +11,7 @@ import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.coordinate.TransactionCleaner;
 import io.vertikv.txn.coordinate.TransactionCounters;
 import io.vertikv.txn.coordinate.UnitClaims;
+import io.vertikv.txn.coordinate.joint.JointCommits;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -44,6 +45,7 @@ public final class StoreRouting {
   private final RouteCache routes = new RouteCache();
   private final TransactionCounters counters = new TransactionCounters();
   private final UnitClaims claims = new UnitClaims();
+  private final JointCommits jointCommits = new JointCommits(this::jointReplica);
   private final StoreReplicas replicas;
   /** By loop. */
   private final List<OfLoop> ofLoops = new ArrayList<>();
@@ -98,6 +100,7 @@ public final class StoreRouting {
         ports.secureRandom().get(), config.leaderWaitNanos(), counters);
     coordinator.runLongOperationsOn(ports.storage().wideScriptWorkers(), store.host().work());
     coordinator.shareClaims(claims);
+    if (ports.member().isAlone()) coordinator.commitThrough(jointCommits);
     coordinator.handOverUnless(this::leads);
     coordinator.watchDisk(() -> ports.storage().room().lacking());
     return coordinator;
@@ -107,6 +110,12 @@ public final class StoreRouting {
     RegionRoute route = routes.find(key);
     RoutedGateway.Replica replica = route == null ? null : replicas.find(route.region());
     return replica != null && replica.leader().leaderStore() == ports.store();
+  }
+
+  private JointCommits.Replica jointReplica(byte[] key) {
+    RegionRoute route = routes.find(key);
+    RegionHost.Hosted hosted = route == null ? null : store.host().region(route.region());
+    return hosted == null ? null : new JointCommits.Replica(hosted.loop(), hosted.executor());
   }
 
   private void timestamp(Loop at, LongConsumer told) {

@@ -7,6 +7,7 @@ import io.vertikv.raft.message.Envelope;
 import io.vertikv.raft.message.SnapshotMark;
 import io.vertikv.raft.ready.LogAppend;
 import io.vertikv.store.group.entry.EntryCodec;
+import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.store.raftlog.LogOperation;
 import io.vertikv.store.raftlog.StoredEntry;
 import io.vertikv.store.raftlog.StoredMark;
@@ -36,6 +37,9 @@ final class LogFeed {
   /** As of the newest append, durable or not. */
   private StoredState state;
   private boolean diskFull;
+  /** Of the entry at {@link #jointIndex}; null: that was appended. */
+  private JointAppend joint;
+  private long jointIndex;
   /** Operations that the log has accepted and not yet acknowledged. */
   private int unacknowledged;
 
@@ -71,8 +75,18 @@ final class LogFeed {
     HardState hard = append.hardState();
     state = new StoredState(hard.term(), hard.vote(), hard.commit());
     promises.add(new Promise(append.ack(), append.sendAfterSync()));
-    enqueue(new LogOperation.Append(group, Optional.of(state), entries));
+    boolean joins = joint != null && !entries.isEmpty() && entries.getLast().index() >= jointIndex;
+    enqueue(new LogOperation.Append(group, Optional.of(state), entries, joins ? joint : null));
+    if (joins) joint = null;
   }
+
+  /** The next append will have this entry. */
+  void join(long index, JointAppend append) {
+    joint = append;
+    jointIndex = index;
+  }
+
+  boolean hasJoint() { return joint != null; }
 
   /** The oldest append is durable. */
   Promise durable() { return promises.poll(); }

@@ -27,6 +27,7 @@ import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.group.member.LostPeers;
 import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.raftlog.GroupLog;
+import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.store.raftlog.LogOperation;
 import io.vertikv.store.raftlog.StoredState;
 import io.vertikv.store.raftlog.writer.AckTarget;
@@ -258,6 +259,14 @@ public final class RaftGroup implements AckTarget {
     used();
     return node.propose(payload);
   }
+
+  /** True if this is the only replica, so that its log alone decides what is committed, and that log takes an entry now. */
+  public boolean mayJoin() {
+    return node.membership().peers().size() == 1 && !logFeed.hasJoint() && !diskFull();
+  }
+
+  /** Makes the entry that was just proposed a part of the append; before {@link #pump}. */
+  public void join(long index, JointAppend append) { logFeed.join(index, append); }
 
   /**
    * Not before the last change is applied here.

@@ -15,11 +15,21 @@ public sealed interface LogOperation {
     return 0;
   }
 
+  /** Null: it stands by itself. */
+  default JointAppend joint() {
+    return null;
+  }
+
   /**
    * Appends entries with consecutive indexes and, when given, replaces the hard state. Entries at or after the first
    * new index are dropped, as Raft's conflict rule wants; there may be no entries at all.
    */
-  record Append(long group, Optional<StoredState> state, List<StoredEntry> entries) implements LogOperation {
+  record Append(long group, Optional<StoredState> state, List<StoredEntry> entries, JointAppend joint)
+      implements LogOperation {
+    public Append(long group, Optional<StoredState> state, List<StoredEntry> entries) {
+      this(group, state, entries, null);
+    }
+
     @Override
     public long payloadBytes() {
       long bytes = 0;

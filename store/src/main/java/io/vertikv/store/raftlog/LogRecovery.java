@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * bad byte there is corruption. In the last one, let S be the highest offset that the marks found in it call synced,
  * wherever they lie. A hole below S is corruption. The first hole at or above S is the torn tail: it is cut there, with
  * whatever lies behind, since unsynced sectors reach the disk in any order and none of it was acknowledged as durable.
+ * A {@link JointAppend} that has lost a part is cut as a whole.
  * (Only damage to the very last synced batch before a crash is taken for a torn write. A clean close adds a mark, so
  * after it even that is noticed.)
  *
@@ -145,9 +146,9 @@ final class LogRecovery {
     RecordCursor cursor = new RecordCursor(last.sequence, bytes, written);
     while (cursor.next()) {
       boolean sound = cursor.valid() && (cursor.position() < synced || cursor.intact());
-      if (!sound && cursor.end() > synced) return new Tail(synced, first, Math.max(cursor.position(), synced), written);
+      if (!sound && cursor.end() > synced) return new Tail(synced, first, Math.max(end, synced), written);
       if (sound && cursor.kind() == RecordKind.MARK) first = Math.max(first, cursor.firstSegment());
-      end = cursor.end();
+      if (!sound || !cursor.isContinued()) end = cursor.end();
     }
     return new Tail(synced, first, end, written);
   }

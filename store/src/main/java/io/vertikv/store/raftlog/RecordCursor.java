@@ -50,9 +50,14 @@ final class RecordCursor {
 
   long ordinal() { return bytes.getLong(position + 24); }
 
+  /** True if the record counts only together with the next one. */
+  boolean isContinued() { return has(RecordKind.FLAG_CONTINUED); }
+
+  private boolean has(int flag) { return (bytes.get(position + 13) & flag) != 0; }
+
   /** Null when the record restates no hard state. */
   StoredState state() {
-    if (bytes.get(position + 13) != RecordKind.FLAG_STATE) return null;
+    if (!has(RecordKind.FLAG_STATE)) return null;
     return new StoredState(bytes.getLong(position + 32), bytes.getLong(position + 40), bytes.getLong(position + 48));
   }
 
@@ -102,9 +107,10 @@ final class RecordCursor {
     if (size < RecordKind.HEADER_BYTES || size > RecordKind.META_BYTES_MAX) return false;
     RecordKind found = RecordKind.of(bytes.get(at + 12));
     int flags = bytes.get(at + 13);
-    if (found == null || (flags & ~RecordKind.FLAG_STATE) != 0) return false;
+    if (found == null || (flags & ~(RecordKind.FLAG_STATE | RecordKind.FLAG_CONTINUED)) != 0) return false;
     long body = bytes.getInt(at + 8);
-    if (size != found.metaBytes(flags != 0) || body < 0 || at + RecordKind.align(size + body) > limit) return false;
+    boolean withState = (flags & RecordKind.FLAG_STATE) != 0;
+    if (size != found.metaBytes(withState) || body < 0 || at + RecordKind.align(size + body) > limit) return false;
     bytes.get(at, meta, 0, size);
     if (bytes.getInt(at + 4) != checksums.frame(sequence, at, meta, size)) return false;
     if (at == position) describe(found, size, (int) body);
@@ -119,7 +125,7 @@ final class RecordCursor {
   }
 
   private int fixed() {
-    return position + RecordKind.HEADER_BYTES + (bytes.get(position + 13) == 0 ? 0 : RecordKind.STATE_BYTES);
+    return position + RecordKind.HEADER_BYTES + (has(RecordKind.FLAG_STATE) ? RecordKind.STATE_BYTES : 0);
   }
 
   private long fixedLong(int offset) { return bytes.getLong(fixed() + offset); }

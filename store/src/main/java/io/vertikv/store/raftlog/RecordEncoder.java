@@ -12,7 +12,7 @@ import java.util.List;
  *  4  u32  CRC32C of (segment sequence u64, position u64), bytes 0..3 and bytes 8..M-1
  *  8  u32  B: bytes of the body
  * 12  u8   kind
- * 13  u8   flags: 1 = a hard state follows the header
+ * 13  u8   flags: 1 = a hard state follows the header, 2 = the next record is of the same {@link JointAppend}
  * 14  u16  zero
  * 16  u64  group
  * 24  u64  ordinal: how many records of this group were written before; 0 starts the group afresh
@@ -54,8 +54,9 @@ final class RecordEncoder {
   }
 
   /** Returns where in the segment the first entry begins. */
-  long append(long group, long ordinal, StoredState state, long first, List<StoredEntry> entries) throws IOException {
-    head(RecordKind.APPEND, group, ordinal, state, bodyBytes(entries));
+  long append(long group, long ordinal, StoredState state, long first, List<StoredEntry> entries, boolean continued)
+      throws IOException {
+    head(RecordKind.APPEND, group, ordinal, state, bodyBytes(entries), continued ? RecordKind.FLAG_CONTINUED : 0);
     meta.u64(first).u32(entries.size());
     return putEntries(group, entries);
   }
@@ -98,9 +99,13 @@ final class RecordEncoder {
   }
 
   private void head(RecordKind kind, long group, long ordinal, StoredState state, long bodyBytes) {
+    head(kind, group, ordinal, state, bodyBytes, 0);
+  }
+
+  private void head(RecordKind kind, long group, long ordinal, StoredState state, long bodyBytes, int flags) {
     meta.clear();
     meta.u32(kind.metaBytes(state != null)).u32(0).u32((int) bodyBytes).u8(kind.code);
-    meta.u8(state == null ? 0 : RecordKind.FLAG_STATE).u16(0).u64(group).u64(ordinal);
+    meta.u8(state == null ? flags : flags | RecordKind.FLAG_STATE).u16(0).u64(group).u64(ordinal);
     if (state != null) meta.u64(state.term()).u64(state.vote()).u64(state.commit());
   }
 

@@ -14,6 +14,7 @@ enum RecordKind {
   static final int ENTRY_BYTES = 17;
   static final int META_BYTES_MAX = HEADER_BYTES + STATE_BYTES + 28;
   static final int FLAG_STATE = 1;
+  static final int FLAG_CONTINUED = 2;
   private static final RecordKind[] BY_CODE = {null, APPEND, TRUNCATE, COMPACT, RESET, REMOVE, REWRITE, MARK};
 
   final int code;

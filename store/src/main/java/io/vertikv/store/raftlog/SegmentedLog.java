@@ -91,7 +91,7 @@ public final class SegmentedLog implements AutoCloseable {
     return groups.computeIfAbsent(id, absent -> new GroupLog(absent, segments));
   }
 
-  /** Writes the operations in order, as one batch. */
+  /** Writes the operations in order, as one batch. The parts of a {@link JointAppend} must follow each other. */
   public WriteOutcome write(List<? extends LogOperation> operations) {
     expectSound();
     if (operations.isEmpty()) return WriteOutcome.WRITTEN;
@@ -100,7 +100,7 @@ public final class SegmentedLog implements AutoCloseable {
       for (int i = 0; i < operations.size(); i++) entries |= operations.get(i).payloadBytes() > 0;
       if (!makeRoom(bytesOf(operations), entries)) return WriteOutcome.NO_SPACE;
       beginBatch();
-      for (int i = 0; i < operations.size(); i++) write(operations.get(i));
+      for (int i = 0; i < operations.size(); i++) write(operations.get(i), isContinued(operations, i));
       endBatch();
       return WriteOutcome.WRITTEN;
     } catch (IOException | RuntimeException failure) {
@@ -231,13 +231,18 @@ public final class SegmentedLog implements AutoCloseable {
     }
   }
 
-  private void write(LogOperation operation) throws IOException {
+  private static boolean isContinued(List<? extends LogOperation> operations, int at) {
+    JointAppend joint = operations.get(at).joint();
+    return joint != null && at + 1 < operations.size() && operations.get(at + 1).joint() == joint;
+  }
+
+  private void write(LogOperation operation, boolean continued) throws IOException {
     GroupLog group = group(operation.group());
     GroupIndex index = group.index();
     OperationRules.check(operation, index);
     long place = Segment.place(segments.active().sequence, buffer.position());
     switch (operation) {
-      case LogOperation.Append append -> append(append, index, place);
+      case LogOperation.Append append -> append(append, index, place, continued);
       case LogOperation.Truncate truncate -> {
         encoder.truncate(truncate.group(), index.nextOrdinal(), truncate.from());
         index.truncate(truncate.from());
@@ -263,11 +268,11 @@ public final class SegmentedLog implements AutoCloseable {
     changed.add(group);
   }
 
-  private void append(LogOperation.Append append, GroupIndex index, long place) throws IOException {
+  private void append(LogOperation.Append append, GroupIndex index, long place, boolean continued) throws IOException {
     List<StoredEntry> entries = append.entries();
     StoredState state = append.state().orElse(null);
     long first = entries.isEmpty() ? 0 : entries.get(0).index();
-    long body = encoder.append(append.group(), index.nextOrdinal(), state, first, entries);
+    long body = encoder.append(append.group(), index.nextOrdinal(), state, first, entries, continued);
     index.append(entries, Segment.place(segments.active().sequence, body));
     if (state != null) index.state(state, place);
     for (int i = 0; i < entries.size(); i++) cache.added(index, entries.get(i));

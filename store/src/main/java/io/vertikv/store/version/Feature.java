@@ -124,7 +124,9 @@ public enum Feature {
   /** A region may apply a transaction before its primary is committed, and a prewrite may follow that transaction without a read. */
   TRANSACTION_BATCHES(15),
   /** A leader wakes no more clients that wait on several regions than a key has elements. */
-  WAITING_IN_TURN(15);
+  WAITING_IN_TURN(15),
+  /** The log of a single node has records that count only together. */
+  JOINT_APPENDS(15);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

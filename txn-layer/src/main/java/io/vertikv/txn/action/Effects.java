@@ -60,6 +60,16 @@ public record Effects(List<Write> writes, List<Reminder> reminders, List<Count> 
     return bytes;
   }
 
+  /** About what they take in an entry. */
+  long bytes() {
+    long bytes = valueBytes();
+    for (Write write : writes) bytes += write.key().length;
+    for (Reminder reminder : reminders) bytes += reminder.key().length;
+    return bytes;
+  }
+
+  boolean isNone() { return writes.isEmpty() && reminders.isEmpty() && counts.isEmpty(); }
+
   void applyTo(Tx tx, Participant region) {
     clearance.applyTo(tx);
     for (Write write : writes) {

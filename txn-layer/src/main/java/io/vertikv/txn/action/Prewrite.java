@@ -96,6 +96,8 @@ public final class Prewrite extends Action {
   private Open open;
   private List<byte[]> predecessors = List.of();
   private Verdict verdict;
+  /** The record with the units counted that it creates, after {@link #checkOnly}. */
+  private TransactionRecord checked;
   private Version preparedAt = NO_TS;
 
   /**
@@ -181,8 +183,7 @@ public final class Prewrite extends Action {
   @Override
   public void run(Tx tx) {
     TransactionId id = TransactionRecord.idOf(key);
-    Participant region = LeaderDuties.of(tx).participant();
-    LeaderDuties.of(tx).actFor(locker.name());
+    Participant region = actIn(tx);
     preparedAt = NO_TS;
     if (commitsAtOnce()) {
       commit(tx, region);
@@ -198,10 +199,47 @@ public final class Prewrite extends Action {
       verdict = Verdict.CLOSED;
     } else {
       predecessors.forEach(region::awaitRelease);
-      Verdict checked = check(tx, region);
-      if (checked == Verdict.PREPARED) prepare(tx, region);
-      else refuse(tx, region, checked);
+      Verdict found = check(tx, region);
+      if (found == Verdict.PREPARED) prepare(tx, region);
+      else refuse(tx, region, found);
     }
+  }
+
+  private Participant actIn(Tx tx) {
+    Participant region = LeaderDuties.of(tx).participant();
+    LeaderDuties.of(tx).actFor(locker.name());
+    return region;
+  }
+
+  /** False if it needs a record: it has closed the region, or answers for another node. */
+  public boolean mayCommitJointly() {
+    return closedSince == 0 && !record.clears() && record.effects().requests().isEmpty();
+  }
+
+  /** About what its writes take in an entry. */
+  public long writtenBytes() { return record.effects().bytes(); }
+
+  public boolean changesRegion() { return !record.effects().isNone(); }
+
+  /**
+   * Finds the {@link #verdict}, and writes and holds nothing. Nothing else may run in the region until {@link #commitChecked}.
+   *
+   * @param settings the number of those by which it was made
+   */
+  public void checkOnly(Tx tx, long settings) {
+    Participant region = actIn(tx);
+    tx.region().settings().expect(settings);
+    predecessors.forEach(region::awaitRelease);
+    verdict = region.admits() ? check(tx, region) : Verdict.CLOSED;
+    if (verdict != Verdict.PREPARED) return;
+    checked = blind == null ? record : withCreatedUnitsCounted(tx);
+    if (checked == null) verdict = Verdict.MUST_READ;
+  }
+
+  public void commitChecked(Tx tx) {
+    Participant region = actIn(tx);
+    checked.effects().applyTo(tx, region);
+    region.commitAtOnce(record.held());
   }
 
   private Verdict check(Tx tx, Participant region) {

@@ -11,6 +11,7 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.coordinate.gather.GatheredTx;
 import io.vertikv.txn.coordinate.gather.RecentRows;
+import io.vertikv.txn.coordinate.joint.JointCommits;
 import io.vertikv.txn.coordinate.step.Contention;
 import io.vertikv.txn.coordinate.step.ReadMarks;
 import io.vertikv.txn.coordinate.step.RegionAnswers;
@@ -99,6 +100,8 @@ public final class Coordinator implements CrossRegionExecutor {
   /** Null: all operations stay on the loop. */
   private BlockingWorkers workers;
   private WorkBudget work;
+  /** Null: all commits take two phases. */
+  private JointCommits jointCommits;
   private Supplier<String> roomLacking = () -> null;
 
   /**
@@ -139,6 +142,11 @@ public final class Coordinator implements CrossRegionExecutor {
   /** Before the first operation. @param ofNode the same for all coordinators of a process */
   public void shareClaims(UnitClaims ofNode) {
     claims = ofNode;
+  }
+
+  /** Before the first operation, on a single node. */
+  public void commitThrough(JointCommits ofNode) {
+    jointCommits = ofNode;
   }
 
   /** Before the first operation. @param ledHere whether this store leads the region of a key; without it no operation goes to another node */
@@ -228,6 +236,10 @@ public final class Coordinator implements CrossRegionExecutor {
   Handovers handovers() { return handovers; }
 
   RecentRows recentRows() { return recentRows; }
+
+  boolean commitsJointly() { return jointCommits != null && supports(Feature.JOINT_APPENDS); }
+
+  JointCommits jointCommits() { return jointCommits; }
 
   UnitClaims claims() { return claims; }
 

@@ -7,6 +7,7 @@ import io.vertikv.txn.action.Prewrite.Verdict;
 import io.vertikv.txn.action.TransactionRecord.State;
 import io.vertikv.txn.coordinate.gather.GatheredTx;
 import io.vertikv.txn.coordinate.gather.GatheredUnit;
+import io.vertikv.txn.coordinate.joint.JointCommits;
 import io.vertikv.txn.coordinate.step.CommitPhase;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ final class PrewritePhase {
     void failed(RegionFailure failure);
 
     /** Before {@link #committed}, if this coordinator commits it. The parts of both are in the same order. */
-    default void committing(List<Prewrite> parts, CommitPhase phase) {}
+    default void committing(List<Prewrite> parts, List<CommitPhase.Part> commits) {}
 
     /** After the outcome: the regions have released its units, or could not be reached. */
     default void released() {}
@@ -92,7 +93,40 @@ final class PrewritePhase {
     }
     open = parts.size();
     if (inTurn) prewriteFrom(0);
-    else for (Prewrite part : parts) home.steps().ask(part, settings, failure -> prewritten(part, failure));
+    else if (!commitsJointly()) prewriteAll();
+  }
+
+  private void prewriteAll() {
+    for (Prewrite part : parts) home.steps().ask(part, settings, failure -> prewritten(part, failure));
+  }
+
+  private boolean commitsJointly() {
+    if (!home.commitsJointly() || parts.getFirst().commitsAtOnce()) return false;
+    for (Prewrite part : parts) if (!part.mayCommitJointly()) return false;
+    return home.jointCommits().start(parts, settings, home.loop(), new Joint());
+  }
+
+  private final class Joint implements JointCommits.Listener {
+    @Override
+    public void committed(long commitTs) {
+      home.counters().joint.increment();
+      for (Prewrite part : parts) home.answers().prewritten(part.key(), true);
+      told.committing(parts, CommitPhase.partsOfJoint(parts, commitTs));
+      committedAtOnce(Verdict.PREPARED, null);
+    }
+
+    @Override
+    public void refused(Prewrite part) {
+      if (part.verdict() == Verdict.MUST_READ) home.answers().prewritten(part.key(), false);
+      changed = part.verdict() == Verdict.CHANGED;
+      committedAtOnce(part.verdict(), null);
+    }
+
+    @Override
+    public void declined() { prewriteAll(); }
+
+    @Override
+    public void unknown() { rolledBack(null); }
   }
 
   private void prewriteFrom(int next) {
@@ -151,7 +185,7 @@ final class PrewritePhase {
       CommitPhase phase = new CommitPhase(home.steps(), home.supports(Feature.TRANSACTION_BATCHES), parts,
           stamps.getMax(), told::released);
       phase.start();
-      told.committing(parts, phase);
+      told.committing(parts, phase.parts());
     } else if (home.supports(Feature.HISTORY_ON_DEMAND)) {
       home.settlement().findTsAndCommit(primary, told::released);
     } else {

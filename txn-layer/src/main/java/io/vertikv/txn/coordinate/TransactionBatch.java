@@ -126,6 +126,8 @@ final class TransactionBatch {
     Claim.Held held = claim == null ? null : claim.predecessorOf(start);
     if (held == null) return null;
     held.holder().hurry();
+    // With a predecessor this batch would need two phases too, and so would the next one.
+    if (home.commitsJointly()) return null;
     if (!home.supports(Feature.TRANSACTION_BATCHES) || locks.has(start.array())) return null;
     GatheredUnit unit = held.unit();
     // Only a reading tells the region's unique ids, and its time.
@@ -268,12 +270,12 @@ final class TransactionBatch {
     private Claim committed;
 
     @Override
-    public void committing(List<Prewrite> parts, CommitPhase phase) {
+    public void committing(List<Prewrite> parts, List<CommitPhase.Part> commits) {
       if (!tx.isSmallAndLocal()) return;
       Map<Bytes, Claim.Held> held = new HashMap<>();
       for (int i = 0; i < parts.size(); i++) {
         for (GatheredUnit unit : tx.unitsOf(parts.get(i)))
-          held.put(Bytes.of(unit.start), new Claim.Held(unit, phase.parts().get(i)));
+          held.put(Bytes.of(unit.start), new Claim.Held(unit, commits.get(i)));
       }
       tx.applyWrites(start -> held.get(start).holder());
       home.answers().available(held.keySet());

@@ -7,6 +7,8 @@ public final class TransactionCounters {
   public final LongAdder committed = new LongAdder();
   /** Attempts of one or more operations that share their reads and their commit. */
   public final LongAdder batches = new LongAdder();
+  /** Commits that were one append to a single node's log. */
+  public final LongAdder joint = new LongAdder();
   /** Operations that were sent to the coordinator of another node. */
   public final LongAdder handedOver = new LongAdder();
   /** Those that had prepared something, or tried to; each attempt counts. */

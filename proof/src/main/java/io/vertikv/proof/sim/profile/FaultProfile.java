@@ -176,8 +176,8 @@ public final class FaultProfile {
     reset = swarm.rate(BROKEN_CONNECTIONS, 0.1);
     fullDisk = swarm.rate(FULL_DISKS, 0.02);
     RandomGenerator size = random.of("stores");
-    int staying = isPlain() ? 1 : has(REGIONS) ? 3 + size.nextInt(3) : size.nextInt(3) == 0 ? 5 : 3;
-    stores = staying + (has(LOST_STORE) ? 1 : 0);
+    int staying = has(REGIONS) ? 3 + size.nextInt(3) : size.nextInt(3) == 0 ? 5 : 3;
+    stores = isPlain() || has(SimFeature.SINGLE_NODE) ? 1 : staying + (has(LOST_STORE) ? 1 : 0);
     boolean meddles = has(REGIONS) && !placement.alone();
     boolean merges = focus == Focus.CONSTANT_MERGES || focus == Focus.SNAPSHOTS;
     // Transactions over several regions need them from the beginning.
@@ -307,7 +307,7 @@ public final class FaultProfile {
 
   /** The first stores; others stand by until replicas are moved to them. */
   public int founders() {
-    return has(REGIONS) ? 3 : stores;
+    return has(REGIONS) ? Math.min(3, stores) : stores;
   }
 
   public double split() { return split; }

@@ -14,6 +14,8 @@ public enum SimFeature {
   /** Stores have a RESP front end. Without one, a run is cheap and all of its steps go to Raft and the regions. */
   FRONT_END(Kind.CLUSTER, 70),
   REGIONS(Kind.CLUSTER, 70),
+  /** One store has all regions, and commits over several of them with one append. It lacks {@link #NEED_OTHERS}. */
+  SINGLE_NODE(Kind.CLUSTER, 15, REGIONS, FRONT_END),
   MERGES(Kind.CLUSTER, 70, REGIONS),
   REPLICA_MOVES(Kind.CLUSTER, 66, REGIONS),
   PLACEMENT(Kind.CLUSTER, 50, REGIONS),
@@ -133,6 +135,10 @@ public enum SimFeature {
   public static final List<SimFeature> LASTING_FAULTS = Stream
       .concat(SICKNESSES.stream(), Stream.of(BLOCKED_LOOP, LOST_TIMESTAMPS, WRONG_CLOCK)).toList();
 
+  /** What acts only between nodes, or destroys the only copy of data. */
+  public static final List<SimFeature> NEED_OTHERS = List.of(REPLICA_MOVES, PLACEMENT, CONSISTENCY_CHECKS, BIT_FLIPS,
+      OLDER_COPIES, PARTITIONS, LEADER_TRANSFERS, FALSE_SUSPICIONS, DEMOTIONS, CUT_LINKS, LONG_DELAYS);
+
   /** A run that looks for a mutation draws only faults, and histories unless it names a workload. */
   public enum Kind {
     CLUSTER,
@@ -157,7 +163,7 @@ public enum SimFeature {
 
   /** False: it cannot act beside some other features, or acts after them, so the report counts its seeds, but not its pairs. */
   public boolean combinesWithAll() {
-    return this != REPLICA_LOWERING && this != CHANGED_ROWS && this != SERVICE_CHECK
+    return this != SINGLE_NODE && this != REPLICA_LOWERING && this != CHANGED_ROWS && this != SERVICE_CHECK
         && !prerequisites.contains(SERVICE_CHECK);
   }
 

@@ -43,6 +43,9 @@ public final class Swarm {
     absent.addAll(without);
     absent.addAll(focus.without());
     if (focused) absent.addAll(SimFeature.SICKNESSES);
+    if (!Collections.disjoint(forced, SimFeature.NEED_OTHERS)) absent.add(SimFeature.SINGLE_NODE);
+    draw(absent);
+    if (has(SimFeature.SINGLE_NODE)) absent.addAll(SimFeature.NEED_OTHERS);
     draw(absent);
     snapshotsSurvive = focus == Focus.SNAPSHOTS
         || !focused && Collections.disjoint(forced, END_SNAPSHOTS) && isVariant(SimFeature.SNAPSHOTS);

@@ -75,6 +75,11 @@ public final class LogWriter implements LogSink {
   private final List<Queued> batch = new ArrayList<>();
   private final List<LogOperation> operations = new ArrayList<>();
   private final List<AckTask> ackTasks = new ArrayList<>();
+  /** What it holds is not counted in {@link #queueBytes}: it could crowd out the parts that it waits for. Raft bounds it. */
+  private final JointParts<Queued> parts = new JointParts<>(Queued::operation, queued -> {
+    queueBytes.addAndGet(queued.bytes());
+    addToBatch(queued);
+  });
   /** The batch is in the file, and not yet synced or acknowledged. */
   private boolean written;
   /** When the oldest byte that is not synced was written. */
@@ -180,7 +185,7 @@ public final class LogWriter implements LogSink {
         || startNanos - loopsWriteFromNanos < 0)
       return false;
     take();
-    if (batch.isEmpty()) return true;
+    if (batch.isEmpty()) return queue.isEmpty();
     if (!log.fits(operations)) return false;
     boolean wasSynced = !log.unsynced();
     try {
@@ -284,10 +289,19 @@ public final class LogWriter implements LogSink {
     while (bytes < config.batchBytesMax()) {
       Queued queued = queue.poll();
       if (queued == null) return;
-      batch.add(queued);
-      operations.add(queued.operation());
       bytes += queued.bytes();
+      if (parts.letsPass(queued.operation())) {
+        addToBatch(queued);
+      } else {
+        parts.add(queued);
+        queueBytes.addAndGet(-queued.bytes());
+      }
     }
+  }
+
+  private void addToBatch(Queued queued) {
+    batch.add(queued);
+    operations.add(queued.operation());
   }
 
   private long writeBatch() {

@@ -1,6 +1,7 @@
 package io.vertikv.txn.region.batch;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.lease.RetentionLeases;
@@ -42,6 +43,8 @@ public final class Batch implements Version, CommitTimes {
   /** Read it later: its commit says nothing about that moment. Null: nobody has. */
   public UnconfirmedReads readLater;
   public long[] counterDeltas = new long[0];
+  /** Null: its entry stands by itself. */
+  public JointAppend joint;
   public long commitTs;
   public long index;
   public long payloadBytes;

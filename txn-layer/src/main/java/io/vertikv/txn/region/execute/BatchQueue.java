@@ -243,6 +243,7 @@ public final class BatchQueue {
 
   private boolean proposed(long atIndex) {
     held.index = atIndex;
+    if (held.joint != null) group.join(atIndex, held.joint);
     held.proposedNanos = loop.nanoTime();
     pending.add(held);
     onProposed.accept(held);
@@ -298,6 +299,8 @@ public final class BatchQueue {
   /** R3: what was proposed may or may not take effect, what was not will not. */
   void drop(RegionFailure proposed, RegionFailure notProposed) {
     for (Batch each : pending.drop()) fail(each, proposed, notProposed);
+    if (held != null && held.joint != null)
+      throw new IllegalStateException("a region has stopped before it has logged its part of a joint commit");
     if (held != null) fail(held, notProposed, notProposed);
     fail(open, notProposed, notProposed);
     held = null;

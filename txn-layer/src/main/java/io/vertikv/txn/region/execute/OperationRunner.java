@@ -6,6 +6,7 @@ import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.ExpiryTime;
@@ -13,6 +14,7 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.DirectRead;
+import io.vertikv.txn.region.JointRegion;
 import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionBounds;
@@ -83,6 +85,7 @@ public final class OperationRunner implements MergeIntake {
   private final ParkedOperations parking;
   private final LockWaiters lockWaiters;
   private final ExclusiveRun exclusive;
+  private final JointIntake joint;
   private final DeferredOperations deferred = new DeferredOperations();
   private final AppliedReads appliedReads;
   private final HistoricalReads past;
@@ -144,6 +147,7 @@ public final class OperationRunner implements MergeIntake {
     this.changes = parts.changes();
     this.journal = new RegionJournal(parts.engine(), bounds, tx, index, unapplied, batches);
     this.exclusive = new ExclusiveRun(this, parking, tx, detached);
+    this.joint = new JointIntake(this, tx, batches, parts.timestamps());
     this.appliedReads = new AppliedReads(loop, detached);
     this.past = new HistoricalReads(tx, batches, appliedReads);
   }
@@ -207,6 +211,7 @@ public final class OperationRunner implements MergeIntake {
   void drop(RegionFailure elsewhere) {
     active = false;
     fenced = false;
+    joint.drop(elsewhere);
     waiters.sendBack((_, _) -> true);
     replicationWaiters.refuse(all -> true, elsewhere);
     for (ParkedOperation waiting : tx.locks().drop()) parking.refuse(waiting.operation, elsewhere);
@@ -227,7 +232,7 @@ public final class OperationRunner implements MergeIntake {
   @Override
   public boolean admitTransactions(boolean admitted) {
     tx.locks().close(!admitted);
-    return tx.locks().isEmpty();
+    return tx.locks().isEmpty() && !joint.isPrepared();
   }
 
   @Override
@@ -329,6 +334,7 @@ public final class OperationRunner implements MergeIntake {
 
   /** Nothing at all is run. */
   private boolean stalled() {
+    if (joint.isPrepared()) return true;
     // Nobody may see an element before the client that waits for it has taken it.
     return fenced || exclusive.busy() && !exclusive.isRunning() || (isFull() || batches.blocked()) && waiters.hasWork();
   }
@@ -351,6 +357,23 @@ public final class OperationRunner implements MergeIntake {
       turning = false;
     }
   }
+
+  /** See {@link JointRegion#prepare}. */
+  JointRegion.Vote prepareJointly(RegionOperation check) {
+    return turning || stalled() || readsOnly() || waiters.hasWork() ? null : joint.prepare(check);
+  }
+
+  /** See {@link JointRegion#commit}. */
+  void commitJointly(RegionOperation writes, long commitTs, JointAppend append) {
+    turning = true;
+    try {
+      joint.commit(writes, commitTs, append);
+    } finally {
+      turning = false;
+    }
+  }
+
+  void abortJointly() { joint.abort(); }
 
   /** See {@link io.vertikv.txn.region.RegionGateway#readNow}; the caller has checked the lease. */
   boolean readNow(DirectRead read) {
@@ -468,7 +491,7 @@ public final class OperationRunner implements MergeIntake {
     releaseRows();
   }
 
-  private void releaseRows() {
+  void releaseRows() {
     if (batches.blocked()) table.endReads();
     else table.endBatch();
   }
@@ -599,6 +622,10 @@ public final class OperationRunner implements MergeIntake {
       outcomes.failed(operation, refused);
       return;
     }
+    accept(operation, written);
+  }
+
+  void accept(RegionOperation operation, long written) {
     RequestId request = operation.request();
     boolean remembered = request != null && (tx.wrote() || request.again());
     if (request != null && !note(request, operation, remembered)) return;
@@ -770,12 +797,12 @@ public final class OperationRunner implements MergeIntake {
   /** True when all that was run is proposed. */
   @Override
   public boolean nothingRuns() {
-    return batches.open().isEmpty() && !batches.blocked() && !exclusive.busy();
+    return batches.open().isEmpty() && !batches.blocked() && !exclusive.busy() && !joint.isPrepared();
   }
 
   /** True when nothing waits for its commit, and nothing is about to be written. */
   boolean quiet() {
-    return batches.youngestUncommitted() == null && !exclusive.busy();
+    return batches.youngestUncommitted() == null && !exclusive.busy() && !joint.isPrepared();
   }
 
   RegionExecutor.Stats stats() {

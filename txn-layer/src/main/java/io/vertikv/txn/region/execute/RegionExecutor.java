@@ -15,6 +15,7 @@ import io.vertikv.store.group.ApplyTarget;
 import io.vertikv.store.group.GroupClock;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.version.ClusterVersion;
@@ -24,6 +25,7 @@ import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.Freshness;
+import io.vertikv.txn.region.JointRegion;
 import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.RegionConfig;
@@ -104,7 +106,7 @@ import org.slf4j.LoggerFactory;
  * first, replaces the region's data in the engine once told that nothing here uses it, then calls {@link #reread} on a
  * worker and hands it to {@link #replaced} before it reports success to the group; or {@link #resume} when nothing has changed.
  */
-public final class RegionExecutor implements RegionMachine, RegionGateway, GroupClock.Ticked {
+public final class RegionExecutor implements RegionMachine, RegionGateway, JointRegion, GroupClock.Ticked {
   private static final Logger LOG = LoggerFactory.getLogger(RegionExecutor.class);
 
   private final Parts parts;
@@ -347,6 +349,32 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Group
     if (loop.nanoTime() - splitsFromNanos < 0)
       return "the region has inherited many request ids, which its children would inherit too";
     return handover.busy() ? "its leadership is being handed over" : null;
+  }
+
+  // ---- joint commits
+
+  @Override
+  public Vote prepare(RegionOperation check, long bytes) {
+    // Commits that follow each other would keep the inbox waiting.
+    if (serving && runner.hasWork()) drain();
+    boolean steady = serving && !isMerging() && !splitting.isClosing() && !handover.busy() && group.mayJoin();
+    return steady && bytes <= config.batchBytesMax() ? runner.prepareJointly(check) : null;
+  }
+
+  @Override
+  public void commit(RegionOperation writes, long commitTs, JointAppend append) {
+    runner.commitJointly(writes, commitTs, append);
+    reopen();
+  }
+
+  @Override
+  public void abort() {
+    runner.abortJointly();
+    reopen();
+  }
+
+  private void reopen() {
+    if (runner.hasWork() || splitting.busy() || handover.busy() || isMerging()) flush();
   }
 
   // ---- consistency checks

@@ -1,0 +1,35 @@
+package io.vertikv.txn.region;
+
+import io.vertikv.store.raftlog.JointAppend;
+
+/**
+ * A region's part in a commit that is one {@link JointAppend}. Between {@link #prepare} and its end the region runs only direct reads, so the end must follow
+ * within milliseconds. On the region's loop.
+ */
+public interface JointRegion {
+  /**
+   * A region's promise to commit.
+   *
+   * @param leastTs the commit must not have an earlier timestamp
+   * @param restsOnLog the check has read something that is not durable yet
+   */
+  record Vote(long leastTs, boolean restsOnLog) {}
+
+  /**
+   * Runs a check that writes nothing. If the region loses its leadership before the end, the check is told that it has failed.
+   *
+   * @param bytes that the commit will write
+   * @return null: the region has other replicas, or the check or the commit would have to wait; there is nothing to end then
+   */
+  Vote prepare(RegionOperation check, long bytes);
+
+  /**
+   * Runs the writes as an entry of their own.
+   *
+   * @param append null: the region needs no entry
+   * @throws IllegalStateException if the region has lost its leadership; the other regions of the append are stuck until the store starts again
+   */
+  void commit(RegionOperation writes, long commitTs, JointAppend append);
+
+  void abort();
+}

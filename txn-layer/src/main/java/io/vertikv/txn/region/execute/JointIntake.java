@@ -1,0 +1,78 @@
+package io.vertikv.txn.region.execute;
+
+import io.vertikv.placement.tso.TimestampSource;
+import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.store.raftlog.JointAppend;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.region.JointRegion;
+import io.vertikv.txn.region.KeyOutsideRegion;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.lock.UnitLocked;
+
+/**
+ * Stops a region's intake between the check of a joint commit and its writes. Whatever could refuse or delay the writes is ruled out before the vote: rows
+ * are written without being read, and steps have no limit on their memory. Belongs to the region's loop.
+ */
+final class JointIntake {
+  private final OperationRunner runner;
+  private final RegionTx tx;
+  private final BatchQueue batches;
+  private final TimestampSource timestamps;
+  /** Null: the intake is open. */
+  private RegionOperation prepared;
+
+  JointIntake(OperationRunner runner, RegionTx tx, BatchQueue batches, TimestampSource timestamps) {
+    this.runner = runner;
+    this.tx = tx;
+    this.batches = batches;
+    this.timestamps = timestamps;
+  }
+
+  boolean isPrepared() { return prepared != null; }
+
+  /** Between turns, while writes may run. */
+  JointRegion.Vote prepare(RegionOperation check) {
+    long freshTs = timestamps.next();
+    if (freshTs == 0 || !batches.open().isEmpty()) return null;
+    runner.beginRun();
+    tx.beginOperation(false);
+    try {
+      check.run(tx);
+    } catch (NotInMemory | UnitLocked | KeyOutsideRegion | SharedSettings.Differ _) {
+      // An ordinary prewrite waits for it, or reports it.
+      return null;
+    } finally {
+      tx.rollbackOperation();
+      runner.releaseRows();
+    }
+    prepared = check;
+    return new JointRegion.Vote(Math.max(freshTs, batches.maxTs() + 1), tx.gate() != null);
+  }
+
+  void commit(RegionOperation writes, long commitTs, JointAppend append) {
+    if (prepared == null) throw new IllegalStateException("a region has stopped in the middle of a joint commit");
+    prepared = null;
+    runner.beginRun();
+    tx.beginOperation(false);
+    writes.run(tx);
+    // R5 also where it has only read: what replaces that must have a later timestamp.
+    batches.raiseMaxTs(commitTs);
+    if (append != null) {
+      tx.forceEntry();
+      batches.open().commitTs = commitTs;
+      batches.open().joint = append;
+    }
+    runner.accept(writes, tx.writtenBytes());
+    runner.endRun();
+  }
+
+  void abort() { prepared = null; }
+
+  /** Leadership is lost. */
+  void drop(RegionFailure why) {
+    RegionOperation check = prepared;
+    prepared = null;
+    if (check != null) check.failed(why);
+  }
+}
