@@ -115,7 +115,7 @@ public final class StoreRouting {
   private JointCommits.Replica jointReplica(byte[] key) {
     RegionRoute route = routes.find(key);
     RegionHost.Hosted hosted = route == null ? null : store.host().region(route.region());
-    return hosted == null ? null : new JointCommits.Replica(hosted.loop(), hosted.executor());
+    return hosted == null ? null : new JointCommits.Replica(hosted.loop(), hosted.joint());
   }
 
   private void timestamp(Loop at, LongConsumer told) {

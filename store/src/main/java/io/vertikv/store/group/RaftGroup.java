@@ -266,7 +266,9 @@ public final class RaftGroup implements AckTarget {
   }
 
   /** Makes the entry that was just proposed a part of the append; before {@link #pump}. */
-  public void join(long index, JointAppend append) { logFeed.join(index, append); }
+  public void join(long index, JointAppend append) {
+    logFeed.join(index, append);
+  }
 
   /**
    * Not before the last change is applied here.

@@ -25,7 +25,8 @@ public sealed interface LogOperation {
    * new index are dropped, as Raft's conflict rule wants; there may be no entries at all.
    */
   record Append(long group, Optional<StoredState> state, List<StoredEntry> entries, JointAppend joint)
-      implements LogOperation {
+      implements
+        LogOperation {
     public Append(long group, Optional<StoredState> state, List<StoredEntry> entries) {
       this(group, state, entries, null);
     }

@@ -51,7 +51,9 @@ final class RecordCursor {
   long ordinal() { return bytes.getLong(position + 24); }
 
   /** True if the record counts only together with the next one. */
-  boolean isContinued() { return has(RecordKind.FLAG_CONTINUED); }
+  boolean isContinued() {
+    return has(RecordKind.FLAG_CONTINUED);
+  }
 
   private boolean has(int flag) { return (bytes.get(position + 13) & flag) != 0; }
 

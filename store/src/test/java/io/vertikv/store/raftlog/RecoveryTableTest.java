@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** One damage each: what recovery makes of it. Torn tails are cut in silence, everything else is said. */
@@ -39,6 +40,26 @@ class RecoveryTableTest {
       boolean whole = Arrays.equals(torn.bytes(1), device.bytes(1));
       assertEquals(whole ? List.of("first", "second", "third") : List.of("first"), payloads(reopened.group(1)),
           "cut " + cut);
+      assertEquals(List.of(), reopened.recovery().damage(), "cut " + cut);
+    }
+  }
+
+  @Test
+  void aJointAppendCutAtAnyByteIsLostAsAWhole() throws IOException {
+    SegmentedLog log = SegmentedLog.open(device, ROOMY);
+    JointAppend joint = new JointAppend(3);
+    log.write(Stream.of(append(1, 1, 1, "a"), append(2, 1, 1, "b"), append(3, 1, 1, "c"))
+        .map(part -> new LogOperation.Append(part.group(), part.state(), part.entries(), joint)).toList());
+    log.sync();
+    List<int[]> records = records(1);
+    int end = records.getLast()[1];
+    for (int cut = records.getFirst()[0]; cut <= end; cut++) {
+      SimLogDevice torn = device.copy(new SplittableRandom(1));
+      Arrays.fill(torn.bytes(1), cut, end, (byte) 0);
+      boolean whole = Arrays.equals(torn.bytes(1), device.bytes(1));
+      SegmentedLog reopened = SegmentedLog.open(reread(torn), ROOMY);
+      assertEquals(whole ? List.of("a", "b", "c") : List.of(),
+          Stream.of(1, 2, 3).flatMap(group -> payloads(reopened.group(group)).stream()).toList(), "cut " + cut);
       assertEquals(List.of(), reopened.recovery().damage(), "cut " + cut);
     }
   }

@@ -302,35 +302,10 @@ public final class Prewrite extends Action {
   private boolean isClosed(Participant region) { return closedSince == 0 || region.isClosedSince(closedSince); }
 
   private boolean isAsExpected(Tx tx) {
-    for (int i = 0; i < expected.size(); i++) {
-      byte[] unit = record.held().get(i).key();
-      Expected then = expected.get(i);
-      if (!then.read()) continue;
-      // The values of all units together may not fit into memory.
-      long evictedTs = LeaderDuties.of(tx).evictedVersion(unit);
-      boolean there = evictedTs != 0 || tx.get(unit) != null;
-      if (there != then.there()) return false;
-      if (then.kind() == Expected.Kind.WRITTEN_BY_PREDECESSOR) {
-        if (isWrittenBy(tx, unit, predecessors.get((int) then.commitTs()))) continue;
-        return false;
-      }
-      if (there && (evictedTs != 0 ? evictedTs : tx.version(unit).commitTs()) != then.commitTs()) return false;
-      // An absent unit has no version. If it came and went since the snapshot, another transaction has written it first.
-      if (!there && open != null && open.snapshotTs() != 0
-          && LeaderDuties.of(tx).mayHaveDeleted(unit, open.snapshotTs()))
-        return false;
-    }
+    VersionCheck check = new VersionCheck(tx, predecessors, open == null ? 0 : open.snapshotTs());
+    for (int i = 0; i < expected.size(); i++)
+      if (!check.isAsExpected(record.held().get(i).key(), expected.get(i))) return false;
     return true;
-  }
-
-  /** A commit ends its batch of the region, so its record and its writes have a version that no other write of the unit has. */
-  private static boolean isWrittenBy(Tx tx, byte[] unit, byte[] predecessor) {
-    TransactionRecord committed = TransactionRecord.find(tx, predecessor);
-    if (committed == null || !committed.isAsCommitted()) return false;
-    Version version = tx.version(unit);
-    Version ofCommit = tx.version(predecessor);
-    if (version.commitTs() == Version.UNDECIDED) return version.equals(ofCommit);
-    return version.commitTs() == ofCommit.commitTs() || version.commitTs() == committed.commitTs();
   }
 
   @Override

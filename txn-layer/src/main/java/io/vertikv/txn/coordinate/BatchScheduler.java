@@ -5,6 +5,7 @@ import io.vertikv.store.loop.Loop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Forms the batches of one coordinator. A batch of writers is what has arrived while the previous one was in flight, and a batch of readers is what has
@@ -16,17 +17,25 @@ final class BatchScheduler {
   private static final int UNITS_MAX = 1024;
   /** What a batch should read at most. */
   private static final long READ_BYTES_MAX = 4 << 20;
-  /** Regions that are far away must not delay a transaction on other keys by a second round. */
+  /**
+   * With fewer clients in flight, a transaction on other keys waits for them no longer than {@link #WAIT_MILLIS_MAX}: its regions may be near and theirs
+   * far away. With more, small batches would cost the processors more time than the wait.
+   */
+  private static final int MANY_CLIENTS = 4;
   private static final int WAIT_MILLIS_MAX = 5;
+  /** The clients that a batch has answered are awaited for this part of a round, so that they do not stay one batch behind the others. */
+  private static final int RETURN_PART = 4;
   /** Then a pipeline starts although its units are claimed, and gets its turn at the regions. */
   private static final int DETOURS_MAX = 3;
 
   private final Coordinator home;
   private final ArrayDeque<MemberPipeline> writers = new ArrayDeque<>();
   private final ArrayDeque<MemberPipeline> readers = new ArrayDeque<>();
-  /** Batches of writers that have no outcome, and are not late. */
-  private int inFlight;
-  /** The waiting writers do not wait for those. */
+  /** Of the batches of writers that have no outcome, and are not late. */
+  private int clientsInFlight;
+  /** Of the clients that were just answered, those that have not sent their next command. */
+  private int awaited;
+  /** The waiting writers wait for neither. */
   private boolean due;
   private boolean turnQueued;
   private Loop.Cancellable timer;
@@ -39,6 +48,7 @@ final class BatchScheduler {
     boolean reads = true;
     for (Member member : pipeline.members) reads &= member.onlyReads();
     (reads ? readers : writers).add(pipeline);
+    if (!reads && awaited > 0) awaited--;
     queueTurn();
   }
 
@@ -50,11 +60,23 @@ final class BatchScheduler {
 
   /** The batch has its outcome, or is late. */
   void passed(Claim claim) {
-    inFlight--;
-    due |= !claim.followers.isEmpty();
+    long millis = Math.min(WAIT_MILLIS_MAX, home.answers().roundMillis() / RETURN_PART);
+    if (claim.clients >= MANY_CLIENTS && millis > 0) {
+      awaited = claim.clients;
+      startAfter(millis);
+    } else {
+      due |= !claim.followers.isEmpty();
+    }
     // Readers too: among the writers they do not have to find a moment at which their units stand still.
     for (MemberPipeline follower : claim.followers.reversed()) writers.addFirst(follower);
     claim.followers.clear();
+    letOthersStart(claim);
+  }
+
+  /** The next batch may start, with the transactions that need none of this one's units. */
+  void letOthersStart(Claim claim) {
+    clientsInFlight -= claim.clients;
+    claim.clients = 0;
     if (!writers.isEmpty()) queueTurn();
   }
 
@@ -72,18 +94,47 @@ final class BatchScheduler {
   private void turn() {
     turnQueued = false;
     startAll(readers, false);
-    if (due || inFlight == 0) {
+    if (writers.isEmpty()) return;
+    if (due || clientsInFlight == 0 && awaited == 0) {
       if (timer != null) timer.cancel();
       timer = null;
+      awaited = 0;
+      if (!due) joinCollector();
       due = false;
       startAll(writers, true);
-    } else if (timer == null && !writers.isEmpty()) {
-      timer = home.loop().schedule(WAIT_MILLIS_MAX, () -> {
-        timer = null;
-        due = true;
-        turn();
-      });
+    } else if (timer == null && clientsInFlight < MANY_CLIENTS) {
+      startAfter(WAIT_MILLIS_MAX);
     }
+  }
+
+  private void startAfter(long millis) {
+    if (timer != null) timer.cancel();
+    timer = home.loop().schedule(millis, () -> {
+      timer = null;
+      awaited = 0;
+      due |= !writers.isEmpty();
+      turn();
+    });
+  }
+
+  private void joinCollector() {
+    UnitClaims.Collector collector = home.claims().collector;
+    if (collector == null || collector.home() == home || collector.untilNanos() - home.loop().nanoTime() < 0) return;
+    List<MemberPipeline> leaving = new ArrayList<>();
+    writers.removeIf(pipeline -> pipeline.detours == 0 && leaving.add(pipeline));
+    for (MemberPipeline pipeline : leaving) pipeline.detours++;
+    collector.home().loop().execute(() -> leaving.forEach(collector.home().scheduler()::submit));
+  }
+
+  /** A full batch gains nothing from more members, and a joint commit gains less than it loses by leaving other loops idle. */
+  private void offerToCollect(int clients, boolean full) {
+    UnitClaims.Collector other = home.claims().collector;
+    long nowNanos = home.loop().nanoTime();
+    if (other != null && other.home() != home && other.untilNanos() - nowNanos > 0) return;
+    long untilNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(home.answers().lateMillis());
+    boolean collects = clients >= MANY_CLIENTS && !full && !home.commitsJointly();
+    if (collects || other != null)
+      home.claims().collector = collects ? new UnitClaims.Collector(home, untilNanos) : null;
   }
 
   /** One batch in each task, so that the loop serves others between them. */
@@ -96,7 +147,10 @@ final class BatchScheduler {
       queueTurn();
     }
     if (lineup.members.isEmpty()) return;
-    if (claims) inFlight++;
+    if (claims) {
+      clientsInFlight += lineup.claim.clients;
+      offerToCollect(lineup.claim.clients, !waiting.isEmpty());
+    }
     new TransactionBatch(home, lineup.members, lineup.claim).start();
   }
 
@@ -111,6 +165,7 @@ final class BatchScheduler {
       new TransactionBatch(home, new ArrayList<>(List.of(first)), null).start();
     } else if (!detours(pipeline, lineup.claim)) {
       pipeline.detours = 0;
+      if (lineup.claim != null) lineup.claim.clients++;
       for (Member member : pipeline.members) {
         if (member != first && !(lineup.hasRoomFor(member) && shares(member))) break;
         lineup.add(member);

@@ -22,6 +22,8 @@ final class Claim {
   final Coordinator owner;
   /** They start when the batch has its outcome. */
   final List<MemberPipeline> followers = new ArrayList<>(0);
+  /** The batch's pipelines, while transactions on other units wait for it; then 0. */
+  int clients;
   private final Map<Bytes, Claim> table;
   private final long sinceNanos;
   private final List<Bytes> units = new ArrayList<>();

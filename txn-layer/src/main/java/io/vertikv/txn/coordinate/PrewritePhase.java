@@ -31,6 +31,9 @@ final class PrewritePhase {
     /** Nothing was done, or {@link RegionFailure.Unknown}. */
     void failed(RegionFailure failure);
 
+    /** Before {@link #lost}: a unit of this part has changed, or another transaction holds it. */
+    default void conflictIn(Prewrite part) {}
+
     /** Before {@link #committed}, if this coordinator commits it. The parts of both are in the same order. */
     default void committing(List<Prewrite> parts, List<CommitPhase.Part> commits) {}
 
@@ -118,6 +121,7 @@ final class PrewritePhase {
     @Override
     public void refused(Prewrite part) {
       if (part.verdict() == Verdict.MUST_READ) home.answers().prewritten(part.key(), false);
+      if (part.verdict() == Verdict.CONFLICT) told.conflictIn(part);
       changed = part.verdict() == Verdict.CHANGED;
       committedAtOnce(part.verdict(), null);
     }
@@ -141,6 +145,7 @@ final class PrewritePhase {
 
   private void prewritten(Prewrite part, RegionFailure failure) {
     if (failure != null) refusal = failure;
+    if (failure == null && part.verdict() == Verdict.CONFLICT) told.conflictIn(part);
     if (failure == null && part.verdict() == Verdict.CHANGED) changed = true;
     if (part.commitsAtOnce()) {
       committedAtOnce(part.verdict(), failure);

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One attempt of operations over several regions that take effect together, in their order. A lone operation is a batch of one.
@@ -39,6 +40,8 @@ final class TransactionBatch {
   private static final RegionFailure CONTENDED = new RegionFailure.Unavailable(
       "other clients keep changing the same keys");
   private static final int PAUSE_MILLIS_MAX = 64;
+  /** If a region with no more units of a batch reports a conflict, all of those count as contended. */
+  private static final int SUSPECTS_MAX = 2;
   /** After a larger reading the loop serves its sockets before the run. */
   private static final int QUICK_UNITS_MAX = 100;
 
@@ -263,6 +266,8 @@ final class TransactionBatch {
     home.learnFrom(tx);
     rounds.begin(this::giveWay);
     PrewritePhase.of(home, tx, plan, locked, new Outcome());
+    // Joint commits share the log's syncs by themselves, and cost little else.
+    if (claim != null && home.commitsJointly()) home.scheduler().letOthersStart(claim);
   }
 
   private final class Outcome implements PrewritePhase.Listener {
@@ -295,15 +300,22 @@ final class TransactionBatch {
       succeed(_ -> true);
     }
 
+    /** Which of its units it was is not known. In a large batch most are used once, and locking those would cost a round in each region. */
+    @Override
+    public void conflictIn(Prewrite part) {
+      boolean few = members.size() == 1 || part.held().size() <= SUSPECTS_MAX;
+      contend(tx.unitsOf(part).stream().filter(unit -> few || unit.reading == GatheredUnit.CARRIED));
+    }
+
+    private void contend(Stream<GatheredUnit> units) {
+      home.contention().lost(units.map(unit -> Bytes.of(unit.start)).toList());
+    }
+
     @Override
     public void lost(boolean conflict) {
       rounds.end();
-      // Which unit it was is not known. In a large batch most are used once, and locking those would cost a round in each region.
-      if (conflict) {
-        home.contention().lost(tx.touched().stream()
-            .filter(unit -> members.size() == 1 || unit.touchers > 1 || unit.reading == GatheredUnit.CARRIED)
-            .map(unit -> Bytes.of(unit.start)).toList());
-      }
+      // Other nodes' batches probably share these too, and must choose the same coordinator.
+      if (conflict) contend(tx.touched().stream().filter(unit -> unit.touchers > 1));
       again(CONTENDED);
     }
 

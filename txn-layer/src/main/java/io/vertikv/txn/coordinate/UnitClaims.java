@@ -8,5 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * not depend on this table. Any thread.
  */
 public final class UnitClaims {
+  /** A coordinator that takes the writers of all loops until then, so that they share its rounds. */
+  record Collector(Coordinator home, long untilNanos) {}
+
+  /** Null: none. */
+  volatile Collector collector;
   final ConcurrentHashMap<Bytes, Claim> byUnit = new ConcurrentHashMap<>();
 }

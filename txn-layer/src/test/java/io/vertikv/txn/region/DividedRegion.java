@@ -40,8 +40,10 @@ public final class DividedRegion {
   /** Of the first region. */
   public TestReplica leader;
 
-  public DividedRegion(Path folder) throws IOException {
-    replicas = new TestReplicas(folder);
+  public DividedRegion(Path folder) throws IOException { this(new TestReplicas(folder)); }
+
+  public DividedRegion(TestReplicas replicas) {
+    this.replicas = replicas;
     leader = replicas.leader();
     routes.put(List.of(leader.region.route()));
     coordinator = new Coordinator(
@@ -116,8 +118,10 @@ public final class DividedRegion {
   public static void split(TestReplica leader, String key, SplitListener told) { split(leader, bytes(key), told); }
 
   private static void split(TestReplica leader, byte[] key, SplitListener told) {
-    leader.region.split(leader.region.region().epoch(),
-        List.of(new SplitChild(CHILD, key, Map.of(1L, 11L, 2L, 12L, 3L, 13L))), told);
+    Map<Long, Long> peers = leader.group.membership().peers().size() == 1
+        ? Map.of(1L, 11L)
+        : Map.of(1L, 11L, 2L, 12L, 3L, 13L);
+    leader.region.split(leader.region.region().epoch(), List.of(new SplitChild(CHILD, key, peers)), told);
   }
 
   public void splitKnown(String key) { splitKnown(bytes(key)); }

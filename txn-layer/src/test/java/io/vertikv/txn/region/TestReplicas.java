@@ -16,11 +16,13 @@ import io.vertikv.txn.region.replica.RegionHost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /** Three stores with a replica each of one region, on one virtual time; store and peer have the same number, 1 to 3. */
 public final class TestReplicas {
@@ -29,8 +31,8 @@ public final class TestReplicas {
   private static final long WIRE_MILLIS = 1;
 
   public final VirtualRegionLoop loop = new VirtualRegionLoop();
-  final Region region = new Region(REGION, KeyRange.ALL, RegionEpoch.FIRST, Membership.of(PeerSet.of(1, 2, 3)));
-  final PeerAddresses addresses = PeerAddresses.of(Map.of(1L, 1L, 2L, 2L, 3L, 3L));
+  final Region region;
+  final PeerAddresses addresses;
   public final Clock clock = new Clock();
   private final List<TestReplica> replicas = new ArrayList<>();
   private final Set<Long> cutOff = new HashSet<>();
@@ -62,10 +64,21 @@ public final class TestReplicas {
   }
 
   public TestReplicas(Path folder, RegionConfig config, WriteBehind behind) throws IOException {
+    this(folder, config, behind, COUNT);
+  }
+
+  /** Only the first store. */
+  public static TestReplicas single(Path folder) throws IOException {
+    return new TestReplicas(folder, RegionConfig.defaults(), WriteBehind.NONE, 1);
+  }
+
+  private TestReplicas(Path folder, RegionConfig config, WriteBehind behind, int count) throws IOException {
+    long[] stores = LongStream.rangeClosed(1, count).toArray();
+    region = new Region(REGION, KeyRange.ALL, RegionEpoch.FIRST, Membership.of(PeerSet.of(stores)));
+    addresses = PeerAddresses.of(Arrays.stream(stores).boxed().collect(Collectors.toMap(id -> id, id -> id)));
     this.config = config;
     this.behind = behind;
-    for (long store = 1; store <= COUNT; store++)
-      replicas.add(new TestReplica(this, store, folder.resolve("s" + store)));
+    for (long store : stores) replicas.add(new TestReplica(this, store, folder.resolve("s" + store)));
   }
 
   /** The oracle, everywhere at once. */

@@ -227,9 +227,8 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
   private void stay(int only) { stay(only, Math.max(1, session.loop().nanoTime() - sinceNanos)); }
 
   private void stay(int only, long waitedNanos) {
-    boolean inTurn = only != WaitRun.WHOLE && route.mode != Mode.READ
-        && session.frontEnd().supports(Feature.WAITING_IN_TURN);
-    stays.add(send(only, waitedNanos, inTurn ? WaitRun.Turn.TAKES : WaitRun.Turn.NONE));
+    boolean inTurn = only != WaitRun.WHOLE && session.frontEnd().supports(Feature.WAITING_IN_TURN);
+    stays.add(send(only, waitedNanos, inTurn && route.mode != Mode.READ ? WaitRun.Turn.TAKES : WaitRun.Turn.NONE));
     // Only after it is sent: a client on another loop that sees it in blocked_clients must queue behind it.
     if (!counted) session.frontEnd().clients().blocked(1);
     counted = true;

@@ -35,7 +35,9 @@ public final class JointCommits {
   private final Map<Loop, JointLine> lines = new HashMap<>();
 
   /** @param replicas by a key of the region; null: there is none here */
-  public JointCommits(Function<byte[], Replica> replicas) { this.replicas = replicas; }
+  public JointCommits(Function<byte[], Replica> replicas) {
+    this.replicas = replicas;
+  }
 
   /**
    * False: nothing was started, because a part has no replica here.

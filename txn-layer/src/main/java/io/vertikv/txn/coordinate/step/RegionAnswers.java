@@ -44,6 +44,8 @@ public final class RegionAnswers {
     return Math.clamp(TimeUnit.NANOSECONDS.toMillis(LATE_FACTOR * roundNanos), LATE_MILLIS_MIN, LATE_MILLIS_MAX);
   }
 
+  public long roundMillis() { return TimeUnit.NANOSECONDS.toMillis(roundNanos); }
+
   public void roundTook(long nanos) {
     roundNanos += (nanos - roundNanos) / SMOOTHING;
   }

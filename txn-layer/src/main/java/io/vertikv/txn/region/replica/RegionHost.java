@@ -24,6 +24,7 @@ import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.CommittedChanges;
+import io.vertikv.txn.region.JointRegion;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionTimings;
 import io.vertikv.txn.region.apply.AppliedState;
@@ -98,6 +99,8 @@ public final class RegionHost {
     public Region region() { return executor.region(); }
 
     public long id() { return group.id(); }
+
+    public JointRegion joint() { return new GuardedJointRegion(executor, guard); }
   }
 
   /** The lists of replaced versions of all replicas may take one such part of the size of the cache. */

@@ -31,10 +31,26 @@ public final class RouteMap {
 
   private final RegionRoute[] routes;
   private final List<RegionRoute> all;
+  /** The {@link #head} of each start and end, which decides nearly all comparisons. */
+  private final long[] starts;
+  private final long[] ends;
 
   private RouteMap(RegionRoute[] routes) {
     this.routes = routes;
     this.all = Collections.unmodifiableList(Arrays.asList(routes));
+    starts = new long[routes.length];
+    ends = new long[routes.length];
+    for (int i = 0; i < routes.length; i++) {
+      starts[i] = head(routes[i].range().start());
+      ends[i] = routes[i].range().unbounded() ? Long.MAX_VALUE : head(routes[i].range().end());
+    }
+  }
+
+  /** The first eight bytes, as a signed number that is ordered like them. */
+  private static long head(byte[] key) {
+    long head = 0;
+    for (int i = 0; i < Long.BYTES; i++) head = head << Byte.SIZE | (i < key.length ? key[i] & 0xFF : 0);
+    return head ^ Long.MIN_VALUE;
   }
 
   public int count() { return routes.length; }
@@ -45,8 +61,9 @@ public final class RouteMap {
 
   /** The place of the route that the key lies in; -1: nobody has told of it. */
   public int indexOf(byte[] key) {
-    int at = lastUpTo(key);
-    return at >= 0 && routes[at].range().contains(key) ? at : -1;
+    long head = head(key);
+    int at = lastUpTo(key, head);
+    return at >= 0 && (head < ends[at] || routes[at].range().contains(key)) ? at : -1;
   }
 
   /** Null: nobody has told of it. */
@@ -107,11 +124,18 @@ public final class RouteMap {
 
   /** The last route that starts at the key or before; -1: none does. */
   private int lastUpTo(byte[] key) {
+    return lastUpTo(key, head(key));
+  }
+
+  private int lastUpTo(byte[] key, long head) {
     int low = 0;
     int high = routes.length;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (Arrays.compareUnsigned(routes[middle].range().start(), key) <= 0) low = middle + 1;
+      boolean isUpTo = starts[middle] == head
+          ? Arrays.compareUnsigned(routes[middle].range().start(), key) <= 0
+          : starts[middle] < head;
+      if (isUpTo) low = middle + 1;
       else high = middle;
     }
     return low - 1;

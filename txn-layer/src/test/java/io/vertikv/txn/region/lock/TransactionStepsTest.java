@@ -659,6 +659,24 @@ class TransactionStepsTest {
   }
 
   @Test
+  void anAppliedRecordShowsItsWritesOnceAndStaysUntilItsCommit() {
+    byte[] record = record(1);
+    assertNull(decide(Intent.APPLY, record), "to apply what is not known does nothing");
+    Effects effects = new Effects(List.of(new Effects.Write(bytes("a"), bytes("new"))), List.of(), List.of(), 0);
+    run(new Prewrite(TransactionRecord.idOf(record), record,
+        TransactionRecord.prepared(bytes("primary"), List.of(), List.of(new Held(bytes("a"), true)), effects),
+        List.of(new Prewrite.Expected(true, read("a").version().commitTs()))));
+
+    assertEquals(State.COMMITTED, decide(Intent.APPLY, record));
+    assertEquals("new", value("a"));
+    leader.run(put("a", "later"));
+    for (Intent each : List.of(Intent.APPLY, Intent.ROLLBACK, Intent.CHECK, Intent.COMMIT))
+      assertEquals(State.COMMITTED, decide(each, record), each.name());
+    assertEquals("later", value("a"));
+    assertNull(decide(Intent.APPLY, record));
+  }
+
+  @Test
   void whoAsksForWhatIsNotThereMakesSureThatItNeverWillBe() {
     byte[] record = record(1);
     Prewrite late = prewrite(record, "a", "new");

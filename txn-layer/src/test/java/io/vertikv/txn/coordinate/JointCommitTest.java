@@ -1,0 +1,200 @@
+package io.vertikv.txn.coordinate;
+
+import static io.vertikv.txn.region.TestOperation.bytes;
+import static io.vertikv.txn.region.TestOperation.get;
+import static io.vertikv.txn.region.TestOperation.put;
+import static io.vertikv.txn.region.TestOperation.text;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.loop.TimeTrust;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.coordinate.joint.JointCommits;
+import io.vertikv.txn.region.DividedRegion;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.TestReplicas;
+import io.vertikv.txn.region.VirtualRegionLoop;
+import io.vertikv.txn.region.replica.RegionHost;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Transactions over two regions of a single node. Keys from "m" on lie in the second, which has a loop of its own. */
+class JointCommitTest {
+  @TempDir
+  Path folder;
+  private DividedRegion regions;
+  private VirtualRegionLoop loop;
+  private final SecondLoop second = new SecondLoop();
+
+  @BeforeEach
+  void split() throws IOException {
+    regions = new DividedRegion(TestReplicas.single(folder));
+    loop = regions.replicas.loop;
+    regions.leader.run(put("a", "0"), put("z", "0"));
+    regions.splitKnown("m");
+    regions.coordinator.commitThrough(new JointCommits(key -> key[0] < 'm'
+        ? new JointCommits.Replica(loop, regions.leader.region)
+        : new JointCommits.Replica(second, regions.replicas.serving(DividedRegion.CHILD))));
+  }
+
+  /** Keeps its tasks while it is busy. */
+  private final class SecondLoop implements Loop {
+    final List<Runnable> waiting = new ArrayList<>();
+    boolean busy;
+
+    void goOn() {
+      busy = false;
+      waiting.forEach(loop::execute);
+    }
+
+    @Override
+    public void execute(Runnable task) {
+      if (busy) waiting.add(task);
+      else loop.execute(task);
+    }
+
+    @Override
+    public void executeAfterIo(Runnable task) { execute(task); }
+
+    @Override
+    public Cancellable schedule(long delayMillis, Runnable task) { return loop.schedule(delayMillis, task); }
+
+    @Override
+    public long nanoTime() { return loop.nanoTime(); }
+
+    @Override
+    public long wallMillis() { return loop.wallMillis(); }
+
+    @Override
+    public TimeTrust timeTrust() { return loop.timeTrust(); }
+
+    @Override
+    public boolean inLoop() { return true; }
+  }
+
+  private TestOperation start(Function<Tx, Object> body) {
+    TestOperation operation = new TestOperation(Mode.WRITE, null, body) {
+      @Override
+      public void keys(Consumer<byte[]> each) { Stream.of("a", "z").forEach(key -> each.accept(bytes(key))); }
+    };
+    regions.coordinator.run(operation, failure -> {
+      if (failure == null) operation.completed();
+      else operation.failed(failure);
+    });
+    return operation;
+  }
+
+  private static String append(Tx tx, String key) {
+    String next = text(tx.get(bytes(key))) + "+";
+    tx.put(bytes(key), bytes(next));
+    return next;
+  }
+
+  private TestOperation appendToBoth() { return start(tx -> append(tx, "a") + "/" + append(tx, "z")); }
+
+  private Object result(TestOperation operation) {
+    loop.until(operation::isDone);
+    assertNull(operation.failure);
+    return operation.result;
+  }
+
+  private TestOperation submit(String key, TestOperation operation) {
+    regions.submitTo(bytes(key), operation);
+    return operation;
+  }
+
+  private Object version(String key) {
+    return result(submit(key, new TestOperation(Mode.READ, null, tx -> tx.version(bytes(key)).commitTs())));
+  }
+
+  @Test
+  void aCommitSendsNoStepAndGivesAllWritesOneVersion() {
+    assertEquals("0+/0+", result(appendToBoth()));
+
+    loop.elapse(100);
+    assertEquals(List.of("ReadUnits", "ReadUnits"), regions.steps);
+    assertEquals(1, regions.counters.joint.sum());
+    assertEquals("0+", result(submit("z", get("z"))));
+    assertEquals(version("a"), version("z"));
+  }
+
+  @Test
+  void nothingIsVisibleBeforeTheLogHasIt() {
+    regions.leader.disksPaused = true;
+    TestOperation both = appendToBoth();
+    loop.elapse(50);
+    TestOperation read = submit("a", get("a"));
+    loop.elapse(50);
+    assertFalse(both.isDone() || read.isDone());
+
+    regions.leader.disksPaused = false;
+    assertEquals("0+", result(read));
+    assertEquals("0+/0+", result(both));
+  }
+
+  @Test
+  void aRegionThatWasOnlyReadGetsNoEntryAndItsNextWriteIsLater() {
+    RegionHost.Hosted read = regions.leader.host.region(DividedRegion.CHILD);
+    long index = read.group().status().commitIndex();
+    assertEquals("0/0+", result(start(tx -> text(tx.get(bytes("z"))) + "/" + append(tx, "a"))));
+    assertEquals(index, read.group().status().commitIndex());
+
+    result(submit("z", put("z", "later")));
+    assertTrue((long) version("z") > (long) version("a"));
+  }
+
+  @Test
+  void aKeyThatChangesBeforeTheVoteOfItsLoopMakesTheTransactionRunAgain() {
+    second.busy = true;
+    TestOperation both = appendToBoth();
+    loop.until(() -> !second.waiting.isEmpty());
+    submit("z", put("z", "other"));
+    second.goOn();
+
+    assertEquals("0+/other+", result(both));
+    assertEquals(1, regions.counters.conflicts.sum());
+    assertEquals("0+", result(submit("a", get("a"))));
+  }
+
+  @Test
+  void aWriteThatComesBetweenTheVoteAndTheCommitFollowsTheCommit() {
+    second.busy = true;
+    TestOperation both = appendToBoth();
+    loop.until(() -> !second.waiting.isEmpty());
+    loop.elapse(1);
+    TestOperation late = submit("a", new TestOperation(Mode.WRITE, null, tx -> append(tx, "a")));
+    loop.elapse(5);
+    assertFalse(late.isDone());
+
+    second.goOn();
+    assertEquals("0+/0+", result(both));
+    assertEquals("0++", result(late));
+  }
+
+  @Test
+  void aBusyLoopStopsTheRegionsOfOthersOnlyBrieflyAndTheTransactionTakesTwoPhases() {
+    second.busy = true;
+    TestOperation both = appendToBoth();
+    loop.until(() -> !second.waiting.isEmpty());
+    TestOperation other = submit("b", put("b", "free"));
+    loop.elapse(50);
+    assertTrue(other.isDone());
+    assertEquals("0+/0+", result(both));
+    assertTrue(regions.steps.contains("Prewrite"));
+
+    second.goOn();
+    assertEquals("0++/0++", result(appendToBoth()));
+  }
+}
