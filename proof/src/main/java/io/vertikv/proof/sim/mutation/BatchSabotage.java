@@ -3,13 +3,17 @@ package io.vertikv.proof.sim.mutation;
 import io.vertikv.resp.type.RedisUnits;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RequestId;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** An operation over several regions that its batch treats wrongly; see {@link Mutation}. */
 final class BatchSabotage extends ForwardingOperation {
@@ -17,7 +21,9 @@ final class BatchSabotage extends ForwardingOperation {
     /** The coordinator does not know whose pipeline it is in. */
     NO_ORDER,
     /** A unit that it does not name is absent, and nobody looks whether that is true. */
-    GUESS_BELIEVED
+    GUESS_BELIEVED,
+    /** A key wakes one client fewer than it has elements. */
+    WAKES_TOO_FEW
   }
 
   private final Fault fault;
@@ -31,18 +37,36 @@ final class BatchSabotage extends ForwardingOperation {
   public Lane lane() { return fault == Fault.NO_ORDER ? null : operation.lane(); }
 
   @Override
+  public RequestId request() { return operation.request(); }
+
+  @Override
+  public void forgottenBefore(Consumer<RequestId> each) { operation.forgottenBefore(each); }
+
+  @Override
+  public boolean wouldOvertake() { return operation.wouldOvertake(); }
+
+  @Override
   public boolean mayCloseRegions() { return operation.mayCloseRegions(); }
 
   @Override
   public void run(Tx tx) {
+    operation.run(switch (fault) {
+      case NO_ORDER -> tx;
+      case GUESS_BELIEVED -> believing(tx);
+      case WAKES_TOO_FEW -> InterceptedTx.of(tx, "takeTurn", arguments -> (long) arguments[2] > 1
+          && LeaderDuties.of(tx).takeTurn((Waiter) arguments[0], (byte[]) arguments[1], (long) arguments[2] - 1));
+    });
+  }
+
+  private Tx believing(Tx tx) {
     Set<Bytes> named = new HashSet<>();
     operation.keys(key -> named.add(Bytes.of(key)));
-    operation.run(fault == Fault.NO_ORDER ? tx : InterceptedTx.of(tx, "get", arguments -> {
+    return InterceptedTx.of(tx, "get", arguments -> {
       byte[] key = (byte[]) arguments[0];
       boolean guessed = !named.contains(Bytes.of(RedisUnits.INSTANCE.startOf(key)))
           && tx.execution().writtenIn(KeyRange.prefix(key)).isEmpty();
       return guessed ? null : tx.get(key);
-    }));
+    });
   }
 
   @Override

@@ -467,6 +467,18 @@ public enum Mutation {
       return new BatchSabotage(operation, BatchSabotage.Fault.GUESS_BELIEVED);
     }
   },
+  /** The last element of a key wakes no client that waits on several regions. */
+  WAKE_UP_LOST(REGIONS, QUEUES) {
+    @Override
+    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
+      return new BatchSabotage(operation, BatchSabotage.Fault.WAKES_TOO_FEW);
+    }
+  },
+  /** The entries of a single node's transaction are appended one by one. */
+  JOINT_APPENDS_DIVIDED(SimFeature.SINGLE_NODE, BANK, POWER_CUTS) {
+    @Override
+    public LogSink sink(LogSink sink, SegmentedLog log) { return Sabotage.withoutJoining(sink); }
+  },
   /** A unit that a batch has taken from its predecessor counts as unchanged. */
   PREDECESSORS_BELIEVED(REGIONS, SimFeature.JOBS) {
     @Override

@@ -46,6 +46,10 @@ public final class Sabotage {
         append.state().map(state -> new StoredState(state.term(), 0, state.commit())), append.entries()));
   }
 
+  static LogSink withoutJoining(LogSink sink) {
+    return rewriting(sink, append -> new LogOperation.Append(append.group(), append.state(), append.entries()));
+  }
+
   static LogSink keepingTails(LogSink sink, SegmentedLog logs) {
     return rewriting(sink, append -> {
       GroupLog log = logs.group(append.group());

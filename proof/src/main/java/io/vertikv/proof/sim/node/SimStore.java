@@ -336,6 +336,7 @@ public final class SimStore {
     core.loops().onEach(each -> replicas.on(each.loop()).forEach(SimReplica::look));
     if (placement != null) placement.configure();
     if (front != null && cluster.mutation().rollsBackAlone()) front.rollBackAll(core.routing().home());
+    if (front != null && core.routing().counters().joint.sum() > 0) acts(SimFeature.SINGLE_NODE);
     core.everySecond();
     if (front != null) core.collectGarbage();
     background.schedule(SECOND_MILLIS, this::everySecond);

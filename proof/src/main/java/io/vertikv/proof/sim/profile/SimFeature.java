@@ -135,9 +135,9 @@ public enum SimFeature {
   public static final List<SimFeature> LASTING_FAULTS = Stream
       .concat(SICKNESSES.stream(), Stream.of(BLOCKED_LOOP, LOST_TIMESTAMPS, WRONG_CLOCK)).toList();
 
-  /** What acts only between nodes, or destroys the only copy of data. */
+  /** What acts only between nodes, or is corrected only by them: a single node follows its clock, and has no copy of its data. */
   public static final List<SimFeature> NEED_OTHERS = List.of(REPLICA_MOVES, PLACEMENT, CONSISTENCY_CHECKS, BIT_FLIPS,
-      OLDER_COPIES, PARTITIONS, LEADER_TRANSFERS, FALSE_SUSPICIONS, DEMOTIONS, CUT_LINKS, LONG_DELAYS);
+      OLDER_COPIES, PARTITIONS, LEADER_TRANSFERS, FALSE_SUSPICIONS, DEMOTIONS, CUT_LINKS, LONG_DELAYS, CLOCK_STEPS);
 
   /** A run that looks for a mutation draws only faults, and histories unless it names a workload. */
   public enum Kind {

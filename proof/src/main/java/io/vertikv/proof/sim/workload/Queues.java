@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Clients that wait for elements of lists, and others that push them, at any nodes. In the end somebody goes on pushing until nobody waits any more: who was
- * forgotten at a leader that is none would wait for ever. Then all that is left is taken, and {@link QueueLedger} knows what is missing.
+ * Clients that wait for elements of lists, and others that push them, at any nodes. In the end somebody pushes single elements until nobody waits any more, and
+ * only to empty lists: a client whose wake-up was lost would wait for ever. Then all that is left is taken, and {@link QueueLedger} knows what is missing.
  */
 final class Queues implements SimTraffic {
   private static final int CONSUMERS = 4;
@@ -70,6 +70,8 @@ final class Queues implements SimTraffic {
     private List<String> asked;
     private List<String> pushes = List.of();
     private long askedNanos;
+    /** As its last command has found; null: none. */
+    private String emptyQueue;
 
     Client(int number) { this.number = number; }
 
@@ -88,7 +90,14 @@ final class Queues implements SimTraffic {
       }
       if (number < CONSUMERS) ask(take());
       else if (drains) ask(DRAIN);
-      else ask(push());
+      else if (stopped) ask(feed());
+      else ask(push(queue(), 1 + random.nextInt(COUNT_MAX)));
+    }
+
+    private List<String> feed() {
+      String empty = emptyQueue;
+      emptyQueue = null;
+      return empty == null ? List.of("LLEN", queue()) : push(empty, 1);
     }
 
     private boolean connect() {
@@ -109,10 +118,10 @@ final class Queues implements SimTraffic {
       };
     }
 
-    private List<String> push() {
-      List<String> command = new ArrayList<>(List.of("RPUSH", queue()));
+    private List<String> push(String queue, int count) {
+      List<String> command = new ArrayList<>(List.of("RPUSH", queue));
       pushes = new ArrayList<>();
-      for (int left = 1 + random.nextInt(COUNT_MAX); left > 0; left--) pushes.add(ledger.next());
+      for (int left = count; left > 0; left--) pushes.add(ledger.next());
       command.addAll(pushes);
       return command;
     }
@@ -157,7 +166,9 @@ final class Queues implements SimTraffic {
     private void end(RequestOutcome fate, WireReply reply) {
       List<String> command = asked;
       asked = null;
-      if (command.getFirst().equals("RPUSH")) {
+      if (command.getFirst().equals("LLEN")) {
+        if (new WireReply.Number(0).equals(reply)) emptyQueue = command.getLast();
+      } else if (command.getFirst().equals("RPUSH")) {
         if (fate == null) pushes.forEach(ledger::pushed);
         else if (fate instanceof RequestOutcome.Refused) pushes.forEach(ledger::refused);
         else pushes.forEach(ledger::unknown);
