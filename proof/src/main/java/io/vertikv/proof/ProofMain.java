@@ -1,6 +1,7 @@
 package io.vertikv.proof;
 
 import io.vertikv.proof.benchmark.BenchmarkCommand;
+import io.vertikv.proof.benchmark.DistanceCommand;
 import io.vertikv.proof.benchmark.YcsbCommand;
 import io.vertikv.proof.chaos.AwayCommand;
 import io.vertikv.proof.chaos.BankCommand;
@@ -29,6 +30,7 @@ import io.vertikv.proof.kubernetes.KubernetesCommand;
 import io.vertikv.proof.lua.ScriptFuzzCommand;
 import io.vertikv.proof.memory.MemoryCommand;
 import io.vertikv.proof.pause.PauseCommand;
+import io.vertikv.proof.programs.JobsCommand;
 import io.vertikv.proof.programs.ProgramsCommand;
 import io.vertikv.proof.programs.SentinelTrialCommand;
 import io.vertikv.proof.pushdown.PushDownCommand;
@@ -75,7 +77,8 @@ public final class ProofMain {
         new BackupTestCommand(), new KubernetesCommand(),
         new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new ConsoleCommand(),
         new PushDownCommand(),
-        new EvictionCommand(), new PgbenchCommand(), new SentinelTrialCommand(), new SickCommand());
+        new EvictionCommand(), new PgbenchCommand(), new SentinelTrialCommand(), new SickCommand(), new JobsCommand(),
+        new DistanceCommand());
   }
 
   private static String alias(String trial) {

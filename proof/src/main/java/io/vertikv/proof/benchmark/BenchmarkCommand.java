@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
     description = "Starts all servers on temporary data, loads them in turns, and prints a table of medians. "
         + "Takes about 10 minutes. docs/performance.md explains the method.",
     footer = {"", "Parts with one node: plain, latency, pipelined, sync, import, large, idle.",
-        "  Only if named: pubsub, queues, scripts, lua, types, users, hotkey, observed, tests, batches.",
-        "Parts with three nodes: set, regions.", "  Only if named: get, pubsub, queues, exec, batches.", "",
+        "  Only if named: pubsub, queues, scripts, lua, types, users, hotkey, observed, tests, production.",
+        "Parts with three nodes: set, regions.", "  Only if named: get, pubsub, queues, exec, production.", "",
         "Exit codes: 0 all was measured; 1 a part failed; 2 command line refused."})
 public final class BenchmarkCommand extends TrialCommand {
   private static final String WORDS = "[ ,]+";
@@ -51,7 +51,9 @@ public final class BenchmarkCommand extends TrialCommand {
   @Option(names = "--quick", description = "Small defaults, to check that everything runs. The figures mean nothing.")
   private boolean quick;
   @Option(names = "--write", paramLabel = "FOLDER",
-      description = "Replace the table in " + PAGE + " and the chart " + CHART + " in this folder, usually docs.")
+      description = "Replace the run's table in " + PAGE
+          + " in this folder, usually docs. The part production also replaces "
+          + CHART + ".")
   private Path docs;
   @Option(names = "--json", paramLabel = "FILE", description = "Write every turn to this file.")
   private Path json;
@@ -197,12 +199,18 @@ public final class BenchmarkCommand extends TrialCommand {
   }
 
   private void checkWriting(List<Competitor> competitors, Optional<Path> client) throws IOException {
-    check(only.isEmpty() && nodes == null && other == null, "--write needs a whole run: no --only, --nodes or OTHER");
+    check((only.isEmpty() || isOfProduction()) && nodes == null && other == null,
+        "--write needs a whole run, or all of the part production: no other --only, --nodes or OTHER");
     Path page = docs.resolve(PAGE);
-    check(Files.isRegularFile(page) && BenchmarkTable.hasMarkers(Files.readString(page)),
-        "--write = " + docs + ": " + PAGE + " must be there, with " + BenchmarkTable.BEGIN + " and "
-            + BenchmarkTable.END);
+    check(Files.isRegularFile(page) && place().isIn(Files.readString(page)),
+        "--write = " + docs + ": " + PAGE + " must be there, with " + place().begin() + " and " + place().end());
     check(competitors.size() > 1 && client.isPresent(), "--write needs redis-benchmark and a peer; see --peer");
+  }
+
+  private boolean isOfProduction() { return only.equals(List.of(BenchmarkParts.PRODUCTION)); }
+
+  private BenchmarkTable.Place place() {
+    return isOfProduction() ? BenchmarkTable.Place.PRODUCTION : BenchmarkTable.Place.WHOLE;
   }
 
   private static String preface(BenchmarkSettings settings, List<Competitor> competitors, Optional<Path> client)
@@ -222,7 +230,7 @@ public final class BenchmarkCommand extends TrialCommand {
     List<String> names = competitors.stream().map(Competitor::name).toList();
     List<Row> besidePeers = table.rows().stream().filter(row -> row.unit() == BenchmarkTable.Unit.PER_SECOND
         && row.baseline().map(Figure::name).filter(names::contains).isPresent()).toList();
-    Files.writeString(docs.resolve(PAGE), table.into(Files.readString(docs.resolve(PAGE))));
-    Files.writeString(docs.resolve(CHART), BenchmarkChart.of(besidePeers));
+    Files.writeString(docs.resolve(PAGE), table.into(Files.readString(docs.resolve(PAGE)), place()));
+    if (isOfProduction()) Files.writeString(docs.resolve(CHART), BenchmarkChart.of(besidePeers));
   }
 }

@@ -12,7 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 
 /** What clients send, and the program that sends it: redis-benchmark where it can, otherwise {@code vertikv bench}. */
 final class BenchmarkLoad {
@@ -31,6 +37,7 @@ final class BenchmarkLoad {
   private int clients = CLIENTS;
   private int pipeline = 1;
   private boolean needsBench;
+  private boolean atAllNodes;
   private String partner;
   private String growingKey;
 
@@ -64,6 +71,12 @@ final class BenchmarkLoad {
     return bench("--distribution=sequential");
   }
 
+  /** The clients are divided among the nodes. */
+  BenchmarkLoad atAllNodes() {
+    atAllNodes = true;
+    return this;
+  }
+
   /** Names a key that the load makes longer without limit. */
   BenchmarkLoad growing(String key) {
     growingKey = key;
@@ -77,6 +90,7 @@ final class BenchmarkLoad {
 
   /** Sends so many requests as fast as the replies come. An error reply is a {@link TrialFailed}. */
   Speed send(Contender to, long requests, Optional<Path> redisBenchmark) throws IOException, InterruptedException {
+    if (atAllNodes && to.allPorts().size() > 1) return sendToAll(to, requests, redisBenchmark);
     if (!needsBench && redisBenchmark.isPresent()) return redisBenchmark(redisBenchmark.get(), to, requests);
     String count = "--requests=" + requests;
     if (partner == null) return run(to, count);
@@ -85,6 +99,24 @@ final class BenchmarkLoad {
     Speed speed = run(to, count);
     partners.join();
     return speed;
+  }
+
+  /** The rate is that of all requests until the slowest node has ended. */
+  private Speed sendToAll(Contender to, long requests, Optional<Path> redisBenchmark) throws InterruptedException {
+    int nodes = to.allPorts().size();
+    List<Callable<Speed>> shares = IntStream.range(0, nodes)
+        .<Callable<Speed>>mapToObj(i -> () -> new BenchmarkLoad(request, keys).clients((clients + i) / nodes)
+            .pipeline(pipeline).send(to.as(to.name(), to.allPorts().get(i)), requests / nodes, redisBenchmark))
+        .toList();
+    try (ExecutorService threads = Executors.newFixedThreadPool(nodes)) {
+      Speed all = new Speed(Double.MAX_VALUE, 0);
+      for (Future<Speed> each : threads.invokeAll(shares))
+        all = new Speed(Math.min(all.perSecond, nodes * each.get().perSecond),
+            Math.max(all.p99Millis, each.get().p99Millis));
+      return all;
+    } catch (ExecutionException failed) {
+      throw new TrialFailed("the load on " + to.name() + " failed: " + failed.getCause().getMessage(), failed);
+    }
   }
 
   private Speed redisBenchmark(Path program, Contender to, long requests) throws IOException, InterruptedException {

@@ -3,6 +3,7 @@ package io.vertikv.proof.benchmark;
 import io.vertikv.proof.benchmark.BenchmarkTable.Unit;
 import io.vertikv.proof.benchmark.BenchmarkTurns.Side;
 import io.vertikv.proof.run.Executables;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.tools.bench.ProcessUsage;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** What {@code trial compare} measures. Parts that follow each other share their servers if they need the same kind. */
 final class BenchmarkParts {
@@ -27,6 +29,9 @@ final class BenchmarkParts {
 
   /** @param nodes of VertiKV in it */
   record Part(String name, int nodes, boolean byDefault, Cases cases) {}
+
+  /** The part that has a table of its own, and the chart. */
+  static final String PRODUCTION = "production";
 
   /** In the order in which they run. */
   static final List<Part> ALL = List.of(
@@ -43,8 +48,8 @@ final class BenchmarkParts {
       new Part("observed", 1, false, BenchmarkParts::observed),
       new Part("tests", 1, false, BenchmarkParts::tests),
       new Part("sync", 1, true, BenchmarkParts::sync),
-      new Part("batches", 1, false, parts -> parts.batches(1)),
-      new Part("batches", 3, false, parts -> parts.batches(3)),
+      new Part(PRODUCTION, 1, false, BenchmarkParts::production),
+      new Part(PRODUCTION, 3, false, BenchmarkParts::productionCluster),
       new Part("set", 3, true, BenchmarkParts::replicatedSet),
       new Part("get", 3, false, BenchmarkParts::replicatedGet),
       new Part("pubsub", 3, false, parts -> parts.pubsub(parts.replicated())),
@@ -257,21 +262,67 @@ final class BenchmarkParts {
     else compare(title, List.of(new Side(ours, load), new Side(ours.as(simplerName, ours.port()), simpler)));
   }
 
-  /** Transactions without hash tags. */
-  private void batches(int nodes) throws IOException, InterruptedException {
+  // ---- the production shape
+
+  private void production() throws IOException, InterruptedException {
+    startShaped(1);
+    for (Contender each : running) fill(each, settings.keys());
+    warmUpShaped(2 * settings.prepareSeconds(), UnaryOperator.identity());
+    table.section("One node with fsync, 16 regions and two loops; peers with appendfsync always");
+    for (String request : List.of(GET, SET)) {
+      row(request.substring(0, request.indexOf(' ')), running, load(request));
+      pipelined(request.substring(0, request.indexOf(' ')), load(request));
+    }
+    transactionRows(UnaryOperator.identity());
+    takeLease();
+    table.section("The same node with a backup's lease");
+    pipelined("SET", load(SET));
+    transactionRows(UnaryOperator.identity());
+  }
+
+  private void productionCluster() throws IOException, InterruptedException {
+    startShaped(3);
+    // Three compilers share the processors.
+    warmUpShaped(10 * settings.prepareSeconds(), BenchmarkLoad::atAllNodes);
+    table.section("Three nodes with fsync and 16 regions, clients at one; peers on one node");
+    transactionRows(UnaryOperator.identity());
+    table.section("The same cluster with clients at all nodes");
+    transactionRows(BenchmarkLoad::atAllNodes);
+    takeLease();
+    table.section("The same cluster with clients at all nodes and a backup's lease");
+    transactionRows(BenchmarkLoad::atAllNodes);
+  }
+
+  private void startShaped(int nodes) throws IOException, InterruptedException {
     stopServers();
-    table.section((nodes == 1 ? "One node" : "Three nodes, all clients at one,")
-        + " with fsync, 16 regions, two loops and a lease; "
-        + "peers on one node with appendfsync always");
     for (Competitor each : competitors) running.add(servers.shaped(each, nodes));
+  }
+
+  private void takeLease() throws InterruptedException {
+    for (Contender each : running) if (!each.isPeer()) Shape.OPEN.takeLease(each.port());
+  }
+
+  /** Commands over several regions, by their titles. */
+  private SequencedMap<String, BenchmarkLoad> transactions() throws IOException {
     SequencedMap<String, BenchmarkLoad> loads = new LinkedHashMap<>();
     loads.put("enqueue script", script("local n=redis.call('INCR',KEYS[1]) redis.call('HSET','q:job:'..n,'d',n) "
         + "return redis.call('LPUSH',KEYS[2],n)", "2 q:id q:wait"));
     loads.put("script on two keys",
         script("redis.call('INCR',KEYS[1]) return redis.call('INCR',KEYS[2])", "2 a:{n} b:{n}"));
     loads.put("MSET of 10", load("MSET" + " {key} {value}".repeat(10)));
-    for (BenchmarkLoad each : loads.values()) prepare(each, nodes * settings.prepareSeconds() / loads.size());
-    for (Map.Entry<String, BenchmarkLoad> each : loads.entrySet()) row(each.getKey(), running, each.getValue());
+    return loads;
+  }
+
+  /** The loads alternate, since the compiler discards code when a load takes a new path through it. */
+  private void warmUpShaped(double seconds, UnaryOperator<BenchmarkLoad> spread)
+      throws IOException, InterruptedException {
+    List<BenchmarkLoad> loads = transactions().values().stream().map(spread).toList();
+    for (Contender each : running) if (!each.isPeer()) turns.warmUp(each, loads, seconds);
+  }
+
+  private void transactionRows(UnaryOperator<BenchmarkLoad> spread) throws IOException, InterruptedException {
+    for (Map.Entry<String, BenchmarkLoad> each : transactions().entrySet())
+      row(each.getKey(), running, spread.apply(each.getValue()));
   }
 
   // ---- measured once

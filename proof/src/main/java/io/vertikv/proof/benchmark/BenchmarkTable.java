@@ -10,8 +10,18 @@ import java.util.Optional;
 
 /** The results as a Markdown table. Each line is printed when it is added. */
 final class BenchmarkTable {
-  static final String BEGIN = "<!-- trial compare: begin -->";
-  static final String END = "<!-- trial compare: end -->";
+  /** Where a page has the table of this command. */
+  record Place(String command) {
+    static final Place WHOLE = new Place("trial compare");
+    static final Place PRODUCTION = new Place("trial compare --only " + BenchmarkParts.PRODUCTION);
+
+    String begin() { return "<!-- " + command + ": begin -->"; }
+
+    String end() { return "<!-- " + command + ": end -->"; }
+
+    boolean isIn(String page) { return page.contains(begin()) && page.indexOf(end()) > page.indexOf(begin()); }
+  }
+
   private static final String LINE = "| %-52s | %10s | %10s | %5s | %7s | %13s | %-14s |";
 
   enum Unit {
@@ -65,14 +75,11 @@ final class BenchmarkTable {
   List<Row> rows() { return rows; }
 
   /** The page with this table between its markers. */
-  String into(String page) {
-    if (!hasMarkers(page)) throw new TrialFailed("the page lacks " + BEGIN + " or " + END);
-    return page.substring(0, page.indexOf(BEGIN)) + BEGIN + "\n\n" + String.join("\n", lines).replaceAll(" +", " ")
-        + "\n\n"
-        + page.substring(page.indexOf(END));
+  String into(String page, Place place) {
+    if (!place.isIn(page)) throw new TrialFailed("the page lacks " + place.begin() + " or " + place.end());
+    return page.substring(0, page.indexOf(place.begin())) + place.begin() + "\n\n"
+        + String.join("\n", lines).replaceAll(" +", " ") + "\n\n" + page.substring(page.indexOf(place.end()));
   }
-
-  static boolean hasMarkers(String page) { return page.contains(BEGIN) && page.indexOf(END) > page.indexOf(BEGIN); }
 
   static String text(String format, double value) {
     return Double.isNaN(value) ? "" : String.format(Locale.ROOT, format, value);

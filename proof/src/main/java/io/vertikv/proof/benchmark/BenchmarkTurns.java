@@ -43,6 +43,18 @@ final class BenchmarkTurns {
   /** Every turn so far. */
   JsonArray log() { return log; }
 
+  /** Sends the loads in turn, each for about a turn's time. */
+  void warmUp(Contender contender, List<BenchmarkLoad> loads, double seconds) throws IOException, InterruptedException {
+    long[] requests = new long[loads.size()];
+    double left = seconds;
+    for (int i = 0; left > 0; i = (i + 1) % loads.size()) {
+      requests[i] = Math.max(requests[i], (long) WINDOWS_MIN * loads.get(i).window());
+      double took = time(new Side(contender, loads.get(i)), requests[i]);
+      requests[i] = (long) (requests[i] * settings.turnSeconds() / took);
+      left -= took;
+    }
+  }
+
   /** Requests per second. All sides get the same number of requests, in the warm-up too, so that they hold the same amount of data. */
   List<Figure> throughput(String title, List<Side> sides) throws IOException, InterruptedException {
     Side first = sides.getFirst();

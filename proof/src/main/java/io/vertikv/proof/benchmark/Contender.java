@@ -13,11 +13,16 @@ import java.util.concurrent.TimeUnit;
  *
  * @param port takes the load
  * @param otherPort of a follower or replica; on a single server the same as {@code port}
+ * @param allPorts those over which a {@linkplain BenchmarkLoad#atAllNodes load at all nodes} is spread
  */
-record Contender(String name, boolean isPeer, int port, int otherPort, List<Long> pids) {
+record Contender(String name, boolean isPeer, int port, int otherPort, List<Long> pids, List<Integer> allPorts) {
   private static final int POLL_MILLIS = 100;
   /** Of each process in one poll; this is one tick of the kernel's count. */
   private static final long IDLE_CPU_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  Contender(String name, boolean isPeer, int port, int otherPort, List<Long> pids) {
+    this(name, isPeer, port, otherPort, pids, List.of(port));
+  }
 
   /** The same servers, with the load at that port, under another name. */
   Contender as(String label, int loadPort) {

@@ -83,7 +83,7 @@ final class Contenders {
     return new Contender(competitor.name(), false, port, port, List.of(node.pid()));
   }
 
-  /** One node or three that sync every write, in the production shape without a password. A peer is one plain server. */
+  /** One node or three that sync every write, in the production shape without a password or a lease. A peer is one plain server. */
   Contender shaped(Competitor competitor, int nodeCount) throws IOException, InterruptedException {
     if (competitor.isPeer()) return single(competitor, "always");
     List<ChaosPorts> ports = new ArrayList<>();
@@ -101,8 +101,9 @@ final class Contenders {
     } else {
       pids = startCluster(competitor, ports, flags);
     }
-    Shape.OPEN.establish(ports.stream().map(ChaosPorts::redis).toList(), first.admin());
-    return new Contender(competitor.name(), false, first.redis(), ports.getLast().redis(), pids);
+    List<Integer> redisPorts = ports.stream().map(ChaosPorts::redis).toList();
+    Shape.OPEN.withoutLease().establish(redisPorts, first.admin());
+    return new Contender(competitor.name(), false, first.redis(), redisPorts.getLast(), pids, redisPorts);
   }
 
   /** Three processes that sync every write: a master with two replicas, or a cluster with one region. */

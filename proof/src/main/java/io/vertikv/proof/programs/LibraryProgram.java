@@ -27,6 +27,9 @@ record LibraryProgram(String name, String source, List<String> interpreter, List
       java("jedis", "SentinelWriter.java.txt"), java("lettuce", "SentinelWriter.java.txt"),
       node("ioredis-replica", "sentinel.mjs"), java("lettuce-replica", "SentinelWriter.java.txt"),
       new LibraryProgram("sidekiq", "sentinel.rb", List.of("ruby"), List.of(), List.of()));
+  /** Each prints how many jobs it has run, and in how many seconds. */
+  static final List<LibraryProgram> OF_JOBS = List.of(node("bullmq", "bullmq-load.mjs"),
+      new LibraryProgram("sidekiq", "sidekiq-load.rb", List.of("ruby"), List.of(), List.of()));
   static final List<LibraryProgram> ALL = Stream.concat(OF_REDIS.stream(), OF_SQL.stream()).toList();
 
   private static LibraryProgram node(String name, String source) {

@@ -96,7 +96,12 @@ public record Shape(int loops, int regions, boolean lease, boolean password, int
       for (int port : redisPorts) retry(Credentials.APP, port, wire -> call(wire, "PING"));
     }
     if (regions > 1) EvenSplit.into(regions, adminPort, defaultLogin());
-    if (lease) retry(defaultLogin(), first, Shape::createLease);
+    if (lease) takeLease(first);
+  }
+
+  /** Does nothing if the cluster has the lease. */
+  public void takeLease(int redisPort) throws InterruptedException {
+    retry(defaultLogin(), redisPort, Shape::createLease);
   }
 
   @Override

@@ -17,6 +17,8 @@ import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 
 class BenchmarkTableTest {
+  private static final BenchmarkTable.Place PLACE = BenchmarkTable.Place.WHOLE;
+
   private static final List<Figure> FIGURES = List.of(new Figure("VertiKV", 3_000, 2.5), new Figure("Redis", 2_000, 1),
       new Figure("Valkey", 4_000, Double.NaN));
 
@@ -29,7 +31,7 @@ class BenchmarkTableTest {
     table.section("One");
     table.add("import", Unit.SECONDS, FIGURES);
     table.add("alone", Unit.PER_SECOND, FIGURES.subList(0, 1));
-    String page = table.into("before\n" + BenchmarkTable.BEGIN + "\nold\n" + BenchmarkTable.END + "\nafter\n");
+    String page = table.into("before\n" + PLACE.begin() + "\nold\n" + PLACE.end() + "\nafter\n", PLACE);
     assertEquals("""
         before
         <!-- trial compare: begin -->
@@ -46,7 +48,7 @@ class BenchmarkTableTest {
         <!-- trial compare: end -->
         after
         """, page);
-    assertEquals(page, table.into(page));
+    assertEquals(page, table.into(page, PLACE));
   }
 
   @Test
@@ -60,7 +62,8 @@ class BenchmarkTableTest {
 
   @Test
   void theManualHasTheMarkers() throws IOException {
-    assertTrue(BenchmarkTable.hasMarkers(Files.readString(Path.of("../docs/performance.md"))));
+    String page = Files.readString(Path.of("../docs/performance.md"));
+    assertTrue(PLACE.isIn(page) && BenchmarkTable.Place.PRODUCTION.isIn(page));
   }
 
   @Test
