@@ -71,7 +71,7 @@ final class BenchmarkLoad {
     return bench("--distribution=sequential");
   }
 
-  /** The clients are divided among the nodes. */
+  /** The clients are divided among the nodes. Not together with {@link #bench}. */
   BenchmarkLoad atAllNodes() {
     atAllNodes = true;
     return this;

@@ -48,6 +48,7 @@ public final class DistanceCommand extends TrialCommand {
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     checkAtLeast("--round-trip", roundTripMillis, 2);
+    check(roundTripMillis % 2 == 0, "--round-trip = " + roundTripMillis + ": must be even");
     checkAtLeast("--seconds", seconds, 1);
     Shape shape = Shape.PRODUCTION.withDelay(roundTripMillis / 2);
     return ScratchFolder.use("vertikv-distance", out, folder -> {

@@ -39,7 +39,7 @@ class BenchmarkCommandTest {
   @Test
   void aWrongCommandLineIsRefusedBeforeAnythingStarts() throws IOException {
     assertRefused("--only = nothing: must be one of plain,", "--only", "plain nothing");
-    assertRefused("--only = plain: must be one of set, get, pubsub, queues, regions, exec", "--nodes=3",
+    assertRefused("--only = plain: must be one of production, set, get, pubsub, queues, regions, exec", "--nodes=3",
         "--only=set,plain");
     assertRefused("--seconds = 0.0: must be above 0", "--seconds=0");
     assertRefused("OTHER is missing", "--builds");

@@ -121,7 +121,7 @@ final class BatchScheduler {
     UnitClaims.Collector collector = home.claims().collector;
     if (collector == null || collector.home() == home || collector.untilNanos() - home.loop().nanoTime() < 0) return;
     List<MemberPipeline> leaving = new ArrayList<>();
-    writers.removeIf(pipeline -> pipeline.detours == 0 && leaving.add(pipeline));
+    writers.removeIf(pipeline -> pipeline.detours == 0 && shares(pipeline.first()) && leaving.add(pipeline));
     for (MemberPipeline pipeline : leaving) pipeline.detours++;
     collector.home().loop().execute(() -> leaving.forEach(collector.home().scheduler()::submit));
   }

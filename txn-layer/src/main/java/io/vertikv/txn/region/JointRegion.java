@@ -3,7 +3,7 @@ package io.vertikv.txn.region;
 import io.vertikv.store.raftlog.JointAppend;
 
 /**
- * A region's part in a commit that is one {@link JointAppend}. Between {@link #prepare} and its end the region runs only direct reads, so the end must follow
+ * A region's part in a commit that is one {@link JointAppend}. Between {@link #prepare} and its end the region runs nothing, so the end must follow
  * within milliseconds. On the region's loop.
  */
 public interface JointRegion {

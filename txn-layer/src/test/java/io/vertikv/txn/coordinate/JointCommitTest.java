@@ -13,6 +13,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.coordinate.joint.JointCommits;
+import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.DividedRegion;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.TestOperation;
@@ -181,6 +182,34 @@ class JointCommitTest {
     second.goOn();
     assertEquals("0+/0+", result(both));
     assertEquals("0++", result(late));
+  }
+
+  private boolean readsDirectly(String key) {
+    return regions.leader.region.readNow(new DirectRead() {
+      @Override
+      public byte[] key() { return bytes(key); }
+
+      @Override
+      public List<byte[]> upcomingKeys() { return List.of(); }
+
+      @Override
+      public long beganNanos() { return loop.nanoTime(); }
+
+      @Override
+      public long run(Tx tx) { return tx.get(key()).length; }
+    });
+  }
+
+  /** The other loop may have decided, and have served a later write of a key that the transaction has only read. */
+  @Test
+  void aRegionThatHasVotedServesNoDirectRead() {
+    assertEquals("0", result(submit("a", get("a"))));
+    assertTrue(readsDirectly("a"));
+    second.busy = true;
+    appendToBoth();
+    loop.until(() -> !second.waiting.isEmpty());
+    loop.elapse(1);
+    assertFalse(readsDirectly("a"));
   }
 
   @Test

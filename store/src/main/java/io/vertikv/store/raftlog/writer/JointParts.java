@@ -30,8 +30,9 @@ final class JointParts<T> {
     this.pass = pass;
   }
 
-  /** True if it is no part, and no part of its group waits. */
+  /** True if it is no part, and no part of its group waits. A compaction overtakes, since it may free the space that a missing part needs. */
   boolean letsPass(LogOperation operation) {
+    if (operation instanceof LogOperation.Compact) return true;
     return operation.joint() == null && (lines.isEmpty() || !lines.containsKey(operation.group()));
   }
 

@@ -1,6 +1,7 @@
 package io.vertikv.store.raftlog.writer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.store.raftlog.LogOperation;
@@ -29,6 +30,7 @@ class JointPartsTest {
     offer("before the second", 2, null);
     offer("elsewhere", 3, null);
     assertEquals(List.of("before the second", "elsewhere"), passed);
+    assertTrue(parts.letsPass(new LogOperation.Compact(1, 1)));
 
     offer("second part", 2, joint);
     offer("afterwards", 1, null);

@@ -1,14 +1,10 @@
 package io.vertikv.txn.region.execute;
 
 import io.vertikv.placement.tso.TimestampSource;
-import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.raftlog.JointAppend;
-import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.JointRegion;
-import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
-import io.vertikv.txn.region.lock.UnitLocked;
 
 /**
  * Stops a region's intake between the check of a joint commit and its writes. Whatever could refuse or delay the writes is ruled out before the vote: rows
@@ -39,8 +35,8 @@ final class JointIntake {
     tx.beginOperation(false);
     try {
       check.run(tx);
-    } catch (NotInMemory | UnitLocked | KeyOutsideRegion | SharedSettings.Differ _) {
-      // An ordinary prewrite waits for it, or reports it.
+    } catch (RuntimeException _) {
+      // Whatever it has met, an ordinary prewrite meets too, and waits for it or reports it.
       return null;
     } finally {
       tx.rollbackOperation();

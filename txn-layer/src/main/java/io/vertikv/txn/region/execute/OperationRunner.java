@@ -377,7 +377,8 @@ public final class OperationRunner implements MergeIntake {
 
   /** See {@link io.vertikv.txn.region.RegionGateway#readNow}; the caller has checked the lease. */
   boolean readNow(DirectRead read) {
-    if (turning || fenced || exclusive.busy() || waiters.hasWork()) return false;
+    // A joint commit may be decided already, and a region that it has only read may have served later writes.
+    if (turning || fenced || exclusive.busy() || waiters.hasWork() || joint.isPrepared()) return false;
     lookAhead.before(read);
     if (!table.knows(read.key())) {
       releaseRows();
