@@ -105,6 +105,11 @@ public final class Lua {
     undoLog.clear();
   }
 
+  /** In a run: whether it has changed a table or variable of an earlier run. */
+  public boolean hasLastingChanges() {
+    return !undoLog.isEmpty();
+  }
+
   /** Counts work, before it is done. May end the run. */
   public void spend(long moreSteps) {
     stepsUntilPoll -= moreSteps;

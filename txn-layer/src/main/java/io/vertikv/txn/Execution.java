@@ -16,6 +16,9 @@ public interface Execution {
   /** Announces long work. If the operation can be run again {@linkplain #hasTime on a worker}, this throws: let it pass. */
   void takeTime();
 
+  /** Announces an effect that is not undone with the operation's writes. If this run is only a guess, this throws: let it pass. */
+  default void affectsOutside() {}
+
   /**
    * Announces work that takes as long as reading so many rows, some microseconds each. Reads are counted automatically; this is for work on
    * the elements within a row, or on rows that are only written. Once the sum is too much for an event loop, this calls {@link #takeTime}.

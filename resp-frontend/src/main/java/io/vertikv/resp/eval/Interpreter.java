@@ -130,7 +130,11 @@ final class Interpreter {
     Program program = new Program(function.name(), true, function.is(ScriptFlag.NO_WRITES),
         function.is(ScriptFlag.ALLOW_OOM));
     if (!program.readOnly) refuseIfFull(program);
-    return run(machine.sandbox, tx, args, program, frame -> machine.call(frame, function.name(), args));
+    return run(machine.sandbox, tx, args, program, frame -> {
+      RespReply reply = machine.call(frame, function.name(), args);
+      if (machine.sandbox.lua().hasLastingChanges()) tx.execution().affectsOutside();
+      return reply;
+    });
   }
 
   private void refuseIfFull(Program program) {

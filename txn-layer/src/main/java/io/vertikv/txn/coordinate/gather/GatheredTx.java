@@ -751,7 +751,9 @@ public final class GatheredTx extends BufferedTx {
 
   private GatheredUnit touch(byte[] start) {
     GatheredUnit unit = knownOrCarried(Bytes.of(start));
-    if (unit == null && carried != null && footprint.guesses < GUESSES_MAX) unit = guess(start);
+    // A node drops its loaded libraries when it finds none.
+    if (unit == null && carried != null && footprint.guesses < GUESSES_MAX && !units.isReadMostly(start))
+      unit = guess(start);
     while (unit == null || unit.isEvicted()) {
       wanted.putIfAbsent(Bytes.of(start), ReadUnits.Wanted.first(start));
       if (offLoop != null && overview != null) overview.readAhead(start).forEach(this::want);
@@ -773,6 +775,12 @@ public final class GatheredTx extends BufferedTx {
     known.put(Bytes.of(start), unit);
     guessed.add(unit);
     return unit;
+  }
+
+  /** A member of a shared batch runs again whenever an earlier one has missed a row or guessed wrong. */
+  @Override
+  public void affectsOutside() {
+    if (carried != null) throw toOwnBatch();
   }
 
   private NotInMemory toOwnBatch() {
