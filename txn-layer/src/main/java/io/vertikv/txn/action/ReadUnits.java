@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
@@ -163,10 +164,10 @@ public final class ReadUnits extends Action {
   }
 
   /** Goes one row beyond what there is room for; returns the first key that was not read. */
-  private static byte[] read(Tx tx, Wanted unit, long bytesMax, List<Row> rows) {
+  private byte[] read(Tx tx, Wanted unit, long bytesMax, List<Row> rows) {
     if (unit.isOneRow()) {
       // A scan would need the engine, and open a cursor there.
-      byte[] value = tx.get(unit.from());
+      byte[] value = row(tx, unit);
       if (value != null) rows.add(new Row(unit.from(), value));
       return unit.end();
     }
@@ -181,6 +182,24 @@ public final class ReadUnits extends Action {
       }
     }
     return unit.end();
+  }
+
+  /** After a miss it tries all single rows, so that they are loaded together. One run for each would take quadratic time. */
+  private byte[] row(Tx tx, Wanted unit) {
+    try {
+      return tx.get(unit.from());
+    } catch (NotInMemory cold) {
+      for (Wanted other : wanted) if (other != unit && other.isOneRow()) request(tx, other.from());
+      throw cold;
+    }
+  }
+
+  private static void request(Tx tx, byte[] key) {
+    try {
+      tx.get(key);
+    } catch (NotInMemory _) {
+      // The region has noted the row.
+    }
   }
 
   private boolean hasPages() {
