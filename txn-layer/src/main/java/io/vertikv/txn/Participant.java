@@ -103,6 +103,9 @@ public interface Participant {
   /** Waits while the transaction with this record is prepared. */
   void awaitRelease(byte[] record);
 
+  /** The same for a transaction that holds the unit, if it is older than {@code id} by no more than so many milliseconds. */
+  void awaitOlder(byte[] unit, TransactionId id, long millisMax);
+
   /** Waits until nobody else holds or has locked one of these. */
   void awaitUnlocked(List<byte[]> units);
 

@@ -283,12 +283,13 @@ final class BenchmarkParts {
   private void productionCluster() throws IOException, InterruptedException {
     startShaped(3);
     // Three compilers share the processors.
-    warmUpShaped(10 * settings.prepareSeconds(), BenchmarkLoad::atAllNodes);
+    warmUpShaped(14 * settings.prepareSeconds(), BenchmarkLoad::atAllNodes);
     table.section("Three nodes with fsync and 16 regions, clients at one; peers on one node");
     transactionRows(UnaryOperator.identity());
     table.section("The same cluster with clients at all nodes");
     transactionRows(BenchmarkLoad::atAllNodes);
     takeLease();
+    warmUpShaped(2 * settings.prepareSeconds(), BenchmarkLoad::atAllNodes);
     table.section("The same cluster with clients at all nodes and a backup's lease");
     transactionRows(BenchmarkLoad::atAllNodes);
   }

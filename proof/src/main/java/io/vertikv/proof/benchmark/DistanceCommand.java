@@ -9,9 +9,12 @@ import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.run.WireReply;
+import io.vertikv.resp.type.KeyHash;
 import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -55,9 +58,13 @@ public final class DistanceCommand extends TrialCommand {
       try (ChaosCluster cluster = ChaosCluster.of(shape, NODES, Main.class, folder, List.of("--sync", "always"))) {
         cluster.start();
         out.println(NODES + " nodes serve " + shape);
-        commitsPerSecond(cluster, "warm");
-        out.printf(Locale.ROOT, "%d clients, a hot key and a key of their own: %.1f commits a second%n", CLIENTS,
-            commitsPerSecond(cluster, "hot"));
+        commitsPerSecond(cluster, "warm", keysApartFrom("warm"));
+        out.printf(Locale.ROOT, "%d clients, a hot key and a key of another region: %.1f commits a second%n", CLIENTS,
+            commitsPerSecond(cluster, "hot", keysApartFrom("hot")));
+        List<String> mixed = new ArrayList<>(keysApartFrom("mixed"));
+        mixed.set(0, "{mixed}");
+        out.printf(Locale.ROOT, "the same, but one client has both keys in one region: %.1f commits a second%n",
+            commitsPerSecond(cluster, "mixed", mixed));
         try (RespWire wire = cluster.node(0).connect()) {
           pipelines(wire, out);
         }
@@ -66,12 +73,22 @@ public final class DistanceCommand extends TrialCommand {
     });
   }
 
-  private double commitsPerSecond(ChaosCluster cluster, String key) throws IOException, InterruptedException {
+  /** One for each client. The regions have equal numbers of slots. */
+  private static List<String> keysApartFrom(String hot) {
+    return Stream.iterate(0, i -> i + 1).map(i -> hot + ":" + i)
+        .filter(own -> Math.abs(slotOf(own) - slotOf(hot)) >= KeyHash.SLOTS / Shape.PRODUCTION.regions()).limit(CLIENTS)
+        .toList();
+  }
+
+  private static int slotOf(String key) { return KeyHash.slot(key.getBytes(StandardCharsets.UTF_8)); }
+
+  private double commitsPerSecond(ChaosCluster cluster, String key, List<String> own)
+      throws IOException, InterruptedException {
     long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     long commits = 0;
     try (ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
       for (Future<Long> each : threads.invokeAll(IntStream.range(0, CLIENTS)
-          .<Callable<Long>>mapToObj(i -> () -> count(cluster.node(i % NODES), key, key + ":" + i, untilNanos))
+          .<Callable<Long>>mapToObj(i -> () -> count(cluster.node(i % NODES), key, own.get(i), untilNanos))
           .toList()))
         commits += each.get();
     } catch (ExecutionException failed) {

@@ -20,6 +20,7 @@ import io.vertikv.txn.Participant;
 import io.vertikv.txn.RegionAccess;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.StagedWrite;
+import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.Waiter;
@@ -204,6 +205,9 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
 
       @Override
       public void awaitRelease(byte[] record) {}
+
+      @Override
+      public void awaitOlder(byte[] unit, TransactionId id, long millisMax) {}
 
       @Override
       public void awaitUnlocked(List<byte[]> units) {}

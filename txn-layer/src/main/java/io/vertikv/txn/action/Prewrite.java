@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 
 /**
  * The first phase at one region: whatever the transaction has read there must be as it was, and nobody may stand in the way;
- * then its units are held and its writes kept, durably; what it had locked here has done its work. It never waits for others that hold a
+ * then its units are held and its writes kept, durably; what it had locked here has done its work. As a rule it does not wait for others that hold a
  * unit: two who wait for each other at two regions would do so for ever. A conflict is remembered as a rollback, so that no late copy of
  * this prewrite can revive the transaction.
  *
@@ -30,6 +30,7 @@ import java.util.function.Consumer;
  * adds the absent ones to the counts of its record.
  *
  * <p>It does wait for its <em>predecessors</em>: transactions of its coordinator that are prepared in all their regions, and so wait for nobody.
+ * For a unit that was not read it also waits for an <em>older</em> prepared transaction, whose write cannot invalidate it. Such waits form no cycle.
  *
  * <pre>
  * body:    locker, 16 bytes | closed since u64, 0: it was not | record key sized | record ({@link TransactionRecord}) | (per held unit: there u8 | commit_ts u64)*
@@ -83,6 +84,8 @@ public final class Prewrite extends Action {
   }
 
   private static final int WITH_TS = 0x80;
+  /** A holder that is older by more has probably lost its coordinator, and takes seconds to end. */
+  private static final long HOLDER_AGE_MILLIS_MAX = 250;
   private static final Version NO_TS = () -> 0;
 
   private final TransactionId locker;
@@ -199,6 +202,8 @@ public final class Prewrite extends Action {
       verdict = Verdict.CLOSED;
     } else {
       predecessors.forEach(region::awaitRelease);
+      for (int i = 0; blind != null && i < expected.size(); i++)
+        if (!expected.get(i).read()) region.awaitOlder(record.held().get(i).key(), id, HOLDER_AGE_MILLIS_MAX);
       Verdict found = check(tx, region);
       if (found == Verdict.PREPARED) prepare(tx, region);
       else refuse(tx, region, found);

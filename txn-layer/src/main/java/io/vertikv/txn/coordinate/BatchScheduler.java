@@ -2,9 +2,12 @@ package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.coordinate.step.ReturningClients;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -23,32 +26,32 @@ final class BatchScheduler {
    */
   private static final int MANY_CLIENTS = 4;
   private static final int WAIT_MILLIS_MAX = 5;
-  /** The clients that a batch has answered are awaited for this part of a round, so that they do not stay one batch behind the others. */
-  private static final int RETURN_PART = 4;
   /** Then a pipeline starts although its units are claimed, and gets its turn at the regions. */
   private static final int DETOURS_MAX = 3;
 
   private final Coordinator home;
+  private final ReturningClients returning;
   private final ArrayDeque<MemberPipeline> writers = new ArrayDeque<>();
   private final ArrayDeque<MemberPipeline> readers = new ArrayDeque<>();
   /** Of the batches of writers that have no outcome, and are not late. */
   private int clientsInFlight;
-  /** Of the clients that were just answered, those that have not sent their next command. */
-  private int awaited;
-  /** The waiting writers wait for neither. */
+  /** The waiting writers wait neither for those nor for returning clients. */
   private boolean due;
   private boolean turnQueued;
   private Loop.Cancellable timer;
   private long bytesPerUnit = 1;
 
-  BatchScheduler(Coordinator home) { this.home = home; }
+  BatchScheduler(Coordinator home, ReturningClients returning) {
+    this.home = home;
+    this.returning = returning;
+  }
 
   /** It starts in a later task. */
   void submit(MemberPipeline pipeline) {
     boolean reads = true;
     for (Member member : pipeline.members) reads &= member.onlyReads();
     (reads ? readers : writers).add(pipeline);
-    if (!reads && awaited > 0) awaited--;
+    if (!reads) returning.arrived();
     queueTurn();
   }
 
@@ -60,10 +63,11 @@ final class BatchScheduler {
 
   /** The batch has its outcome, or is late. */
   void passed(Claim claim) {
-    long millis = Math.min(WAIT_MILLIS_MAX, home.answers().roundMillis() / RETURN_PART);
-    if (claim.clients >= MANY_CLIENTS && millis > 0) {
-      awaited = claim.clients;
+    long millis = claim.clients < MANY_CLIENTS ? 0 : returning.await(claim.clients);
+    if (millis > 0) {
       startAfter(millis);
+      // The next batch reads and runs in about as much time again.
+      home.steps().expectPrewrites(2 * millis);
     } else {
       due |= !claim.followers.isEmpty();
     }
@@ -95,10 +99,10 @@ final class BatchScheduler {
     turnQueued = false;
     startAll(readers, false);
     if (writers.isEmpty()) return;
-    if (due || clientsInFlight == 0 && awaited == 0) {
+    if (due || clientsInFlight == 0 && !returning.areAwaited()) {
       if (timer != null) timer.cancel();
       timer = null;
-      awaited = 0;
+      returning.cancel();
       if (!due) joinCollector();
       due = false;
       startAll(writers, true);
@@ -111,7 +115,7 @@ final class BatchScheduler {
     if (timer != null) timer.cancel();
     timer = home.loop().schedule(millis, () -> {
       timer = null;
-      awaited = 0;
+      returning.timedOut();
       due |= !writers.isEmpty();
       turn();
     });
@@ -140,8 +144,11 @@ final class BatchScheduler {
   /** One batch in each task, so that the loop serves others between them. */
   private void startAll(ArrayDeque<MemberPipeline> waiting, boolean claims) {
     if (waiting.isEmpty()) return;
-    Lineup lineup = new Lineup(claims ? new Claim(home) : null);
-    while (!waiting.isEmpty() && lineup.hasRoomFor(waiting.element().first())) admit(waiting.remove(), lineup);
+    Lineup lineup = new Lineup(claims ? new Claim(home) : null, null);
+    Map<Bytes, Lineup> byLateUnit = new LinkedHashMap<>(0);
+    while (!waiting.isEmpty() && lineup.hasRoomFor(waiting.element().first()))
+      admit(waiting.remove(), lineup, byLateUnit);
+    byLateUnit.values().forEach(Lineup::start);
     if (!waiting.isEmpty()) {
       due |= claims;
       queueTurn();
@@ -151,25 +158,50 @@ final class BatchScheduler {
       clientsInFlight += lineup.claim.clients;
       offerToCollect(lineup.claim.clients, !waiting.isEmpty());
     }
-    new TransactionBatch(home, lineup.members, lineup.claim).start();
+    lineup.start();
   }
 
-  private void admit(MemberPipeline pipeline, Lineup lineup) {
+  private void admit(MemberPipeline pipeline, Lineup lineup, Map<Bytes, Lineup> byLateUnit) {
     Member first = pipeline.first();
     if (home.handovers().takes(pipeline)) return;
-    if (first.foreign != null && (!shares(first) || first.locksAll())) {
+    if (first.foreign != null && (first.place != Member.Place.SHARED || first.locksAll())) {
       // Its own node runs it alone. A request that was sent again meanwhile would lose here for ever.
       pipeline.endFirst(home.loop(), Coordinator.MOVING);
-    } else if (!shares(first)) {
-      pipeline.running = 1;
-      new TransactionBatch(home, new ArrayList<>(List.of(first)), null).start();
-    } else if (!detours(pipeline, lineup.claim)) {
-      pipeline.detours = 0;
-      if (lineup.claim != null) lineup.claim.clients++;
-      for (Member member : pipeline.members) {
-        if (member != first && !(lineup.hasRoomFor(member) && shares(member))) break;
-        lineup.add(member);
-      }
+    } else if (shares(first)) {
+      join(pipeline, lineup);
+    } else {
+      Bytes late = lineup.claim == null ? null : lateUnitOf(first);
+      if (late == null) startAlone(pipeline);
+      else join(pipeline, byLateUnit.compute(late, (_, others) -> lineupBehind(late, others, first)));
+    }
+  }
+
+  /** Of a member that would keep a batch waiting; null: it is not known for which unit. */
+  private Bytes lateUnitOf(Member member) {
+    if (member.place != Member.Place.SHARED) return null;
+    return member.units().stream().filter(home.answers()::isAwaited).findFirst()
+        .or(() -> member.units().stream().filter(home.contention()::isLikely).findFirst()).orElse(null);
+  }
+
+  private void startAlone(MemberPipeline pipeline) {
+    pipeline.running = 1;
+    new TransactionBatch(home, new ArrayList<>(List.of(pipeline.first())), null).start();
+  }
+
+  private Lineup lineupBehind(Bytes lateUnit, Lineup others, Member member) {
+    if (others != null && others.hasRoomFor(member)) return others;
+    if (others != null) others.start();
+    return new Lineup(new Claim(home), lateUnit);
+  }
+
+  private void join(MemberPipeline pipeline, Lineup lineup) {
+    if (detours(pipeline, lineup.claim)) return;
+    pipeline.detours = 0;
+    if (lineup.claim != null && lineup.lateUnit == null) lineup.claim.clients++;
+    for (Member member : pipeline.members) {
+      if (member != pipeline.first() && !(lineup.lateUnit == null && lineup.hasRoomFor(member) && shares(member)))
+        break;
+      lineup.add(member);
     }
   }
 
@@ -201,10 +233,19 @@ final class BatchScheduler {
     final List<Member> members = new ArrayList<>();
     /** Null: they only read. */
     final Claim claim;
+    /** Not null: all members need this unit, which keeps batches waiting. Nobody waits for them who does not need it too. */
+    final Bytes lateUnit;
     private int membersMax = MEMBERS_MAX;
     private long unitsLeft = Math.min(UNITS_MAX, READ_BYTES_MAX / bytesPerUnit);
 
-    Lineup(Claim claim) { this.claim = claim; }
+    Lineup(Claim claim, Bytes lateUnit) {
+      this.claim = claim;
+      this.lateUnit = lateUnit;
+    }
+
+    void start() {
+      if (!members.isEmpty()) new TransactionBatch(home, members, claim).start();
+    }
 
     boolean hasRoomFor(Member member) {
       return members.isEmpty() || unitsLeft > 0 && members.size() < Math.min(membersMax, member.batchMax);
@@ -216,7 +257,8 @@ final class BatchScheduler {
       membersMax = Math.min(membersMax, member.batchMax);
       List<Bytes> units = member.units();
       unitsLeft -= units.size();
-      if (claim != null) units.forEach(claim::take);
+      if (lateUnit != null) claim.take(lateUnit);
+      else if (claim != null) units.forEach(claim::take);
     }
   }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The units of one batch in {@link UnitClaims}, from its start until the regions have released them. Other loops read only {@link #owner},
@@ -16,9 +17,6 @@ final class Claim {
   /** A unit as the committed batch has left it. */
   record Held(GatheredUnit unit, CommitPhase.Part holder) {}
 
-  /** Its loop may be blocked. */
-  private static final long STALE_NANOS = 1_000_000_000;
-
   final Coordinator owner;
   /** They start when the batch has its outcome. */
   final List<MemberPipeline> followers = new ArrayList<>(0);
@@ -26,6 +24,8 @@ final class Claim {
   int clients;
   private final Map<Bytes, Claim> table;
   private final long sinceNanos;
+  /** After so long its loop may be blocked. */
+  private final long staleNanos;
   private final List<Bytes> units = new ArrayList<>();
   /** The committed batches from which it has taken units. */
   private final Map<Bytes, Claim> predecessors = new LinkedHashMap<>();
@@ -36,11 +36,12 @@ final class Claim {
     this.owner = owner;
     this.table = owner.claims().byUnit;
     this.sinceNanos = owner.loop().nanoTime();
+    this.staleNanos = TimeUnit.MILLISECONDS.toNanos(owner.answers().stuckMillis());
   }
 
   boolean isRunning() { return running; }
 
-  boolean isStale(long nowNanos) { return nowNanos - sinceNanos > STALE_NANOS; }
+  boolean isStale(long nowNanos) { return nowNanos - sinceNanos > staleNanos; }
 
   /** Does nothing if another batch is using the unit. */
   void take(Bytes unit) {

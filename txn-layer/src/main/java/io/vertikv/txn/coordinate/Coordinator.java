@@ -15,6 +15,7 @@ import io.vertikv.txn.coordinate.joint.JointCommits;
 import io.vertikv.txn.coordinate.step.Contention;
 import io.vertikv.txn.coordinate.step.ReadMarks;
 import io.vertikv.txn.coordinate.step.RegionAnswers;
+import io.vertikv.txn.coordinate.step.ReturningClients;
 import io.vertikv.txn.coordinate.step.StepBatcher;
 import io.vertikv.txn.coordinate.step.TransactionResolver;
 import io.vertikv.txn.mvcc.HistoryScope;
@@ -83,7 +84,7 @@ public final class Coordinator implements CrossRegionExecutor {
   private final Contention contention;
   private final SnapshotDeadlines snapshots;
   private final RegionAnswers answers;
-  private final BatchScheduler scheduler = new BatchScheduler(this);
+  private final BatchScheduler scheduler;
   private final Handovers handovers = new Handovers(this);
   private final RecentRows recentRows = new RecentRows();
   /** The pipelines that have begun in this task of the loop, in that order, and by their lanes. */
@@ -118,6 +119,7 @@ public final class Coordinator implements CrossRegionExecutor {
     this.counters = counters;
     this.steps = new StepBatcher(loop, environment.regions, environment.routes);
     this.answers = new RegionAnswers(loop, steps);
+    this.scheduler = new BatchScheduler(this, new ReturningClients(loop, answers));
     this.contention = new Contention(loop, answers);
     this.snapshots = new SnapshotDeadlines(loop, patienceNanos);
     this.settlement = new TransactionResolver(steps, false);
@@ -142,6 +144,7 @@ public final class Coordinator implements CrossRegionExecutor {
   /** Before the first operation. @param ofNode the same for all coordinators of a process */
   public void shareClaims(UnitClaims ofNode) {
     claims = ofNode;
+    answers.shareRoundNanos(ofNode.roundNanos);
   }
 
   /** Before the first operation, on a single node. */

@@ -5,11 +5,10 @@ import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.wire.PortableOperation;
-import java.util.Comparator;
 import java.util.function.Predicate;
 
 /**
- * Sends writers of contended units to the store that leads the least of those units, where they share batches with those of all other nodes. A pipeline
+ * Sends writers of contended units to the store that leads one of those units, where they share batches with those of all other nodes. A pipeline
  * stays: it fills a batch by itself, and takes its turn by locks. On the coordinator's loop.
  */
 final class Handovers {
@@ -25,16 +24,19 @@ final class Handovers {
   boolean takes(MemberPipeline pipeline) {
     Member member = pipeline.first();
     if (home.contention().isQuiet() || pipeline.members.size() > 1 || !mayLeave(member)) return false;
-    Bytes unit = member.declared.stream().filter(home.contention()::isLikely)
-        .filter(each -> !home.units().isReadMostly(each.array())).min(Comparator.naturalOrder()).orElse(null);
+    Bytes unit = home.contention().hottest(
+        member.declared.stream().filter(each -> !home.units().isReadMostly(each.array())).toList(),
+        member.operation.lane());
     if (unit == null || ledHere.test(unit.array())) return false;
     // Nothing loses here any more, which would let the units seem free.
     member.declared.forEach(home.contention()::renew);
     member.staysHere = true;
     Handover[] sent = new Handover[1];
     sent[0] = new Handover(unit.array(), (PortableOperation) member.operation, failure -> {
-      if (failure instanceof RegionFailure.Unknown || failure == null && sent[0].isDone())
-        pipeline.endFirst(home.loop(), failure);
+      member.declared.forEach(home.contention()::renew);
+      // Without that leader it would wait as long again here.
+      boolean ends = failure instanceof RegionFailure.Unknown || failure instanceof RegionFailure.Unavailable;
+      if (ends || failure == null && sent[0].isDone()) pipeline.endFirst(home.loop(), failure);
       else home.scheduler().resubmit(pipeline);
     });
     home.counters().handedOver.increment();

@@ -7,7 +7,6 @@ import java.util.Set;
 /** Times the rounds of one batch, one at a time, and tells when one is late. On the coordinator's loop. */
 final class RoundTimer {
   private final Coordinator home;
-  private final boolean measures;
   private Loop.Cancellable timer;
   private long sinceNanos;
   /** Counts beginnings and ends. */
@@ -15,41 +14,45 @@ final class RoundTimer {
   private Set<Bytes> awaited = Set.of();
   private boolean abandoned;
 
-  /** @param measures its rounds count for the usual time of a round */
-  RoundTimer(Coordinator home, boolean measures) {
-    this.home = home;
-    this.measures = measures;
-  }
+  RoundTimer(Coordinator home) { this.home = home; }
 
   /** @param late runs at most once, and not after {@link #end} */
   void begin(Runnable late) {
-    long round = ++changes;
+    changes++;
     sinceNanos = home.loop().nanoTime();
+    after(home.answers().lateMillis(), late);
+  }
+
+  /** Of a round that is late. @param stuck runs at most once, and not after {@link #end} */
+  void whenStuck(Runnable stuck) {
+    after(home.answers().stuckMillis(), stuck);
+  }
+
+  private void after(long millis, Runnable task) {
+    long round = changes;
     // After a pause of this process the answers may be waiting in the sockets.
-    timer = home.loop().schedule(home.answers().lateMillis(), () -> home.loop().executeAfterIo(() -> {
-      if (changes != round) return;
-      stop();
-      late.run();
+    timer = home.loop().schedule(millis, () -> home.loop().executeAfterIo(() -> {
+      if (changes == round) task.run();
     }));
   }
 
   /** False: the batch has been given up meanwhile. */
   boolean end() {
     changes++;
-    stop();
+    if (timer != null) timer.cancel();
+    timer = null;
     home.answers().available(awaited);
     awaited = Set.of();
     return !abandoned;
   }
 
-  private void stop() {
-    if (timer == null) return;
-    timer.cancel();
-    timer = null;
-    if (measures) home.answers().roundTook(home.loop().nanoTime() - sinceNanos);
+  /** Ends a prewrite that has succeeded. Only these count for the usual time: reads and locks often wait for other transactions. */
+  void endAndMeasure() {
+    end();
+    home.answers().roundTook(home.loop().nanoTime() - sinceNanos);
   }
 
-  /** Until the end of this round, other transactions on these units keep out of batches. */
+  /** Until the end of this round, other transactions on these units have batches of their own. */
   void awaits(Set<Bytes> units) {
     awaited = units;
     home.answers().awaited(units);

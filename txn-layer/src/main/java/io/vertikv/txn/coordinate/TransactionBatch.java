@@ -15,6 +15,7 @@ import io.vertikv.txn.coordinate.step.CommitPhase;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,6 +59,8 @@ final class TransactionBatch {
   /** Null: no batch waits for this one, and it takes nothing from another. */
   private Claim claim;
   private RunPhase runs;
+  /** Units that all members need, and for which the last lock or read was late. */
+  private Set<Bytes> lateForAll = Set.of();
 
   TransactionBatch(Coordinator home, List<Member> lineup, Claim claim) {
     this.home = home;
@@ -68,7 +71,7 @@ final class TransactionBatch {
     locks = new AcquiredLocks(home, id, tx::busy);
     closures = new RegionLocks(home, id, tx::busy);
     scans = new ScanPhase(home, tx, id, closures);
-    rounds = new RoundTimer(home, claim != null);
+    rounds = new RoundTimer(home);
     lone = lineup.getFirst().place == Member.Place.SHARED ? null : new LoneRun(this, lineup.getFirst());
   }
 
@@ -96,9 +99,9 @@ final class TransactionBatch {
   private List<Bytes> contended() {
     Member first = members.get(0);
     if (members.size() == 1 && (first.locksAll() || !first.stages.isEmpty())) return first.units();
-    if (home.contention().isQuiet()) return List.of();
+    if (home.contention().isQuiet() && home.answers().awaitsNothing()) return List.of();
     return members.all().stream().filter(member -> !member.onlyReads()).flatMap(member -> member.units().stream())
-        .filter(home.contention()::isLikely).distinct().toList();
+        .filter(unit -> home.contention().isLikely(unit) || home.answers().isAwaited(unit)).distinct().toList();
   }
 
   void lock(List<Bytes> units, Consumer<RegionFailure> then) {
@@ -109,6 +112,8 @@ final class TransactionBatch {
     rounds.begin(() -> late(locks.awaited()));
     locks.take(units.stream().map(Bytes::array).filter(unit -> !home.units().isReadMostly(unit)).toList(), failure -> {
       rounds.end();
+      // The other nodes in that queue must choose the same coordinator.
+      if (failure == null) home.contention().lost(lateForAll);
       then.accept(failure);
     });
   }
@@ -172,24 +177,47 @@ final class TransactionBatch {
         if (rounds.end()) refused.accept(failure);
       }
     });
+    lateForAll = Set.of();
     rounds.begin(() -> late(phase.unanswered()));
     phase.ask(id, wanted, marked);
   }
 
-  /** Those who do not need these units must not wait for them. */
+  /** Those who do not need these units must not wait for them. Those who do stay together: one by one they would keep a hot key late for ever. */
   private void late(List<byte[]> unanswered) {
+    boolean claims = claim != null;
     giveWay();
     for (byte[] unit : unanswered) home.answers().silent(home.regionOf(unit));
-    Set<Bytes> units = unanswered.stream().map(Bytes::of).collect(Collectors.toSet());
-    if (members.size() == 1) {
+    Set<Bytes> units = unanswered.stream().map(Bytes::of).collect(Collectors.toCollection(LinkedHashSet::new));
+    List<Bytes> common = units.stream().filter(unit -> !members.any(member -> !member.units().contains(unit))).toList();
+    if (members.size() == 1 || !units.isEmpty() && common.size() == units.size()) {
+      lateForAll = units;
       rounds.awaits(units);
+      if (claims && units.size() == 1) claimOnly(units.iterator().next());
       return;
     }
     rounds.abandon();
-    Predicate<Member> needs = member -> member.units().stream().anyMatch(units::contains);
-    boolean named = members.any(needs);
-    for (Member member : members.all()) if (!named || needs.test(member)) member.batchMax = 1;
+    // A reading does not tell which unit it waits for. A lock on the common ones will.
+    List<Bytes> suspects = claims ? common.stream().filter(this::couldLock).toList() : List.of();
+    home.contention().lost(suspects);
+    if (suspects.isEmpty()) separate(member -> member.units().stream().anyMatch(units::contains));
     resubmitAll();
+  }
+
+  private boolean couldLock(Bytes unit) {
+    return !home.contention().isLikely(unit) && !home.units().isReadMostly(unit.array());
+  }
+
+  /** These go on by themselves; if there are none, all do. */
+  private void separate(Predicate<Member> suspect) {
+    boolean named = members.any(suspect);
+    for (Member member : members.all()) if (!named || suspect.test(member)) member.batchMax = 1;
+  }
+
+  /** Later writers of the unit gather behind this batch, and not one by one in the region's queue. */
+  private void claimOnly(Bytes unit) {
+    claim = new Claim(home);
+    claim.take(unit);
+    rounds.whenStuck(this::giveWay);
   }
 
   // ---- running
@@ -264,10 +292,19 @@ final class TransactionBatch {
   /** @param locked each unit was locked before it was read */
   void prewrite(List<Prewrite> plan, boolean locked) {
     home.learnFrom(tx);
+    if (claim != null && !locks.isEmpty()) renewContention();
     rounds.begin(this::giveWay);
     PrewritePhase.of(home, tx, plan, locked, new Outcome());
     // Joint commits share the log's syncs by themselves, and cost little else.
     if (claim != null && home.commitsJointly()) home.scheduler().letOthersStart(claim);
+  }
+
+  /** If others still write a unit between two batches, the next one would lose without its lock. */
+  private void renewContention() {
+    for (GatheredUnit unit : tx.touched()) {
+      Claim.Held before = locks.has(unit.start) ? claim.predecessorOf(Bytes.of(unit.start)) : null;
+      if (before != null && before.unit().commitTs() != unit.commitTs()) home.contention().renew(Bytes.of(unit.start));
+    }
   }
 
   private final class Outcome implements PrewritePhase.Listener {
@@ -293,7 +330,8 @@ final class TransactionBatch {
 
     @Override
     public void committed() {
-      rounds.end();
+      if (tx.isSmallAndLocal()) rounds.endAndMeasure();
+      else rounds.end();
       int writers = 0;
       for (Member member : members.all()) if (member.footprint.wrote) writers++;
       home.counters().committed.add(Math.max(0, writers - 1));
@@ -377,14 +415,18 @@ final class TransactionBatch {
     if (failure instanceof RegionFailure.OtherSettings) {
       end();
       members.handBack(failure);
-    } else if (members.size() == 1) {
+    } else if (members.size() == 1 || !lateForAll.isEmpty() && isTimeout(failure)) {
       end();
       members.fail(_ -> failure).forEach(home.scheduler()::resubmit);
     } else {
       if (failure instanceof RegionFailure.TooLarge) home.scheduler().read(ReadUnits.BYTES_MAX, members.size());
-      for (Member member : members.all()) member.batchMax = 1;
+      separate(_ -> true);
       resubmitAll();
     }
+  }
+
+  private static boolean isTimeout(RegionFailure failure) {
+    return failure instanceof RegionFailure.LockTimeout || failure instanceof RegionFailure.Unavailable;
   }
 
   /** A member that has written nothing is certainly without effect. It is tried again, unless it would follow a later one of its pipeline then. */

@@ -2,6 +2,7 @@ package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.bytes.Bytes;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Which batch of this node uses a unit. Transactions on that unit go to its coordinator and follow it, so that they do not conflict. Correctness does
@@ -14,4 +15,5 @@ public final class UnitClaims {
   /** Null: none. */
   volatile Collector collector;
   final ConcurrentHashMap<Bytes, Claim> byUnit = new ConcurrentHashMap<>();
+  final AtomicLong roundNanos = new AtomicLong();
 }

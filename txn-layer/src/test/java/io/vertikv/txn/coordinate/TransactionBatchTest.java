@@ -11,7 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.action.Lock;
+import io.vertikv.txn.coordinate.step.Contention;
 import io.vertikv.txn.region.DividedRegion;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
@@ -288,5 +292,114 @@ class TransactionBatchTest {
 
     assertEquals("1", at("z", TestOperation.get("z")));
     assertEquals(at("z", new TestOperation(Mode.READ, null, version)), seen);
+  }
+
+  private List<TestOperation> incrementPairs(String suffix) {
+    return Stream.of("b", "c", "d", "e").map(name -> {
+      String left = name + suffix;
+      return start(null, tx -> increment(tx, left) + increment(tx, "y" + left), left, "y" + left);
+    }).toList();
+  }
+
+  /** Then a batch of four waits for its clients. */
+  private void makeRoundsSlow() {
+    for (int i = 0; i < 8; i++) {
+      TestOperation slow = incrementBoth();
+      regions.delay("Prewrite");
+      loop.elapse(20);
+      regions.deliverDelayed();
+      result(slow);
+    }
+    loop.elapse(200);
+    regions.steps.clear();
+  }
+
+  @Test
+  void underLoadTheNextBatchWaitsForTheAnsweredClientsAndCarriesTheCommit() {
+    makeRoundsSlow();
+    results(incrementPairs("1"));
+    TestOperation early = incrementBoth();
+    loop.elapse(10);
+    assertFalse(early.isDone());
+    assertEquals(1, sent("Decision"));
+
+    results(incrementPairs("2"));
+
+    assertTrue(early.isDone());
+    assertEquals(4, sent("Prewrite"));
+    int last = regions.steps.lastIndexOf("Prewrite");
+    assertEquals(List.of("Decision", "Prewrite", "Prewrite"), regions.steps.subList(last - 2, last + 1));
+  }
+
+  @Test
+  void aCommitLeavesByItselfIfNoBatchFollows() {
+    makeRoundsSlow();
+    results(incrementPairs("1"));
+    TestOperation read = TestOperation.get("yb1");
+    regions.submitTo(bytes("yb1"), read);
+
+    loop.elapse(100);
+
+    assertEquals("1", read.result);
+    assertEquals(List.of(), regions.leader.region.silentTransactions(0));
+  }
+
+  @Test
+  void clientsThatDoNotComeBackAreNotAwaitedForAWhile() {
+    makeRoundsSlow();
+    for (String suffix : List.of("1", "2")) {
+      results(incrementPairs(suffix));
+      loop.elapse(50);
+    }
+    results(incrementPairs("3"));
+    TestOperation next = incrementBoth();
+
+    loop.elapse(5);
+
+    assertTrue(next.isDone());
+  }
+
+  @Test
+  void writersOfALateKeyGatherInOneBatchAndDelayNobodyElse() {
+    TransactionId other = new TransactionId(loop.wallMillis(), 1);
+    Function<Lock.Intent, TestOperation> step = intent -> new TestOperation(Mode.READ, null, tx -> {
+      new Lock(intent, other, List.of(bytes("z"))).run(tx);
+      return "ran";
+    });
+    at("z", step.apply(Lock.Intent.TAKE));
+    List<TestOperation> all = new ArrayList<>();
+    for (int i = 0; i < 6; i++) {
+      all.add(incrementAt("z", "b" + i));
+      loop.elapse(150);
+    }
+    TestOperation free = incrementAt("y", "b1");
+    loop.elapse(20);
+    assertTrue(free.isDone());
+    regions.steps.clear();
+
+    at("z", step.apply(Lock.Intent.FREE));
+
+    assertEquals(List.of(1, 2, 3, 4, 5, 6), results(all));
+    assertEquals(4, sent("Prewrite"));
+  }
+
+  private TestOperation incrementAt(String key, String other) {
+    return start(null, tx -> {
+      increment(tx, other);
+      return increment(tx, key);
+    }, key, other);
+  }
+
+  @Test
+  void aKeyThatSeveralClientsNameChoosesTheCoordinatorBeforeALesserOne() {
+    Contention contention = regions.coordinator.contention();
+    List<Bytes> both = List.of(Bytes.utf8("a"), Bytes.utf8("z"));
+    contention.lost(both);
+    Lane client = new Lane();
+    assertEquals(Bytes.utf8("a"), contention.hottest(both, client));
+
+    contention.hottest(List.of(Bytes.utf8("z")), new Lane());
+
+    assertEquals(Bytes.utf8("z"), contention.hottest(both, client));
   }
 }

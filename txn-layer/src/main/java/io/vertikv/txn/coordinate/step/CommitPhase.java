@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Commits a transaction that is prepared in all its regions: the primary record, then the others, and then the primary is forgotten. A region whose
- * units the next batch needs does not wait for the primary ({@link Part#hurry}). What cannot be reached is left to {@code TransactionCleaner}.
+ * units the next batch needs does not wait for the primary ({@link Part#hurry}). Under load the others leave with the next batch's prewrites. What cannot be reached is left to {@code TransactionCleaner}.
  */
 public final class CommitPhase {
   private enum Step {
@@ -65,12 +65,21 @@ public final class CommitPhase {
     Part primary = parts.getFirst();
     // A primary without others is deleted at its commit.
     primary.step = records == 0 ? Step.ENDING : Step.APPLYING;
-    Decision commit = primary.decision(Intent.COMMIT);
+    Decision commit = primary.decision(Intent.COMMIT, true);
     steps.ask(commit, failure -> {
       decided = failure == null && commit.state() == State.COMMITTED;
       primary.applied(failure == null ? commit.versionTs() : 0);
-      for (Part other : parts.subList(1, parts.size())) other.follow();
+      if (decided && steps.expectsPrewrites()) steps.carry(() -> commitOthers(false));
+      else commitOthers(true);
     });
+  }
+
+  /** @param askForVersions that ends a region's entry, so that a prewrite behind the commit needs another one */
+  private void commitOthers(boolean askForVersions) {
+    for (Part other : parts.subList(1, parts.size())) {
+      if (other.step == Step.WAITING) other.commit(askForVersions);
+      else if (other.step == Step.APPLIED && decided) other.deleteRecord();
+    }
   }
 
   private void recordEnded() {
@@ -103,25 +112,20 @@ public final class CommitPhase {
     public void hurry() {
       if (!hurries || step != Step.WAITING) return;
       step = Step.APPLYING;
-      Decision apply = decision(Intent.APPLY);
+      Decision apply = decision(Intent.APPLY, true);
       steps.ask(apply, failure -> {
         applied(failure == null ? apply.versionTs() : 0);
-        if (decided) follow();
+        if (decided) deleteRecord();
       });
     }
 
-    private void follow() {
-      if (step == Step.WAITING) commit();
-      else if (step == Step.APPLIED && decided) deleteRecord();
-    }
-
-    private void commit() {
+    private void commit(boolean askForVersion) {
       step = Step.ENDING;
       if (!decided) {
         applied(0);
         return;
       }
-      Decision commit = decision(Intent.COMMIT);
+      Decision commit = decision(Intent.COMMIT, askForVersion);
       steps.ask(commit, failure -> {
         if (failure == null) recordEnded();
         applied(failure == null ? commit.versionTs() : 0);
@@ -130,14 +134,14 @@ public final class CommitPhase {
 
     private void deleteRecord() {
       step = Step.ENDING;
-      steps.postpone(new Decision(Intent.COMMIT, false, commitTs, record), failure -> {
+      steps.postpone(decision(Intent.COMMIT, false), failure -> {
         if (failure == null) recordEnded();
       });
     }
 
-    private Decision decision(Intent intent) {
+    private Decision decision(Intent intent, boolean askForVersion) {
       Decision decision = new Decision(intent, false, commitTs, record);
-      return hurries ? decision.askingForVersion() : decision;
+      return hurries && askForVersion ? decision.askingForVersion() : decision;
     }
 
     /** @param ts 0: not known */

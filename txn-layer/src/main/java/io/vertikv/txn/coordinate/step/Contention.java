@@ -3,8 +3,10 @@ package io.vertikv.txn.coordinate.step;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Loop;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -12,13 +14,17 @@ import java.util.concurrent.TimeUnit;
  * the log in each region, twice. On the coordinator's loop.
  */
 public final class Contention {
-  /** A unit counts as contended for so many late rounds: a second where regions are near. */
-  private static final int LATE_ROUNDS = 10;
+  private static final class Mark {
+    long nanos;
+    /** The last client that has named the unit. */
+    Object user;
+    boolean shared;
+  }
 
   private final Loop loop;
   private final RegionAnswers answers;
-  /** With the time of the last loss, the oldest first. */
-  private final LinkedHashMap<Bytes, Long> lost = new LinkedHashMap<>();
+  /** The oldest first. */
+  private final LinkedHashMap<Bytes, Mark> lost = new LinkedHashMap<>();
 
   public Contention(Loop loop, RegionAnswers answers) {
     this.loop = loop;
@@ -27,13 +33,37 @@ public final class Contention {
 
   public void lost(Collection<Bytes> units) {
     forgetOld();
-    long now = loop.nanoTime();
-    for (Bytes unit : units) lost.putLast(unit, now);
+    for (Bytes unit : units) {
+      lost.computeIfAbsent(unit, _ -> new Mark());
+      renew(unit);
+    }
   }
 
   /** If the unit is contended, it stays so for the whole time again. */
   public void renew(Bytes unit) {
-    if (lost.containsKey(unit)) lost.putLast(unit, loop.nanoTime());
+    Mark mark = lost.get(unit);
+    if (mark == null) return;
+    mark.nanos = loop.nanoTime();
+    lost.putLast(unit, mark);
+  }
+
+  /**
+   * The contended unit that all nodes will probably choose among these: the least. One that other clients here name too comes first, since a client's own
+   * key may have lost once by chance.
+   *
+   * @param user stands for the client
+   * @return null: none is contended
+   */
+  public Bytes hottest(List<Bytes> units, Object user) {
+    List<Bytes> likely = units.stream().filter(lost::containsKey).toList();
+    for (Bytes unit : likely) {
+      Mark mark = lost.get(unit);
+      mark.shared |= mark.user != null && mark.user != user;
+      mark.user = user;
+    }
+    return likely.stream()
+        .min(Comparator.comparing((Bytes unit) -> !lost.get(unit).shared).thenComparing(Comparator.naturalOrder()))
+        .orElse(null);
   }
 
   /** Nobody has lost anything: there is no need to look for {@link #isLikely}. */
@@ -47,8 +77,8 @@ public final class Contention {
 
   private void forgetOld() {
     if (lost.isEmpty()) return;
-    long sinceNanos = loop.nanoTime() - TimeUnit.MILLISECONDS.toNanos(LATE_ROUNDS * answers.lateMillis());
-    Iterator<Long> oldest = lost.values().iterator();
-    while (oldest.hasNext() && oldest.next() - sinceNanos < 0) oldest.remove();
+    long sinceNanos = loop.nanoTime() - TimeUnit.MILLISECONDS.toNanos(answers.stuckMillis());
+    Iterator<Mark> oldest = lost.values().iterator();
+    while (oldest.hasNext() && oldest.next().nanos - sinceNanos < 0) oldest.remove();
   }
 }

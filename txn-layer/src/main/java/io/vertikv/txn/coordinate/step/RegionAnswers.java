@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * How regions have answered this coordinator lately: how long a round takes, which regions and units keep transactions waiting, and where a blind
@@ -16,10 +17,12 @@ import java.util.concurrent.TimeUnit;
  */
 public final class RegionAnswers {
   /** A round is late after so many times the usual time, within these limits. */
-  private static final int LATE_FACTOR = 4;
+  private static final int LATE_FACTOR = 3;
   private static final long LATE_MILLIS_MIN = 100;
   private static final long LATE_MILLIS_MAX = 2_000;
-  private static final int SMOOTHING = 8;
+  private static final int STUCK_FACTOR = 4;
+  private static final long STUCK_MILLIS_MIN = 1_000;
+  private static final int SMOOTHING = 4;
   /** For so long a region's last answer decides whether it gets blind prewrites. */
   private static final long ANSWER_NANOS_MAX = 1_000_000_000;
 
@@ -31,23 +34,35 @@ public final class RegionAnswers {
   private final Map<Long, Prewritten> prewritten = new HashMap<>();
   /** Regions that have not answered since a round was late there. */
   private final Set<Long> silent = new HashSet<>();
-  /** Units for which a single transaction is late. */
+  /** Units for which a batch is late, and which all its members need. */
   private final Set<Bytes> awaited = new HashSet<>();
-  private long roundNanos;
+  private AtomicLong roundNanos = new AtomicLong();
 
   public RegionAnswers(Loop loop, StepBatcher steps) {
     this.loop = loop;
     this.steps = steps;
   }
 
-  public long lateMillis() {
-    return Math.clamp(TimeUnit.NANOSECONDS.toMillis(LATE_FACTOR * roundNanos), LATE_MILLIS_MIN, LATE_MILLIS_MAX);
+  /** Before the first round. @param ofNode the usual time of a round, for all coordinators of a process: one that was idle would find each round late */
+  public void shareRoundNanos(AtomicLong ofNode) {
+    roundNanos = ofNode;
   }
 
-  public long roundMillis() { return TimeUnit.NANOSECONDS.toMillis(roundNanos); }
+  public long lateMillis() {
+    return Math.clamp(TimeUnit.NANOSECONDS.toMillis(LATE_FACTOR * roundNanos()), LATE_MILLIS_MIN, LATE_MILLIS_MAX);
+  }
 
+  /** After so long a batch is stuck, and not just in a queue: a second where regions are near. */
+  public long stuckMillis() {
+    return Math.max(STUCK_MILLIS_MIN, STUCK_FACTOR * lateMillis());
+  }
+
+  long roundNanos() { return roundNanos.get(); }
+
+  /** A round that has waited for an election says little about the next ones, so it counts as twice the late time at most. */
   public void roundTook(long nanos) {
-    roundNanos += (nanos - roundNanos) / SMOOTHING;
+    long change = Math.min(nanos, TimeUnit.MILLISECONDS.toNanos(2 * lateMillis())) - roundNanos();
+    roundNanos.set(roundNanos() + change / SMOOTHING);
   }
 
   public void silent(long region) { silent.add(region); }
@@ -63,6 +78,10 @@ public final class RegionAnswers {
   public void available(Collection<Bytes> units) {
     if (!awaited.isEmpty()) units.forEach(awaited::remove);
   }
+
+  public boolean awaitsNothing() { return awaited.isEmpty(); }
+
+  public boolean isAwaited(Bytes unit) { return awaited.contains(unit); }
 
   /** True if a transaction on these units would probably keep its batch waiting. */
   public boolean delays(List<Bytes> units) {

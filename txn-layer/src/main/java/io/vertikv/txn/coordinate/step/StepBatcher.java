@@ -27,6 +27,9 @@ public final class StepBatcher {
   private final RouteCache known;
   /** By region. */
   private final Map<Long, List<Runnable>> postponed = new LinkedHashMap<>();
+  private final List<Runnable> carried = new ArrayList<>();
+  /** Until when prewrites are expected; null: none are. */
+  private Loop.Cancellable expected;
   private boolean flushes;
   private boolean timerSet;
 
@@ -48,8 +51,32 @@ public final class StepBatcher {
     timerSet = true;
     loop.schedule(POSTPONED_MILLIS_MAX, () -> {
       timerSet = false;
-      List.copyOf(postponed.keySet()).forEach(this::sendPostponed);
+      if (expected == null) sendPostponed();
     });
+  }
+
+  /** Until they come, or this time is over, steps that are not urgent wait for them: together they take one entry, sync and message. */
+  public void expectPrewrites(long millis) {
+    if (expected == null) expected = loop.schedule(millis, this::sendCarried);
+  }
+
+  boolean expectsPrewrites() { return expected != null; }
+
+  /** Only while it {@link #expectsPrewrites}. The task runs before the first of them is sent. */
+  void carry(Runnable sends) {
+    carried.add(sends);
+  }
+
+  private void sendCarried() {
+    expected.cancel();
+    expected = null;
+    carried.forEach(Runnable::run);
+    carried.clear();
+    sendPostponed();
+  }
+
+  private void sendPostponed() {
+    List.copyOf(postponed.keySet()).forEach(this::sendPostponed);
   }
 
   private void sendPostponed(long region) {
@@ -65,6 +92,7 @@ public final class StepBatcher {
 
   /** @param settings by which the action was made, for one that {@link Action#restsOnSettings} */
   public void ask(Action action, long settings, Consumer<RegionFailure> then) {
+    if (action instanceof Prewrite && expected != null) sendCarried();
     if (action instanceof Prewrite prewrite && !postponed.isEmpty()) sendPostponed(regionOf(prewrite.key()));
     send(new ActionOperation(action, settings, failure -> {
       if (failure instanceof RegionFailure.OtherSettings(SharedSettings current)) known.learn(current);

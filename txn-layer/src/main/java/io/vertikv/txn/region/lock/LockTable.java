@@ -3,6 +3,7 @@ package io.vertikv.txn.region.lock;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Participant;
+import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.WatchedRange;
 import io.vertikv.txn.action.TransactionRecord;
 import io.vertikv.txn.action.TransactionRecord.State;
@@ -349,6 +350,15 @@ public final class LockTable implements Participant {
   public void awaitRelease(byte[] record) {
     LockHolder other = all.get(Bytes.of(record));
     if (other != null && other.prepared) stopAt(other);
+  }
+
+  @Override
+  public void awaitOlder(byte[] unit, TransactionId id, long millisMax) {
+    UnitLock lock = rows.apply(unit).lock;
+    LockHolder other = lock == null ? null : lock.inTheWay(actors, Use.CHANGE);
+    if (other == null || !other.prepared) return;
+    TransactionId holder = TransactionRecord.idOf(other.record);
+    if (holder.compareTo(id) < 0 && id.millis() - holder.millis() <= millisMax) stopAt(other);
   }
 
   @Override

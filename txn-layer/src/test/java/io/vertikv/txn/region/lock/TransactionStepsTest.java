@@ -132,6 +132,41 @@ class TransactionStepsTest {
 
   // ---- prewrite
 
+  private static Prewrite overwrite(byte[] record, String value) {
+    Effects effects = new Effects(List.of(new Effects.Write(bytes("a"), bytes(value))), List.of(), List.of(), 0);
+    return Prewrite.blind(TransactionRecord.idOf(record), record,
+        TransactionRecord.prepared(NO_PRIMARY, List.of(), List.of(new Held(bytes("a"), true)), effects),
+        List.of(Prewrite.Expected.NOT_READ), new SingleKeys());
+  }
+
+  @Test
+  void aBlindPrewriteWaitsForAnOlderHolderAndForNoYoungerOne() {
+    byte[] oldest = record(1);
+    byte[] holder = record(2);
+    byte[] youngest = record(3);
+    run(overwrite(holder, "first"));
+    assertEquals(Verdict.CONFLICT, run(overwrite(oldest, "lost")).verdict());
+    Prewrite waiting = overwrite(youngest, "second");
+    TestOperation step = submit(waiting);
+    replicas.loop.elapse(50);
+    assertFalse(step.isDone());
+
+    decide(Intent.COMMIT, holder);
+    replicas.loop.until(step::isDone);
+
+    assertEquals(Verdict.PREPARED, waiting.verdict());
+    decide(Intent.COMMIT, youngest);
+    assertEquals("second", value("a"));
+  }
+
+  @Test
+  void aBlindPrewriteDoesNotWaitForAHolderThatSeemsAbandoned() {
+    run(overwrite(record(1), "first"));
+    replicas.loop.elapse(300);
+
+    assertEquals(Verdict.CONFLICT, run(overwrite(record(2), "second")).verdict());
+  }
+
   @Test
   void aPrewriteHoldsTheUnitUntilTheCommitShowsItsWrites() {
     byte[] record = record(1);

@@ -1,0 +1,62 @@
+package io.vertikv.txn.coordinate.step;
+
+import io.vertikv.store.loop.Loop;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Counts the next commands of the clients that a batch has answered. Without a wait for them, clients that send one command after the other fall into two
+ * groups that take turns, and each pays for batches of its own. On the coordinator's loop.
+ */
+public final class ReturningClients {
+  private static final int WAIT_ROUNDS = 2;
+  private static final long WAIT_MILLIS_MAX = 100;
+  /** A wait was in vain if it ends without this part of the clients. */
+  private static final int MISSING_PART = 4;
+  /** After so many such waits in a row, nobody is awaited for the time of {@link #PAUSE_WAITS}. */
+  private static final int VAIN_WAITS_MAX = 2;
+  private static final int PAUSE_WAITS = 32;
+
+  private final Loop loop;
+  private final RegionAnswers answers;
+  private int answered;
+  private int missing;
+  private int vainWaits;
+  private long pauseEndNanos;
+
+  public ReturningClients(Loop loop, RegionAnswers answers) {
+    this.loop = loop;
+    this.answers = answers;
+    pauseEndNanos = loop.nanoTime();
+  }
+
+  /** Begins a wait. Returns the milliseconds after which it is to be {@linkplain #timedOut ended}; 0: it is not worth it. */
+  public long await(int clients) {
+    long millis = loop.nanoTime() - pauseEndNanos < 0 ? 0 : waitMillis();
+    answered = millis == 0 ? 0 : clients;
+    missing = answered;
+    return millis;
+  }
+
+  public boolean areAwaited() { return missing > 0; }
+
+  /** A client has sent a write. */
+  public void arrived() {
+    if (missing > 0 && --missing == 0) vainWaits = 0;
+  }
+
+  /** Ends the wait without an opinion on the clients. */
+  public void cancel() { missing = 0; }
+
+  public void timedOut() {
+    if (missing == 0) return;
+    vainWaits = missing * MISSING_PART > answered ? vainWaits + 1 : 0;
+    missing = 0;
+    if (vainWaits < VAIN_WAITS_MAX) return;
+    vainWaits = 0;
+    pauseEndNanos = loop.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PAUSE_WAITS * waitMillis());
+  }
+
+  private long waitMillis() {
+    return Math.min(WAIT_MILLIS_MAX, TimeUnit.NANOSECONDS.toMillis(WAIT_ROUNDS * answers.roundNanos()));
+  }
+}
