@@ -66,8 +66,8 @@ final class BatchScheduler {
     long millis = claim.clients < MANY_CLIENTS ? 0 : returning.await(claim.clients);
     if (millis > 0) {
       startAfter(millis);
-      // The next batch reads and runs in about as much time again.
-      home.steps().expectPrewrites(2 * millis);
+      // The next batch reads and runs in about as much time again. A reader of this one's units must not become late by that.
+      if (claim.holdsUnits()) home.steps().expectPrewrites(Math.min(2 * millis, home.answers().lateMillis() / 2));
     } else {
       due |= !claim.followers.isEmpty();
     }
@@ -178,7 +178,7 @@ final class BatchScheduler {
 
   /** Of a member that would keep a batch waiting; null: it is not known for which unit. */
   private Bytes lateUnitOf(Member member) {
-    if (member.place != Member.Place.SHARED) return null;
+    if (member.place != Member.Place.SHARED || member.onlyReads()) return null;
     return member.units().stream().filter(home.answers()::isAwaited).findFirst()
         .or(() -> member.units().stream().filter(home.contention()::isLikely).findFirst()).orElse(null);
   }
@@ -195,7 +195,7 @@ final class BatchScheduler {
   }
 
   private void join(MemberPipeline pipeline, Lineup lineup) {
-    if (detours(pipeline, lineup.claim)) return;
+    if (detours(pipeline, lineup)) return;
     pipeline.detours = 0;
     if (lineup.claim != null && lineup.lateUnit == null) lineup.claim.clients++;
     for (Member member : pipeline.members) {
@@ -210,7 +210,8 @@ final class BatchScheduler {
   }
 
   /** True if it follows another batch, or has gone to the loop of one. */
-  private boolean detours(MemberPipeline pipeline, Claim own) {
+  private boolean detours(MemberPipeline pipeline, Lineup lineup) {
+    Claim own = lineup.claim;
     if (home.claims().byUnit.isEmpty()) return false;
     for (Bytes unit : pipeline.first().units()) {
       Claim other = home.claims().byUnit.get(unit);
@@ -218,7 +219,8 @@ final class BatchScheduler {
       boolean here = other.owner == home;
       // A committed batch keeps the next writers on its loop, where its rows are.
       if (!other.isRunning() && (here || own == null) || other.isStale(home.loop().nanoTime())) continue;
-      boolean stillInLine = here && unit.equals(pipeline.awaited);
+      // Behind a late unit the line may not move, and a follower has no deadline yet.
+      boolean stillInLine = here && lineup.lateUnit == null && unit.equals(pipeline.awaited);
       if (!stillInLine && ++pipeline.detours > DETOURS_MAX) return false;
       pipeline.awaited = unit;
       if (here) other.followers.add(pipeline);

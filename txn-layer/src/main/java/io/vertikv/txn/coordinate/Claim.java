@@ -56,6 +56,9 @@ final class Claim {
     units.add(unit);
   }
 
+  /** True if the next batch can hurry the commits that it needs. */
+  boolean holdsUnits() { return !held.isEmpty(); }
+
   boolean hasPredecessors() { return !predecessors.isEmpty(); }
 
   /** Their commits set out before this batch's steps. */

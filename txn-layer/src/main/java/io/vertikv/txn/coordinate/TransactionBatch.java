@@ -109,7 +109,7 @@ final class TransactionBatch {
       then.accept(null);
       return;
     }
-    rounds.begin(() -> late(locks.awaited()));
+    rounds.begin(() -> late(locks.awaited(), units));
     locks.take(units.stream().map(Bytes::array).filter(unit -> !home.units().isReadMostly(unit)).toList(), failure -> {
       rounds.end();
       // The other nodes in that queue must choose the same coordinator.
@@ -178,18 +178,23 @@ final class TransactionBatch {
       }
     });
     lateForAll = Set.of();
-    rounds.begin(() -> late(phase.unanswered()));
+    rounds.begin(() -> late(phase.unanswered(), List.of()));
     phase.ask(id, wanted, marked);
   }
 
-  /** Those who do not need these units must not wait for them. Those who do stay together: one by one they would keep a hot key late for ever. */
-  private void late(List<byte[]> unanswered) {
+  /**
+   * Those who do not need these units must not wait for them. Those who do stay together: one by one they would keep a hot key late for ever.
+   *
+   * @param locking all that this round locks, also in later regions
+   */
+  private void late(List<byte[]> unanswered, List<Bytes> locking) {
     boolean claims = claim != null;
     giveWay();
     for (byte[] unit : unanswered) home.answers().silent(home.regionOf(unit));
     Set<Bytes> units = unanswered.stream().map(Bytes::of).collect(Collectors.toCollection(LinkedHashSet::new));
-    List<Bytes> common = units.stream().filter(unit -> !members.any(member -> !member.units().contains(unit))).toList();
-    if (members.size() == 1 || !units.isEmpty() && common.size() == units.size()) {
+    boolean allWait = members.size() == 1 || !units.isEmpty() && units.stream().allMatch(this::allNeed)
+        && locking.stream().allMatch(this::allNeed) && (locking.isEmpty() || !members.any(Member::onlyReads));
+    if (allWait) {
       lateForAll = units;
       rounds.awaits(units);
       if (claims && units.size() == 1) claimOnly(units.iterator().next());
@@ -197,11 +202,14 @@ final class TransactionBatch {
     }
     rounds.abandon();
     // A reading does not tell which unit it waits for. A lock on the common ones will.
-    List<Bytes> suspects = claims ? common.stream().filter(this::couldLock).toList() : List.of();
+    List<Bytes> suspects = claims && locking.isEmpty()
+ ? units.stream().filter(unit -> allNeed(unit) && couldLock(unit)).toList() : List.of();
     home.contention().lost(suspects);
     if (suspects.isEmpty()) separate(member -> member.units().stream().anyMatch(units::contains));
     resubmitAll();
   }
+
+  private boolean allNeed(Bytes unit) { return !members.any(member -> !member.units().contains(unit)); }
 
   private boolean couldLock(Bytes unit) {
     return !home.contention().isLikely(unit) && !home.units().isReadMostly(unit.array());

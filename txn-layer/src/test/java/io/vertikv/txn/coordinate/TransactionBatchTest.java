@@ -361,12 +361,7 @@ class TransactionBatchTest {
 
   @Test
   void writersOfALateKeyGatherInOneBatchAndDelayNobodyElse() {
-    TransactionId other = new TransactionId(loop.wallMillis(), 1);
-    Function<Lock.Intent, TestOperation> step = intent -> new TestOperation(Mode.READ, null, tx -> {
-      new Lock(intent, other, List.of(bytes("z"))).run(tx);
-      return "ran";
-    });
-    at("z", step.apply(Lock.Intent.TAKE));
+    lock(Lock.Intent.TAKE, "z");
     List<TestOperation> all = new ArrayList<>();
     for (int i = 0; i < 6; i++) {
       all.add(incrementAt("z", "b" + i));
@@ -377,10 +372,47 @@ class TransactionBatchTest {
     assertTrue(free.isDone());
     regions.steps.clear();
 
-    at("z", step.apply(Lock.Intent.FREE));
+    lock(Lock.Intent.FREE, "z");
 
     assertEquals(List.of(1, 2, 3, 4, 5, 6), results(all));
     assertEquals(4, sent("Prewrite"));
+  }
+
+  @Test
+  void writersThatWereSeparatedAllReachALockedKeyWithinSeconds() {
+    lock(Lock.Intent.TAKE, "z");
+    regions.coordinator.contention().lost(List.of(Bytes.utf8("z")));
+    for (int i = 0; i < 20; i++) incrementAt("z", "b" + i);
+    TestOperation free = incrementAt("y", "c");
+
+    loop.elapse(2_500);
+
+    assertTrue(free.isDone());
+    assertTrue(sent("Lock") > 20, regions.steps.toString());
+  }
+
+  @Test
+  void aMemberDoesNotWaitForALaterLockOfAnotherMember() {
+    lock(Lock.Intent.TAKE, "a");
+    lock(Lock.Intent.TAKE, "z");
+    regions.coordinator.contention().lost(List.of(Bytes.utf8("a"), Bytes.utf8("z")));
+    TestOperation free = incrementAt("a", "y");
+    TestOperation needs = incrementAt("a", "z");
+    loop.elapse(150);
+
+    lock(Lock.Intent.FREE, "a");
+    loop.elapse(50);
+
+    assertTrue(free.isDone());
+    assertFalse(needs.isDone());
+  }
+
+  /** For another transaction. */
+  private void lock(Lock.Intent intent, String key) {
+    at(key, new TestOperation(Mode.READ, null, tx -> {
+      new Lock(intent, new TransactionId(1, 1), List.of(bytes(key))).run(tx);
+      return "ran";
+    }));
   }
 
   private TestOperation incrementAt(String key, String other) {

@@ -69,7 +69,7 @@ public final class CommitPhase {
     steps.ask(commit, failure -> {
       decided = failure == null && commit.state() == State.COMMITTED;
       primary.applied(failure == null ? commit.versionTs() : 0);
-      if (decided && steps.expectsPrewrites()) steps.carry(() -> commitOthers(false));
+      if (decided && hurries && steps.expectsPrewrites()) steps.carry(() -> commitOthers(false));
       else commitOthers(true);
     });
   }

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 
 /** Sends steps to the regions of their keys; those of one turn of the loop leave together. Those that are not urgent wait for one that needs a log entry there anyway. */
 public final class StepBatcher {
-  /** A split, or a command on all keys, may wait this long for a record to be forgotten. */
+  /** A split, or a command on all keys, may wait this long for a record to be forgotten, and longer while prewrites are expected. */
   private static final int POSTPONED_MILLIS_MAX = 10;
 
   private final Loop loop;
