@@ -44,7 +44,7 @@ public final class DistanceCommand extends TrialCommand {
       description = "Between two nodes. Default: ${DEFAULT-VALUE}.")
   private int roundTripMillis;
 
-  @Option(names = "--seconds", paramLabel = "S", defaultValue = "10",
+  @Option(names = "--seconds", paramLabel = "S", defaultValue = "30",
       description = "Of the load on the hot key, after a warm-up that is as long. Default: ${DEFAULT-VALUE}.")
   private int seconds;
 

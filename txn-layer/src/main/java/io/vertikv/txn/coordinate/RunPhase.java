@@ -26,6 +26,8 @@ final class RunPhase {
   /** The members before this one have run on all that they needed, or on guesses. */
   private int complete;
   private int readings;
+  /** The last reading was not followed by a pass. */
+  private boolean readAhead;
 
   RunPhase(Coordinator home, GatheredTx tx, BatchMembers members) {
     this.home = home;
@@ -40,6 +42,9 @@ final class RunPhase {
 
   /** Runs those that have to. Returns what must be read before the next call. */
   List<ReadUnits.Wanted> run() {
+    List<ReadUnits.Wanted> rows = readAhead ? List.of() : tx.rowsOfWrongGuesses();
+    readAhead = !rows.isEmpty();
+    if (readAhead) return rows;
     repeatFromFirstOutdated();
     if (readings++ > READINGS_MAX) stopWaitingForMisses();
     long rowsMax = tx.spentRows() + ROWS_MAX;

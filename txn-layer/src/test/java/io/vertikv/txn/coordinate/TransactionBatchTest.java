@@ -31,6 +31,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -115,6 +116,30 @@ class TransactionBatchTest {
     assertEquals(List.of("1/1", "2/1", "3/11", "4/1"), results(all));
     assertEquals(List.of(1, 1, 2, 2), all.stream().map(each -> each.runs).toList());
     assertEquals(2, sent("ReadUnits"));
+    assertEquals(0, regions.counters.conflicts.sum());
+  }
+
+  @Test
+  void aComputedKeyIsGuessedAsItWasLastSeenAndThatIsChecked() {
+    Supplier<TestOperation> count = () -> start(null, tx -> increment(tx, "a") + "/" + increment(tx, "n"), "a");
+    result(count.get());
+    loop.elapse(50);
+
+    TestOperation right = count.get();
+    assertEquals("2/2", result(right));
+    loop.elapse(50);
+    at("n", put("n", "10"));
+    TestOperation changed = count.get();
+    assertEquals("3/11", result(changed));
+    loop.elapse(50);
+    at("n", new TestOperation(Mode.WRITE, null, tx -> {
+      tx.delete(bytes("n"));
+      return "OK";
+    }));
+    TestOperation deleted = count.get();
+    assertEquals("4/1", result(deleted));
+
+    assertEquals(List.of(1, 2, 2), List.of(right.runs, changed.runs, deleted.runs));
     assertEquals(0, regions.counters.conflicts.sum());
   }
 

@@ -271,6 +271,12 @@ public final class GatheredTx extends BufferedTx {
     wanted.putIfAbsent(start, UnitRows.beginning(unit.start, units.endOf(unit.start)));
   }
 
+  /** The first rows of the collections that were guessed wrongly. Without them the next run would probably end in a miss. */
+  public List<ReadUnits.Wanted> rowsOfWrongGuesses() {
+    for (GatheredUnit unit : outdated) if (unit.computed) wantFirstRows(Bytes.of(unit.start));
+    return wanted();
+  }
+
   /** Instead of {@link #want}, before anything is read: the operation runs as if the unit were absent. */
   public void assumeAbsent(Bytes unit) {
     blind = true;
@@ -385,7 +391,7 @@ public final class GatheredTx extends BufferedTx {
         same = false;
         changes++;
         outdate(unit);
-      } else if (unit.guessed && seen.value() != null) {
+      } else if (unit.guessed && (unit.there() ? !unit.isAs(seen) : seen.value() != null)) {
         outdate(unit);
       }
       unit.guessed = false;
@@ -480,7 +486,7 @@ public final class GatheredTx extends BufferedTx {
     uniqueIdsFrom = idsFrom;
   }
 
-  /** Before anything is read: a unit that is not known is taken from an earlier batch, or else guessed to be absent. */
+  /** Before anything is read: a unit that is not known is taken from an earlier batch, or else guessed. */
   public void share(Function<Bytes, GatheredUnit> fromEarlier) {
     carried = fromEarlier;
   }
@@ -589,8 +595,8 @@ public final class GatheredTx extends BufferedTx {
   /** At its end. */
   public void keepRows() {
     for (GatheredUnit unit : known.values()) {
-      if (unit.rows != null && unit.value != null && units.changesOnlyWithVersion(unit.start, unit.value))
-        recentRows.keep(unit);
+      if (unit.value == null) continue;
+      if (unit.rows == null ? unit.computed : units.changesOnlyWithVersion(unit.start, unit.value)) recentRows.keep(unit);
     }
   }
 
@@ -771,7 +777,14 @@ public final class GatheredTx extends BufferedTx {
 
   private GatheredUnit guess(byte[] start) {
     GatheredUnit unit = new GatheredUnit(start);
+    GatheredUnit last = recentRows.takeAsGuess(Bytes.of(start));
+    if (last != null) {
+      unit.setValue(last.value);
+      unit.setVersion(last.commitTs());
+      unit.rows = last.rows;
+    }
     unit.guessed = true;
+    unit.computed = true;
     known.put(Bytes.of(start), unit);
     guessed.add(unit);
     return unit;

@@ -25,8 +25,10 @@ public final class GatheredUnit {
   public boolean written;
   /** It is not read, and counts as absent. The prewrite checks that. */
   public boolean assumed;
-  /** It counts as absent until the next reading. */
+  /** Until the next reading it counts as absent, or as it was last seen. */
   boolean guessed;
+  /** It was guessed once: a script has computed its name, and another one may do so again. */
+  boolean computed;
   /** The last reading has shown another unit than the members saw. */
   public boolean outdated;
   /** A value that a run has given it while it was absent; null: none has. */
