@@ -29,7 +29,7 @@ public final class JobsCommand extends TrialCommand {
       description = "Turns of each node. Default: ${DEFAULT-VALUE}.")
   private int rounds;
 
-  @Option(names = "--warm-up", paramLabel = "N", defaultValue = "3",
+  @Option(names = "--warm-up", paramLabel = "N", defaultValue = "8",
       description = "Turns before those. Default: ${DEFAULT-VALUE}.")
   private int warmUp;
 
