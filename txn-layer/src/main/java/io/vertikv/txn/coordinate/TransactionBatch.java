@@ -203,7 +203,8 @@ final class TransactionBatch {
     rounds.abandon();
     // A reading does not tell which unit it waits for. A lock on the common ones will.
     List<Bytes> suspects = claims && locking.isEmpty()
- ? units.stream().filter(unit -> allNeed(unit) && couldLock(unit)).toList() : List.of();
+        ? units.stream().filter(unit -> allNeed(unit) && couldLock(unit)).toList()
+        : List.of();
     home.contention().lost(suspects);
     if (suspects.isEmpty()) separate(member -> member.units().stream().anyMatch(units::contains));
     resubmitAll();

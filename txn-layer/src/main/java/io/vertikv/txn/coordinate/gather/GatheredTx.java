@@ -596,7 +596,8 @@ public final class GatheredTx extends BufferedTx {
   public void keepRows() {
     for (GatheredUnit unit : known.values()) {
       if (unit.value == null) continue;
-      if (unit.rows == null ? unit.computed : units.changesOnlyWithVersion(unit.start, unit.value)) recentRows.keep(unit);
+      if (unit.rows == null ? unit.computed : units.changesOnlyWithVersion(unit.start, unit.value))
+        recentRows.keep(unit);
     }
   }
 

@@ -61,6 +61,7 @@ public final class RecentRows {
   }
 
   private static long sizeOf(GatheredUnit unit) {
-    return UNIT_BYTES + unit.start.length + Math.max(0, unit.valueBytes) + (unit.rows == null ? 0 : unit.rows.heapBytes());
+    return UNIT_BYTES + unit.start.length + Math.max(0, unit.valueBytes)
+        + (unit.rows == null ? 0 : unit.rows.heapBytes());
   }
 }
