@@ -114,4 +114,16 @@ class BackupUnderDeletionsTest {
         assertTrue(assertThrows(Refusal.class, () -> node.run(refused)).is("TOOOLD"), refused);
     }
   }
+
+  @Test
+  void theOrderOfTheDatabasesIsNotToldForAMomentBeforeASwap() throws IOException {
+    try (BackedUpNode node = new BackedUpNode(Shape.ONE_REGION, Map.of()); ClusterLink other = node.newLink()) {
+      // For an open snapshot the history of raw keys outlasts the swap.
+      other.call("BEGIN", "SNAPSHOT", "RAW");
+      String ts = node.run("RETENTION CREATE both 60 SNAPSHOT CHANGES");
+      assertEquals("[]", node.run("SNAPSHOT DATABASES " + ts));
+      node.run("SWAPDB 0 1");
+      assertTrue(assertThrows(Refusal.class, () -> node.run("SNAPSHOT DATABASES " + ts)).is("TOOOLD"));
+    }
+  }
 }

@@ -209,6 +209,8 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
   record ReadDatabases() implements RegionTask {
     @Override
     public RespReply run(Tx tx, byte[] from) {
+      // A region has only its newest settings. They hold for the timestamp if its Redis keys can still be read then.
+      tx.get(from);
       return RespReply.array(
           IntStream.of(RedisChanges.storedDatabases(tx.region().settings())).mapToObj(RespReply::integer).toList());
     }

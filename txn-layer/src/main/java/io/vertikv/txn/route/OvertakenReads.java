@@ -11,7 +11,7 @@ import java.util.Set;
 
 /**
  * Reads that cannot be sent again. Their answer was lost, and a write behind them in their lane, on the same key, was done or may have
- * been: a second answer could show what the first one could not.
+ * been: a second answer could show what the first one could not. The same goes for a later read that was answered, with what may be an older value.
  */
 final class OvertakenReads {
   /** What may have been written behind the place that the search has come to. */
@@ -36,13 +36,13 @@ final class OvertakenReads {
     return found;
   }
 
-  /** The write is about to leave the line, and was done, or nobody knows. */
-  static void by(PendingOperation write) {
-    if (write.reads() || write.lane() == null) return;
+  /** The operation is about to leave the line. It was answered, or is a write that may have been done. */
+  static void by(PendingOperation later) {
+    if (later.lane() == null) return;
     OvertakenReads search = new OvertakenReads();
-    search.mayHaveWritten(write);
-    for (PendingOperation each = write.before; each != null; each = each.before) {
-      if (each.reads() && each.lane() == write.lane()) each.overtaken |= search.isOvertaken(each);
+    search.mayHaveWritten(later);
+    for (PendingOperation each = later.before; each != null; each = each.before) {
+      if (each.reads() && each.lane() == later.lane()) each.overtaken |= search.isOvertaken(each);
     }
   }
 

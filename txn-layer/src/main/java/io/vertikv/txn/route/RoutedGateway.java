@@ -447,7 +447,7 @@ public final class RoutedGateway implements RegionGateway {
   }
 
   private void finish(PendingOperation pending, RegionFailure failure) {
-    if (failure instanceof RegionFailure.Unknown) OvertakenReads.by(pending);
+    if (failure instanceof RegionFailure.Unknown && !pending.reads()) OvertakenReads.by(pending);
     leaveLine(pending);
     end(pending, failure);
   }

@@ -599,6 +599,24 @@ class RegionRouterTest {
   }
 
   @Test
+  void aReadIsNotSentAgainWhenALaterReadOfItsKeyWasAnswered() {
+    Note read = Note.on(Mode.READ, "a.1", lane, 1, false);
+    Note later = Note.on(Mode.READ, "a.2", lane, 1, false);
+    Note write = writeInLane("b.1");
+    cluster.wire.dumb.add(2L);
+    cluster.run(read);
+    cluster.wire.dumb.remove(2L);
+    cluster.book(RouteCluster.REGION, 2).held = true;
+    cluster.run(later, write);
+    cluster.wire.timeOutFirst(2);
+    cluster.book(RouteCluster.REGION, 2).held = false;
+    cluster.book(RouteCluster.REGION, 2).flush();
+    cluster.time.pass(200);
+    done(later, write);
+    assertInstanceOf(RegionFailure.Unavailable.class, read.failure);
+  }
+
+  @Test
   void whatWaitsInALaneCountsAsUnderWay() {
     RouteConfig config = RouteConfig.defaults();
     RouteConfig.Limits limits = config.limits();
