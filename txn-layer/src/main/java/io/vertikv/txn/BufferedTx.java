@@ -93,6 +93,9 @@ public abstract class BufferedTx implements Tx, Execution, RegionAccess {
   }
 
   @Override
+  public void affectsOutside() {}
+
+  @Override
   public final void afterCommit(Runnable task) { following.add(task); }
 
   /** What is to be done once it is committed. */

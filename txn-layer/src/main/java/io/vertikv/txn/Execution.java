@@ -17,7 +17,7 @@ public interface Execution {
   void takeTime();
 
   /** Announces an effect that is not undone with the operation's writes. If this run is only a guess, this throws: let it pass. */
-  default void affectsOutside() {}
+  void affectsOutside();
 
   /**
    * Announces work that takes as long as reading so many rows, some microseconds each. Reads are counted automatically; this is for work on

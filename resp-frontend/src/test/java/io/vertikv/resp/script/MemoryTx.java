@@ -456,6 +456,9 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
   }
 
   @Override
+  public void affectsOutside() {}
+
+  @Override
   public void afterCommit(Runnable task) { following.add(task); }
 
   /** What is to be done behind the operation; forgotten here. */

@@ -696,6 +696,9 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   }
 
   @Override
+  public void affectsOutside() {}
+
+  @Override
   public void afterCommit(Runnable task) {
     if (following == null) following = new ArrayList<>(1);
     following.add(task);
