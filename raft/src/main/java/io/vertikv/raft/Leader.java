@@ -145,7 +145,7 @@ final class Leader implements Role {
 
   boolean isTransferring() { return transfer != null; }
 
-  boolean isLeaseValid(long now) { return hasCommittedInTerm() && transfer == null && lease.isValid(now, quorum); }
+  long leaseEndNanos() { return hasCommittedInTerm() && transfer == null ? lease.endNanos(quorum) : 0; }
 
   boolean hasCommittedInTerm() { return log.commitIndex() >= openingIndex; }
 

@@ -39,10 +39,10 @@ final class Lease {
   /** The lease is off until this entry is committed. */
   void fence(long index) { fence = index; }
 
-  boolean isValid(long now, JointQuorum quorum) {
-    if (replica.log.commitIndex() < fence || !replica.isVoter()) return false;
-    if (quorum.isOnly(replica.self)) return true;
+  long endNanos(JointQuorum quorum) {
+    if (replica.log.commitIndex() < fence || !replica.isVoter()) return 0;
+    if (quorum.isOnly(replica.self)) return Long.MAX_VALUE;
     long since = quorum.committedIndex(sentTimes);
-    return since != Progress.NEVER && now - since < replica.config.leaseNanos();
+    return since == Progress.NEVER ? 0 : since + replica.config.leaseNanos();
   }
 }

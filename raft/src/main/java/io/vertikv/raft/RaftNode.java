@@ -284,7 +284,12 @@ public final class RaftNode {
    * {@code nowNanos}, which the caller reads <em>after</em> it has fixed what it is going to answer.
    */
   public boolean leaseValid(long nowNanos) {
-    return transitions.role() instanceof Leader leader && leader.isLeaseValid(replica.clock.read(nowNanos));
+    return replica.clock.read(nowNanos) < leaseEndNanos();
+  }
+
+  /** When the lease ends unless it is renewed or given up, counted from the node's construction; 0: there is none. */
+  public long leaseEndNanos() {
+    return transitions.role() instanceof Leader leader ? leader.leaseEndNanos() : 0;
   }
 
   /** A leader whose opening no-op is committed. */

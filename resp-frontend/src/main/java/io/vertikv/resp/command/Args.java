@@ -28,6 +28,8 @@ public final class Args {
   private Caller caller;
   /** Routing, looking ahead and the handler all need it. Null: not yet made. */
   private Key firstKey;
+  /** Null: only the first one is kept. */
+  private Key[] keys;
   private ScriptListener listener;
   private boolean fromScript;
 
@@ -199,9 +201,16 @@ public final class Args {
   }
 
   public Key key(int i) {
+    if (keys != null) return keys[i] == null ? keys[i] = new Key(db, bytes(i)) : keys[i];
     if (i != 1 || length(1) > KEPT_KEY_BYTES_MAX) return new Key(db, bytes(i));
     if (firstKey == null) firstKey = new Key(db, bytes(1));
     return firstKey;
+  }
+
+  /** From here on {@link #key(int)} makes each key once. For short commands whose keys are looked up before they run. */
+  public void keepKeys() {
+    keys = new Key[count];
+    keys[1] = firstKey;
   }
 
   /** The stored key for argument 1, if asking for it again costs nothing; else null. */

@@ -63,7 +63,7 @@ public final class StoreRouting {
     Transport transport = ports.links().transport(loop);
     replicas = new StoreReplicas(ports.store(), routes, (hosted, leader) -> ports.probe().localReplica(hosted,
         new RoutedGateway.Replica(hosted.id(), ports.store(), hosted.loop(), hosted.executor(),
-            hosted.executor()::readHere, leader),
+            hosted.executor()::readHere, hosted.executor().sharedRows(), leader),
         leader));
     for (StoreLoop each : loops.all()) ofLoops.add(ofLoop(each));
     remote = new RemoteRoutes(routes, replicas, new RouteLookup(loop, transport, this::others), ports.links()::canAsk,

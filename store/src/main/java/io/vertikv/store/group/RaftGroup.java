@@ -96,6 +96,9 @@ public final class RaftGroup implements AckTarget {
   private final RaftNode node;
   private final PeerLiveness liveness;
   private final PendingRestore restore;
+  private final long openedNanos;
+  /** See {@link RaftNode#leaseEndNanos}. */
+  private volatile long leaseEndNanos;
   private boolean awaitsSnapshot;
   private boolean retired;
   /** What to do once nothing of a retired replica is under way; null: nothing. */
@@ -134,7 +137,8 @@ public final class RaftGroup implements AckTarget {
     Membership membership = GroupRecord.membership(host.engine(), identity.group()).orElse(identity.founders());
     RestoredState restored = new RestoredState(new HardState(state.term(), state.vote(), state.commit()), membership,
         machine.appliedIndex(), reader);
-    node = new RaftNode(host.raft(), identity.peer(), restored, random, host.loop().nanoTime());
+    openedNanos = host.loop().nanoTime();
+    node = new RaftNode(host.raft(), identity.peer(), restored, random, openedNanos);
     liveness = new PeerLiveness(this, node, peers);
     restore = new PendingRestore(this, snapshots, logFeed, applyFeed);
     reader.recoveredMemberships().forEach(peers::learn);
@@ -231,10 +235,8 @@ public final class RaftGroup implements AckTarget {
 
   /** Somebody uses the group without asking it anything: it stays awake a while longer. Nobody has, when it is opened. */
   public void used() {
-    used(host.loop().nanoTime());
+    activeNanos = host.loop().nanoTime();
   }
-
-  public void used(long nowNanos) { activeNanos = nowNanos; }
 
   /** Somebody has something for the group; before it gets it. The time that a node slept is no time without a leader. */
   public void stir() {
@@ -403,12 +405,17 @@ public final class RaftGroup implements AckTarget {
 
   /** True when this replica may answer reads alone at this instant (R9): look only after the answer is fixed. */
   public boolean leaseValid() {
-    return leaseValid(host.loop().nanoTime());
+    return node.leaseValid(host.loop().nanoTime());
   }
 
-  /** The same for a reading of the clock in the present task. */
-  public boolean leaseValid(long nowNanos) {
-    return node.leaseValid(nowNanos);
+  /** The same on any thread, as of the last {@link #pump}. The lease ends here before any message leaves that ends it. */
+  public boolean leaseHolds(long nowNanos) {
+    return nowNanos - openedNanos < leaseEndNanos;
+  }
+
+  private void publishLease() {
+    long end = retired ? 0 : node.leaseEndNanos();
+    if (end != leaseEndNanos) leaseEndNanos = end;
   }
 
   public boolean leads() { return !retired && node.isLeader(); }
@@ -523,7 +530,7 @@ public final class RaftGroup implements AckTarget {
   /** Does everything that the node wants done, until it wants nothing more. */
   public void pump() {
     turns++;
-    while (!retired && node.hasReady()) handle(node.ready());
+    for (publishLease(); !retired && node.hasReady(); publishLease()) handle(node.ready());
     if (!applyFeed.idle() && (!reads.isEmpty() || restoring() || needsEngine.getAsBoolean())) applyFeed.hurry();
     if (copied != null) copied.run();
     if (turned != null) turned.run();
@@ -536,6 +543,7 @@ public final class RaftGroup implements AckTarget {
    */
   public void retire(Runnable still) {
     retired = true;
+    publishLease();
     whenStill = still;
     applyFeed.stop();
     applyFeed.hurry();

@@ -5,8 +5,11 @@ import java.util.List;
 
 /** A client's short read that is run within {@link RegionGateway#readNow}, without a queue. For one loop. */
 public interface DirectRead {
-  /** The key that it reads first, which decides the region. */
-  byte[] key();
+  /** How many keys it names; at least one. */
+  int keyCount();
+
+  /** In the order in which it reads them. */
+  byte[] key(int index);
 
   /** Keys that the same client is about to read, as far as they were not returned before. Only a hint. */
   List<byte[]> upcomingKeys();

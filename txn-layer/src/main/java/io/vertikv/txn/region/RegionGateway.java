@@ -16,7 +16,7 @@ public interface RegionGateway {
   }
 
   /**
-   * Runs the read within this call, if its region is led on this loop and has its rows in memory and committed. Nothing else of its client
+   * Runs the read within this call, if this store leads the regions of its keys and has their rows in memory and committed. Nothing else of its client
    * may be under way.
    *
    * @return false: whatever it has found is void, and it is to be submitted

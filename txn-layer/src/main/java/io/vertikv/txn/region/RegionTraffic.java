@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.random.RandomGenerator;
 
 /**
@@ -29,6 +30,7 @@ public final class RegionTraffic {
   private Sample[] sample;
   private int next;
   private int untilSampled;
+  private final LongAdder directReads = new LongAdder();
   private long reads;
   private long writes;
   private long writtenBytes;
@@ -36,7 +38,9 @@ public final class RegionTraffic {
 
   public RegionTraffic(RandomGenerator random) { this.random = random; }
 
-  public long reads() { return reads; }
+  public long reads() { return reads + directReads(); }
+
+  public long directReads() { return directReads.sum(); }
 
   public long writes() { return writes; }
 
@@ -55,31 +59,32 @@ public final class RegionTraffic {
     if (!isSampled()) return;
     List<byte[]> keys = new ArrayList<>();
     operation.routingKeys(keys::add);
-    if (!keys.isEmpty())
-      add(new Sample(Collections.min(keys, Arrays::compareUnsigned), Collections.max(keys, Arrays::compareUnsigned)));
+    if (!keys.isEmpty()) sample(keys);
   }
 
-  /** A {@link DirectRead} has run. */
-  public void read(byte[] key, long nanos) {
-    reads++;
-    runNanos += nanos;
-    if (isSampled()) add(new Sample(key, key));
+  /** A {@link DirectRead} has read a key. Any thread. It takes no time of the region's loop, so a split would not speed it up. */
+  public void readDirectly() { directReads.increment(); }
+
+  /** After how many operations the next one is sampled. */
+  public static int nextGap(RandomGenerator random) {
+    return 1 + random.nextInt(GAP_MAX);
   }
 
   private boolean isSampled() {
     if (--untilSampled > 0) return false;
-    untilSampled = 1 + random.nextInt(GAP_MAX);
+    untilSampled = nextGap(random);
     return true;
   }
 
-  private void add(Sample taken) {
+  /** The keys of one operation in this region; at least one. Any thread. */
+  public synchronized void sample(List<byte[]> keys) {
     if (sample == null) sample = new Sample[SAMPLE_MAX];
-    sample[next] = taken;
+    sample[next] = new Sample(Collections.min(keys, Arrays::compareUnsigned), Collections.max(keys, Arrays::compareUnsigned));
     next = (next + 1) % SAMPLE_MAX;
   }
 
   /** Some recent operations, in no order; they are not kept. */
-  public List<Sample> takeSample() {
+  public synchronized List<Sample> takeSample() {
     if (sample == null) return List.of();
     List<Sample> taken = Arrays.stream(sample).filter(Objects::nonNull).toList();
     sample = null;

@@ -1,7 +1,6 @@
 package io.vertikv.txn.route;
 
 import io.vertikv.store.loop.Loop;
-import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,8 +39,6 @@ final class LocalSender {
     if (sameLoop) arrive(pending);
     else outbound.add(pending);
   }
-
-  boolean readNow(DirectRead read) { return sameLoop && replica.gateway().readNow(read); }
 
   void flush() {
     if (!touched) return;

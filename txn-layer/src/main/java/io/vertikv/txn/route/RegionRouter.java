@@ -16,6 +16,8 @@ import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.region.WrittenRanges;
+import io.vertikv.txn.region.cache.SharedRows;
+import io.vertikv.txn.region.direct.DirectReader;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteMap;
 import io.vertikv.txn.route.cache.RouteSource;
@@ -75,6 +77,7 @@ public final class RegionRouter implements RegionGateway {
   private final LaneOrder order = new LaneOrder(new LaneSink());
   private final WaitSender waits;
   private final StepSender steps;
+  private final DirectReader directReader;
   /** Null: there is nobody who could. */
   private CrossRegionExecutor wide;
   /** Null: no store is asked for its disk. */
@@ -99,6 +102,7 @@ public final class RegionRouter implements RegionGateway {
     this.source = source;
     this.environment = new RoutedGateway.Environment(loop, transport, replicas, config, random,
         new InFlightOperations(loop, config, this::ended));
+    this.directReader = new DirectReader(loop, this::sharedRows, random);
     this.waits = new WaitSender(environment);
     this.steps = new StepSender(environment, cache, moves::learned, this::ask);
   }
@@ -135,9 +139,12 @@ public final class RegionRouter implements RegionGateway {
 
   @Override
   public boolean readNow(DirectRead read) {
-    if (map != cache.map()) return false;
-    RoutedGateway owner = sole != null ? sole : owner(read.key());
-    return owner != null && owner.readNow(read);
+    return map == cache.map() && directReader.read(read);
+  }
+
+  private SharedRows sharedRows(byte[] key) {
+    RoutedGateway owner = sole != null ? sole : owner(key);
+    return owner == null ? null : owner.sharedRows();
   }
 
   @Override

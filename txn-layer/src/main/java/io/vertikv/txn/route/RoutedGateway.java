@@ -5,7 +5,6 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.SharedSettings;
-import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
@@ -13,6 +12,7 @@ import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
+import io.vertikv.txn.region.cache.SharedRows;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -56,9 +56,10 @@ public final class RoutedGateway implements RegionGateway {
    * @param loop it is pinned to
    * @param gateway to its executor, used on that loop
    * @param reads used on that loop
+   * @param rows for direct reads on any loop; null: there are none
    */
   public record Replica(long region, long store, Loop loop, RegionGateway gateway, LocalReads reads,
-      LeaderView leader) {}
+      SharedRows rows, LeaderView leader) {}
 
   /** What all gateways of a front-end loop share. */
   record Environment(Loop loop, Transport transport, Replicas replicas, RouteConfig config, RandomGenerator random,
@@ -178,8 +179,10 @@ public final class RoutedGateway implements RegionGateway {
     if (pending != null) take(pending);
   }
 
-  @Override
-  public boolean readNow(DirectRead read) { return !leaving && sender != null && sender.readNow(read); }
+  /** Null: the region is not led in this process, as far as is known. */
+  SharedRows sharedRows() {
+    return !leaving && replica != null && replica.leader().leaderStore() == replica.store() ? replica.rows() : null;
+  }
 
   /** One that is new, or comes from another region's line. */
   void take(PendingOperation pending) {

@@ -13,7 +13,6 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.coordinate.joint.JointCommits;
-import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.DividedRegion;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.TestOperation;
@@ -185,19 +184,7 @@ class JointCommitTest {
   }
 
   private boolean readsDirectly(String key) {
-    return regions.leader.region.readNow(new DirectRead() {
-      @Override
-      public byte[] key() { return bytes(key); }
-
-      @Override
-      public List<byte[]> upcomingKeys() { return List.of(); }
-
-      @Override
-      public long beganNanos() { return loop.nanoTime(); }
-
-      @Override
-      public long run(Tx tx) { return tx.get(key()).length; }
-    });
+    return regions.leader.readNow(tx -> tx.get(bytes(key)), key);
   }
 
   /** The other loop may have decided, and have served a later write of a key that the transaction has only read. */

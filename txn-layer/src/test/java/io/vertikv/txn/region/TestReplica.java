@@ -34,8 +34,10 @@ import io.vertikv.store.snapshot.SnapshotStore;
 import io.vertikv.store.snapshot.SnapshotTask;
 import io.vertikv.store.snapshot.device.DiskSnapshots;
 import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.txn.Tx;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.apply.LoadedRegion;
+import io.vertikv.txn.region.direct.DirectReader;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.replica.RegionSnapshotSource;
@@ -46,7 +48,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /** A store with one replica, all of it on the loop of {@link TestReplicas}; also how a server has to wire snapshots. */
 public final class TestReplica implements Transport, SnapshotHost, SnapshotPort, ReplicaFactory {
@@ -171,6 +175,11 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
   public boolean alive() { return up; }
 
   public boolean serves() { return up && region.serving(); }
+
+  /** Runs the body as a direct read of these keys. False: it is not answered. */
+  public boolean readNow(Consumer<Tx> body, String... keys) {
+    return TestDirectRead.run(new DirectReader(all.loop, _ -> region.sharedRows(), new Random(1)), all.loop, body, keys);
+  }
 
   /** Submits without waiting. */
   public void submit(TestOperation... operations) {

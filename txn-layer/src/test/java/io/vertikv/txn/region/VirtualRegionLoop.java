@@ -132,7 +132,7 @@ public final class VirtualRegionLoop implements Loop {
   public TimeTrust timeTrust() { return trust; }
 
   /** Sets the wall clock forward or back. */
-  void step(long millis) {
+  public void step(long millis) {
     steppedMillis += millis;
   }
 

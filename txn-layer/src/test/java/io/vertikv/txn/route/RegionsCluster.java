@@ -72,7 +72,7 @@ final class RegionsCluster implements Replicas, RouteSource {
       books.put(place, book);
       RegionLeader view = new RegionLeader();
       view.is(notebook.leader);
-      replicas.put(place, new RoutedGateway.Replica(notebook.region, store, regionLoop, book, book, view));
+      replicas.put(place, new RoutedGateway.Replica(notebook.region, store, regionLoop, book, book, null, view));
     }
   }
 
@@ -113,7 +113,7 @@ final class RegionsCluster implements Replicas, RouteSource {
   RegionLeader replace(long region, long store) {
     Place place = new Place(region, store);
     RoutedGateway.Replica before = replicas.get(place);
-    replicas.put(place, new RoutedGateway.Replica(region, store, time.loop(), books.get(place), books.get(place),
+    replicas.put(place, new RoutedGateway.Replica(region, store, time.loop(), books.get(place), books.get(place), null,
         new RegionLeader()));
     return (RegionLeader) before.leader();
   }

@@ -27,7 +27,6 @@ import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.region.CommittedChanges;
-import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OpenTransaction;
@@ -253,7 +252,8 @@ final class SimProbe implements CoreProbe {
       RegionLeader leader) {
     boolean stale = mutation.freshness() == Freshness.STALE;
     return new RoutedGateway.Replica(hosted.id(), store.id(), hosted.loop(), new Checked(hosted),
-        (read, staleNanosMax) -> hosted.executor().readHere(read, stale ? Long.MAX_VALUE : staleNanosMax), leader);
+        (read, staleNanosMax) -> hosted.executor().readHere(read, stale ? Long.MAX_VALUE : staleNanosMax),
+        mutation == Mutation.READS_WAIT_FOR_TIMESTAMPS ? null : replica.rows(), leader);
   }
 
   @Override
@@ -323,13 +323,6 @@ final class SimProbe implements CoreProbe {
       cluster.programs().expectKnown(store.id(), operation);
       SimReplica replica = store.replicas().find(hosted.id());
       hosted.executor().submit(replica == null ? operation : mutation.operation(operation, replica));
-    }
-
-    @Override
-    public boolean readNow(DirectRead read) {
-      boolean answered = mutation != Mutation.READS_WAIT_FOR_TIMESTAMPS && hosted.executor().readNow(read);
-      if (answered) store.trace("reads directly", hosted.id(), 0);
-      return answered;
     }
 
     @Override

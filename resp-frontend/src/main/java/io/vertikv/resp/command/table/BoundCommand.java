@@ -56,6 +56,8 @@ public final class BoundCommand {
   public final boolean blocks;
   /** A fast read of the one key in argument 1, which may take the short way. */
   public final boolean readsOneKey;
+  /** The same where all arguments are keys, such as MGET. */
+  public final boolean readsKeys;
   /** Nobody who watches is shown it. */
   public final boolean isAdministrative;
   /** Null for nearly all: they go as they are. */
@@ -93,9 +95,10 @@ public final class BoundCommand {
     sorts = command.is(Trait.READS_BY_PATTERN);
     blocks = command.waits() != null;
     departure = command.departure();
-    readsOneKey = handler != null && mode == Mode.READ && command.is(Flag.FAST) && !blocks && !runsScript
-        && !wholeKeyspace && !onSlot
-        && !onRange && command.keys().first() == 1 && command.keys().last() == 1;
+    boolean readsFast = handler != null && mode == Mode.READ && command.is(Flag.FAST) && !blocks && !runsScript
+        && !wholeKeyspace && !onSlot && !onRange && command.keys().first() == 1;
+    readsOneKey = readsFast && command.keys().last() == 1;
+    readsKeys = readsFast && command.keys().last() == -1 && command.keys().step() == 1;
     skipsSlowLog = command.is(Flag.SKIP_SLOWLOG);
     isAdministrative = command.is(Flag.ADMIN);
   }

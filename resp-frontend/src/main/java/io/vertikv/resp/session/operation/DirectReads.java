@@ -19,12 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The short way for a fast read of one key: where the key's region is led on the session's own loop, the command is run and answered while
- * the socket is read. Whatever is unusual, such as a row that is locked, uncommitted or not in memory, goes the way of a
- * {@link DataOperation}. One for each loop.
+ * The short way for a fast read: where this store leads the regions of its keys, the command is run and answered while the socket is read.
+ * Whatever is unusual, such as a row that is locked, uncommitted or not in memory, goes the way of a {@link DataOperation}. One for each loop.
  */
 public final class DirectReads {
   private static final int ARGUMENTS_MAX = 8;
+  private static final int KEYS_MAX = 256;
   private static final int UPCOMING_MAX = 31;
 
   private final FrontLoop frontLoop;
@@ -37,14 +37,14 @@ public final class DirectReads {
 
   /** False: the command is not answered, and nothing was done. */
   public boolean answer(Session session, BoundCommand route, Args args) {
-    if (!route.readsOneKey || args.count() > ARGUMENTS_MAX || !mayReadNow(session)) return false;
+    if (!isShort(route, args) || !mayReadNow(session)) return false;
     CommandRun run = new CommandRun(route, args, frontEnd.replyMemory());
     if (session.client().noTouch()) run.leaveUntouched();
-    byte[] key = run.firstKey(frontEnd.databases().latest());
-    if (key == null) return false;
+    if (run.firstKey(frontEnd.databases().latest()) == null) return false;
+    if (route.readsKeys) args.keepKeys();
     SessionClock pace = session.delivery().pace();
     long command = frontLoop.statistics().commands;
-    Read read = new Read(session, run, key, pace.before(command, frontLoop.loop()));
+    Read read = new Read(session, run, pace.before(command, frontLoop.loop()));
     if (!frontLoop.readNow(read) || run.failed()) return false;
     long endedNanos = read.beganNanos + run.nanos();
     pace.after(command, endedNanos);
@@ -60,6 +60,12 @@ public final class DirectReads {
     pace.replied(pace.receivedNanos(), endedNanos);
     if (frontLoop.tracer().samples()) trace(session, route, read.beganNanos, endedNanos);
     return true;
+  }
+
+  private static boolean isShort(BoundCommand route, Args args) {
+    return route.readsOneKey
+        ? args.count() <= ARGUMENTS_MAX
+        : route.readsKeys && args.count() <= 1 + KEYS_MAX && args.totalBytes() <= ReplyMemory.SHORT_BYTES;
   }
 
   private void trace(Session session, BoundCommand route, long beganNanos, long endedNanos) {
@@ -79,18 +85,19 @@ public final class DirectReads {
   private final class Read implements DirectRead {
     private final Session session;
     private final CommandRun command;
-    private final byte[] key;
     private final long beganNanos;
 
-    Read(Session session, CommandRun command, byte[] key, long beganNanos) {
+    Read(Session session, CommandRun command, long beganNanos) {
       this.beganNanos = beganNanos;
       this.session = session;
       this.command = command;
-      this.key = key;
     }
 
     @Override
-    public byte[] key() { return key; }
+    public int keyCount() { return command.route().readsKeys ? command.args().count() - 1 : 1; }
+
+    @Override
+    public byte[] key(int index) { return command.args().key(1 + index).header(); }
 
     @Override
     public List<byte[]> upcomingKeys() {

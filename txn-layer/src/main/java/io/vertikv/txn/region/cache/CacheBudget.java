@@ -10,6 +10,7 @@ public final class CacheBudget {
   /** Above this part of the whole, regions that sleep give back what they hold. */
   private static final double TIGHT = 0.75;
   private static final int FILTERS_PART = 8;
+  private static final long PROCESSOR_CACHE_BYTES = 1 << 20;
   private static final double FAR = 1.1;
   /** A loop publishes its changes when they reach this part of the whole. */
   private static final int PENDING_PART = 4096;
@@ -64,6 +65,11 @@ public final class CacheBudget {
   }
 
   public boolean isTight() { return usedBytes() > TIGHT * bytesMax; }
+
+  /** Any thread. */
+  boolean exceedsProcessorCache() {
+    return used.get() > PROCESSOR_CACHE_BYTES;
+  }
 
   long usedBytes() { return used.get() + pending; }
 }

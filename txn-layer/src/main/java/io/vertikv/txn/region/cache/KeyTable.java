@@ -13,7 +13,7 @@ import java.util.ArrayList;
  *
  * <p>A row is an object ({@link RowObjects}) while the open batch uses it, while it is locked or being loaded, and if it is large. At the end of
  * a batch all others go to the {@link RowCache}. An object hides the cache's row of its key. Unapplied rows are never evicted; the others are,
- * once the store's regions together are over their budget. Belongs to the region's loop.
+ * once the store's regions together are over their budget. Belongs to the region's loop; other threads read it as {@link SharedRows}.
  */
 public final class KeyTable {
   /** In place of an address: the row is an object. */
@@ -40,15 +40,13 @@ public final class KeyTable {
   private final RowObjects objects = new RowObjects(this::evicted);
   private final RowCache cache = new RowCache(this::evicted);
   private final EvictedKeys evicted;
+  private final SharedRows shared;
   /** Objects that were used since the last batch ended. */
   private ArrayList<KeyState> used = new ArrayList<>();
   /** So many of them belong to a batch that has ended and is not proposed yet. */
   private int held;
   /** A command reads and then writes with the same array. Null: none. */
   private KeyState last;
-  /** What {@link #knows} found, until it is taken or the batch ends. */
-  private byte[] asked;
-  private int askedAddress;
   /** Of the objects in the table; of the cache; of objects that only an unapplied batch holds. */
   private long objectBytes;
   private long cacheBytes;
@@ -68,6 +66,7 @@ public final class KeyTable {
     this.evicted = new EvictedKeys(budget);
     this.seed = seed | 1;
     this.unapplied = unapplied;
+    this.shared = new SharedRows(this, objects, cache, budget);
   }
 
   /** Multiply and fold, eight bytes a step, in the manner of wyhash. */
@@ -86,19 +85,11 @@ public final class KeyTable {
   /** For reading rows that have no object. */
   public RowCache cache() { return cache; }
 
-  /** True if the key can probably be read without the engine. The next {@link #cachedAt} of this array is free. */
-  public boolean knows(byte[] key) {
-    askedAddress = cachedAt(key);
-    asked = key;
-    return askedAddress != RowCache.NONE || isAbsent(key);
-  }
+  /** For other threads. */
+  public SharedRows shared() { return shared; }
 
   /** The key's address in the {@link #cache}, {@link RowCache#NONE}, or {@link #OBJECT}. */
   public int cachedAt(byte[] key) {
-    if (key == asked) {
-      asked = null;
-      return askedAddress;
-    }
     int hash = hash(key);
     return objects.find(key, hash) != null ? OBJECT : cache.find(key, hash);
   }
@@ -134,6 +125,7 @@ public final class KeyTable {
 
   /** Makes the object of a key of the region that has none, with all that is known of it. */
   public KeyState insert(byte[] key, int hash) {
+    shared.close();
     KeyState state = new KeyState(key, hash);
     int address = cache.find(key, hash);
     if (address != RowCache.NONE) {
@@ -159,6 +151,7 @@ public final class KeyTable {
 
   /** Gives an object of which nothing is known what the engine has. */
   public void fill(KeyState state, Versioned newest) {
+    shared.close();
     state.knowledge = KeyState.Knowledge.NEWEST;
     state.value = newest.value();
     state.commitTs = newest.commitTs();
@@ -167,6 +160,7 @@ public final class KeyTable {
 
   /** Takes a row of the engine, unless something is known of its key. Only between operations. */
   public void offer(byte[] key, Versioned newest) {
+    shared.close();
     int hash = hash(key);
     KeyState state = objects.find(key, hash);
     if (state == null && cache.find(key, hash) != RowCache.NONE) return;
@@ -199,8 +193,8 @@ public final class KeyTable {
 
   /** Like {@link #endBatch}, but only for the rows that reads have used since {@link #holdBatch}. */
   public void endReads() {
-    asked = null;
     if (used.size() == held) return;
+    shared.close();
     for (int i = held, n = used.size(); i < n; i++) release(used.get(i));
     if (budget.isFarOver()) evictBulk();
     if (held > 0) used.subList(held, used.size()).clear();
@@ -246,6 +240,7 @@ public final class KeyTable {
 
   /** The engine has the batch: its rows are clean, unless a later one wrote them again. */
   public void applied(Batch batch) {
+    shared.close();
     for (KeyState state : batch.objects) if (state.batch == batch) state.settle();
     retainedBytes -= batch.retainedBytes;
     budget.use(-batch.retainedBytes);
@@ -260,6 +255,7 @@ public final class KeyTable {
 
   /** Only between operations. Objects and pages are passed at about the same pace, so neither pushes the other out. */
   public void evict() {
+    shared.close();
     last = null;
     countCache();
     if (objectBytes >= cacheBytes) evictObjects();
@@ -302,6 +298,7 @@ public final class KeyTable {
 
   /** The region is idle: it gives back some of what it holds, so that others get it. */
   public void trim() {
+    shared.close();
     last = null;
     resized(-objects.evict(TRIM_STEPS, Long.MAX_VALUE));
     long bytes = 0;
@@ -317,6 +314,7 @@ public final class KeyTable {
 
   /** Only when no batch is unapplied, or all are dropped. */
   public void clear() {
+    shared.close();
     complete = false;
     evicted.clear();
     budget.use(-sizeBytes());
@@ -326,7 +324,6 @@ public final class KeyTable {
     held = 0;
     last = null;
     objectBytes = 0;
-    asked = null;
     cacheBytes = 0;
     retainedBytes = 0;
     bytesSeen = 0;
@@ -341,10 +338,14 @@ public final class KeyTable {
   public long clears() { return clears; }
 
   /** Every row of the region is in the table. */
-  public void complete() { complete = true; }
+  public void complete() {
+    shared.close();
+    complete = true;
+  }
 
   /** The region has got keys that the table knows nothing of. Its rows stay, but it counts as cleared. */
   public void grown() {
+    shared.close();
     complete = false;
     evicted.clear();
     clears++;
@@ -355,7 +356,7 @@ public final class KeyTable {
     return complete && isAbsent(hash(key));
   }
 
-  private boolean isAbsent(int hash) { return complete && !evicted.mayHave(hash); }
+  boolean isAbsent(int hash) { return complete && !evicted.mayHave(hash); }
 
   private void evicted(int hash) {
     if (!complete || evicted.add(hash)) return;

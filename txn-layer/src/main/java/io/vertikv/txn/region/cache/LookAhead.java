@@ -1,17 +1,13 @@
 package io.vertikv.txn.region.cache;
 
-import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.RegionOperation;
 import java.util.Collection;
 import java.util.Iterator;
-import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Has the rows of the next operations loaded from memory together, before they run one by one. Belongs to the region's loop. */
 public final class LookAhead {
   private static final int OPERATIONS = 32;
-  /** Fewer rows lie in the processor's cache anyway. */
-  private static final int ROWS_MIN = 8192;
 
   private final KeyTable table;
   private final UnaryOperator<byte[]> values;
@@ -31,7 +27,7 @@ public final class LookAhead {
 
   /** The first one is about to run. */
   public void before(Collection<RegionOperation> inbox) {
-    if (--ahead > 0 || inbox.size() < 2 || table.cache().count() < ROWS_MIN) return;
+    if (--ahead > 0 || inbox.size() < 2 || !table.shared().gainsByPrefetch()) return;
     if (hashes == null) hashes = new int[OPERATIONS];
     int count = 0;
     ahead = 0;
@@ -47,18 +43,6 @@ public final class LookAhead {
       byte[] key = again.next().secondKey(values);
       if (key != null) hashes[count++] = table.hash(key);
     }
-    loaded += table.cache().prefetch(hashes, count);
-  }
-
-  /** It is about to run. */
-  public void before(DirectRead read) {
-    if (table.cache().count() < ROWS_MIN) return;
-    List<byte[]> upcoming = read.upcomingKeys();
-    if (upcoming.isEmpty()) return;
-    if (hashes == null) hashes = new int[OPERATIONS];
-    int count = 0;
-    hashes[count++] = table.hash(read.key());
-    for (int i = 0; i < upcoming.size() && count < OPERATIONS; i++) hashes[count++] = table.hash(upcoming.get(i));
     loaded += table.cache().prefetch(hashes, count);
   }
 }

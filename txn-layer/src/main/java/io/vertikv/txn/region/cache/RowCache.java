@@ -27,6 +27,7 @@ public final class RowCache {
   private static final VarHandle I16 = MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.nativeOrder());
   private static final VarHandle I32 = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());
   private static final VarHandle I64 = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+  private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(long[].class);
   private static final int BATCH_AT = 8;
   private static final int HASH_AT = 16;
   private static final int KEY_LENGTH_AT = 20;
@@ -46,7 +47,7 @@ public final class RowCache {
   private static final int CACHE_LINE = 64;
 
   private final IntConsumer evicted;
-  private RowSlots slots = new RowSlots();
+  private volatile RowSlots slots = new RowSlots();
   /** A ring, by the low bits of the page's number. */
   private byte[][] pages = new byte[2][];
   private int firstPage;
@@ -93,6 +94,16 @@ public final class RowCache {
     return (int) table[at] & ADDRESS;
   }
 
+  /** The same for another thread, which must not write a slot that has changed meanwhile. */
+  int findShared(byte[] key, int hash) {
+    long[] table = slots.of(hash);
+    int at = indexOf(table, key, hash);
+    if (at < 0) return NONE;
+    long slot = table[at];
+    if ((slot & USED) == 0 && slot != 0) SLOT.compareAndSet(table, at, slot, slot | USED);
+    return (int) slot & ADDRESS;
+  }
+
   private int indexOf(long[] table, byte[] key, int hash) {
     int mask = table.length - 1;
     for (int at = hash & mask; table[at] != 0; at = at + 1 & mask) {
@@ -127,26 +138,34 @@ public final class RowCache {
    */
   long prefetch(int[] hashes, int length) {
     long sum = 0;
-    for (int i = 0; i < length; i++) {
-      long[] table = slots.of(hashes[i]);
-      sum += table[hashes[i] & table.length - 1];
-    }
-    int rows = 0;
-    for (int i = 0; i < length; i++) {
-      long[] table = slots.of(hashes[i]);
-      int at = hashes[i] & table.length - 1;
-      while (table[at] != 0 && RowSlots.hashOf(table[at]) != hashes[i]) at = at + 1 & table.length - 1;
-      if (table[at] != 0) hashes[rows++] = (int) table[at];
-    }
-    // Few instructions and no branch that is hard to predict, so that the processor gets far ahead.
-    for (int i = 0; i < rows; i++) {
-      byte[] page = page(hashes[i]);
-      int row = offset(hashes[i]);
-      int last = page.length - 1;
-      sum += page[row] + page[Math.min(row + CACHE_LINE, last)] + page[Math.min(row + 2 * CACHE_LINE, last)]
-          + page[Math.min(row + 3 * CACHE_LINE, last)];
-    }
+    for (int i = 0; i < length; i++) sum += touchSlot(hashes[i]);
+    for (int i = 0; i < length; i++) hashes[i] = probableAddress(hashes[i]);
+    for (int i = 0; i < length; i++) sum += touchRow(hashes[i]);
     return sum;
+  }
+
+  // The three passes are only hints, and safe on any thread.
+
+  long touchSlot(int hash) {
+    long[] table = slots.of(hash);
+    return table[hash & table.length - 1];
+  }
+
+  int probableAddress(int hash) {
+    long[] table = slots.of(hash);
+    int at = hash & table.length - 1;
+    while (table[at] != 0 && RowSlots.hashOf(table[at]) != hash) at = at + 1 & table.length - 1;
+    return (int) table[at];
+  }
+
+  /** Few instructions and no branch that is hard to predict, so that the processor gets far ahead. */
+  int touchRow(int address) {
+    byte[] page = page(address);
+    if (page == null) return 0;
+    int row = offset(address);
+    int last = page.length - 1;
+    return page[Math.min(row, last)] + page[Math.min(row + CACHE_LINE, last)]
+        + page[Math.min(row + 2 * CACHE_LINE, last)] + page[Math.min(row + 3 * CACHE_LINE, last)];
   }
 
   // ---- writing
@@ -282,7 +301,10 @@ public final class RowCache {
 
   // ---- the layout
 
-  private byte[] page(int address) { return pages[(address & ADDRESS) >>> OFFSET_BITS & pages.length - 1]; }
+  private byte[] page(int address) {
+    byte[][] ring = pages;
+    return ring[(address & ADDRESS) >>> OFFSET_BITS & ring.length - 1];
+  }
 
   private static int offset(int address) { return (address & (1 << OFFSET_BITS) - 1) * ALIGN; }
 

@@ -37,8 +37,8 @@ final class RowSlots {
     }
   }
 
-  private Segment[] directory = {new Segment(SLOTS_MIN, 0)};
-  private int depth;
+  /** Its length is a power of two. Volatile, so that another thread never finds an empty place in it. */
+  private volatile Segment[] directory = {new Segment(SLOTS_MIN, 0)};
   private long addedBytes;
 
   static int hashOf(long slot) { return (int) (slot >>> 32); }
@@ -48,7 +48,10 @@ final class RowSlots {
     return segment(hash).slots;
   }
 
-  private Segment segment(int hash) { return directory[prefix(hash, depth)]; }
+  private Segment segment(int hash) {
+    Segment[] all = directory;
+    return all[prefix(hash, Integer.numberOfTrailingZeros(all.length))];
+  }
 
   private static int prefix(int hash, int bits) { return (int) ((hash & 0xFFFF_FFFFL) >>> 32 - bits); }
 
@@ -62,6 +65,7 @@ final class RowSlots {
   }
 
   private void grow(Segment full, int hash) {
+    int depth = Integer.numberOfTrailingZeros(directory.length);
     boolean splits = full.slots.length >= SLOTS_MAX && full.depth < DEPTH_MAX;
     if (splits && full.depth == depth) {
       Segment[] doubled = new Segment[2 * directory.length];

@@ -21,6 +21,7 @@ import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.batch.UnconfirmedReads;
 import io.vertikv.txn.region.cache.PendingIndex;
+import io.vertikv.txn.region.cache.SharedRows;
 import io.vertikv.txn.region.cache.UnappliedBatches;
 import java.util.List;
 import java.util.function.Consumer;
@@ -251,9 +252,10 @@ public final class BatchQueue {
     return true;
   }
 
-  void committed(long commitIndex) {
+  void committed(long commitIndex, SharedRows rows) {
     if (youngestUncommitted() == null) return;
     for (Batch each = pending.nextCommitted(commitIndex); each != null; each = pending.nextCommitted(commitIndex)) {
+      rows.committed(each.sequence);
       reads.committed(each.sequence);
       release(each);
     }

@@ -13,7 +13,6 @@ import io.vertikv.txn.ExpiryTime;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.CommittedChanges;
-import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.JointRegion;
 import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.OutcomeNotifier;
@@ -29,6 +28,7 @@ import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.cache.KeyTable;
 import io.vertikv.txn.region.cache.LookAhead;
 import io.vertikv.txn.region.cache.PendingIndex;
+import io.vertikv.txn.region.cache.SharedRows;
 import io.vertikv.txn.region.cache.UnappliedBatches;
 import io.vertikv.txn.region.lock.EndedTransactions;
 import io.vertikv.txn.region.lock.LockTable;
@@ -62,8 +62,6 @@ public final class OperationRunner implements MergeIntake {
   private static final int COMMIT_WAITS = 6;
   /** A turn ends with the operation that brings it to so many rows: some milliseconds. */
   private static final int ROWS_PER_TURN = 4096;
-  /** The direct reads of a pipeline share a reading of the wall clock, as the operations of a run do. */
-  private static final long CLOCK_AGE_NANOS_MAX = 20_000;
 
   private final Loop loop;
   private final ClusterVersion version;
@@ -107,8 +105,8 @@ public final class OperationRunner implements MergeIntake {
   private long clockMillis;
   /** The millisecond in which the unique ids lie, if they began at the region's clock; 0 if they began at a timestamp. */
   private long uniqueIdMillis;
-  /** When a direct read last took the wall clock. */
-  private long clockReadNanos;
+  /** What direct reads were last told of the region; null: nothing. */
+  private SharedRows.Region shown;
   private long inboxSinceNanos;
   private long turnBeganAtRows;
   private long stalls;
@@ -121,7 +119,6 @@ public final class OperationRunner implements MergeIntake {
   OperationRunner(RegionExecutor.Parts parts, RegionBounds bounds, RegionConfig config, Runnable flush, Runnable lost) {
     this.loop = parts.loop();
     this.version = parts.version();
-    this.clockReadNanos = loop.nanoTime() - CLOCK_AGE_NANOS_MAX;
     this.bounds = bounds;
     this.config = config;
     this.timings = parts.timings();
@@ -134,6 +131,7 @@ public final class OperationRunner implements MergeIntake {
     this.memory = new WorkMemory(parts.work());
     this.waiters = new Waiters(outcomes, loop, flush);
     this.tx = new RegionTx(parts, config, bounds, table, index, unapplied, memory, new Turns(loop, waiters::runAgain),
+        new RegionPreload(parts, bounds, table, config.versionCacheBytesMax(), this::openRows),
         this::isNew);
     this.detached = new DetachedRuns(parts, bounds, index);
     this.batches = new BatchQueue(parts, bounds, config, reads, unapplied, index, flush, this::noteDeletes);
@@ -190,7 +188,8 @@ public final class OperationRunner implements MergeIntake {
     steps++;
     batches.raiseMaxTs(Math.max(freshTs, state.commitTs));
     tx.deletes().forget(batches.maxTs());
-    clockMillis = Math.max(ExpiryTime.of(loop).after(clockMillis), state.clockMillis);
+    clockMillis = Math.max(table.shared().advanceClock(ExpiryTime.of(loop)), state.clockMillis);
+    table.shared().raiseClock(clockMillis);
     tx.restoreCounters(state.counters);
     tx.restoreEnded(ended);
     tx.restoreSettings(state.settings);
@@ -209,6 +208,7 @@ public final class OperationRunner implements MergeIntake {
 
   /** R3: leadership is lost, and with it everything that is not known to be committed. */
   void drop(RegionFailure elsewhere) {
+    table.shared().close();
     active = false;
     fenced = false;
     joint.drop(elsewhere);
@@ -226,7 +226,10 @@ public final class OperationRunner implements MergeIntake {
   }
 
   @Override
-  public void fence(boolean closed) { fenced = closed; }
+  public void fence(boolean closed) {
+    if (closed) table.shared().close();
+    fenced = closed;
+  }
 
   /** No transaction over several regions begins here any more, or may again. True when none is under way. */
   @Override
@@ -375,34 +378,18 @@ public final class OperationRunner implements MergeIntake {
 
   void abortJointly() { joint.abort(); }
 
-  /** See {@link io.vertikv.txn.region.RegionGateway#readNow}; the caller has checked the lease. */
-  boolean readNow(DirectRead read) {
+  SharedRows sharedRows() { return table.shared(); }
+
+  /** At the end of a task: lets direct reads in, unless something keeps all reads waiting. */
+  void openRows() {
     // A joint commit may be decided already, and a region that it has only read may have served later writes.
-    if (turning || fenced || exclusive.busy() || waiters.hasWork() || joint.isPrepared()) return false;
-    lookAhead.before(read);
-    if (!table.knows(read.key())) {
-      releaseRows();
-      return false;
-    }
-    if (read.beganNanos() - clockReadNanos >= CLOCK_AGE_NANOS_MAX) {
-      clockReadNanos = read.beganNanos();
-      clockMillis = ExpiryTime.of(loop).after(clockMillis);
-    }
-    tx.beginRun(batches.open(), batches.youngestUncommitted(), clockMillis);
-    tx.beginDirectRead();
-    long nanos;
-    try {
-      nanos = read.run(tx);
-    } catch (RuntimeException _) {
-      // Whatever it lacks, or has met, it meets again when it is submitted, and there it is handled.
-      tx.rollbackOperation();
-      return false;
-    } finally {
-      releaseRows();
-    }
-    if (tx.gate() != null || tx.following() != null) return false;
-    traffic.read(read.key(), nanos);
-    return true;
+    if (!active || turning || fenced || exclusive.busy() || waiters.hasWork() || joint.isPrepared()
+        || tx.locks().isAboutToBeCleared() || tx.settingsAreUncommitted())
+      return;
+    if (shown == null || shown.range() != bounds.range() || shown.settings() != tx.agreed()
+        || shown.usage() != tx.tally().usage())
+      shown = new SharedRows.Region(bounds.range(), tx.agreed(), tx.tally().usage(), traffic, group::leaseHolds);
+    table.shared().open(shown);
   }
 
   private void runTurn() {
@@ -456,8 +443,9 @@ public final class OperationRunner implements MergeIntake {
   void beginRun() { beginRun(loop.nanoTime()); }
 
   private void beginRun(long nowNanos) {
+    table.shared().close();
     // Who reads beside an operation is before it, and must not see what expires behind it.
-    if (!exclusive.isRunning()) clockMillis = ExpiryTime.of(loop).after(clockMillis);
+    if (!exclusive.isRunning()) clockMillis = table.shared().advanceClock(ExpiryTime.of(loop));
     batches.open().startedNanos = nowNanos;
     tx.beginRun(batches.open(), batches.youngestUncommitted(), clockMillis);
     tx.locks().beginRun(nowNanos);
@@ -767,7 +755,7 @@ public final class OperationRunner implements MergeIntake {
 
   // ---- what the group tells
 
-  void committed(long commitIndex) { batches.committed(commitIndex); }
+  void committed(long commitIndex) { batches.committed(commitIndex, table.shared()); }
 
   /** What these entries did of requests. */
   void requestsApplied(RequestWindow.Entry entry) {

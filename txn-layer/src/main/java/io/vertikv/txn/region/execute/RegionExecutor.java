@@ -23,7 +23,6 @@ import io.vertikv.store.version.Feature;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.CommittedChanges;
-import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.JointRegion;
 import io.vertikv.txn.region.OutcomeNotifier;
@@ -44,6 +43,7 @@ import io.vertikv.txn.region.apply.RegionChange;
 import io.vertikv.txn.region.apply.RegionMachine;
 import io.vertikv.txn.region.apply.SafePoint;
 import io.vertikv.txn.region.cache.CacheBudget;
+import io.vertikv.txn.region.cache.SharedRows;
 import io.vertikv.txn.region.lock.LockTable;
 import io.vertikv.txn.region.merge.Freezer;
 import io.vertikv.txn.region.merge.MergeAnswer;
@@ -142,6 +142,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   private boolean leading;
   private boolean serving;
   private long leadingTerm;
+  /** At the last tick. */
+  private long directReadsSeen;
   /** The last entry that must not be written behind. */
   private long neededIndex;
 
@@ -266,12 +268,9 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   @Override
   public void submit(RegionOperation operation) { runner.submit(operation); }
 
-  /** R9: nothing changes between the moment at which the lease holds and the read, since both lie in one task. */
-  @Override
-  public boolean readNow(DirectRead read) {
-    if (!serving || !group.leaseValid(read.beganNanos()) || !runner.readNow(read)) return false;
-    group.used(read.beganNanos());
-    return true;
+  /** For direct reads. Any thread. */
+  public SharedRows sharedRows() {
+    return runner.sharedRows();
   }
 
   /** Runs what was submitted, once everything else that this turn of the loop brings has been submitted too. */
@@ -288,6 +287,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     if (serving) {
       runner.turn();
       advance();
+      runner.openRows();
     } else if (successor != null) {
       runner.refuseAll(successor);
     } else if (group.isRetired()) {
@@ -374,6 +374,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   }
 
   private void reopen() {
+    runner.openRows();
     if (runner.hasWork() || splitting.busy() || handover.busy() || isMerging()) flush();
   }
 
@@ -630,6 +631,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     splitting.applied(appliedIndex);
     gathering.applied(appliedIndex);
     advance();
+    runner.openRows();
     if (runner.hasWork()) flush();
   }
 
@@ -751,7 +753,9 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   /** A few times per heartbeat interval, for as long as it {@link #wantsTicks}. */
   @Override
   public void tick() {
-    if (mergeState.isFrozen()) group.used();
+    long directReads = traffic().directReads();
+    if (mergeState.isFrozen() || directReads != directReadsSeen) group.used();
+    directReadsSeen = directReads;
     group.tick();
     if (serving) {
       advance();

@@ -33,6 +33,7 @@ final class RegionPreload {
   private final RegionExecutor.Parts parts;
   private final RegionBounds bounds;
   private final KeyTable table;
+  private final Runnable installed;
   /** Both are smaller for a small cache. */
   private final int missesMax;
   private final int pageBytes;
@@ -40,7 +41,9 @@ final class RegionPreload {
   private long clears;
   private long misses;
 
-  RegionPreload(RegionExecutor.Parts parts, RegionBounds bounds, KeyTable table, long cacheBytesMax) {
+  /** @param installed runs after each page */
+  RegionPreload(RegionExecutor.Parts parts, RegionBounds bounds, KeyTable table, long cacheBytesMax, Runnable installed) {
+    this.installed = installed;
     this.parts = parts;
     this.bounds = bounds;
     this.table = table;
@@ -60,7 +63,10 @@ final class RegionPreload {
     parts.workers().execute(() -> {
       try {
         Page page = page(range);
-        parts.loop().execute(() -> install(page, losses));
+        parts.loop().execute(() -> {
+          install(page, losses);
+          installed.run();
+        });
       } catch (NotInMemory _) {
         // The range holds more tombstones than a preload is worth.
       } catch (EngineFailure damage) {

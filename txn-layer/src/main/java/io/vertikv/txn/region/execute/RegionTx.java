@@ -75,7 +75,6 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   private static final int ROWS_ON_LOOP_MAX = 4096;
   /** The same of single rows, for an operation that writes: on a worker it stops its region's other writes, which a bulk load should not. */
   private static final int ROWS_OF_WRITE_ON_LOOP_MAX = 4 * ROWS_ON_LOOP_MAX;
-  private static final int ROWS_OF_DIRECT_READ_MAX = 32;
   /** A row of a scan counts once more for so many bytes: the block of a list holds a hundred elements. */
   private static final int BYTES_PER_ROW = 256;
   /** The same for a row that is read or written by its key: its bytes are only copied. */
@@ -173,7 +172,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   private List<Runnable> following;
 
   RegionTx(RegionExecutor.Parts parts, RegionConfig config, RegionBounds bounds, KeyTable table, PendingIndex index,
-      UnappliedBatches unapplied, WorkMemory memory, Turns turns, Predicate<RequestId> isNew) {
+      UnappliedBatches unapplied, WorkMemory memory, Turns turns, RegionPreload preload, Predicate<RequestId> isNew) {
     this.isNew = isNew;
     this.turns = turns;
     this.version = parts.version();
@@ -185,7 +184,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     this.table = table;
     this.index = index;
     this.unapplied = unapplied;
-    this.preload = new RegionPreload(parts, bounds, table, config.versionCacheBytesMax());
+    this.preload = preload;
     this.engine = parts.engine();
     this.random = parts.random();
   }
@@ -206,14 +205,6 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   void countGets(boolean writes) {
     onlyReads = !writes;
     touchedMax = touched + (writes ? ROWS_OF_WRITE_ON_LOOP_MAX : ROWS_ON_LOOP_MAX);
-  }
-
-  /** A direct read has no limit on its memory and keeps its socket's pipeline on the loop, so it gives up after a few rows. */
-  void beginDirectRead() {
-    beginOperation(true);
-    onlyReads = true;
-    scannedMax = scanned + ROWS_OF_DIRECT_READ_MAX;
-    touchedMax = touched + ROWS_OF_DIRECT_READ_MAX;
   }
 
   /** How many rows all operations so far have looked at or written. */

@@ -9,4 +9,10 @@ public abstract class LockableKey {
   protected LockableKey(byte[] key) { this.key = key; }
 
   public final boolean isLocked() { return lock != null; }
+
+  /** True if a prepared transaction keeps others from reading the unit. */
+  public final boolean isAboutToChange() {
+    UnitLock held = lock;
+    return held != null && held.mode() == UnitLock.Mode.ALONE;
+  }
 }

@@ -17,7 +17,6 @@ import io.vertikv.store.group.WriteBehind;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
-import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionOperation.Mode;
@@ -88,22 +87,7 @@ class LeaderRowsTest {
 
   private String readNow(String key) {
     String[] value = new String[1];
-    boolean answered = leader.region.readNow(new DirectRead() {
-      @Override
-      public byte[] key() { return bytes(key); }
-
-      @Override
-      public List<byte[]> upcomingKeys() { return List.of(); }
-
-      @Override
-      public long beganNanos() { return replicas.loop.nanoTime(); }
-
-      @Override
-      public long run(Tx tx) {
-        value[0] = text(tx.get(bytes(key)));
-        return 0;
-      }
-    });
+    boolean answered = leader.readNow(tx -> value[0] = text(tx.get(bytes(key))), key);
     return answered ? value[0] : NOT_NOW;
   }
 

@@ -1,0 +1,172 @@
+package io.vertikv.txn.region.cache;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.ExpiryTime;
+import io.vertikv.txn.KeyUsage;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.region.RegionTraffic;
+import io.vertikv.txn.region.batch.KeyState;
+import java.lang.invoke.VarHandle;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
+
+/**
+ * A {@link KeyTable} as other threads read it, under a sequence lock (Boehm, "Can seqlocks get along with programming language memory models?", 2012).
+ * The region's loop makes the sequence odd before it changes anything, and even when it has finished a task and serves reads. A reader copies a row and keeps
+ * it only if the sequence was the same even number before and after. So neither side ever waits for the other.
+ *
+ * <p>The table closes itself at each change. A table that was not opened again costs one read through the region's queue, whose turn opens it.
+ */
+public final class SharedRows {
+  /** What reads need of the region besides its rows. @param lease any thread: whether the leader's lease holds at a reading of the clock */
+  public record Region(KeyRange range, SharedSettings settings, KeyUsage usage, RegionTraffic traffic,
+      LongPredicate lease) {}
+
+  /** One key of a reader, and what it has found. Belongs to the reader's thread. */
+  public static final class Row {
+    public SharedRows table;
+    public byte[] key;
+    /** Null: the key is absent. */
+    public byte[] value;
+    /** As it was when the row was read. */
+    public Region region;
+    private int hash;
+    private int address;
+    private long sequence;
+    private long version;
+    private long clears;
+
+    public void locate(SharedRows in, byte[] of) {
+      table = in;
+      key = of;
+      hash = in.table.hash(of);
+    }
+
+    public void forget() {
+      table = null;
+      key = null;
+      value = null;
+      region = null;
+    }
+  }
+
+  private final KeyTable table;
+  private final RowObjects objects;
+  private final RowCache cache;
+  private final CacheBudget budget;
+  /** The time of expiry. Readers advance it too, or a key that one of them has found expired could come back. */
+  private final AtomicLong clockMillis = new AtomicLong();
+  private volatile long sequence = 1;
+  /** The sequence of the last batch that is committed. */
+  private volatile long committed;
+  /** Null before the first opening. */
+  private volatile Region region;
+
+  SharedRows(KeyTable table, RowObjects objects, RowCache cache, CacheBudget budget) {
+    this.table = table;
+    this.objects = objects;
+    this.cache = cache;
+    this.budget = budget;
+  }
+
+  // ---- on the region's loop
+
+  /** Before anything changes that a read depends on. */
+  public void close() {
+    if (isOdd(sequence)) return;
+    sequence++;
+    VarHandle.storeStoreFence();
+  }
+
+  /** Between operations. */
+  public void open(Region now) {
+    if (!isOdd(sequence)) return;
+    if (region != now) region = now;
+    sequence++;
+  }
+
+  public void committed(long batch) { committed = batch; }
+
+  private static boolean isOdd(long sequence) { return (sequence & 1) != 0; }
+
+  // ---- any thread
+
+  /** Returns the region's time of expiry, which has followed this reading of the wall clock. */
+  public long advanceClock(ExpiryTime time) {
+    while (true) {
+      long last = clockMillis.get();
+      long next = time.after(last);
+      if (next == last || clockMillis.compareAndSet(last, next)) return next;
+    }
+  }
+
+  public void raiseClock(long leastMillis) {
+    if (clockMillis.get() < leastMillis) clockMillis.accumulateAndGet(leastMillis, Math::max);
+  }
+
+  /** False if the store has so few rows that they lie in the processor's cache anyway. */
+  public boolean gainsByPrefetch() {
+    return budget.exceedsProcessorCache();
+  }
+
+  /** False: the row is not in memory, not committed or about to be changed by a transaction, or the table is closed. */
+  public boolean read(Row row) {
+    row.sequence = sequence;
+    if (isOdd(row.sequence)) return false;
+    row.region = region;
+    row.clears = table.clears();
+    boolean found;
+    try {
+      found = copy(row);
+    } catch (IndexOutOfBoundsException | IllegalArgumentException | NullPointerException failure) {
+      // A table that is being changed may show addresses and lengths that do not fit together.
+      if (isUntouchedSince(row)) throw failure;
+      return false;
+    }
+    return isUntouchedSince(row) && found;
+  }
+
+  private boolean isUntouchedSince(Row row) {
+    VarHandle.acquireFence();
+    return sequence == row.sequence;
+  }
+
+  private boolean copy(Row row) {
+    KeyState state = objects.find(row.key, row.hash);
+    if (state != null) {
+      if (!state.known() || state.isAboutToChange() || state.batch != null && state.batch.sequence > committed)
+        return false;
+      if (!state.referenced) state.referenced = true;
+      return found(row, state.value, state.valueTs());
+    }
+    int address = cache.findShared(row.key, row.hash);
+    if (address == RowCache.NONE)
+      return table.isAbsent(row.hash) && row.region.range.contains(row.key) && found(row, null, 0);
+    return cache.batch(address) <= committed && found(row, cache.value(address), cache.commitTs(address));
+  }
+
+  /** A key without a version can be written, deleted and look the same again, but only after an eviction. */
+  private boolean found(Row row, byte[] value, long commitTs) {
+    row.value = value;
+    row.version = commitTs != 0 ? commitTs : Long.MIN_VALUE + table.evictions();
+    return true;
+  }
+
+  /** Of a row that was read: true if it has had that value from then until this call. */
+  public boolean isUnchanged(Row row) {
+    if (sequence == row.sequence) return true;
+    long version = row.version;
+    long clears = row.clears;
+    Region before = row.region;
+    return read(row) && row.version == version && row.clears == clears && row.region == before;
+  }
+
+  /** See {@link RowCache#prefetch}; for rows that were located, in any tables. */
+  public static long prefetch(Row[] rows, int count) {
+    long sum = 0;
+    for (int i = 0; i < count; i++) sum += rows[i].table.cache.touchSlot(rows[i].hash);
+    for (int i = 0; i < count; i++) rows[i].address = rows[i].table.cache.probableAddress(rows[i].hash);
+    for (int i = 0; i < count; i++) sum += rows[i].table.cache.touchRow(rows[i].address);
+    return sum;
+  }
+}

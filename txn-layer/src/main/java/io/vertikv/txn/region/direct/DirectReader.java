@@ -1,0 +1,148 @@
+package io.vertikv.txn.region.direct;
+
+import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.ExpiryTime;
+import io.vertikv.txn.region.DirectRead;
+import io.vertikv.txn.region.RegionTraffic;
+import io.vertikv.txn.region.cache.SharedRows;
+import io.vertikv.txn.region.cache.SharedRows.Row;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/**
+ * Runs one loop's {@link DirectRead}s on the {@link SharedRows} of the store's regions, whichever loops lead them. The first pass copies the rows, and the
+ * command runs on them. The second pass finds each row unchanged and each lease still valid (R9). So all rows were the newest at the moment between the
+ * passes, and a read over several regions needs no transaction.
+ */
+public final class DirectReader {
+  /** The reads of a pipeline share a reading of the wall clock, as the operations of a run do. */
+  private static final long CLOCK_AGE_NANOS_MAX = 20_000;
+  /** Beyond the keys that it names. A direct read has no limit on its memory and keeps its socket's pipeline on the loop. */
+  private static final int FURTHER_ROWS_MAX = 32;
+  private static final int BYTES_PER_ROW = 1024;
+
+  private final Loop loop;
+  private final Function<byte[], SharedRows> tables;
+  private final RandomGenerator random;
+  private final DirectTx tx = new DirectTx(this);
+  /** The keys that the read names, then those that it has come upon. */
+  private Row[] rows = {};
+  private int count;
+  private int named;
+  /** The named key that the command will probably ask for next. */
+  private int expected;
+  private long rowsLeft;
+  private ExpiryTime time;
+  private long timeNanos;
+  private long nowMillis;
+  private int untilSampled;
+  /** See {@link SharedRows#prefetch}. */
+  long loaded;
+
+  /** @param tables of the region that has a key; null: this store has no replica of it that may lead */
+  public DirectReader(Loop loop, Function<byte[], SharedRows> tables, RandomGenerator random) {
+    this.loop = loop;
+    this.tables = tables;
+    this.random = random;
+  }
+
+  /** False: whatever the read has found is void, and it is to be submitted. */
+  public boolean read(DirectRead read) {
+    try {
+      return locate(read) && copyRows(read.beganNanos()) && run(read);
+    } finally {
+      forgetFrom(0);
+    }
+  }
+
+  private boolean locate(DirectRead read) {
+    for (int i = 0; i < read.keyCount(); i++) if (!add(read.key(i))) return false;
+    named = count;
+    if (!rows[0].table.gainsByPrefetch()) return true;
+    List<byte[]> upcoming = read.upcomingKeys();
+    for (int i = 0; i < upcoming.size(); i++) add(upcoming.get(i));
+    if (count > 1) loaded += SharedRows.prefetch(rows, count);
+    forgetFrom(named);
+    return true;
+  }
+
+  private boolean add(byte[] key) {
+    SharedRows table = tables.apply(key);
+    if (table == null) return false;
+    if (count == rows.length) {
+      rows = Arrays.copyOf(rows, 2 * count + 1);
+      for (int i = count; i < rows.length; i++) rows[i] = new Row();
+    }
+    rows[count++].locate(table, key);
+    return true;
+  }
+
+  private void forgetFrom(int first) {
+    while (count > first) rows[--count].forget();
+  }
+
+  private boolean copyRows(long beganNanos) {
+    if (time == null || beganNanos - timeNanos >= CLOCK_AGE_NANOS_MAX) {
+      time = ExpiryTime.of(loop);
+      timeNanos = beganNanos;
+    }
+    nowMillis = 0;
+    for (int i = 0; i < count; i++) nowMillis = Math.max(nowMillis, rows[i].table.advanceClock(time));
+    for (int i = 0; i < count; i++) if (!copy(rows[i])) return false;
+    return rows[0].region.lease().test(beganNanos);
+  }
+
+  /** The clock comes first: a turn that changes the row after this copy then has no earlier time. */
+  private boolean copy(Row row) {
+    row.table.raiseClock(nowMillis);
+    return row.table.read(row) && row.region.settings().number() == rows[0].region.settings().number();
+  }
+
+  private boolean run(DirectRead read) {
+    expected = 0;
+    rowsLeft = named + FURTHER_ROWS_MAX;
+    tx.begin(rows[0].region, nowMillis);
+    long endedNanos;
+    try {
+      endedNanos = read.beganNanos() + read.run(tx);
+    } catch (RuntimeException _) {
+      // Whatever it lacks, or has met, it meets again when it is submitted, and there it is handled.
+      return false;
+    }
+    for (int i = 0; count > 1 && i < count; i++)
+      if (!rows[i].table.isUnchanged(rows[i]) || !rows[i].region.lease().test(endedNanos)) return false;
+    for (int i = 0; i < named; i++) countRead(rows[i]);
+    return true;
+  }
+
+  private void countRead(Row row) {
+    row.region.traffic().readDirectly();
+    if (--untilSampled > 0) return;
+    untilSampled = RegionTraffic.nextGap(random);
+    List<byte[]> keys = new ArrayList<>();
+    for (int i = 0; i < named; i++) if (rows[i].table == row.table) keys.add(rows[i].key);
+    row.region.traffic().sample(keys);
+  }
+
+  /** @throws NotInMemory the read cannot go on here */
+  byte[] get(byte[] key) {
+    spend(1);
+    Row row;
+    if (expected < named && Arrays.equals(rows[expected].key, key)) row = rows[expected++];
+    else if (add(key) && copy(rows[count - 1])) row = rows[count - 1];
+    else throw NotInMemory.INSTANCE;
+    tx.tally().recordUsageIn(row.region.usage());
+    if (row.value != null) spend(row.value.length / BYTES_PER_ROW);
+    return row.value;
+  }
+
+  /** @throws NotInMemory the read has done too much */
+  void spend(long spentRows) {
+    if (spentRows > rowsLeft) throw NotInMemory.INSTANCE;
+    rowsLeft -= spentRows;
+  }
+}

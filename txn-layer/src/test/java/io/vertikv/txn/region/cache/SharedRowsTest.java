@@ -1,0 +1,109 @@
+package io.vertikv.txn.region.cache;
+
+import static io.vertikv.txn.region.TestOperation.bytes;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.KeyUsage;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.region.RegionTraffic;
+import io.vertikv.txn.region.batch.Batch;
+import io.vertikv.txn.region.batch.KeyState;
+import java.util.Arrays;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** One thread writes a table as a leader does, while another one reads it. The simulator has one thread, and cannot show this. */
+@Timeout(120)
+class SharedRowsTest {
+  private static final int KEYS = 4;
+  /** On a busy machine the threads meet only when one is preempted, so the reader needs many time slices. */
+  private static final int ANSWERS = 2_000_000;
+  private static final int CHANGES = 100;
+  private static final byte[][] VALUES = IntStream.range(0, 256).mapToObj(SharedRowsTest::value).toArray(byte[][]::new);
+  private static final long CACHE_BYTES = 4_000;
+  private static final SharedRows.Region REGION = new SharedRows.Region(KeyRange.ALL, SharedSettings.NONE,
+      KeyUsage.NONE, new RegionTraffic(new SplittableRandom(1)), _ -> true);
+
+  private final KeyTable table = new KeyTable(new CacheBudget(CACHE_BYTES), 1, new UnappliedBatches());
+  private final SharedRows shared = table.shared();
+  private volatile boolean stopped;
+
+  private static byte[] key(int number) { return new byte[] {(byte) number}; }
+
+  /** Its length follows from its bytes. So rows are overwritten in place, outgrow their place, and become objects. */
+  private static byte[] value(int round) {
+    byte[] value = new byte[length((byte) round)];
+    Arrays.fill(value, (byte) round);
+    return value;
+  }
+
+  private static int length(byte fill) { return 700 + 3 * (fill & 0xF0) / 2; }
+
+  /** Each round gives all keys the same value in one batch, and adds a row that pushes others out. */
+  private void writeRounds() {
+    SplittableRandom random = new SplittableRandom(2);
+    for (long round = 1; !stopped; round++) {
+      Batch batch = new Batch(round);
+      batch.commitTs = round;
+      for (int i = 0; i < KEYS; i++) write(key(i), VALUES[(int) round & 0xFF], batch);
+      write(bytes("other " + random.nextInt(1000)), new byte[20], batch);
+      batch.applied = true;
+      table.endBatch();
+      shared.committed(round);
+      shared.open(REGION);
+      // The next change is to meet the reader at any point of a copy.
+      for (int spins = random.nextInt(128); spins > 0; spins--) Thread.onSpinWait();
+    }
+  }
+
+  private void write(byte[] key, byte[] value, Batch batch) {
+    shared.close();
+    int hash = table.hash(key);
+    KeyState state = table.find(key, hash);
+    if (state == null) state = table.insert(key, hash);
+    table.resized(KeyState.heapBytes(value) - KeyState.heapBytes(state.value));
+    state.knowledge = KeyState.Knowledge.NEWEST;
+    state.value = value;
+    state.batch = batch;
+    state.asOf = 0;
+    state.written = true;
+  }
+
+  private boolean read(SharedRows.Row row, int number) {
+    row.locate(shared, key(number));
+    if (!shared.read(row)) return false;
+    assertNotNull(row.value);
+    assertTrue(Arrays.equals(VALUES[row.value[0] & 0xFF], row.value), "a row was copied while it changed");
+    return true;
+  }
+
+  @Test
+  void aReaderSeesWholeRowsOfOneBatchWhileTheyChange() throws InterruptedException, ExecutionException {
+    FutureTask<Void> writer = new FutureTask<>(this::writeRounds, null);
+    Thread.ofPlatform().start(writer);
+    SharedRows.Row first = new SharedRows.Row();
+    SharedRows.Row second = new SharedRows.Row();
+    try {
+      byte last = 0;
+      for (int answers = 0, changes = 0; (answers < ANSWERS || changes < CHANGES) && !writer.isDone();) {
+        if (!read(first, answers % KEYS) || !read(second, (answers + 1) % KEYS) || !shared.isUnchanged(first)
+            || !shared.isUnchanged(second))
+          continue;
+        assertEquals(first.value[0], second.value[0], "the rows are of different batches");
+        answers++;
+        if (first.value[0] != last) changes++;
+        last = first.value[0];
+      }
+    } finally {
+      stopped = true;
+    }
+    writer.get();
+  }
+}
