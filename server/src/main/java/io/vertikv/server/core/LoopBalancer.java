@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Moves a region from a loop that stays much busier than another one. A move drops the region's cached rows, so a store makes one at a time
+ * Moves a region from a loop that stays much busier than another one. A move stops the region for a moment, so a store makes one at a time
  * and then waits for the loads to settle. Each loop calls it for itself.
  */
 final class LoopBalancer {

@@ -85,6 +85,8 @@ public final class KeyTable {
   /** For reading rows that have no object. */
   public RowCache cache() { return cache; }
 
+  RowObjects objects() { return objects; }
+
   /** For other threads. */
   public SharedRows shared() { return shared; }
 
@@ -355,6 +357,8 @@ public final class KeyTable {
   public boolean isAbsent(byte[] key) {
     return complete && isAbsent(hash(key));
   }
+
+  boolean hasAllRows() { return complete && evicted.sizeBytes() == 0; }
 
   boolean isAbsent(int hash) { return complete && !evicted.mayHave(hash); }
 

@@ -273,9 +273,8 @@ public final class RowCache {
   private void reclaim(byte[] page, int row, int address, long evictUpTo) {
     int hash = (int) I32.get(page, row + HASH_AT);
     long[] table = slots.of(hash);
-    int at = hash & table.length - 1;
-    while (table[at] != 0 && ((int) table[at] & ADDRESS) != address) at = at + 1 & table.length - 1;
-    if (table[at] == 0) return;
+    int at = slotOf(table, hash, address);
+    if (at < 0) return;
     int size = size(page, row);
     if ((table[at] & USED) == 0 && batch(page, row) <= evictUpTo) {
       slots.remove(hash, at);
@@ -288,6 +287,52 @@ public final class RowCache {
       table[at] = (long) hash << 32 | (evictUpTo < 0 ? table[at] & USED : 0) | moved;
     }
     rowBytes -= size;
+  }
+
+  /** Negative: the row at this address was removed or has moved. */
+  private static int slotOf(long[] table, int hash, int address) {
+    int at = hash & table.length - 1;
+    while (table[at] != 0 && ((int) table[at] & ADDRESS) != address) at = at + 1 & table.length - 1;
+    return table[at] == 0 ? -1 : at;
+  }
+
+  interface RowSink {
+    void take(byte[] key, int hash, byte[] value, long commitTs, long batch);
+  }
+
+  /** Empties the cache, page by page. */
+  void drain(RowSink sink) {
+    for (; pageCount > 0; pageCount--, firstPage = firstPage + 1 & PAGE_NUMBERS - 1) {
+      byte[] page = pages[firstPage & pages.length - 1];
+      for (int row = ALIGN; row < end(page); row += size(page, row)) {
+        int address = firstPage << OFFSET_BITS | row / ALIGN;
+        int hash = (int) I32.get(page, row + HASH_AT);
+        if (slotOf(slots.of(hash), hash, address) < 0) continue;
+        sink.take(Arrays.copyOfRange(page, row + KEY_AT, valueAt(page, row)), hash, value(address), commitTs(address),
+            batch(page, row));
+      }
+      pages[firstPage & pages.length - 1] = null;
+    }
+    clear();
+  }
+
+  /** Exchanges all rows. */
+  void swap(RowCache other) {
+    RowCache own = new RowCache(evicted);
+    own.become(this);
+    become(other);
+    other.become(own);
+  }
+
+  private void become(RowCache other) {
+    moves++;
+    slots = other.slots;
+    pages = other.pages;
+    firstPage = other.firstPage;
+    pageCount = other.pageCount;
+    pageBytes = other.pageBytes;
+    rowBytes = other.rowBytes;
+    count = other.count;
   }
 
   void clear() {

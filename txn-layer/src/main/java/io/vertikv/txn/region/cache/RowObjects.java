@@ -2,6 +2,8 @@ package io.vertikv.txn.region.cache;
 
 import io.vertikv.txn.region.batch.KeyState;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
@@ -83,6 +85,13 @@ final class RowObjects {
       larger = null;
       moved = 0;
       hand = 0;
+    }
+  }
+
+  /** The action must not add or remove rows. */
+  void forEach(Consumer<KeyState> action) {
+    for (KeyState[] table : larger == null ? List.<KeyState[]>of(buckets) : List.of(buckets, larger)) {
+      for (KeyState first : table) for (KeyState state = first; state != null; state = state.next) action.accept(state);
     }
   }
 

@@ -20,6 +20,7 @@ import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RegionTimings;
 import io.vertikv.txn.region.RegionTraffic;
 import io.vertikv.txn.region.RequestId;
@@ -74,6 +75,7 @@ public final class OperationRunner implements MergeIntake {
   private final PendingIndex index = new PendingIndex();
   private final UnappliedBatches unapplied = new UnappliedBatches();
   private final LookAhead lookAhead;
+  private final RegionPreload preload;
   private final WorkMemory memory;
   private final RegionTx tx;
   private final DetachedRuns detached;
@@ -126,12 +128,12 @@ public final class OperationRunner implements MergeIntake {
     this.lost = lost;
     this.outcomes = parts.outcomes();
     this.reads = new ReadConfirmation(outcomes);
-    this.table = new KeyTable(parts.cache(), parts.random().nextLong(), unapplied);
+    this.table = new KeyTable(parts.cache(), parts.handovers().seed(parts.random()), unapplied);
     this.lookAhead = new LookAhead(table);
     this.memory = new WorkMemory(parts.work());
     this.waiters = new Waiters(outcomes, loop, flush);
-    this.tx = new RegionTx(parts, config, bounds, table, index, unapplied, memory, new Turns(loop, waiters::runAgain),
-        new RegionPreload(parts, bounds, table, config.versionCacheBytesMax(), this::openRows),
+    this.preload = new RegionPreload(parts, bounds, table, config.versionCacheBytesMax(), this::openRows);
+    this.tx = new RegionTx(parts, config, bounds, table, index, unapplied, memory, new Turns(loop, waiters::runAgain), preload,
         this::isNew);
     this.detached = new DetachedRuns(parts, bounds, index);
     this.batches = new BatchQueue(parts, bounds, config, reads, unapplied, index, flush, this::noteDeletes);
@@ -742,6 +744,20 @@ public final class OperationRunner implements MergeIntake {
   void resume(RegionOperation done) {
     parking.resume(done);
     flush();
+  }
+
+  /**
+   * Before the rows are forgotten, leaves them to these regions' leaders on this store.
+   *
+   * @param appliedTs of the last write that is applied; 0: the region is merged into its successor
+   */
+  void leaveRows(List<RegionRoute> successors, long appliedTs) {
+    if (!active || !quiet()) return;
+    preload.leaveRows(successors, unapplied.isEmpty() ? appliedTs : unapplied.youngest().commitTs);
+  }
+
+  void takeRows(long appliedTs) {
+    if (active) preload.takeRows(appliedTs);
   }
 
   /** All rows are clean, or void: they are read again when somebody asks. */

@@ -43,6 +43,7 @@ import io.vertikv.txn.region.apply.RegionChange;
 import io.vertikv.txn.region.apply.RegionMachine;
 import io.vertikv.txn.region.apply.SafePoint;
 import io.vertikv.txn.region.cache.CacheBudget;
+import io.vertikv.txn.region.cache.RowHandovers;
 import io.vertikv.txn.region.cache.SharedRows;
 import io.vertikv.txn.region.lock.LockTable;
 import io.vertikv.txn.region.merge.Freezer;
@@ -68,6 +69,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -156,7 +158,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
    * @param version to be asked before anything is written that older programs do not know
    */
   public record Parts(Region region, Loop loop, Engine engine, TimestampSource timestamps, Executor workers,
-      Executor scriptWorkers, RegionTimings timings, RandomGenerator random, CacheBudget cache, WorkBudget work,
+      Executor scriptWorkers, RegionTimings timings, RandomGenerator random, CacheBudget cache, RowHandovers handovers, WorkBudget work,
       SafePoint safePoint,
       ClusterVersion version, CommittedChanges changes, ChangeFormat format) {
     OutcomeNotifier outcomes() { return new OutcomeNotifier(loop); }
@@ -443,6 +445,12 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     else runner.refuseAll(successor);
   }
 
+  /** The same for a replica that has applied the freeze of this very merge, so that its rows are final. */
+  public void absorbedBy(RegionRoute route) {
+    runner.leaveRows(List.of(route), 0);
+    mergedInto(route);
+  }
+
   /** Empty unless the region is known to be merged. Any thread. */
   public Optional<RegionFailure> successor() {
     return Optional.ofNullable(successor);
@@ -552,6 +560,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
       if (change.isMerge()) {
         runner.remember(new RequestMemory(change.requests()));
         runner.grown();
+        runner.takeRows(0);
         garbage.inherited();
         release();
       }
@@ -640,9 +649,11 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     bounds.become(change.now());
     merging.changed(change, otherEpoch);
     if (!change.children().isEmpty()) {
-      // Everything is applied. To look for what lies outside now would take a while; the children remember nothing either.
+      List<RegionRoute> children = splitHandler.born(change, leading);
+      bounds.parted(children);
+      runner.leaveRows(Stream.concat(Stream.of(route()), children.stream()).toList(), appliedTs());
       runner.forgetRows();
-      bounds.parted(splitHandler.born(change, leading));
+      runner.takeRows(appliedTs());
       runner.parted();
     }
     splitting.applied(change);
@@ -662,6 +673,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   private void activate() {
     if (!leading || serving || mergeState.isFrozen() || successor != null) return;
     if (!activation.tryBegin(group.term(), applier, runner)) return;
+    runner.takeRows(appliedTs());
     watcher.begins();
     parts.changes().unsure();
     serving = true;
@@ -681,6 +693,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     splitting.drop();
     merging.drop();
     gathering.drop();
+    if (handover.isMove()) runner.leaveRows(List.of(route()), appliedTs());
     RegionFailure elsewhere = new RegionFailure.NotLeader(handover.leaderStore());
     runner.drop(successor == null ? elsewhere : successor);
   }

@@ -9,17 +9,20 @@ import io.vertikv.store.engine.ReadTier;
 import io.vertikv.txn.mvcc.CommitRecord;
 import io.vertikv.txn.mvcc.Versioned;
 import io.vertikv.txn.region.RegionBounds;
+import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.batch.KeyState;
+import io.vertikv.txn.region.cache.KeptRows;
 import io.vertikv.txn.region.cache.KeyTable;
+import io.vertikv.txn.region.cache.RowHandovers;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads a whole region into its {@link KeyTable} once many rows were read from the engine one by one, as after a start or a split. From then
+ * Reads a whole region into its {@link KeyTable} once many rows were read from the engine one by one, as after a start or a failover. From then
  * on an absent key costs no more than a hit. It gives up when memory gets tight or a row is evicted, and does not try again before the table is cleared.
  *
  * <p>Writes go on meanwhile. A page may be out of date when it arrives, but only in keys that have a row by then, and those are skipped.
- * Belongs to the region's loop; pages are read by workers, one at a time.
+ * The same holds for the rows of a {@link RowHandovers handover}. Belongs to the region's loop; pages are read by workers, one at a time.
  */
 final class RegionPreload {
   private static final int MISSES_MAX = 256;
@@ -40,6 +43,8 @@ final class RegionPreload {
   /** Of the table's present content. */
   private long clears;
   private long misses;
+  /** Handovers that are on their way. */
+  private int awaited;
 
   /** @param installed runs after each page */
   RegionPreload(RegionExecutor.Parts parts, RegionBounds bounds, KeyTable table, long cacheBytesMax, Runnable installed) {
@@ -51,8 +56,25 @@ final class RegionPreload {
     pageBytes = Math.clamp(cacheBytesMax >> 6, 1, PAGE_BYTES_MAX);
   }
 
+  /** While all batches are committed, before the table is cleared. See {@link RowHandovers#leave}. */
+  void leaveRows(List<RegionRoute> successors, long commitTs) {
+    parts.handovers().leave(KeptRows.of(table), successors, commitTs, parts.loop(), parts.workers());
+  }
+
+  /** Before the first operation on the keys, takes what their last leader on this store has left. @param commitTs 0 after a merge */
+  void takeRows(long commitTs) {
+    long losses = table.losses();
+    boolean comes = parts.handovers().take(bounds.route(), commitTs, parts.loop(), rows -> {
+      awaited--;
+      if (table.losses() == losses) rows.addTo(table, commitTs != 0);
+      installed.run();
+    });
+    if (comes) awaited++;
+  }
+
   /** A key was looked up in the engine. */
   void missed() {
+    if (awaited > 0) return;
     if (clears != table.clears()) misses = 0;
     clears = table.clears();
     if (++misses == missesMax) read(bounds.range(), table.losses());

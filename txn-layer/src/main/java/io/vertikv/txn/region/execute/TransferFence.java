@@ -37,6 +37,8 @@ final class TransferFence {
 
   boolean busy() { return target != 0; }
 
+  boolean isMove() { return busy() && close != null; }
+
   /** False when one is under way, or the peer cannot lead. */
   boolean begin(long peer) {
     boolean eligible = peer != group.peer() && group.membership().voters().contains(peer);

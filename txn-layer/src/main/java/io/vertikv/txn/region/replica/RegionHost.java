@@ -32,6 +32,7 @@ import io.vertikv.txn.region.apply.DueIndexMigration;
 import io.vertikv.txn.region.apply.RegionMachine;
 import io.vertikv.txn.region.apply.SafePoint;
 import io.vertikv.txn.region.cache.CacheBudget;
+import io.vertikv.txn.region.cache.RowHandovers;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.execute.SplitHandler;
 import io.vertikv.txn.region.execute.WorkBudget;
@@ -109,6 +110,7 @@ public final class RegionHost {
   final Shared shared;
   private final CacheBudget cache;
   private final Map<Loop, CacheBudget> cacheByLoop = new ConcurrentHashMap<>();
+  private final RowHandovers handovers = new RowHandovers();
   private final WorkBudget work;
   private final SafePoint safePoint;
   private final ChangeFormat format;
@@ -243,7 +245,7 @@ public final class RegionHost {
     Executor workers = guard.workers(shared.workers());
     RegionExecutor executor = new RegionExecutor(new RegionExecutor.Parts(founded, loop, shared.engine(),
         place.timestamps(), workers, guard.workers(shared.scriptWorkers()), timings, random, cache(place.loop()),
-        work, safePoint, shared.version(), changes, format),
+        handovers, work, safePoint, shared.version(), changes, format),
         shared.config(), (target, entries) -> apply.submit(founded.id(), target, place.loop(), entries));
     GuardedMachine machine = new GuardedMachine(shared.machine().apply(executor), guard);
     executor.through(machine);

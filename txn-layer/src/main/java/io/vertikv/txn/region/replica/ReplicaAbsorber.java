@@ -93,7 +93,7 @@ public final class ReplicaAbsorber {
       } else if (right.group().appliedIndex() < entry.freeze().index()) {
         again.run();
       } else {
-        right.executor().mergedInto(joined(own, right.region()));
+        right.executor().absorbedBy(joined(own, right.region()));
         close(right,
             () -> left.loop().execute(() -> left.guard().run(() -> then.accept(() -> release(right.id(), left)))));
       }

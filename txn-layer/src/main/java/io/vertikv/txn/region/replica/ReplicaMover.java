@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Moves a leader's replica to another loop of its store. It is closed once nothing is pending, and opened there as after a restart, so no
- * object changes its thread. It is re-elected at once. For clients this is a leader transfer: commands wait, and cached rows are dropped.
+ * object changes its thread. It is re-elected at once. For clients this is a leader transfer: commands wait. Its cached rows follow it.
  *
  * <pre>
  *   fence ─► quiet ─► silence ─► nothing under way ─► built on a worker ─► opened on the other loop ─► elected

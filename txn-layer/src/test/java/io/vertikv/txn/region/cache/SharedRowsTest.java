@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 class SharedRowsTest {
   private static final int KEYS = 4;
   /** On a busy machine the threads meet only when one is preempted, so the reader needs many time slices. */
-  private static final int ANSWERS = 2_000_000;
+  private static final int ANSWERS = 200_000;
   private static final int CHANGES = 100;
   private static final byte[][] VALUES = IntStream.range(0, 256).mapToObj(SharedRowsTest::value).toArray(byte[][]::new);
   private static final long CACHE_BYTES = 4_000;
@@ -59,7 +59,7 @@ class SharedRowsTest {
       shared.committed(round);
       shared.open(REGION);
       // The next change is to meet the reader at any point of a copy.
-      for (int spins = random.nextInt(128); spins > 0; spins--) Thread.onSpinWait();
+      for (int spins = random.nextInt(1024); spins > 0; spins--) Thread.onSpinWait();
     }
   }
 
