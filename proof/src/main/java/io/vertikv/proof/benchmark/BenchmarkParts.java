@@ -48,6 +48,8 @@ final class BenchmarkParts {
       new Part("observed", 1, false, BenchmarkParts::observed),
       new Part("tests", 1, false, BenchmarkParts::tests),
       new Part("sync", 1, true, BenchmarkParts::sync),
+      new Part("keys", 1, false, BenchmarkParts::keys),
+      new Part("splitting", 1, false, BenchmarkParts::splitting),
       new Part(PRODUCTION, 1, false, BenchmarkParts::production),
       new Part(PRODUCTION, 3, false, BenchmarkParts::productionCluster),
       new Part("set", 3, true, BenchmarkParts::replicatedSet),
@@ -66,10 +68,12 @@ final class BenchmarkParts {
   private static final String HSET = "HSET myhash element:{n} {value}";
   private static final String TWO_CALLS = "redis.call('INCR',KEYS[1]) return redis.call('GET',KEYS[1])";
   private static final String REPLICATED = "Three nodes with fsync; peers with two replicas and WAIT 1";
+  private static final String SHAPED = "One node with fsync, 16 regions and two loops; peers with appendfsync always";
   private static final String OTHER = "Import, large data and memory, on one node";
   private static final int PIPELINE = 16;
   private static final int MANY_CLIENTS = 256;
   private static final int REGIONS = 8;
+  private static final int MANY_REGIONS = 1000;
   private static final int LOADED_SECONDS_MAX = 60;
   private static final int MIB = 1 << 20;
   /** In the part large. RocksDB counts its memtables as part of its cache, whose blocks need at least as much. */
@@ -268,16 +272,58 @@ final class BenchmarkParts {
     startShaped(1);
     for (Contender each : running) fill(each, settings.keys());
     warmUpShaped(2 * settings.prepareSeconds(), UnaryOperator.identity());
-    table.section("One node with fsync, 16 regions and two loops; peers with appendfsync always");
-    for (String request : List.of(GET, SET)) {
-      row(request.substring(0, request.indexOf(' ')), running, load(request));
-      pipelined(request.substring(0, request.indexOf(' ')), load(request));
-    }
+    table.section(SHAPED);
+    row("GET", running, load(GET));
+    row("SET", running, load(SET));
+    keyRows();
     transactionRows(UnaryOperator.identity());
     takeLease();
     table.section("The same node with a backup's lease");
     pipelined("SET", load(SET));
     transactionRows(UnaryOperator.identity());
+  }
+
+  private void keyRows() throws IOException, InterruptedException {
+    pipelined("GET", load(GET));
+    pipelined("SET", load(SET));
+    for (int count : List.of(10, 100)) row("MGET of " + count, running, load("MGET" + " {key}".repeat(count)));
+  }
+
+  /** What a lease and many regions cost is measured beside a node without them. */
+  private void keys() throws IOException, InterruptedException {
+    startShaped(1);
+    for (Contender each : running) warmUpKeys(each);
+    table.section(SHAPED);
+    keyRows();
+    Contender plain = running.getFirst();
+    Side baseline = new Side(plain.as("16 regions", plain.port()), load(SET).pipeline(PIPELINE));
+    table.section("Other nodes beside that one");
+    Contender leased = servers.shaped(competitors.getFirst(), 1, Shape.OPEN.regions());
+    Shape.OPEN.takeLease(leased.port());
+    warmUpKeys(leased);
+    compare("SET with a backup's lease, pipeline 16", List.of(new Side(leased, baseline.load()), baseline));
+    servers.stopLastNode();
+    Contender divided = servers.shaped(competitors.getFirst(), 1, MANY_REGIONS);
+    warmUpKeys(divided);
+    compare("SET on 1,000 regions, pipeline 16", List.of(new Side(divided, baseline.load()), baseline));
+  }
+
+  private void warmUpKeys(Contender contender) throws IOException, InterruptedException {
+    fill(contender, settings.keys());
+    if (!contender.isPeer())
+      turns.warmUp(contender, List.of(load(SET).pipeline(PIPELINE), load(GET).pipeline(PIPELINE)), settings.prepareSeconds() / 2);
+  }
+
+  private void splitting() throws IOException, InterruptedException {
+    stopServers();
+    Contender node = servers.shaped(competitors.getFirst(), 1, 1);
+    fill(node, settings.keys());
+    SplitTimeline timeline = new SplitTimeline(servers, node, load("").pipeline(PIPELINE).bench("--mix=get:50,set:50"),
+        (int) Math.ceil(3 * settings.prepareSeconds()));
+    List<Figure> figures = timeline.slowestAndBefore();
+    table.section("One node with fsync and two loops that splits itself");
+    if (!figures.isEmpty()) table.add("slowest second of GET and SET, pipeline 16", Unit.PER_SECOND, figures);
+    out.println(timeline.chart());
   }
 
   private void productionCluster() throws IOException, InterruptedException {
@@ -296,7 +342,7 @@ final class BenchmarkParts {
 
   private void startShaped(int nodes) throws IOException, InterruptedException {
     stopServers();
-    for (Competitor each : competitors) running.add(servers.shaped(each, nodes));
+    for (Competitor each : competitors) running.add(servers.shaped(each, nodes, Shape.OPEN.regions()));
   }
 
   private void takeLease() throws InterruptedException {

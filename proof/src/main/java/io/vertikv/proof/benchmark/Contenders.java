@@ -84,7 +84,7 @@ final class Contenders {
   }
 
   /** One node or three that sync every write, in the production shape without a password or a lease. A peer is one plain server. */
-  Contender shaped(Competitor competitor, int nodeCount) throws IOException, InterruptedException {
+  Contender shaped(Competitor competitor, int nodeCount, int regions) throws IOException, InterruptedException {
     if (competitor.isPeer()) return single(competitor, "always");
     List<ChaosPorts> ports = new ArrayList<>();
     while (ports.size() < nodeCount) ports.add(ports(PORTS_PER_NODE));
@@ -102,8 +102,16 @@ final class Contenders {
       pids = startCluster(competitor, ports, flags);
     }
     List<Integer> redisPorts = ports.stream().map(ChaosPorts::redis).toList();
-    Shape.OPEN.withoutLease().establish(redisPorts, first.admin());
+    clusters.put(pids, ports);
+    Shape.OPEN.withoutLease().withRegions(regions).establish(redisPorts, first.admin());
     return new Contender(competitor.name(), false, first.redis(), redisPorts.getLast(), pids, redisPorts);
+  }
+
+  /** Of one that is {@link #shaped}, as placement knows them. */
+  int regions(Contender contender) throws IOException, InterruptedException {
+    try (AdminPort admin = new AdminPort(clusters.get(contender.pids()).getFirst().admin())) {
+      return new JsonObject(admin.page("/placement/regions")).getJsonArray("regions", new JsonArray()).size();
+    }
   }
 
   /** Three processes that sync every write: a master with two replicas, or a cluster with one region. */

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Keeps the common commands cheap. {@link CommandCosts} counts their work on a whole node, so the result does not depend on the machine.
@@ -21,26 +22,35 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class CommandCostTest {
   /** For each request: bytes allocated, batches written to the engine, rows in them. */
-  private static final Map<String, Cost> LIMITS = Map.of(
+  private static final Map<String, Cost> BARE = Map.of(
       "GET", new Cost(700, 0.001, 0.001),
+      "MGET", new Cost(1_300, 0.001, 0.001),
+      "SET", new Cost(1_800, 0.002, 1.1),
+      "HSET", new Cost(2_600, 0.002, 1.1));
+  /** Reads cost the same on any loop. Writes have smaller entries, and the lease logs their changes. */
+  private static final Map<String, Cost> PRODUCTION = Map.of(
+      "GET", BARE.get("GET"),
+      "MGET", BARE.get("MGET"),
       "SET", new Cost(1_800, 0.002, 1.1),
       "HSET", new Cost(2_600, 0.002, 1.1));
   /** The first compiler has no escape analysis, so the count is the same before and after a method is compiled. */
   private static final List<String> JAVA_FLAGS = List.of("-XX:TieredStopAtLevel=1");
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(strings = {"bare", "production"})
   @Tag("slow")
-  void getSetAndHsetStayWithinTheirLimits(@TempDir Path data) throws IOException, InterruptedException {
-    String printed = Executables.output(Program.own(CommandCosts.class).command(JAVA_FLAGS, List.of(data.toString())));
+  void commonCommandsStayWithinTheirLimits(String shape, @TempDir Path data) throws IOException, InterruptedException {
+    Map<String, Cost> limits = shape.equals("bare") ? BARE : PRODUCTION;
+    String printed = Executables.output(Program.own(CommandCosts.class).command(JAVA_FLAGS, List.of(data.toString(), shape)));
     Map<String, Cost> costs = new TreeMap<>();
     printed.lines().map(line -> line.split(" ")).filter(words -> words[0].equals(CommandCosts.MARK))
         .forEach(words -> costs.put(words[1],
             new Cost(Double.parseDouble(words[2]), Double.parseDouble(words[3]), Double.parseDouble(words[4]))));
-    assertEquals(LIMITS.keySet(), costs.keySet(), printed);
+    assertEquals(limits.keySet(), costs.keySet(), printed);
     StringBuilder report = new StringBuilder();
-    costs.forEach((name, cost) -> report.append("%n%s: %s; limits: %s".formatted(name, cost, LIMITS.get(name))));
+    costs.forEach((name, cost) -> report.append("%n%s: %s; limits: %s".formatted(name, cost, limits.get(name))));
     System.out.println(report);
-    costs.forEach((name, cost) -> assertTrue(cost.isWithin(LIMITS.get(name)), name + " exceeds a limit" + report));
+    costs.forEach((name, cost) -> assertTrue(cost.isWithin(limits.get(name)), name + " exceeds a limit" + report));
     assertTrue(costs.get("SET").bytes() > 0 && costs.get("SET").rows() >= 1, "the counters miss something" + report);
   }
 }

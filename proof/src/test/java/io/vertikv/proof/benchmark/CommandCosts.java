@@ -3,6 +3,7 @@ package io.vertikv.proof.benchmark;
 import com.sun.management.ThreadMXBean;
 import io.vertikv.proof.run.HeavyClient;
 import io.vertikv.proof.run.RespWire;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.server.NodeAssembly;
 import io.vertikv.server.config.ConfigReader;
@@ -45,6 +46,7 @@ public final class CommandCosts {
     }
   }
 
+  static final Map<String, Shape> SHAPES = Map.of("bare", Shape.BARE, "production", Shape.PRODUCTION);
   /** The first word of a line with a result. */
   static final String MARK = "cost";
   private static final int PIPELINE = 64;
@@ -68,14 +70,15 @@ public final class CommandCosts {
     this.engine = engine;
   }
 
-  /** @param arguments the data folder */
-  public static void main(String[] arguments) throws IOException {
+  /** @param arguments the data folder, and the name of a shape in {@link #SHAPES} */
+  public static void main(String[] arguments) throws IOException, InterruptedException {
     Thread.currentThread().setUncaughtExceptionHandler((_, failure) -> {
       failure.printStackTrace();
       Runtime.getRuntime().halt(1);
     });
-    Map<String, String> flags = Map.of("data", arguments[0], "port", "0", "admin-port", "0", "node-port", "0", "sync",
-        "never");
+    Shape shape = SHAPES.get(arguments[1]);
+    Map<String, String> flags = shape.settings(
+        Map.of("data", arguments[0], "port", "0", "admin-port", "0", "node-port", "0", "sync", "never"));
     Machine machine = new Machine(2, 4L << 30, 1L << 30);
     List<Service> services = new ArrayList<>();
     NodeShell shell = NodeShell.start(ConfigReader.read(new ConfigSources(flags, Map.of(), Optional.empty()), machine),
@@ -85,14 +88,19 @@ public final class CommandCosts {
         }, "test", new PrintWriter(Writer.nullWriter()));
     StoreService store = (StoreService) services.stream().filter(StoreService.class::isInstance).findFirst()
         .orElseThrow();
-    int port = shell.listening().stream().filter(open -> open.what().startsWith("Redis")).findFirst().orElseThrow()
-        .port();
-    CommandCosts costs = new CommandCosts(RespWire.connect(port),
+    int port = port(shell, "Redis");
+    shape.establish(List.of(port), port(shell, "admin"));
+    CommandCosts costs = new CommandCosts(shape.login().connect(port),
         (RocksEngine) store.core().store().ports().storage().engine());
     costs.print(i -> List.of("SET", "key:" + number(i), VALUE));
     costs.print(i -> List.of("GET", "key:" + number(i)));
+    costs.print(i -> List.of("MGET", "key:" + number(i), "key:" + number(KEYS - 1 - i)));
     costs.print(i -> List.of("HSET", "myhash", "element:" + number(i), VALUE));
     Runtime.getRuntime().halt(0); // a clean stop would only flush data that is thrown away
+  }
+
+  private static int port(NodeShell shell, String name) {
+    return shell.listening().stream().filter(open -> open.what().startsWith(name)).findFirst().orElseThrow().port();
   }
 
   /** Twelve digits, as in redis-benchmark. */
