@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * <p>A round goes on behind the last one: from the start it would step over all that those before it have deleted, until the engine compacts. What turns
  * up before that place is found by a look from the start: when nothing is left behind it, and after every {@value #PAUSES_PER_PASS} pauses.
  *
- * <p>Where nothing was found, there is nothing to be found before something is written or the next key's time has come: so long
+ * <p>Where nothing was found, there is nothing to be found before a reminder is written or the next key's time has come: so long
  * a look costs no operation, and comes less often. There may be thousands of regions.
  *
  * <p>One node's work is enough: give it a gateway that refuses where the region is not led
@@ -48,7 +48,7 @@ public final class Housekeeping {
    *
    * @param expiryMillis    between two looks for expired keys
    * @param expiredPerRound most keys removed in one round
-   * @param idleMillisMax   between two looks in a region that nobody writes to, at the moment
+   * @param idleMillisMax   between two looks in a region that gets no reminders, at the moment
    */
   public record Pace(long expiryMillis, int expiredPerRound, LongSupplier idleMillisMax) {}
 
@@ -66,7 +66,7 @@ public final class Housekeeping {
   private boolean stopped;
 
   /**
-   * @param writes       how many operations have written to the region so far; negative while that cannot all be found yet; on the loop
+   * @param writes       rises when reminders are written in the region; negative while they cannot all be found yet; on the loop
    */
   public Housekeeping(Loop loop, RegionGateway gateway, LongSupplier writes, Pace pace, ExpiredKeys expired) {
     this.loop = loop;

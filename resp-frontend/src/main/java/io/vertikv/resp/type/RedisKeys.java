@@ -398,12 +398,16 @@ public final class RedisKeys {
   }
 
   private static byte[] prefixed(int db, byte[] key, int more) {
-    byte[] bytes = new byte[FIXED + OrderedBytes.escapedLength(key, 0, key.length) + more];
+    int escapedLength = OrderedBytes.escapedLength(key, 0, key.length);
+    byte[] bytes = new byte[FIXED + escapedLength + more];
     bytes[0] = DATA;
     putShort(bytes, 1, db);
     putShort(bytes, 3, KeyHash.slot(key));
     putInt(bytes, POSITION_AT, KeyHash.position(key, 0, key.length));
-    OrderedBytes.escape(key, 0, key.length, bytes, FIXED);
+    // Most keys have nothing to escape, and only get the end mark.
+    int plain = escapedLength == key.length + OrderedBytes.TERMINATOR_BYTES ? key.length : 0;
+    System.arraycopy(key, 0, bytes, FIXED, plain);
+    OrderedBytes.escape(key, plain, key.length - plain, bytes, FIXED + plain);
     return bytes;
   }
 

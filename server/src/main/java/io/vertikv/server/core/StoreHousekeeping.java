@@ -36,7 +36,7 @@ final class StoreHousekeeping {
     Housekeeping.Pace pace = new Housekeeping.Pace(config.expiryIntervalMillis(), config.expiryBatchKeys(),
         this::idleMillis);
     Housekeeping housekeeping = new Housekeeping(region.loop(), gateways.apply(region),
-        region.executor()::writesApplied, pace, expired);
+        region.executor()::remindersApplied, pace, expired);
     regions.put(region.id(), new Running(region.loop(), housekeeping));
     // Checked afterwards, so that a concurrent stop cannot miss it.
     if (!stopped) housekeeping.start();

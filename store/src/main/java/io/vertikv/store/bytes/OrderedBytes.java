@@ -17,7 +17,7 @@ public final class OrderedBytes {
   private static final byte ESCAPE = 0x00;
   private static final byte ESCAPED_ZERO = (byte) 0xFF;
   private static final byte TERMINATOR = 0x01;
-  private static final int TERMINATOR_BYTES = 2;
+  public static final int TERMINATOR_BYTES = 2;
 
   private OrderedBytes() {}
 

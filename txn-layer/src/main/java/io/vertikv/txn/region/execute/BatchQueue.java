@@ -64,6 +64,8 @@ public final class BatchQueue {
   private long openOutcomeBytes;
   private long sequence;
   private long maxTs;
+  /** The sequence of the last proposed batch that has moved a reminder. */
+  private long lastReminding;
   /** Of batches that did nothing: negative, and another one for each, here and at any earlier leader. */
   private long lastVoid;
   /** The batch for which a timestamp was asked; null: none. */
@@ -116,6 +118,11 @@ public final class BatchQueue {
   }
 
   long unappliedBytes() { return pending.payloadBytes(); }
+
+  /** See {@link RegionExecutor#remindersApplied}. */
+  long remindersApplied() {
+    return lastReminding <= pending.appliedUpTo() ? lastReminding : -1;
+  }
 
   long maxTs() { return maxTs; }
 
@@ -247,6 +254,7 @@ public final class BatchQueue {
     if (held.joint != null) group.join(atIndex, held.joint);
     held.proposedNanos = loop.nanoTime();
     pending.add(held);
+    if (!held.reminders.isEmpty()) lastReminding = held.sequence;
     onProposed.accept(held);
     held = null;
     return true;

@@ -794,6 +794,8 @@ public final class OperationRunner implements MergeIntake {
   /** True when the engine has everything that was written. */
   boolean settled() { return batches.settled(); }
 
+  long remindersApplied() { return batches.remindersApplied(); }
+
   /** True while something waits for unapplied batches, or is about to. */
   boolean needsEngine() {
     return fenced || exclusive.busy() || tx.needsEngine() || batches.unappliedBytes() > config.unappliedBytesMax() / 2;

@@ -865,9 +865,9 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     return runner.silentTransactions(nanosMax);
   }
 
-  /** How many operations have written, for its loop; negative while the engine lacks some of that. */
-  public long writesApplied() {
-    return runner.settled() ? runner.traffic().writes() : -1;
+  /** Rises when this leader writes reminders; negative while the engine lacks some of them. For its loop. */
+  public long remindersApplied() {
+    return runner.remindersApplied();
   }
 
   /** For its loop. */

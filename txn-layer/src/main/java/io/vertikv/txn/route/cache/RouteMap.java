@@ -2,6 +2,9 @@ package io.vertikv.txn.route.cache;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.region.RegionRoute;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -24,6 +27,7 @@ import java.util.random.RandomGenerator;
 public final class RouteMap {
   public static final RouteMap EMPTY = new RouteMap(new RegionRoute[0]);
 
+  private static final VarHandle U64 = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
   private static final Comparator<RegionRoute> LATEST_FIRST = Comparator
       .comparingLong((RegionRoute route) -> route.epoch().version())
       .thenComparingLong(route -> route.epoch().confVersion())
@@ -48,6 +52,7 @@ public final class RouteMap {
 
   /** The first eight bytes, as a signed number that is ordered like them. */
   private static long head(byte[] key) {
+    if (key.length >= Long.BYTES) return (long) U64.get(key, 0) ^ Long.MIN_VALUE;
     long head = 0;
     for (int i = 0; i < Long.BYTES; i++) head = head << Byte.SIZE | (i < key.length ? key[i] & 0xFF : 0);
     return head ^ Long.MIN_VALUE;
@@ -128,14 +133,15 @@ public final class RouteMap {
   }
 
   private int lastUpTo(byte[] key, long head) {
+    if (starts.length == 0) return -1;
+    // Keys are random, so this compiles to conditional moves; a branch would be mispredicted at every other step.
+    int at = 0;
+    for (int left = starts.length; left > 1; left -= left / 2) at = starts[at + left / 2] <= head ? at + left / 2 : at;
+    if (starts[at] != head) return starts[at] < head ? at : -1;
     int low = 0;
-    int high = routes.length;
-    while (low < high) {
+    for (int high = at + 1; low < high;) {
       int middle = (low + high) >>> 1;
-      boolean isUpTo = starts[middle] == head
-          ? Arrays.compareUnsigned(routes[middle].range().start(), key) <= 0
-          : starts[middle] < head;
-      if (isUpTo) low = middle + 1;
+      if (Arrays.compareUnsigned(routes[middle].range().start(), key) <= 0) low = middle + 1;
       else high = middle;
     }
     return low - 1;
