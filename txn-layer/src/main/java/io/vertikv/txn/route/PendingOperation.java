@@ -46,7 +46,7 @@ public final class PendingOperation extends ForwardingOperation {
   boolean ofOneLeader;
   /** It was sent, and what became of it was not learned. */
   public boolean uncertain;
-  /** A read, and a write behind it on its keys may have been done: it is not sent again. */
+  /** One of the {@link OvertakenReads}: it is not sent again. */
   boolean overtaken;
   /** How often the leader itself did not know. */
   int unknowns;

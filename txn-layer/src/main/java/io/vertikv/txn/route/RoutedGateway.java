@@ -34,7 +34,7 @@ import java.util.random.RandomGenerator;
  * <p><b>Once.</b> A write carries a {@link io.vertikv.txn.region.RequestId}, under which all replicas remember its outcome. So
  * when it was lost on the way it may be sent again, marked as such, and the leader either runs it or recalls what it did.
  * Only when that fails for good, or there are no names, is the outcome {@link RegionFailure.Unknown}. Reads are sent again
- * without further ado.
+ * unless they are {@link OvertakenReads}.
  *
  * <p><b>When the region moves</b> ({@link RegionRouter}), everything leaves: what is under way comes back, and what has no outcome
  * then is placed anew, by its keys. Until then what belonged to the region goes on joining the line, so that it is not
@@ -77,6 +77,7 @@ public final class RoutedGateway implements RegionGateway {
   private final ReplicaReads replicaReads = new ReplicaReads();
   private final long stream;
   private final PendingQueue line = new PendingQueue();
+  private final OvertakenReads overtaken = new OvertakenReads(line);
   private final LeaderTracker tracker = new LeaderTracker();
   private RegionRoute route;
   /** The replica here, and the way to it; null: there is none. */
@@ -378,8 +379,7 @@ public final class RoutedGateway implements RegionGateway {
 
   private void complete(PendingOperation pending) {
     tracker.succeeded();
-    // The answer to a read ahead of it may be lost by now.
-    if (state == State.DRAINING) OvertakenReads.by(pending);
+    overtaken.by(pending);
     leaveLine(pending);
     pending.succeed();
   }
@@ -447,7 +447,7 @@ public final class RoutedGateway implements RegionGateway {
   }
 
   private void finish(PendingOperation pending, RegionFailure failure) {
-    if (failure instanceof RegionFailure.Unknown && !pending.reads()) OvertakenReads.by(pending);
+    if (failure instanceof RegionFailure.Unknown && !pending.reads()) overtaken.by(pending);
     leaveLine(pending);
     end(pending, failure);
   }
@@ -460,6 +460,7 @@ public final class RoutedGateway implements RegionGateway {
   private void leaveLine(PendingOperation pending) {
     if (next == pending) next = pending.after;
     line.remove(pending);
+    overtaken.trim();
     if (!leaving) replicaReads.settled(line.first(), sender);
   }
 
@@ -496,7 +497,7 @@ public final class RoutedGateway implements RegionGateway {
   private void turn() {
     turning = false;
     if (state != State.DRAINING || flying > 0 || leaving && replicaReads.underWay() > 0) return;
-    for (PendingOperation each : OvertakenReads.in(line)) finish(each, OVERTAKEN);
+    for (PendingOperation each : overtaken.find()) finish(each, OVERTAKEN);
     attempt++;
     away.begin();
     next = line.first();

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RegionRouterTest {
@@ -614,6 +615,30 @@ class RegionRouterTest {
     cluster.time.pass(200);
     done(later, write);
     assertInstanceOf(RegionFailure.Unavailable.class, read.failure);
+  }
+
+  /** The first later answer comes before the loss is noticed, and so many follow it that they are not all kept. */
+  @ParameterizedTest
+  @CsvSource({"READ, 0", "WRITE, 0", "READ, 20", "WRITE, 20"})
+  void aReadIsNotSentAgainWhenItsLossIsNoticedAfterALaterAnswer(Mode mode, int more) {
+    Note read = Note.on(Mode.READ, "a.1", lane, 1, false);
+    Note ofOtherKey = Note.on(Mode.READ, "b.1", lane, 1, false);
+    Note ofOtherLane = Note.on(Mode.READ, "a.1", new Lane(), 2, false);
+    Note later = Note.on(mode, "a.2", lane, 1, false);
+    Note last = Note.on(Mode.READ, "a.3", lane, 1, false);
+    cluster.wire.dumb.add(2L);
+    cluster.run(read, ofOtherKey, ofOtherLane);
+    cluster.wire.dumb.remove(2L);
+    cluster.run(later);
+    for (int i = 0; i < more; i++) cluster.run(writeInLane("c." + i));
+    done(later);
+    cluster.wire.dumb.add(2L);
+    cluster.run(last);
+    cluster.wire.dumb.remove(2L);
+    cluster.wire.timeOut(2);
+    cluster.time.pass(200);
+    assertInstanceOf(RegionFailure.Unavailable.class, read.failure);
+    done(ofOtherKey, ofOtherLane, last);
   }
 
   @Test
