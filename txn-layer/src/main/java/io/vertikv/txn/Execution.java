@@ -35,6 +35,12 @@ public interface Execution {
    */
   void rejectWaiters(String reason);
 
+  /**
+   * Announces that the outcome may rest on a deadline that has passed. A read beside an exclusive operation then waits for that one and runs again,
+   * because it has an earlier time, at which it may still extend the TTL (R8).
+   */
+  void seesExpiry();
+
   /** True if the outcome will be discarded, so that a long operation may stop. */
   boolean isCancelled();
 

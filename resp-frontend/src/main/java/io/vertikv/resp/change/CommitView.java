@@ -93,6 +93,9 @@ final class CommitView extends BufferedTx {
   public void rejectWaiters(String reason) {}
 
   @Override
+  public void seesExpiry() {}
+
+  @Override
   public boolean isCancelled() { return false; }
 
   /** No record may be written. */

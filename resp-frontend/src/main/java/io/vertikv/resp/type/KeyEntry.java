@@ -57,6 +57,13 @@ public final class KeyEntry {
    * @param headerKey where the header is stored
    */
   public static boolean isAlive(Tx tx, byte[] headerKey, Header header) {
+    boolean alive = isCounted(tx, headerKey, header);
+    if (!alive || FieldDeadlines.of(header).count() > 0) tx.execution().seesExpiry();
+    return alive;
+  }
+
+  /** The same for counts of keys, which are not exact about expiry, and so need not wait for an exclusive operation. */
+  static boolean isCounted(Tx tx, byte[] headerKey, Header header) {
     return !header.expiredAt(tx.expiryMillis())
         && !(header.type() == ValueType.HASH && FieldDeadlines.allExpired(tx, headerKey, header));
   }

@@ -24,7 +24,7 @@ public final class Keyspace {
         byte[] header = Reminder.of(due).header();
         if (RawKeys.isRaw(header) || RedisKeys.keyOf(header).db() != db || !seen.add(Bytes.of(header))) continue;
         byte[] stored = tx.get(header);
-        if (stored != null && !KeyEntry.isAlive(tx, header, Header.decode(stored))) size--;
+        if (stored != null && !KeyEntry.isCounted(tx, header, Header.decode(stored))) size--;
       }
     } catch (NotInMemory slow) {
       // The sweep is at work, and has left many deleted reminders: the count is not worth stepping over them.

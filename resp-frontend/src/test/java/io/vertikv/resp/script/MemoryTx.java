@@ -286,6 +286,7 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
     /** Read by key or by a cursor, or announced by {@link io.vertikv.txn.Execution#spend}. */
     public long rows;
     public long keptBytes;
+    public boolean sawExpiry;
     /** Deleted rows that cursors have stepped over, after {@link #skipAtMost}. */
     public long skipped;
   }
@@ -537,6 +538,9 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
 
   @Override
   public void rejectWaiters(String reason) {}
+
+  @Override
+  public void seesExpiry() { work.sawExpiry = true; }
 
   @Override
   public boolean isCancelled() { return false; }

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A hash whose fields have all expired does not exist, whether or not the sweep has run. */
 class ExpiredHashTest {
@@ -54,6 +56,19 @@ class ExpiredHashTest {
     run("HSET a new v");
     assertEquals("(integer) -1", run("TTL a"));
     assertEquals("(integer) 1", run("HLEN a"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"GET gone, true", "TTL gone, true", "KEYS *, true", "HGET hash gone, true", "RAW.GET gone, true",
+      "RAW.SCAN g h, true", "GET alive, false", "GET missing, false", "RAW.GET alive, false", "DBSIZE, false"})
+  void aReadAnnouncesThatItMayHaveSeenAnExpiry(String read, boolean announces) throws IOException {
+    for (String write : List.of("SET gone v PX 20", "SET alive v PX 50", "HSET hash gone v alive v",
+        "HPEXPIRE hash 20 FIELDS 1 gone", "RAW.SET gone v PX 20", "RAW.SET alive v PX 50"))
+      assertFalse(run(write).contains("error"), write);
+    tx.advance(30);
+    tx.resetWork();
+    assertFalse(run(read).contains("error"));
+    assertEquals(announces, tx.work().sawExpiry);
   }
 
   @Test

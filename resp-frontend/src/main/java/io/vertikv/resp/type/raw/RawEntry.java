@@ -21,6 +21,7 @@ public final class RawEntry {
     byte[] bytes = tx.get(place);
     stored = bytes == null ? null : Header.decode(bytes);
     live = stored == null || stored.expiredAt(tx.expiryMillis()) ? null : stored;
+    if (live != stored) tx.execution().seesExpiry();
   }
 
   public static RawEntry of(Tx tx, byte[] key) {

@@ -77,6 +77,7 @@ public final class RawScan implements AutoCloseable {
       header = Header.decode(cursor.value());
       if (patient) reopen(false);
       if (!header.expiredAt(tx.nowMillis())) return true;
+      tx.execution().seesExpiry();
       endedEarly = ++expired == EXPIRED_MAX;
     }
     return false;

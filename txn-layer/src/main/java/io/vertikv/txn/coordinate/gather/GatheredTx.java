@@ -654,6 +654,9 @@ public final class GatheredTx extends BufferedTx {
   @Override
   public void rejectWaiters(String reason) { if (supports(Feature.BUSY_TRANSACTIONS)) busy = reason; }
 
+  @Override
+  public void seesExpiry() {}
+
   /** The error that heartbeats carry for waiting operations; null: they may wait. Any thread. */
   public String busy() {
     return busy;

@@ -51,6 +51,7 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   private ReadTier scanTier = ReadTier.DISK;
   private long uniqueIds;
   private byte[] held;
+  private boolean sawExpiry;
   /** Written by the worker, read by the region's loop. */
   private volatile String busy;
   private volatile boolean cancelled;
@@ -181,6 +182,11 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
 
   @Override
   public void rejectWaiters(String reason) { busy = reason; }
+
+  @Override
+  public void seesExpiry() { sawExpiry = true; }
+
+  boolean sawExpiry() { return sawExpiry; }
 
   @Override
   public boolean isCancelled() { return cancelled; }

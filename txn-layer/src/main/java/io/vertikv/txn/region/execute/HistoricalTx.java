@@ -139,6 +139,9 @@ final class HistoricalTx extends BufferedTx {
   public void rejectWaiters(String reason) {}
 
   @Override
+  public void seesExpiry() {}
+
+  @Override
   public boolean isCancelled() { return false; }
 
   /** No record may be written. */

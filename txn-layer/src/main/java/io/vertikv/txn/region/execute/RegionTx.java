@@ -147,6 +147,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   private RetentionLeases leases = RetentionLeases.NONE;
   private Batch batch;
   private long nowMillis;
+  private boolean sawExpiry;
   private long lastUniqueId;
   private RandomGenerator operationRandom;
   /** The youngest uncommitted batch that the operation read or wrote: its reply waits for it. */
@@ -226,6 +227,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     scannedMax = mayLeave ? scanned + ROWS_ON_LOOP_MAX : Long.MAX_VALUE;
     touchedMax = Long.MAX_VALUE;
     onlyReads = false;
+    sawExpiry = false;
     forgetUndo();
     gate = null;
     cutAfter = false;
@@ -985,6 +987,11 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   /** No other operation can arrive while this one occupies the loop. */
   @Override
   public void rejectWaiters(String reason) {}
+
+  @Override
+  public void seesExpiry() { sawExpiry = true; }
+
+  boolean sawExpiry() { return sawExpiry; }
 
   @Override
   public boolean isCancelled() { return false; }
