@@ -1,6 +1,7 @@
 package io.vertikv.txn.region.execute;
 
 import io.vertikv.txn.region.Lane;
+import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.wait.ParkedOperation;
@@ -18,9 +19,10 @@ import java.util.Set;
 final class DeferredOperations {
   private final ArrayDeque<RegionOperation> operations = new ArrayDeque<>();
   private final List<ParkedOperation> ready = new ArrayList<>();
+  private final List<ParkedOperation> postponed = new ArrayList<>();
   private final Set<Lane> lanes = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  boolean isEmpty() { return operations.isEmpty() && ready.isEmpty(); }
+  boolean isEmpty() { return operations.isEmpty() && ready.isEmpty() && postponed.isEmpty(); }
 
   int count() { return operations.size(); }
 
@@ -39,6 +41,17 @@ final class DeferredOperations {
     return true;
   }
 
+  /** A read that has seen an expiry which the exclusive operation may not see. It holds its lane. */
+  void postpone(ParkedOperation read) {
+    postponed.add(read);
+  }
+
+  void refusePostponed(ParkedOperations parking, RegionFailure why) {
+    List<ParkedOperation> refused = List.copyOf(postponed);
+    postponed.clear();
+    refused.forEach(read -> parking.refuse(read.operation, why));
+  }
+
   /** What is asked for again may have to be remembered, which is a write. */
   private static boolean readsOnly(RegionOperation operation) {
     return operation.mode() == Mode.READ && operation.isOfClient()
@@ -51,5 +64,7 @@ final class DeferredOperations {
     lanes.clear();
     ready.forEach(parking::wake);
     ready.clear();
+    postponed.forEach(parking::wake);
+    postponed.clear();
   }
 }

@@ -43,9 +43,10 @@ final class DetachedRuns {
     /**
      * @param seen      the youngest batch that it could see
      * @param following what is to be done behind it
+     * @param sawExpiry see {@link io.vertikv.txn.Execution#seesExpiry}
      * @param failure   null: it has run
      */
-    void done(Batch seen, List<Runnable> following, RegionFailure failure);
+    void done(Batch seen, List<Runnable> following, boolean sawExpiry, RegionFailure failure);
 
     /** It has met a unit that a transaction over several regions holds. */
     void held(byte[] unit);
@@ -81,7 +82,7 @@ final class DetachedRuns {
     Batch seen = tx.youngest();
     Detached detached = detach(tx, new PendingRows(pending), tx.locks().unreadable());
     run(parked, detached, failure -> {
-      if (detached.tx().held() == null) then.done(seen, detached.tx().following(), failure);
+      if (detached.tx().held() == null) then.done(seen, detached.tx().following(), detached.tx().sawExpiry(), failure);
       else then.held(detached.tx().held());
     });
   }

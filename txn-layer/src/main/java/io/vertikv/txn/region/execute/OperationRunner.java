@@ -323,6 +323,7 @@ public final class OperationRunner implements MergeIntake {
   void refuseBusy() {
     String reason = exclusive.letsNobodyWait();
     if (reason == null) return;
+    deferred.refusePostponed(parking, new RegionFailure.Busy(reason));
     deferred.giveBack(inbox, parking);
     for (int waiting = inbox.size(); waiting > 0; waiting--) {
       RegionOperation operation = inbox.remove();
@@ -456,8 +457,7 @@ public final class OperationRunner implements MergeIntake {
   void beginRun() { beginRun(loop.nanoTime()); }
 
   private void beginRun(long nowNanos) {
-    // Who reads beside an operation is before it, and must not see what expires behind it.
-    if (!exclusive.isRunning()) clockMillis = ExpiryTime.of(loop).after(clockMillis);
+    clockMillis = ExpiryTime.of(loop).after(clockMillis);
     batches.open().startedNanos = nowNanos;
     tx.beginRun(batches.open(), batches.youngestUncommitted(), clockMillis);
     tx.locks().beginRun(nowNanos);
@@ -548,6 +548,12 @@ public final class OperationRunner implements MergeIntake {
         return false;
       }
       memory.run(operation, tx);
+      if (tx.sawExpiry() && exclusive.isRunning()) {
+        tx.rollbackOperation();
+        parking.hold(operation);
+        deferred.postpone(before == null ? new ParkedOperation(operation) : before);
+        return false;
+      }
       if (tx.waiter() != null && waits(tx.waiter(), operation)) return true;
       if (tx.locks().acts()) steps++;
     } catch (NotInMemory cold) {
@@ -697,11 +703,17 @@ public final class OperationRunner implements MergeIntake {
       return;
     }
     long left = reign;
+    boolean beside = exclusive.isRunning();
     tx.needEngine();
     detached.read(parked, tx, new DetachedRuns.Read() {
       @Override
-      public void done(Batch seen, List<Runnable> following, RegionFailure failure) {
-        readDone(left, parked.operation, new AfterCommitTask(following), seen, failure);
+      public void done(Batch seen, List<Runnable> following, boolean sawExpiry, RegionFailure failure) {
+        if (beside && sawExpiry && active && left == reign) {
+          deferred.postpone(parked);
+          flush();
+        } else {
+          readDone(left, parked.operation, new AfterCommitTask(following), seen, failure);
+        }
       }
 
       @Override

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
+import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.ManualLoop;
 import io.vertikv.txn.region.RegionConfig;
@@ -16,12 +17,15 @@ import io.vertikv.txn.region.TestReplicas;
 import io.vertikv.txn.region.TestStore;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An operation that takes too long keeps clients from waiting, and nobody else from anything. */
 class BusyRegionTest {
@@ -75,6 +79,64 @@ class BusyRegionTest {
       OfClient after = new OfClient(null);
       store.run(after);
       assertEquals("new", after.result);
+    }
+  }
+
+  /** Reads a key whose value is its deadline. */
+  private static final class OfDeadline extends TestOperation {
+    OfDeadline(String key, Lane lane, boolean onWorker) {
+      super(Mode.READ, lane, tx -> {
+        if (onWorker) tx.execution().takeTime();
+        if (Long.parseLong(text(tx.get(bytes(key)))) >= tx.expiryMillis()) return "there";
+        tx.execution().seesExpiry();
+        return "gone";
+      });
+    }
+
+    @Override
+    public boolean isOfClient() { return true; }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+  @Timeout(30)
+  void aReadOfAKeyThatExpiresDuringTheRunWaitsForIt(boolean onWorker, boolean busy) throws Exception {
+    CountDownLatch began = new CountDownLatch(1);
+    CountDownLatch ends = new CountDownLatch(1);
+    AtomicReference<Tx> running = new AtomicReference<>();
+    try (TestStore store = new TestStore(folder, new MemoryEngine((family, key) -> true), RegionConfig.defaults(),
+        task -> Thread.ofVirtual().start(task))) {
+      String soon = Long.toString(store.loop.wallMillis() + 100);
+      String never = Long.toString(Long.MAX_VALUE);
+      store.run(TestOperation.put("left", soon), TestOperation.put("extended", soon),
+          TestOperation.put("alive", never));
+      store.region.submit(new TestOperation(Mode.EXCLUSIVE, null, tx -> {
+        tx.put(TestOperation.bytes("extended"), TestOperation.bytes(never));
+        running.set(tx);
+        began.countDown();
+        store.loop.execute(() -> {});
+        await(ends);
+        return "OK";
+      }));
+      store.region.flush();
+      store.loop.until(() -> began.getCount() == 0);
+      store.loop.advance(200);
+      Lane lane = new Lane();
+      List<OfDeadline> waiting = List.of(new OfDeadline("left", lane, onWorker),
+          new OfDeadline("alive", lane, onWorker),
+          new OfDeadline("extended", new Lane(), onWorker));
+      waiting.forEach(store.region::submit);
+      OfDeadline other = new OfDeadline("alive", new Lane(), onWorker);
+      store.run(other);
+      assertEquals("there", other.result);
+      assertFalse(waiting.stream().anyMatch(TestOperation::isDone));
+      if (busy) running.get().execution().rejectWaiters("why");
+      else ends.countDown();
+      store.region.flush();
+      store.loop.until(() -> waiting.stream().allMatch(TestOperation::isDone));
+      ends.countDown();
+      if (busy) waiting.forEach(each -> assertEquals(new RegionFailure.Busy("why"), each.failure));
+      else assertEquals(List.of("gone", "there", "there"), waiting.stream().map(each -> each.result).toList());
     }
   }
 
