@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -40,6 +41,7 @@ public final class RaftRegion implements RegionReplica {
   private final RaftGroup group;
   private final GroupMembers members;
   private final GroupMembers.HandOver handOver;
+  private final LongPredicate progresses;
   private final Supplier<RegionSize> size;
   private final FlowMeter flow;
   private final RegionSplitter splitter;
@@ -53,14 +55,17 @@ public final class RaftRegion implements RegionReplica {
 
   /**
    * @param region as it is now, but for its membership, which is the group's
+   * @param progresses whether a store answers probes and is not stalled
    * @param merger begins a merge into the left neighbour with this id, and returns null; or why not
    */
   public RaftRegion(Supplier<Region> region, RaftGroup group, GroupMembers members, GroupMembers.HandOver handOver,
-      Supplier<RegionSize> size, FlowMeter flow, RegionSplitter splitter, LongFunction<String> merger) {
+      LongPredicate progresses, Supplier<RegionSize> size, FlowMeter flow, RegionSplitter splitter,
+      LongFunction<String> merger) {
     this.region = region;
     this.group = group;
     this.members = members;
     this.handOver = handOver;
+    this.progresses = progresses;
     this.size = size;
     this.flow = flow;
     this.splitter = splitter;
@@ -171,6 +176,8 @@ public final class RaftRegion implements RegionReplica {
   private String transfer(Step.TransferLeader transfer) {
     if (transfer.peer() == group.peer()) return "it leads already";
     if (!group.membership().voters().contains(transfer.peer())) return "refused: it does not vote";
+    // A store with a blocked home loop cannot tell placement so, and its replicas on other loops keep up but could not serve.
+    if (!progresses.test(group.addresses().storeOf(transfer.peer()))) return "not now: its store is stalled or silent";
     return handOver.to(transfer.peer()) ? "leadership is handed over" : "not now";
   }
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongPredicate;
 
 /** What placement learns of one loop's regions, and what it orders them to do. Used only on that loop, except for {@link #counts}. */
 final class LoopReports implements RegionReporter.Regions {
@@ -31,6 +32,7 @@ final class LoopReports implements RegionReporter.Regions {
   private final NodePorts ports;
   private final StoreLoop owner;
   private final PlacementPeer peer;
+  private final LongPredicate progresses;
   private final Loop loop;
   private final RegionSizes sizes;
   private final SplitRunner splits;
@@ -41,11 +43,13 @@ final class LoopReports implements RegionReporter.Regions {
   private volatile Counts counts;
 
   /** @param searching shared by the store's loops; see {@link SplitRunner} */
-  LoopReports(NodePorts ports, StoreLoop owner, PlacementPeer peer, RegionReporter.Sender sender,
+  LoopReports(NodePorts ports, StoreLoop owner, PlacementPeer peer, LongPredicate progresses,
+      RegionReporter.Sender sender,
       AtomicBoolean searching) {
     this.ports = ports;
     this.owner = owner;
     this.peer = peer;
+    this.progresses = progresses;
     loop = ports.links().background(owner.loop());
     StoreStorage storage = ports.storage();
     sizes = new RegionSizes(loop, storage.workers(), storage::sizes);
@@ -113,7 +117,7 @@ final class LoopReports implements RegionReporter.Regions {
     FlowMeter flow = new FlowMeter(new HostedLoad(hosted, ports.config().units(), this::busyNanosDueTo),
         TimeUnit.NANOSECONDS.toMillis(loop.nanoTime()));
     return ports.probe().placedRegion(new RaftRegion(hosted::region, hosted.group(), peer.membersOf(hosted),
-        hosted.executor()::transferLeader, () -> sizes.of(hosted.region()), flow, splits.of(hosted),
+        hosted.executor()::transferLeader, progresses, () -> sizes.of(hosted.region()), flow, splits.of(hosted),
         hosted.executor()::mergeInto));
   }
 

@@ -80,7 +80,7 @@ public final class NodeCore {
     damagedTables = new DamagedTables(store.host(), store.quarantine(), quarantine);
     checks = openChecks(quarantine);
     loops.openFound();
-    placement = peer == null ? null : new StorePlacement(store, loops, peer, reads, health, probes);
+    placement = peer == null ? null : new StorePlacement(store, loops, peer, reads, health, probes, this::progresses);
     if (routing == null) return;
     routing.replicas().onNews(this::changed);
     routing.replicas().look(store.host().all());

@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -59,7 +60,7 @@ public final class StorePlacement {
 
   /** Before the groups start. Blocks. */
   StorePlacement(SharedStore store, RegionLoops loops, PlacementPeer peer, ReadTimestamps reads, StoreHealth health,
-      PeerProbes probes) {
+      PeerProbes probes, LongPredicate progresses) {
     this.peer = peer;
     this.health = health;
     ports = store.ports();
@@ -91,7 +92,8 @@ public final class StorePlacement {
         new StoreReporter.Facts(ports.config().registration(), ports.config().name(), ports.version(), this::report,
             history));
     AtomicBoolean searching = new AtomicBoolean();
-    for (StoreLoop each : loops.all()) reports.add(new LoopReports(ports, each, peer, sender(each.loop()), searching));
+    for (StoreLoop each : loops.all())
+      reports.add(new LoopReports(ports, each, peer, progresses, sender(each.loop()), searching));
   }
 
   private RegionReporter.Sender sender(Loop from) {

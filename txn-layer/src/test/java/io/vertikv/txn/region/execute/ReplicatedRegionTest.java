@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.placement.host.RaftRegion;
+import io.vertikv.placement.operator.Step;
 import io.vertikv.raft.message.AppendAccepted;
 import io.vertikv.raft.message.AppendRequest;
 import io.vertikv.raft.message.HeartbeatReply;
@@ -28,7 +30,9 @@ import io.vertikv.txn.region.TestReplicas;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -283,6 +287,22 @@ class ReplicatedRegionTest {
     TestOperation read = get("a");
     next.run(read);
     assertEquals("before", read.result);
+  }
+
+  @Test
+  void anOrderOfPlacementHandsNoLeadershipToAStalledStoreWhoseReplicaKeepsUp() {
+    TestReplica next = follower();
+    Set<Long> stalled = new HashSet<>(Set.of(next.store));
+    RaftRegion placed = new RaftRegion(leader.region::region, leader.group, null, leader.region::transferLeader,
+        store -> !stalled.contains(store), null, null, null, null);
+    placed.obey(new Step.TransferLeader(next.store));
+    TestOperation write = put("a", "x");
+    leader.run(write);
+    assertNull(write.failure);
+    assertTrue(leader.serves());
+    stalled.clear();
+    placed.obey(new Step.TransferLeader(next.store));
+    replicas.loop.until(next::serves);
   }
 
   @Test
