@@ -70,6 +70,16 @@ public final class SimAilments {
     return intoPeriod < periodNanos / SHARES ? 0 : periodNanos - intoPeriod;
   }
 
+  /** The part of this work that a thread can have done since that time. A starved one has run only for its share of each period. */
+  long workedNanos(long workNanos, long sinceNanos) {
+    return periodNanos == 0 ? workNanos : Math.min(workNanos, sharesUntil(time.nowNanos()) - sharesUntil(sinceNanos));
+  }
+
+  private long sharesUntil(long nanos) {
+    long shareNanos = periodNanos / SHARES;
+    return nanos / periodNanos * shareNanos + Math.min(nanos % periodNanos, shareNanos);
+  }
+
   /** Runs the access at once, or when the disk works again. */
   void access(boolean ofLog, Runnable access) {
     if (hang == Hang.DISK || hang == Hang.LOG && ofLog) hanging.add(() -> access(ofLog, access));

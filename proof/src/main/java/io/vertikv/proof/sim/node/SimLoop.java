@@ -6,7 +6,6 @@ import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.store.loop.WallClock;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /** A loop of one incarnation of a node: a turn is an event in which all that waits runs. After {@link #die} nothing does. */
@@ -26,7 +25,8 @@ public final class SimLoop implements Loop {
   private boolean scheduled;
   private boolean dead;
   private long pausedUntil;
-  private LongSupplier processorWaitNanos = () -> 0;
+  private long turnedNanos;
+  private SimAilments machine;
 
   /** @param failed told what a task has thrown, at most once: the loop is dead then */
   public SimLoop(SimScheduler time, SimClock clock, RandomGenerator random, Consumer<Throwable> failed) {
@@ -34,11 +34,12 @@ public final class SimLoop implements Loop {
     this.clock = clock;
     this.random = random;
     this.failed = failed;
+    machine = new SimAilments(time);
   }
 
   /** Its turns are late while that machine is starved. */
   void runOn(SimAilments machine) {
-    processorWaitNanos = machine::processorWaitNanos;
+    this.machine = machine;
   }
 
   void useClock(WallClock ofNode) { wall = ofNode; }
@@ -97,7 +98,7 @@ public final class SimLoop implements Loop {
   private void scheduleTurn() {
     if (scheduled) return;
     scheduled = true;
-    long delay = random.nextInt(TURN_MICROS_MAX) * SimScheduler.MICRO + processorWaitNanos.getAsLong();
+    long delay = random.nextInt(TURN_MICROS_MAX) * SimScheduler.MICRO + machine.processorWaitNanos();
     time.after(Math.max(delay, pausedUntil - time.nowNanos()), this::turn);
   }
 
@@ -108,7 +109,8 @@ public final class SimLoop implements Loop {
       scheduleTurn();
       return;
     }
-    busyNanos += tasks.size() * TASK_NANOS;
+    busyNanos += machine.workedNanos(tasks.size() * TASK_NANOS, turnedNanos);
+    turnedNanos = time.nowNanos();
     try {
       time.runAs(this, () -> {
         for (int count = tasks.size(); count > 0 && !dead; count--) tasks.poll().run();
