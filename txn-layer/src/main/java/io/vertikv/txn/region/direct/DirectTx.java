@@ -75,6 +75,10 @@ final class DirectTx implements Tx, Execution, RegionAccess {
   @Override
   public boolean isCancelled() { return false; }
 
+  /** No exclusive operation runs beside a direct read. */
+  @Override
+  public void seesExpiry() {}
+
   @Override
   public void dropKept() {}
 
