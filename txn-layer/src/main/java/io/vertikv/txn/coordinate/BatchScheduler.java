@@ -235,7 +235,7 @@ final class BatchScheduler {
     final List<Member> members = new ArrayList<>();
     /** Null: they only read. */
     final Claim claim;
-    /** Not null: all members need this unit, which keeps batches waiting. Nobody waits for them who does not need it too. */
+    /** Not null: all members need this unit, which keeps batches waiting. Only members that need it too wait for them. */
     final Bytes lateUnit;
     private int membersMax = MEMBERS_MAX;
     private long unitsLeft = Math.min(UNITS_MAX, READ_BYTES_MAX / bytesPerUnit);

@@ -10,17 +10,17 @@ import java.util.concurrent.TimeUnit;
 public final class ReturningClients {
   private static final int WAIT_ROUNDS = 2;
   private static final long WAIT_MILLIS_MAX = 100;
-  /** A wait was in vain if it ends without this part of the clients. */
+  /** A wait has failed if it ends without this part of the clients. */
   private static final int MISSING_PART = 4;
-  /** After so many such waits in a row, nobody is awaited for the time of {@link #PAUSE_WAITS}. */
-  private static final int VAIN_WAITS_MAX = 2;
+  /** After so many such waits in a row, no client is awaited for the time of {@link #PAUSE_WAITS}. */
+  private static final int FAILED_WAITS_MAX = 2;
   private static final int PAUSE_WAITS = 32;
 
   private final Loop loop;
   private final RegionAnswers answers;
   private int answered;
   private int missing;
-  private int vainWaits;
+  private int failedWaits;
   private long pauseEndNanos;
 
   public ReturningClients(Loop loop, RegionAnswers answers) {
@@ -41,7 +41,7 @@ public final class ReturningClients {
 
   /** A client has sent a write. */
   public void arrived() {
-    if (missing > 0 && --missing == 0) vainWaits = 0;
+    if (missing > 0 && --missing == 0) failedWaits = 0;
   }
 
   /** Ends the wait without an opinion on the clients. */
@@ -49,10 +49,10 @@ public final class ReturningClients {
 
   public void timedOut() {
     if (missing == 0) return;
-    vainWaits = missing * MISSING_PART > answered ? vainWaits + 1 : 0;
+    failedWaits = missing * MISSING_PART > answered ? failedWaits + 1 : 0;
     missing = 0;
-    if (vainWaits < VAIN_WAITS_MAX) return;
-    vainWaits = 0;
+    if (failedWaits < FAILED_WAITS_MAX) return;
+    failedWaits = 0;
     pauseEndNanos = loop.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PAUSE_WAITS * waitMillis());
   }
 
