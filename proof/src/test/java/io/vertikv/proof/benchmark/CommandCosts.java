@@ -95,6 +95,8 @@ public final class CommandCosts {
     costs.print(i -> List.of("SET", "key:" + number(i), VALUE));
     costs.print(i -> List.of("GET", "key:" + number(i)));
     costs.print(i -> List.of("MGET", "key:" + number(i), "key:" + number(KEYS - 1 - i)));
+    costs.round(i -> List.of("RAW.SET", "key:" + number(i), VALUE));
+    costs.print(i -> List.of("RAW.GET", "key:" + number(i)));
     costs.print(i -> List.of("HSET", "myhash", "element:" + number(i), VALUE));
     Runtime.getRuntime().halt(0); // a clean stop would only flush data that is thrown away
   }

@@ -24,6 +24,7 @@ import java.util.List;
  */
 public final class DirectReads {
   private static final int ARGUMENTS_MAX = 8;
+  private static final int KEY_BYTES_MAX = 128;
   private static final int KEYS_MAX = 256;
   private static final int UPCOMING_MAX = 31;
 
@@ -37,10 +38,9 @@ public final class DirectReads {
 
   /** False: the command is not answered, and nothing was done. */
   public boolean answer(Session session, BoundCommand route, Args args) {
-    if (!isShort(route, args) || !mayReadNow(session)) return false;
+    if (!isShort(route, args) || !mayReadNow(session) || !frontEnd.databases().latest().usual()) return false;
     CommandRun run = new CommandRun(route, args, frontEnd.replyMemory());
     if (session.client().noTouch()) run.leaveUntouched();
-    if (run.firstKey(frontEnd.databases().latest()) == null) return false;
     if (route.readsKeys) args.keepKeys();
     SessionClock pace = session.delivery().pace();
     long command = frontLoop.statistics().commands;
@@ -64,9 +64,11 @@ public final class DirectReads {
 
   private static boolean isShort(BoundCommand route, Args args) {
     return route.readsOneKey
-        ? args.count() <= ARGUMENTS_MAX
+        ? args.count() <= ARGUMENTS_MAX && hasShortKey(args)
         : route.readsKeys && args.count() <= 1 + KEYS_MAX && args.totalBytes() <= ReplyMemory.SHORT_BYTES;
   }
+
+  private static boolean hasShortKey(Args args) { return args.count() > 1 && args.length(1) <= KEY_BYTES_MAX; }
 
   private void trace(Session session, BoundCommand route, long beganNanos, long endedNanos) {
     LoopTracer tracer = frontLoop.tracer();
@@ -97,7 +99,7 @@ public final class DirectReads {
     public int keyCount() { return command.route().readsKeys ? command.args().count() - 1 : 1; }
 
     @Override
-    public byte[] key(int index) { return command.args().key(1 + index).header(); }
+    public byte[] key(int index) { return command.route().command.keys().place(command.args(), 1 + index); }
 
     @Override
     public List<byte[]> upcomingKeys() {
@@ -107,9 +109,8 @@ public final class DirectReads {
       while (upcoming.size() < UPCOMING_MAX) {
         Args next = decoder.decodeAhead(session.db());
         BoundCommand route = next == null ? null : frontEnd.routes().find(next);
-        byte[] key = route != null && route.readsOneKey ? next.firstHeader() : null;
-        if (key == null) break;
-        upcoming.add(key);
+        if (route == null || !route.readsOneKey || !hasShortKey(next)) break;
+        upcoming.add(route.command.keys().place(next, 1));
       }
       return upcoming;
     }
