@@ -126,7 +126,10 @@ public enum Feature {
   /** A leader wakes no more clients that wait on several regions than a key has elements. */
   WAITING_IN_TURN(15),
   /** The log of a single node has records that count only together. */
-  JOINT_APPENDS(15);
+  JOINT_APPENDS(15),
+
+  /** A member that leaves a large sorted set may stay in its block, hidden by a mask in the node above. */
+  MEMBER_MASKS(16);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -16,6 +16,7 @@ import java.util.List;
  * <pre>
  * bounds:  version u8 = 1 | bounds u16 | (where the bound ends u32)* | the bounds' bytes
  * counts:  version u8 = 1 | (members of the child, u16 at level 1, u32 above)*
+ *          version u8 = 2, at level 1: a count with its highest bit set is instead the mask of its {@link ScoreBlock}
  * </pre>
  *
  * There is one bound less than there are children: the first child begins where the node does, which is in the node's
@@ -27,6 +28,8 @@ final class RankNode implements RankPart {
   private static final int BOUND_BYTES_MAX = 16 << 10;
 
   private static final int VERSION = 1;
+  private static final int VERSION_WITH_MASKS = 2;
+  private static final int MASKED = 1 << ScoreBlock.MASK_BITS;
   private static final int ENDS_AT = 3;
   private static final int COUNTS_AT = 1;
   private static final int LOADED_AT_FIRST = 2;
@@ -35,7 +38,9 @@ final class RankNode implements RankPart {
   private static final VarHandle U32 = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
   /** A child while a node is put together; its part is null when it has not been looked at. */
-  record Child(byte[] lower, long count, RankPart part) {
+  record Child(byte[] lower, long count, RankPart part, int mask) {
+    Child(byte[] lower, long count, RankPart part) { this(lower, count, part, ScoreBlock.NO_MASK); }
+
     static Child of(RankPart part) { return new Child(part.lower(), part.total(), part); }
   }
 
@@ -65,7 +70,8 @@ final class RankNode implements RankPart {
 
   /** A node as stored. */
   static RankNode decode(int level, byte[] lower, byte[] bounds, byte[] counts) {
-    if (bounds.length < ENDS_AT || bounds[0] != VERSION || counts.length < COUNTS_AT || counts[0] != VERSION) {
+    if (bounds.length < ENDS_AT || bounds[0] != VERSION || counts.length < COUNTS_AT
+        || counts[0] != VERSION && (level > 1 || counts[0] != VERSION_WITH_MASKS)) {
       throw new MalformedBytes("not a rank node of version " + VERSION);
     }
     int stored = (short) U16.get(bounds, 1) & 0xFFFF;
@@ -98,7 +104,11 @@ final class RankNode implements RankPart {
   private static byte[] encodeCounts(int level, List<Child> children) {
     byte[] counts = new byte[COUNTS_AT + width(level) * children.size()];
     counts[0] = VERSION;
-    for (int i = 0; i < children.size(); i++) setCount(level, counts, i, children.get(i).count());
+    for (int i = 0; i < children.size(); i++) {
+      Child child = children.get(i);
+      if (child.mask() == ScoreBlock.NO_MASK) setCount(level, counts, i, child.count());
+      else setMask(counts, i, child.mask());
+    }
     return counts;
   }
 
@@ -107,6 +117,11 @@ final class RankNode implements RankPart {
   private static void setCount(int level, byte[] counts, int child, long count) {
     if (level == 1) U16.set(counts, COUNTS_AT + 2 * child, (short) count);
     else U32.set(counts, COUNTS_AT + 4 * child, Math.toIntExact(count));
+  }
+
+  private static void setMask(byte[] counts, int child, int mask) {
+    counts[0] = VERSION_WITH_MASKS;
+    setCount(1, counts, child, MASKED | mask);
   }
 
   int level() { return level; }
@@ -120,7 +135,11 @@ final class RankNode implements RankPart {
 
   boolean boundsChanged() { return boundsChanged; }
 
-  boolean countsChanged() { return counts != storedCounts && !Arrays.equals(counts, storedCounts); }
+  /** The version alone is no change: a mask may have come and gone. */
+  boolean countsChanged() {
+    return storedCounts == null || counts != storedCounts
+        && !Arrays.equals(counts, COUNTS_AT, counts.length, storedCounts, COUNTS_AT, storedCounts.length);
+  }
 
   void saved() {
     boundsChanged = false;
@@ -175,10 +194,15 @@ final class RankNode implements RankPart {
   }
 
   long count(int child) {
-    return level == 1
-        ? (short) U16.get(counts, COUNTS_AT + 2 * child) & 0xFFFF
-        : (int) U32.get(counts, COUNTS_AT + 4 * child) & 0xFFFF_FFFFL;
+    if (level > 1) return (int) U32.get(counts, COUNTS_AT + 4 * child) & 0xFFFF_FFFFL;
+    int entry = entry(child);
+    return entry < MASKED ? entry : Integer.bitCount(entry - MASKED);
   }
+
+  /** Of a child that is a block; {@link ScoreBlock#NO_MASK} for all others. */
+  int mask(int child) { return level > 1 || entry(child) < MASKED ? ScoreBlock.NO_MASK : entry(child) - MASKED; }
+
+  private int entry(int child) { return (short) U16.get(counts, COUNTS_AT + 2 * child) & 0xFFFF; }
 
   /** Members of all children before this one. */
   long before(int child) {
@@ -190,9 +214,12 @@ final class RankNode implements RankPart {
   @Override
   public long total() { return before(children()); }
 
+  /** The child has gained or lost members. */
   void add(int child, int change) {
     if (counts == storedCounts) counts = counts.clone();
-    setCount(level, counts, child, count(child) + change);
+    int mask = loaded(child) instanceof ScoreBlock block ? block.mask() : ScoreBlock.NO_MASK;
+    if (mask == ScoreBlock.NO_MASK) setCount(level, counts, child, count(child) + change);
+    else setMask(counts, child, mask);
   }
 
   /** Null when it has not been looked at. */
@@ -281,9 +308,11 @@ final class RankNode implements RankPart {
 
   private List<Child> all() {
     List<Child> all = new ArrayList<>(children() + 1);
-    for (int i = 0; i < children(); i++) all.add(new Child(lower(i), count(i), loaded(i)));
+    for (int i = 0; i < children(); i++) all.add(describe(i));
     return all;
   }
+
+  Child describe(int child) { return new Child(lower(child), count(child), loaded(child), mask(child)); }
 
   /** The first of them begins where this node does. */
   void become(List<Child> all) {

@@ -6,6 +6,7 @@ import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.zset.RankNode.Child;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
@@ -27,7 +28,8 @@ import java.util.function.Predicate;
  *
  * <p><b>What a write costs</b>: the member's block, of a few hundred bytes, and one count on each level. Counts are few and the
  * same for many members, so a region's batch, which keeps only the newest value of a key, carries each of their records once
- * for all of its commands. Bounds are records of their own and change with every eighth new member.
+ * for all of its commands. Bounds are records of their own and change with every eighth new member. Most removals write no
+ * block, but turn its count into a mask of the members that are left.
  *
  * <p><b>Shape.</b> A part's lower bound is in its key and never changes; the first child begins where its node does. What
  * becomes too large is halved at the shortest string that tells its two sides apart. Small neighbouring blocks become one,
@@ -80,7 +82,6 @@ public final class RankTree {
   /** The new node on its right, when the node was halved, or null. */
   private RankNode add(RankNode node, byte[] place, double score) {
     int at = node.child(place);
-    node.add(at, 1);
     RankPart right = null;
     switch (load(node, at)) {
       case ScoreBlock block -> {
@@ -89,6 +90,7 @@ public final class RankTree {
       }
       case RankNode below -> right = add(below, place, score);
     }
+    node.add(at, 1);
     if (right != null) node.cut(at, right);
     return node.full() ? node.halve() : null;
   }
@@ -98,11 +100,11 @@ public final class RankTree {
 
   private void remove(RankNode node, byte[] place) {
     int at = node.child(place);
-    node.add(at, -1);
     switch (load(node, at)) {
-      case ScoreBlock block -> block.remove(place);
+      case ScoreBlock block -> block.remove(place, tx.supports(Feature.MEMBER_MASKS));
       case RankNode below -> remove(below, place);
     }
+    node.add(at, -1);
     if (joins(node, at - 1)) join(node, at);
     else if (joins(node, at)) join(node, at + 1);
   }
@@ -163,13 +165,15 @@ public final class RankTree {
       long end = Math.min(to - first, node.count(i));
       // The first child begins where its node does, so it stays even when it is empty.
       if (i > 0 && first >= from && first + node.count(i) <= to) continue;
-      if (begin < end) {
-        switch (load(node, i)) {
-          case ScoreBlock block -> block.cut((int) begin, (int) end);
-          case RankNode below -> cut(below, begin, end);
-        }
+      if (begin >= end) {
+        kept.add(node.describe(i));
+        continue;
       }
-      kept.add(new Child(node.lower(i), node.count(i) - Math.max(0, end - begin), node.loaded(i)));
+      switch (load(node, i)) {
+        case ScoreBlock block -> block.cut((int) begin, (int) end);
+        case RankNode below -> cut(below, begin, end);
+      }
+      kept.add(new Child(node.lower(i), node.count(i) - (end - begin), node.loaded(i)));
     }
     node.become(kept);
   }
@@ -263,7 +267,7 @@ public final class RankTree {
         if (at == node.children())
           throw new IllegalStateException("sorted set " + key + " has no member of rank " + rank);
         boolean passes = !keepsBlocks && node.level() == 1 && node.loaded(at) == null;
-        switch (passes ? ScoreBlock.decode(node.lower(at), stored(block(node.lower(at)))) : load(node, at)) {
+        switch (passes ? ScoreBlock.decode(node.lower(at), stored(block(node.lower(at))), node.mask(at)) : load(node, at)) {
           case ScoreBlock found -> {
             block = found.members();
             first = before;
@@ -285,7 +289,7 @@ public final class RankTree {
     RankPart part = parent.loaded(child);
     if (part != null) return part;
     byte[] lower = parent.lower(child);
-    part = parent.level() > 1 ? read(parent.level() - 1, lower) : readBlock(lower);
+    part = parent.level() > 1 ? read(parent.level() - 1, lower) : readBlock(lower, parent.mask(child));
     parent.load(child, part);
     return part;
   }
@@ -297,9 +301,9 @@ public final class RankTree {
     return node;
   }
 
-  private ScoreBlock readBlock(byte[] lower) {
+  private ScoreBlock readBlock(byte[] lower, int mask) {
     byte[] at = block(lower);
-    ScoreBlock block = ScoreBlock.decode(lower, record(at));
+    ScoreBlock block = ScoreBlock.decode(lower, record(at), mask);
     block.key = at;
     return block;
   }

@@ -20,12 +20,18 @@ import java.util.List;
  * version u8 = 1 | (score, IEEE 754 bits u64 | member sized)*
  * </pre>
  *
- * Places, which are what is looked for, are explained in {@link RedisKeys}.
+ * A removal need not rewrite the record: the block's {@link RankNode} can hold a mask of the members that are left. The
+ * others are dropped at the next change.
+ *
+ * <p>Places, which are what is looked for, are explained in {@link RedisKeys}.
  */
 final class ScoreBlock implements RankPart {
   /** A block with more members, or with more bytes and at least two members, is halved. */
   static final int MEMBERS_MAX = 16;
   static final int BYTES_MAX = 1024;
+  /** A mask has a bit for each member in the record, the lowest for the first. */
+  static final int MASK_BITS = 15;
+  static final int NO_MASK = 0;
 
   private static final int VERSION = 1;
   private static final int FIRST = 1;
@@ -34,18 +40,20 @@ final class ScoreBlock implements RankPart {
 
   private final byte[] lower;
   private byte[] bytes;
-  private int total;
+  /** Members in the record, with the hidden ones. */
+  private int stored;
+  private int mask = NO_MASK;
   private boolean changed;
   /** Null: not yet built. */
   byte[] key;
 
-  private ScoreBlock(byte[] lower, byte[] bytes, int total) {
+  private ScoreBlock(byte[] lower, byte[] bytes, int stored) {
     this.lower = lower;
     this.bytes = bytes;
-    this.total = total;
+    this.stored = stored;
   }
 
-  static ScoreBlock decode(byte[] lower, byte[] bytes) {
+  static ScoreBlock decode(byte[] lower, byte[] bytes, int mask) {
     if (bytes.length == 0 || bytes[0] != VERSION) {
       throw new MalformedBytes("not a score block of version " + VERSION);
     }
@@ -54,9 +62,12 @@ final class ScoreBlock implements RankPart {
     while (at < bytes.length) {
       if (at + SCORE >= bytes.length) throw new MalformedBytes("score block of " + bytes.length + " bytes");
       at = block.next(at);
-      block.total++;
+      block.stored++;
     }
     if (at != bytes.length) throw new MalformedBytes("score block of " + bytes.length + " bytes");
+    if (mask != NO_MASK && (block.stored > MASK_BITS || mask >>> block.stored != 0))
+      throw new MalformedBytes("score block of " + block.stored + " members with the mask " + mask);
+    block.mask = mask;
     return block;
   }
 
@@ -70,7 +81,11 @@ final class ScoreBlock implements RankPart {
   public byte[] lower() { return lower; }
 
   @Override
-  public long total() { return total; }
+  public long total() { return mask == NO_MASK ? stored : Integer.bitCount(mask); }
+
+  int mask() { return mask; }
+
+  private boolean isVisible(int index) { return mask == NO_MASK || (mask >>> index & 1) != 0; }
 
   byte[] bytes() { return bytes; }
 
@@ -78,17 +93,18 @@ final class ScoreBlock implements RankPart {
 
   void saved() { changed = false; }
 
-  boolean full() { return total > MEMBERS_MAX || bytes.length > BYTES_MAX && total > 1; }
+  boolean full() { return stored > MEMBERS_MAX || bytes.length > BYTES_MAX && stored > 1; }
 
   /** How many members lie before a place. */
   long before(byte[] place) {
-    long before = 0;
+    int before = 0;
     for (int at = FIRST; at < bytes.length && compare(at, place) < 0; at = next(at)) before++;
-    return before;
+    return mask == NO_MASK ? before : Integer.bitCount(mask & (1 << before) - 1);
   }
 
   /** A member that is not there. */
   void add(byte[] place, double score) {
+    dropHidden();
     int at = find(place);
     int member = place.length - SCORE;
     byte[] next = Arrays.copyOf(bytes, bytes.length + SCORE + ByteWriter.varintBytes(member) + member);
@@ -96,26 +112,47 @@ final class ScoreBlock implements RankPart {
     int to = ByteWriter.putVarint(next, at + SCORE, member);
     System.arraycopy(place, SCORE, next, to, member);
     System.arraycopy(bytes, at, next, to + member, bytes.length - at);
-    become(next, total + 1);
+    become(next, stored + 1);
   }
 
-  /** A member that is there. */
-  void remove(byte[] place) {
-    int at = find(place);
-    if (at == bytes.length || compare(at, place) != 0) throw new IllegalStateException("no such member by score");
-    int behind = next(at);
-    byte[] rest = Arrays.copyOf(bytes, bytes.length - (behind - at));
-    System.arraycopy(bytes, behind, rest, at, bytes.length - behind);
-    become(rest, total - 1);
+  /**
+   * A member that is there. At most half of the members in a record are hidden.
+   *
+   * @param mayHide false: the record is rewritten in any case
+   */
+  void remove(byte[] place, boolean mayHide) {
+    int index = 0;
+    int at = FIRST;
+    for (; at < bytes.length && compare(at, place) < 0; at = next(at)) index++;
+    if (at == bytes.length || compare(at, place) != 0 || !isVisible(index))
+      throw new IllegalStateException("no such member by score");
+    if (mayHide && !changed && stored <= MASK_BITS && 2 * (total() - 1) >= stored) {
+      mask = (mask == NO_MASK ? (1 << stored) - 1 : mask) & ~(1 << index);
+      return;
+    }
+    int visibleIndex = mask == NO_MASK ? index : Integer.bitCount(mask & (1 << index) - 1);
+    cut(visibleIndex, visibleIndex + 1);
+  }
+
+  private void dropHidden() {
+    if (mask == NO_MASK) return;
+    ByteWriter visible = new ByteWriter(bytes.length).u8(VERSION);
+    for (int at = FIRST, index = 0; at < bytes.length; index++) {
+      int behind = next(at);
+      if (isVisible(index)) visible.raw(bytes, at, behind - at);
+      at = behind;
+    }
+    become(visible.finish(), Integer.bitCount(mask));
   }
 
   /** Removes the members from one index on, up to another. */
   void cut(int from, int to) {
+    dropHidden();
     int begin = skip(FIRST, from);
     int end = skip(begin, to - from);
     byte[] rest = Arrays.copyOf(bytes, bytes.length - (end - begin));
     System.arraycopy(bytes, end, rest, begin, bytes.length - end);
-    become(rest, total - (to - from));
+    become(rest, stored - (to - from));
   }
 
   private int skip(int from, int members) {
@@ -124,9 +161,9 @@ final class ScoreBlock implements RankPart {
     return at;
   }
 
-  /** Moves the second half of the members to a new block. */
+  /** Moves the second half of the members to a new block. After {@link #add}, so none is hidden. */
   ScoreBlock halve() {
-    int left = total / 2;
+    int left = stored / 2;
     int last = skip(FIRST, left - 1);
     int cut = next(last);
     byte[] bound = between(place(last), place(cut));
@@ -134,7 +171,7 @@ final class ScoreBlock implements RankPart {
     byte[] second = new byte[FIRST + bytes.length - cut];
     second[0] = VERSION;
     System.arraycopy(bytes, cut, second, FIRST, bytes.length - cut);
-    right.become(second, total - left);
+    right.become(second, stored - left);
     become(Arrays.copyOf(bytes, cut), left);
     return right;
   }
@@ -146,21 +183,24 @@ final class ScoreBlock implements RankPart {
 
   /** Takes over the members of the block behind this one. */
   void append(ScoreBlock right) {
+    dropHidden();
+    right.dropHidden();
     byte[] both = Arrays.copyOf(bytes, bytes.length + right.bytes.length - FIRST);
     System.arraycopy(right.bytes, FIRST, both, bytes.length, right.bytes.length - FIRST);
-    become(both, total + right.total);
+    become(both, stored + right.stored);
   }
 
   private void become(byte[] next, int members) {
     bytes = next;
-    total = members;
+    stored = members;
+    mask = NO_MASK;
     changed = true;
   }
 
   List<ScoredMember> members() {
-    List<ScoredMember> members = new ArrayList<>(total);
-    for (int at = FIRST; at < bytes.length; at = next(at)) {
-      members.add(new ScoredMember(new Slice(bytes, memberAt(at), length(at)), score(at)));
+    List<ScoredMember> members = new ArrayList<>(stored);
+    for (int at = FIRST, index = 0; at < bytes.length; at = next(at), index++) {
+      if (isVisible(index)) members.add(new ScoredMember(new Slice(bytes, memberAt(at), length(at)), score(at)));
     }
     return members;
   }

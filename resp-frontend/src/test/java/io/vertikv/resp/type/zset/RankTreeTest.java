@@ -1,5 +1,6 @@
 package io.vertikv.resp.type.zset;
 
+import static io.vertikv.resp.type.zset.ScoreBlock.NO_MASK;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -90,6 +91,7 @@ class RankTreeTest {
   private void check(RankTree tree, Random random, String at) {
     List<ScoredMember> sorted = new ArrayList<>(model);
     assertEquals(sorted.size(), tree.total(), at);
+    assertEquals(sorted, shown(tree.pass(0, sorted.size(), Direction.FORWARD)), at);
     assertEquals(sorted, shown(tree.walk(0, sorted.size(), Direction.FORWARD)), at);
     assertEquals(sorted.reversed(), shown(tree.walk(0, sorted.size(), Direction.BACKWARD)), at);
     for (int i = 0; i < 20 && !sorted.isEmpty(); i++) {
@@ -144,6 +146,78 @@ class RankTreeTest {
     assertEquals(1, tx.savepoint() - before, "the block");
   }
 
+  @ParameterizedTest
+  @CsvSource({"15,2", "16,1"})
+  void aRemovalWritesNoBlockOnceAllNodesKnowMasks(int clusterVersion, int rows) {
+    tx.clusterVersion(clusterVersion);
+    RankTree tree = ascending(40);
+    int before = tx.savepoint();
+    tree.remove(RedisKeys.place(4, bytes("m")));
+    tree = reopened(tree);
+    assertEquals(rows, tx.savepoint() - before);
+    assertEquals(clusterVersion == 16 ? 2 : 1, tx.get(RedisKeys.rankNode(KEY, GENERATION, 1, true, LOWEST))[0]);
+    assertEquals(4, tree.before(RedisKeys.place(5, bytes("m"))));
+    assertEquals(5, tree.at(4).score());
+    assertThrows(IllegalStateException.class,
+        () -> RankTree.of(tx, KEY, GENERATION, height).remove(RedisKeys.place(4, bytes("m"))));
+  }
+
+  @Test
+  void aBlockDropsItsHiddenMembersWhenTheyAreMoreThanHalfOrOneIsAdded() {
+    RankTree tree = ascending(12);
+    byte[] block = RedisKeys.scoreBlock(KEY, GENERATION, LOWEST);
+    List<Integer> stored = new ArrayList<>();
+    for (int i = 0; i < 9; i++) {
+      if (i < 8) tree.remove(RedisKeys.place(i, bytes("m")));
+      else tree.add(RedisKeys.place(7, bytes("m")), 7);
+      tree = reopened(tree);
+      stored.add(ScoreBlock.decode(LOWEST, tx.get(block), NO_MASK).members().size());
+    }
+    assertEquals(List.of(12, 12, 12, 12, 12, 12, 5, 5, 5), stored);
+    assertEquals(List.of(7.0, 8.0, 9.0, 10.0, 11.0),
+        shown(tree.pass(0, 5, Direction.FORWARD)).stream().map(ScoredMember::score).toList());
+  }
+
+  /** Each step is a command of its own, so masks are stored, and outlast the splits, joins and cuts around them. */
+  @ParameterizedTest
+  @CsvSource({"11", "12"})
+  void hiddenMembersStayHiddenWhileScoresChange(long seed) {
+    Random random = new Random(seed);
+    RankTree tree = RankTree.fresh(tx, KEY, GENERATION);
+    for (int i = 0; i < 20_000; i++) {
+      if (random.nextInt(5) < 3) add(tree, Shape.RANDOM, random, i);
+      else remove(tree, random, 0);
+      if (i % 1000 == 999) cut(tree, random);
+      tree = reopened(tree);
+      if (i % 500 == 0) check(tree, random, "seed " + seed + " operation " + i);
+    }
+    assertEquals(2, height);
+  }
+
+  private void cut(RankTree tree, Random random) {
+    int from = random.nextInt(model.size() - 40);
+    int to = from + 1 + random.nextInt(40);
+    tree.cut(from, to);
+    new ArrayList<>(model).subList(from, to).forEach(model::remove);
+  }
+
+  private RankTree ascending(int members) {
+    RankTree tree = RankTree.fresh(tx, KEY, GENERATION);
+    for (int i = 0; i < members; i++) tree.add(RedisKeys.place(i, bytes("m")), i);
+    return reopened(tree);
+  }
+
+  @Test
+  void theBytesOfCountsWithAMaskAreThese() {
+    RankNode node = RankNode.of(1, List.of(child("", 3), new RankNode.Child(bytes("c"), 2, null, 0b101)));
+    assertEquals("02" + "0003" + "8005", hex(node.counts()));
+    assertEquals(5, RankNode.decode(1, LOWEST, node.bounds(), node.counts()).total());
+    byte[] above = HexFormat.of().parseHex("02" + "00000003" + "00000002");
+    assertThrows(MalformedBytes.class, () -> RankNode.decode(2, LOWEST, node.bounds(), above));
+    byte[] oneMember = HexFormat.of().parseHex("01" + "3ff8000000000000" + "0162");
+    assertThrows(MalformedBytes.class, () -> ScoreBlock.decode(LOWEST, oneMember, 0b101));
+  }
+
   @Test
   void theBytesOfANodeAreThese() {
     RankNode node = RankNode.of(1, List.of(child("", 3), child("c", 64), child("def", 0)));
@@ -166,7 +240,7 @@ class RankTreeTest {
     block.add(RedisKeys.place(1.5, bytes("b")), 1.5);
     block.add(RedisKeys.place(0, bytes("a")), -0.0);
     assertEquals("01" + "8000000000000000" + "0161" + "3ff8000000000000" + "0162", hex(block.bytes()));
-    assertEquals("-0.0", "" + ScoreBlock.decode(LOWEST, block.bytes()).members().getFirst().score());
+    assertEquals("-0.0", "" + ScoreBlock.decode(LOWEST, block.bytes(), NO_MASK).members().getFirst().score());
   }
 
   @Test
@@ -180,9 +254,9 @@ class RankTreeTest {
     }
     assertThrows(MalformedBytes.class, () -> RankNode.decode(2, LOWEST, node.bounds(), node.counts()));
     for (int length : new int[]{0, 2, 8, 9, block.bytes().length - 1}) {
-      assertThrows(MalformedBytes.class, () -> ScoreBlock.decode(LOWEST, Arrays.copyOf(block.bytes(), length)));
+      assertThrows(MalformedBytes.class, () -> ScoreBlock.decode(LOWEST, Arrays.copyOf(block.bytes(), length), NO_MASK));
     }
-    assertThrows(MalformedBytes.class, () -> ScoreBlock.decode(LOWEST, new byte[]{2}));
+    assertThrows(MalformedBytes.class, () -> ScoreBlock.decode(LOWEST, new byte[]{2}, NO_MASK));
   }
 
   private static List<ScoredMember> shown(ZsetWalk walk) {
