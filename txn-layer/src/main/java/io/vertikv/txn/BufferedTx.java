@@ -96,6 +96,12 @@ public abstract class BufferedTx implements Tx, Execution, RegionAccess {
   public void affectsOutside() {}
 
   @Override
+  public final void attach(byte[] key, Object derived, int heapBytes) {}
+
+  @Override
+  public final Object attached(byte[] key) { return null; }
+
+  @Override
   public final void afterCommit(Runnable task) { following.add(task); }
 
   /** What is to be done once it is committed. */

@@ -47,6 +47,16 @@ public interface Execution {
   /** Releases all that was {@linkplain #keep reserved}, at the end of a command. */
   void dropKept();
 
+  /**
+   * Leaves an object with a row that the operation has just written, to save later operations the work of building it. It is dropped when
+   * the row is written again, when the write is undone, and whenever memory is short. Only the loop of a region's leader keeps any,
+   * for rows that are written often.
+   */
+  void attach(byte[] key, Object derived, int heapBytes);
+
+  /** What is {@linkplain #attach attached} to a row that the operation has read, or null. */
+  Object attached(byte[] key);
+
   /** A value whose rows take more memory than this, with {@link StagedWrite#ROW_BYTES} for each, is better {@linkplain #stage staged}. */
   long bytesAtOnceMax();
 

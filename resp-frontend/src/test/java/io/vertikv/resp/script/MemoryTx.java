@@ -62,6 +62,7 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
   private long writes;
   private Work work = new Work();
   private long skippedMax = Long.MAX_VALUE;
+  private final Map<byte[], Object> attachments = new TreeMap<>(Arrays::compareUnsigned);
   private int clusterVersion = Feature.NEWEST;
   private SharedSettings settings = SharedSettings.NONE;
   private long bytesAtOnceMax = Long.MAX_VALUE;
@@ -82,6 +83,7 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
     NavigableMap<byte[], Long> due = new TreeMap<>(reminders);
     long[] counted = counters.clone();
     return () -> {
+      attachments.clear();
       data.clear();
       data.putAll(rows);
       reminders.clear();
@@ -254,7 +256,9 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
     written.add(key);
     byte[] before = value == null ? data.remove(key) : data.put(key, value);
     Long version = versions.put(key, ++writes);
+    attachments.remove(key);
     undo.add(() -> {
+      attachments.remove(key);
       written.removeLast();
       if (before == null) data.remove(key);
       else data.put(key, before);
@@ -457,6 +461,12 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
 
   @Override
   public void affectsOutside() {}
+
+  @Override
+  public void attach(byte[] key, Object derived, int heapBytes) { attachments.put(key, derived); }
+
+  @Override
+  public Object attached(byte[] key) { return attachments.get(key); }
 
   @Override
   public void afterCommit(Runnable task) { following.add(task); }

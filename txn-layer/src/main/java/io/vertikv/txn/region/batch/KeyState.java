@@ -23,6 +23,9 @@ public final class KeyState extends LockableKey {
     BLIND
   }
 
+  /** See {@link io.vertikv.txn.Execution#attach}. */
+  public record Attachment(Object derived, int heapBytes) {}
+
   public final int hash;
   public KeyState next;
   public Knowledge knowledge = Knowledge.NONE;
@@ -56,6 +59,8 @@ public final class KeyState extends LockableKey {
   /** Where {@code RegionTx} may have noted how it was before the operation that runs. */
   public int undoAt;
   public ArrayList<ParkedOperation> waiters;
+  /** Null: none. A row that has one stays an object. */
+  public Attachment attachment;
 
   public KeyState(byte[] key, int hash) {
     super(key);
@@ -114,6 +119,7 @@ public final class KeyState extends LockableKey {
     knowledge = Knowledge.NONE;
     value = null;
     used = false;
+    if (!isLocked()) attachment = null;
   }
 
   /** In an entry: the key, the value, their lengths, and what it is. */
@@ -129,7 +135,7 @@ public final class KeyState extends LockableKey {
 
   /** What it takes of the heap at worst. */
   public int heapBytes() {
-    return OVERHEAD_BYTES + heapBytes(key) + heapBytes(value);
+    return OVERHEAD_BYTES + heapBytes(key) + heapBytes(value) + (attachment == null ? 0 : attachment.heapBytes);
   }
 
   public static int heapBytes(byte[] array) { return array == null ? 0 : (int) HeapBytes.ofArray(array.length); }

@@ -10,6 +10,7 @@ public final class CacheBudget {
   /** Above this part of the whole, regions that sleep give back what they hold. */
   private static final double TIGHT = 0.75;
   private static final int FILTERS_PART = 8;
+  private static final int ATTACHMENT_PART = 16;
   private static final double FAR = 1.1;
   /** A loop publishes its changes when they reach this part of the whole. */
   private static final int PENDING_PART = 4096;
@@ -52,6 +53,11 @@ public final class CacheBudget {
   void releaseFilter(long bytes) {
     filters.addAndGet(-bytes);
     use(-bytes);
+  }
+
+  /** A row that is written all the time is never evicted, so its attachment must be refused instead. */
+  boolean takesAttachment(int bytes) {
+    return bytes <= bytesMax / ATTACHMENT_PART && !isFarOver();
   }
 
   boolean isOver() { return usedBytes() > bytesMax; }

@@ -184,6 +184,25 @@ public final class KeyTable {
     budget.use(deltaBytes);
   }
 
+  /** See {@link io.vertikv.txn.Execution#attach}. */
+  public void attach(KeyState state, Object derived, int heapBytes) {
+    detach(state);
+    if (!budget.takesAttachment(heapBytes)) return;
+    state.attachment = new KeyState.Attachment(derived, heapBytes);
+    resized(heapBytes);
+  }
+
+  public void detach(KeyState state) {
+    if (state.attachment == null) return;
+    resized(-state.attachment.heapBytes());
+    state.attachment = null;
+  }
+
+  public Object attached(byte[] key) {
+    KeyState state = objects.find(key, hash(key));
+    return state == null || state.attachment == null ? null : state.attachment.derived();
+  }
+
   // ---- the end of a batch
 
   /** Between operations, when all that was written is proposed: objects that are no longer needed become rows of the cache. */
@@ -213,7 +232,8 @@ public final class KeyTable {
     if (!state.used) return;
     state.used = false;
     if (state.batch != null && state.batch.applied) state.settle();
-    if (state.isLocked() || state.knowledge == KeyState.Knowledge.LOADING || !cache.accepts(state.key, state.value)) {
+    if (state.isLocked() || state.knowledge == KeyState.Knowledge.LOADING || state.attachment != null
+        || !cache.accepts(state.key, state.value)) {
       keep(state);
       return;
     }

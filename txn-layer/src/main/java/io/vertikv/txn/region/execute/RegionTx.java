@@ -501,6 +501,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     }
     if (locks.guardsRanges()) locks.passRanges(key);
     remember(state, value);
+    table.detach(state);
     if (state.batch != batch) {
       enter(state);
       batch.states.add(state);
@@ -576,6 +577,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
 
   private void restore(Undo u) {
     KeyState state = u.state;
+    table.detach(state);
     table.resized(KeyState.heapBytes(u.value) - KeyState.heapBytes(state.value));
     if (state.batch == batch && u.batch != batch) batch.states.removeLast();
     state.value = u.value;
@@ -697,6 +699,17 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
 
   @Override
   public void affectsOutside() {}
+
+  /** Only to a hot row, whose earlier write the engine does not have yet: all others are better kept without an object. */
+  @Override
+  public void attach(byte[] key, Object derived, int heapBytes) {
+    KeyState state = row(key);
+    Undo before = state.undoAt < undoCount ? undo.get(state.undoAt) : null;
+    if (before != null && before.state == state && before.batch != null) table.attach(state, derived, heapBytes);
+  }
+
+  @Override
+  public Object attached(byte[] key) { return table.attached(key); }
 
   @Override
   public void afterCommit(Runnable task) {

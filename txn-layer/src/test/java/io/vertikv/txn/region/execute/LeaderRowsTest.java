@@ -215,6 +215,96 @@ class LeaderRowsTest {
     assertNull(readNow("b"));
   }
 
+  // ---- attachments
+
+  private static Object attach(Tx tx, String key, int heapBytes) {
+    tx.put(bytes(key), bytes("earlier"));
+    tx.execution().savepoint();
+    tx.put(bytes(key), bytes("new"));
+    tx.execution().attach(bytes(key), "derived", heapBytes);
+    return null;
+  }
+
+  private Object attached(String key) {
+    return run(Mode.READ, tx -> {
+      tx.get(bytes(key));
+      return tx.execution().attached(bytes(key));
+    });
+  }
+
+  @Test
+  void anAttachmentIsCountedAndStaysUntilItsRowIsWritten() {
+    run(Mode.WRITE, tx -> attach(tx, "a", 10_000));
+    leader.run(put("b", "other"));
+    replicas.loop.elapse(2 * DELAY_MILLIS);
+    assertEquals("derived", attached("a"));
+    long bytes = leader.region.stats().rowBytes();
+    leader.run(put("a", "new"));
+    assertNull(attached("a"));
+    assertEquals(bytes - 10_000, leader.region.stats().rowBytes(), 1000);
+  }
+
+  @Test
+  void onlyARowThatIsWrittenOftenKeepsAnAttachment() {
+    Function<Tx, Object> write = tx -> {
+      tx.put(bytes("a"), bytes("new"));
+      tx.execution().attach(bytes("a"), "derived", 100);
+      return null;
+    };
+    run(Mode.WRITE, write);
+    assertEquals("derived", attached("a"));
+    replicas.loop.elapse(2 * DELAY_MILLIS);
+    run(Mode.WRITE, write);
+    assertNull(attached("a"));
+  }
+
+  @Test
+  void anAttachmentGoesWhenItsWriteIsUndone() {
+    run(Mode.WRITE, tx -> {
+      tx.put(bytes("a"), bytes("first"));
+      int savepoint = tx.execution().savepoint();
+      attach(tx, "a", 100);
+      tx.execution().rollbackTo(savepoint);
+      return null;
+    });
+    assertNull(attached("a"));
+  }
+
+  @Test
+  void anAttachmentGoesWithADeletedRange() {
+    run(Mode.WRITE, tx -> attach(tx, "a", 100));
+    run(Mode.EXCLUSIVE, tx -> {
+      tx.region().deleteRange(new KeyRange(bytes("a"), bytes("b")));
+      return null;
+    });
+    assertNull(attached("a"));
+  }
+
+  @Test
+  void anAttachmentGoesWithTheLeadership() {
+    run(Mode.WRITE, tx -> attach(tx, "a", 10_000));
+    replicas.cutOff(leader);
+    replicas.leader(replicas.others(leader));
+    replicas.heal();
+    replicas.loop.until(() -> !leader.serves());
+    assertEquals(0, leader.region.stats().rowBytes());
+  }
+
+  @Test
+  void attachmentsStayWithinTheBudgetAndAreEvicted() {
+    run(Mode.WRITE, tx -> attach(tx, "large", (int) CACHE_BYTES / 8));
+    assertNull(attached("large"));
+    for (int i = 0; i < 100; i++) {
+      String key = "hot " + i;
+      run(Mode.WRITE, tx -> attach(tx, key, 10_000));
+    }
+    assertEquals("derived", attached("hot 0"));
+    assertTrue(leader.region.stats().rowBytes() < 1.5 * CACHE_BYTES, leader.region.stats().toString());
+    fillAndApply(0, 4000);
+    assertNull(attached("hot 0"));
+    assertEquals("new", readNow("hot 0"));
+  }
+
   // ---- direct reads
 
   @Test
