@@ -296,4 +296,7 @@ public final class ElementsZset implements ZsetBody {
     order().save();
     return elements.header(ValueType.ZSET, expireAtMillis, (byte) order().height());
   }
+
+  /** After its {@link #header} was written. */
+  void attachOutline() { order().attachOutline(); }
 }

@@ -55,6 +55,8 @@ final class RankNode implements RankPart {
   private int loadedCount;
   /** Null: not yet built. */
   byte[] countsKey;
+  /** What it was read from; null: from its records. */
+  RankOutline outline;
   private boolean boundsChanged;
   /** What is stored; null when nothing is. */
   private byte[] storedCounts;
@@ -200,7 +202,9 @@ final class RankNode implements RankPart {
   }
 
   /** Of a child that is a block; {@link ScoreBlock#NO_MASK} for all others. */
-  int mask(int child) { return level > 1 || entry(child) < MASKED ? ScoreBlock.NO_MASK : entry(child) - MASKED; }
+  int mask(int child) {
+    return level > 1 || entry(child) < MASKED ? ScoreBlock.NO_MASK : entry(child) - MASKED;
+  }
 
   private int entry(int child) { return (short) U16.get(counts, COUNTS_AT + 2 * child) & 0xFFFF; }
 
@@ -242,6 +246,9 @@ final class RankNode implements RankPart {
 
   /** @param index below {@link #loadedCount} */
   RankPart loadedAt(int index) { return loaded[index]; }
+
+  /** Which child {@link #loadedAt} this index is. */
+  int loadedChild(int index) { return loadedChild[index]; }
 
   /** Makes two of one child: what lies from {@code second}'s lower bound on, and its members, is now the second's. */
   void cut(int child, RankPart second) {

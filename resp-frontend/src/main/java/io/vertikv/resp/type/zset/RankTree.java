@@ -58,7 +58,9 @@ public final class RankTree {
   /** The tree that is stored, of this height. */
   static RankTree of(Tx tx, Key key, long generation, int height) {
     RankTree tree = new RankTree(tx, key, generation);
-    tree.root = tree.read(height, LOWEST);
+    if (tx.execution().attached(key.header()) instanceof RankOutline outline && outline.generation == generation)
+      tree.root = tree.read(height, outline);
+    else tree.root = tree.read(height, LOWEST);
     return tree;
   }
 
@@ -267,7 +269,9 @@ public final class RankTree {
         if (at == node.children())
           throw new IllegalStateException("sorted set " + key + " has no member of rank " + rank);
         boolean passes = !keepsBlocks && node.level() == 1 && node.loaded(at) == null;
-        switch (passes ? ScoreBlock.decode(node.lower(at), stored(block(node.lower(at))), node.mask(at)) : load(node, at)) {
+        switch (passes
+            ? ScoreBlock.decode(node.lower(at), stored(block(node.lower(at))), node.mask(at))
+            : load(node, at)) {
           case ScoreBlock found -> {
             block = found.members();
             first = before;
@@ -288,8 +292,10 @@ public final class RankTree {
   private RankPart load(RankNode parent, int child) {
     RankPart part = parent.loaded(child);
     if (part != null) return part;
-    byte[] lower = parent.lower(child);
-    part = parent.level() > 1 ? read(parent.level() - 1, lower) : readBlock(lower, parent.mask(child));
+    int level = parent.level() - 1;
+    RankOutline outline = level == 0 ? null : RankOutline.ofChild(parent, child);
+    if (outline != null) part = read(level, outline);
+    else part = level > 0 ? read(level, parent.lower(child)) : readBlock(parent.lower(child), parent.mask(child));
     parent.load(child, part);
     return part;
   }
@@ -298,6 +304,13 @@ public final class RankTree {
     byte[] countsKey = key(level, true, lower);
     RankNode node = RankNode.decode(level, lower, record(key(level, false, lower)), record(countsKey));
     node.countsKey = countsKey;
+    return node;
+  }
+
+  private RankNode read(int level, RankOutline outline) {
+    RankNode node = RankNode.decode(level, outline.lower, outline.bounds, record(outline.countsKey));
+    node.countsKey = outline.countsKey;
+    node.outline = outline;
     return node;
   }
 
@@ -323,7 +336,8 @@ public final class RankTree {
   private byte[] key(ScoreBlock block) { return block.key != null ? block.key : block(block.lower()); }
 
   private byte[] countsKey(RankNode node) {
-    return node.countsKey != null ? node.countsKey : key(node.level(), true, node.lower());
+    if (node.countsKey == null) node.countsKey = key(node.level(), true, node.lower());
+    return node.countsKey;
   }
 
   private byte[] block(byte[] lower) { return RedisKeys.scoreBlock(key, generation, lower); }
@@ -348,6 +362,12 @@ public final class RankTree {
         for (int i = 0; i < node.loadedCount(); i++) save(node.loadedAt(i));
       }
     }
+  }
+
+  /** After {@link #save} and the write of the header. */
+  void attachOutline() {
+    RankOutline outline = RankOutline.of(root);
+    tx.execution().attach(key.header(), outline, outline.heapBytes());
   }
 
   /** How many blocks a set of this size has, roughly. */

@@ -225,7 +225,11 @@ public final class RedisZset implements ScoredMembers {
 
   /** Brings the header up to date after changes; an empty sorted set is removed. */
   public void save() {
-    if (size() == 0) entry.remove();
-    else if (body.headerChanged()) entry.write(body.header(expireAtMillis));
+    if (size() == 0) {
+      entry.remove();
+    } else if (body.headerChanged()) {
+      entry.write(body.header(expireAtMillis));
+      if (body instanceof ElementsZset large) large.attachOutline();
+    }
   }
 }

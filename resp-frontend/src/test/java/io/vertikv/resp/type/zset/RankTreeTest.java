@@ -254,7 +254,8 @@ class RankTreeTest {
     }
     assertThrows(MalformedBytes.class, () -> RankNode.decode(2, LOWEST, node.bounds(), node.counts()));
     for (int length : new int[]{0, 2, 8, 9, block.bytes().length - 1}) {
-      assertThrows(MalformedBytes.class, () -> ScoreBlock.decode(LOWEST, Arrays.copyOf(block.bytes(), length), NO_MASK));
+      assertThrows(MalformedBytes.class,
+          () -> ScoreBlock.decode(LOWEST, Arrays.copyOf(block.bytes(), length), NO_MASK));
     }
     assertThrows(MalformedBytes.class, () -> ScoreBlock.decode(LOWEST, new byte[]{2}, NO_MASK));
   }
