@@ -79,6 +79,10 @@ final class DirectTx implements Tx, Execution, RegionAccess {
   @Override
   public void seesExpiry() {}
 
+  /** Attachments belong to the region's loop. */
+  @Override
+  public Object attached(byte[] key) { return null; }
+
   @Override
   public void dropKept() {}
 
@@ -128,6 +132,9 @@ final class DirectTx implements Tx, Execution, RegionAccess {
 
   @Override
   public void keep(long bytes) { throw needsQueue(); }
+
+  @Override
+  public void attach(byte[] key, Object derived, int heapBytes) { throw needsQueue(); }
 
   @Override
   public void affectsOutside() { throw needsQueue(); }
