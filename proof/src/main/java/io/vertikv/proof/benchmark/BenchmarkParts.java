@@ -311,7 +311,8 @@ final class BenchmarkParts {
   private void warmUpKeys(Contender contender) throws IOException, InterruptedException {
     fill(contender, settings.keys());
     if (!contender.isPeer())
-      turns.warmUp(contender, List.of(load(SET).pipeline(PIPELINE), load(GET).pipeline(PIPELINE)), settings.prepareSeconds() / 2);
+      turns.warmUp(contender, List.of(load(SET).pipeline(PIPELINE), load(GET).pipeline(PIPELINE)),
+          settings.prepareSeconds() / 2);
   }
 
   private void splitting() throws IOException, InterruptedException {

@@ -24,7 +24,8 @@ final class SplitTimeline {
   private final List<Second> seconds = new ArrayList<>();
 
   /** Blocks for so many seconds. */
-  SplitTimeline(Contenders servers, Contender node, BenchmarkLoad load, int length) throws IOException, InterruptedException {
+  SplitTimeline(Contenders servers, Contender node, BenchmarkLoad load, int length)
+      throws IOException, InterruptedException {
     // The load outlasts the last sample.
     CompletableFuture<?> sent = CompletableFuture.runAsync(() -> load.run(node, "--seconds=" + (length + 2)),
         task -> Thread.ofPlatform().start(task));
@@ -53,7 +54,8 @@ final class SplitTimeline {
     int first = (int) seconds.stream().takeWhile(each -> each.regions <= 1).count() - 1;
     if (first < 1 || first == seconds.size() - 1) return List.of();
     double slowest = seconds.stream().skip(first).mapToDouble(Second::requests).min().orElseThrow();
-    double before = Median.of(seconds.subList(Math.max(0, first - BASELINE_SECONDS), first).stream().mapToDouble(Second::requests));
+    double before = Median
+        .of(seconds.subList(Math.max(0, first - BASELINE_SECONDS), first).stream().mapToDouble(Second::requests));
     return List.of(new Figure("", slowest, Double.NaN), new Figure("before", before, Double.NaN));
   }
 

@@ -43,7 +43,8 @@ class CommandCostTest {
   @Tag("slow")
   void commonCommandsStayWithinTheirLimits(String shape, @TempDir Path data) throws IOException, InterruptedException {
     Map<String, Cost> limits = shape.equals("bare") ? BARE : PRODUCTION;
-    String printed = Executables.output(Program.own(CommandCosts.class).command(JAVA_FLAGS, List.of(data.toString(), shape)));
+    String printed = Executables
+        .output(Program.own(CommandCosts.class).command(JAVA_FLAGS, List.of(data.toString(), shape)));
     Map<String, Cost> costs = new TreeMap<>();
     printed.lines().map(line -> line.split(" ")).filter(words -> words[0].equals(CommandCosts.MARK))
         .forEach(words -> costs.put(words[1],

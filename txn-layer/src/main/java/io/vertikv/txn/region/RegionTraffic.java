@@ -63,7 +63,9 @@ public final class RegionTraffic {
   }
 
   /** A {@link DirectRead} has read a key. Any thread. It takes no time of the region's loop, so a split would not speed it up. */
-  public void readDirectly() { directReads.increment(); }
+  public void readDirectly() {
+    directReads.increment();
+  }
 
   /** After how many operations the next one is sampled. */
   public static int nextGap(RandomGenerator random) {
@@ -79,7 +81,8 @@ public final class RegionTraffic {
   /** The keys of one operation in this region; at least one. Any thread. */
   public synchronized void sample(List<byte[]> keys) {
     if (sample == null) sample = new Sample[SAMPLE_MAX];
-    sample[next] = new Sample(Collections.min(keys, Arrays::compareUnsigned), Collections.max(keys, Arrays::compareUnsigned));
+    sample[next] = new Sample(Collections.min(keys, Arrays::compareUnsigned),
+        Collections.max(keys, Arrays::compareUnsigned));
     next = (next + 1) % SAMPLE_MAX;
   }
 

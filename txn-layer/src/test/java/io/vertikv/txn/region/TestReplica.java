@@ -178,7 +178,8 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
 
   /** Runs the body as a direct read of these keys. False: it is not answered. */
   public boolean readNow(Consumer<Tx> body, String... keys) {
-    return TestDirectRead.run(new DirectReader(all.loop, _ -> region.sharedRows(), new Random(1)), all.loop, body, keys);
+    return TestDirectRead.run(new DirectReader(all.loop, _ -> region.sharedRows(), new Random(1)), all.loop, body,
+        keys);
   }
 
   /** Submits without waiting. */

@@ -28,8 +28,9 @@ public final class RouteCluster {
       RegionLeader view = new RegionLeader();
       replicas.put(store, replica);
       views.put(store, view);
-      servers.put(store, new OperationServer(new RoutedGateway.Replica(REGION, store, region, replica, replica, null, view),
-          Note::decode, new SingleKeys(), wire, config.limits(), null));
+      servers.put(store,
+          new OperationServer(new RoutedGateway.Replica(REGION, store, region, replica, replica, null, view),
+              Note::decode, new SingleKeys(), wire, config.limits(), null));
     }
     gateway = new RoutedGateway(home, wire,
         new RoutedGateway.Replica(REGION, 1, region, replicas.get(1L), replicas.get(1L), null, views.get(1L)), config,

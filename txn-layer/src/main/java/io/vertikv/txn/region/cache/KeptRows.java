@@ -48,7 +48,8 @@ public final class KeptRows {
       byStart.put(range.start(), parts.getLast());
     }
     // The numbers of batches mean nothing in another table.
-    pages.drain((key, hash, value, commitTs, _) -> byStart.floorEntry(key).getValue().pages.put(key, hash, value, commitTs, 0));
+    pages.drain(
+        (key, hash, value, commitTs, _) -> byStart.floorEntry(key).getValue().pages.put(key, hash, value, commitTs, 0));
     for (Large row : objects) byStart.floorEntry(row.key).getValue().objects.add(row);
     objects.clear();
     return parts;

@@ -133,7 +133,8 @@ public final class OperationRunner implements MergeIntake {
     this.memory = new WorkMemory(parts.work());
     this.waiters = new Waiters(outcomes, loop, flush);
     this.preload = new RegionPreload(parts, bounds, table, config.versionCacheBytesMax(), this::openRows);
-    this.tx = new RegionTx(parts, config, bounds, table, index, unapplied, memory, new Turns(loop, waiters::runAgain), preload,
+    this.tx = new RegionTx(parts, config, bounds, table, index, unapplied, memory, new Turns(loop, waiters::runAgain),
+        preload,
         this::isNew);
     this.detached = new DetachedRuns(parts, bounds, index);
     this.batches = new BatchQueue(parts, bounds, config, reads, unapplied, index, flush, this::noteDeletes);

@@ -158,7 +158,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
    * @param version to be asked before anything is written that older programs do not know
    */
   public record Parts(Region region, Loop loop, Engine engine, TimestampSource timestamps, Executor workers,
-      Executor scriptWorkers, RegionTimings timings, RandomGenerator random, CacheBudget cache, RowHandovers handovers, WorkBudget work,
+      Executor scriptWorkers, RegionTimings timings, RandomGenerator random, CacheBudget cache, RowHandovers handovers,
+      WorkBudget work,
       SafePoint safePoint,
       ClusterVersion version, CommittedChanges changes, ChangeFormat format) {
     OutcomeNotifier outcomes() { return new OutcomeNotifier(loop); }

@@ -47,7 +47,8 @@ final class RegionPreload {
   private int awaited;
 
   /** @param installed runs after each page */
-  RegionPreload(RegionExecutor.Parts parts, RegionBounds bounds, KeyTable table, long cacheBytesMax, Runnable installed) {
+  RegionPreload(RegionExecutor.Parts parts, RegionBounds bounds, KeyTable table, long cacheBytesMax,
+      Runnable installed) {
     this.installed = installed;
     this.parts = parts;
     this.bounds = bounds;

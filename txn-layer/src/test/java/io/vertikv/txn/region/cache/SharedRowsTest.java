@@ -35,7 +35,7 @@ class SharedRowsTest {
   private final SharedRows shared = table.shared();
   private volatile boolean stopped;
 
-  private static byte[] key(int number) { return new byte[] {(byte) number}; }
+  private static byte[] key(int number) { return new byte[]{(byte) number}; }
 
   /** Its length follows from its bytes. So rows are overwritten in place, outgrow their place, and become objects. */
   private static byte[] value(int round) {
