@@ -212,8 +212,11 @@ public final class EngineBatch {
   }
 
   /** Shows every change, in order. */
-  public void forEach(Visitor visitor) {
-    ByteReader in = new ByteReader(records.buffer(), HEADER_BYTES, records.length() - HEADER_BYTES);
+  public void forEach(Visitor visitor) { forEach(HEADER_BYTES, sizeBytes(), visitor); }
+
+  /** The same for those that were added between two values of {@link #sizeBytes}. */
+  public void forEach(int fromSizeBytes, int toSizeBytes, Visitor visitor) {
+    ByteReader in = new ByteReader(records.buffer(), fromSizeBytes, toSizeBytes - fromSizeBytes);
     while (in.remaining() > 0) {
       int code = in.u8();
       Tag tag = Tag.of(code);

@@ -23,8 +23,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
@@ -103,12 +105,34 @@ public final class Sabotage {
     return stones.equals(Set.of(true));
   }
 
+  /** By appending it again, because the appliers have noted positions in the batch. */
   public static void keepFirstRowOfEachKey(EngineBatch batch) {
-    EngineBatch kept = new EngineBatch();
-    Set<Bytes> seen = new HashSet<>();
-    copy(batch, kept, (family, key) -> family != Family.WRITE || seen.add(Bytes.of(key)));
-    batch.cutBack(new EngineBatch().sizeBytes(), 0);
-    batch.append(kept);
+    Map<Bytes, byte[]> first = new TreeMap<>();
+    Map<Bytes, byte[]> newest = new TreeMap<>();
+    batch.forEach(new EngineBatch.Visitor() {
+      @Override
+      public void put(Family family, byte[] key, byte[] value) {
+        if (family != Family.WRITE) return;
+        first.putIfAbsent(Bytes.of(key), value);
+        newest.put(Bytes.of(key), value);
+      }
+
+      @Override
+      public void delete(Family family, byte[] key) {
+        if (family == Family.WRITE) newest.remove(Bytes.of(key));
+      }
+
+      @Override
+      public void deleteOnce(Family family, byte[] key) { delete(family, key); }
+
+      @Override
+      public void deleteRange(Family family, KeyRange range) {
+        if (family == Family.WRITE) newest.keySet().removeIf(key -> range.contains(key.array()));
+      }
+    });
+    newest.forEach((key, value) -> {
+      if (!Arrays.equals(value, first.get(key))) batch.put(Family.WRITE, key.array(), first.get(key));
+    });
   }
 
   /** All that is deleted, and of what is put that. */

@@ -49,7 +49,6 @@ final class ChangeRecorder {
     EntryParts effects = new EntryParts();
     RegionWrite.decode(entry, effects);
     if (!state.leases.at(effects.clockMillis).keep(RetentionLease.Kind.CHANGES)) return false;
-    before.catchUp(out, region);
     try {
       describe(effects, region, out);
     } catch (EngineFailure damage) {

@@ -88,10 +88,6 @@ public final class RegionApplier implements RegionWrite.Visitor {
   private boolean keepsDeletedRanges;
   /** Of the versions kept since the safe point was last told. */
   private long keptBytes;
-  /** The entry that is being applied is in the log of changes. */
-  private boolean logged;
-  /** The entry that is being applied fills the batch, so its rows are not copied for later entries. */
-  private boolean fillsBatch;
   /** Of what is written now. */
   private long writtenTs;
   private boolean floorsChanged;
@@ -224,12 +220,13 @@ public final class RegionApplier implements RegionWrite.Visitor {
   }
 
   private void write(byte[] entry) {
-    logged = recorder.record(entry, record.range(), out);
+    boolean logged = recorder.record(entry, record.range(), out);
     // Each key and value comes again, with a few bytes more.
     if (entry.length > LARGE_BYTES) out.expect(entry.length + entry.length / 8);
-    fillsBatch = entry.length > HistoryWriter.BATCH_BYTES_MAX;
+    // An entry writes each key once, after its deleted ranges, so it never reads a row of its own.
+    unwritten.beginWrites();
     RegionWrite.decode(entry, this);
-    if (fillsBatch) unwritten.skip();
+    unwritten.publishWrites();
     if (!logged) recorder.dropUpTo(state.commitTs, record.range(), out);
     if (historyWriter.finish()) return;
     LOG.error("the disk has no room for the versions that entry {} of region {} replaces: its snapshots end", index,
@@ -390,9 +387,6 @@ public final class RegionApplier implements RegionWrite.Visitor {
     state.leases = state.leases.at(clockMillis);
     history = state.leases.keep(RetentionLease.Kind.SNAPSHOT) ? HistoryScope.ALL : keep.scope;
     keepsDeletedRanges = keep.isOnDemand();
-    if (history == HistoryScope.ALL || logged) unwritten.catchUp(out, record.range());
-    else if (history == HistoryScope.RAW) unwritten.catchUpOnRawKeys(out, record.range());
-    else unwritten.skip();
     if (history != HistoryScope.ALL) loseHistory(commitTs, history == HistoryScope.NONE);
     asOf(commitTs);
   }
@@ -450,27 +444,19 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   @Override
   public void put(Span key, Span value) {
-    if (logged || history.has(key)) replace(key, value);
+    if (history.has(key)) keepReplaced(key.toByteArray());
     out.put(Family.WRITE, key, head, value);
   }
 
   @Override
   public void delete(Span key) {
-    if (logged || history.has(key)) replace(key, null);
+    if (history.has(key)) keepReplaced(key.toByteArray());
     out.delete(Family.WRITE, key);
   }
 
-  private byte[] recordOf(Span value) {
-    ByteWriter record = new ByteWriter(head.length() + value.length());
-    return record.raw(head.buffer(), 0, head.length()).raw(value.bytes(), value.at(), value.length()).toByteArray();
-  }
-
-  /** @param value null: the key is deleted */
-  private void replace(Span key, Span value) {
-    byte[] bare = key.toByteArray();
-    byte[] before = history.has(key) ? unwritten.record(bare) : null;
-    if (!fillsBatch) unwritten.write(bare, value == null ? null : recordOf(value));
-    if (before != null) keep(bare, before);
+  private void keepReplaced(byte[] key) {
+    byte[] before = unwritten.record(key);
+    if (before != null) keep(key, before);
   }
 
   private void keep(byte[] key, byte[] version) {
@@ -521,6 +507,6 @@ public final class RegionApplier implements RegionWrite.Visitor {
       // A transaction over several regions ends here later than it was committed: who reads the moment after that finds nothing missing.
       loseHistory(writtenTs, !keepsDeletedRanges || HistoryScope.RAW.within(range) == HistoryScope.RAW);
     }
-    unwritten.deleteAll(range);
+    unwritten.publishWrites();
   }
 }

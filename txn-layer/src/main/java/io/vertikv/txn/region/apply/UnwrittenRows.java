@@ -16,26 +16,32 @@ import io.vertikv.txn.mvcc.CommitRecord;
 import io.vertikv.txn.mvcc.MvccCursor;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
-/** A region's rows as they will be when the engine has the batch that is being filled. Of the apply thread; blocks. */
+/**
+ * A region's rows as they will be when the engine has the batch that is being filled. Of the apply thread; blocks.
+ *
+ * <p>Most entries are applied without a read, so only their positions in the batch are noted. A read first indexes the rows at
+ * the positions noted since the last one.
+ */
 final class UnwrittenRows implements CommittedWrite.Rows {
   private static final byte[] GONE = new byte[0];
 
+  /** Positions in the batch, which other regions write too. */
+  private record Section(int from, int to) {}
+
   private final EngineReader engine;
   /** {@link CommitRecord}s; {@link #GONE}: deleted. */
-  private Map<Bytes, byte[]> records = new HashMap<>();
+  private final NavigableMap<byte[], byte[]> records = new TreeMap<>(Arrays::compareUnsigned);
   private final List<KeyRange> deleted = new ArrayList<>();
+  private List<Section> unindexed = new ArrayList<>();
   /** Null: the engine has all rows. */
   private EngineBatch followed;
-  /** The batch has writes that were not told. */
-  private boolean behind;
-  /** The same, but only for keys that are not raw. */
-  private boolean onlyRawKeys;
+  private int sectionStart;
 
   UnwrittenRows(EngineReader engine) { this.engine = engine; }
 
@@ -51,69 +57,70 @@ final class UnwrittenRows implements CommittedWrite.Rows {
   }
 
   private void forget() {
-    // Not cleared: that walks through all the room that a larger batch once needed.
-    if (!records.isEmpty()) records = new HashMap<>();
+    records.clear();
     deleted.clear();
-    behind = false;
-    onlyRawKeys = false;
+    // Not cleared: that keeps all the room that a larger batch once needed.
+    if (!unindexed.isEmpty()) unindexed = new ArrayList<>();
   }
 
-  /** Nobody tells of the writes that follow: most of the time nobody asks. */
-  void skip() { behind = true; }
+  /** The region's writes follow in the batch. */
+  void beginWrites() { sectionStart = followed.sizeBytes(); }
 
-  /** Like {@link #catchUp}, when only raw keys are asked for and told from here on. */
-  void catchUpOnRawKeys(EngineBatch batch, KeyRange region) {
-    if (behind) catchUp(batch, region);
-    onlyRawKeys = true;
+  /** Reads see the writes so far. */
+  void publishWrites() {
+    unindexed.add(new Section(sectionStart, followed.sizeBytes()));
+    beginWrites();
   }
 
-  /** Before anybody asks, or tells again. */
-  void catchUp(EngineBatch batch, KeyRange region) {
-    if (!behind && !onlyRawKeys) return;
-    forget();
-    batch.forEach(new EngineBatch.Visitor() {
-      @Override
-      public void put(Family family, byte[] key, byte[] record) {
-        if (family == Family.WRITE && region.contains(key)) records.put(Bytes.of(key), record);
-      }
-
-      @Override
-      public void delete(Family family, byte[] key) { put(family, key, GONE); }
-
-      @Override
-      public void deleteOnce(Family family, byte[] key) { delete(family, key); }
-
-      @Override
-      public void deleteRange(Family family, KeyRange range) {
-        if (family == Family.WRITE) deleteAll(range);
-      }
-    });
+  private void index() {
+    if (unindexed.isEmpty()) return;
+    Indexer indexer = new Indexer();
+    for (Section section : unindexed) followed.forEach(section.from, section.to, indexer);
+    unindexed = new ArrayList<>();
   }
 
-  /** @param record null: it is deleted */
-  void write(byte[] key, byte[] record) {
-    records.put(Bytes.of(key), record == null ? GONE : record);
+  private final class Indexer implements EngineBatch.Visitor {
+    @Override
+    public void put(Family family, byte[] key, byte[] record) {
+      if (family == Family.WRITE) records.put(key, record);
+    }
+
+    @Override
+    public void delete(Family family, byte[] key) { put(family, key, GONE); }
+
+    @Override
+    public void deleteOnce(Family family, byte[] key) { delete(family, key); }
+
+    @Override
+    public void deleteRange(Family family, KeyRange range) {
+      if (family != Family.WRITE) return;
+      within(range).clear();
+      deleted.add(range);
+    }
   }
 
-  void deleteAll(KeyRange range) {
-    records.keySet().removeIf(key -> range.contains(key.array()));
-    deleted.add(range);
+  private NavigableMap<byte[], byte[]> within(KeyRange range) {
+    if (range.unbounded()) return records.tailMap(range.start(), true);
+    return records.subMap(range.start(), true, range.isEmpty() ? range.start() : range.end(), false);
   }
 
   /** Null: absent. */
   byte[] record(byte[] key) {
-    byte[] record = records.get(Bytes.of(key));
+    index();
+    byte[] record = records.get(key);
     if (record != null) return record == GONE ? null : record;
     return isInDeletedRange(key) ? null : engine.get(Family.WRITE, key, ReadTier.DISK);
   }
 
   boolean isInDeletedRange(byte[] key) {
+    index();
     for (KeyRange range : deleted) if (range.contains(key)) return true;
     return false;
   }
 
   /** The {@link CommitRecord}s of a range; null: they exceed a limit. */
   Map<Bytes, byte[]> recordsIn(KeyRange range, int rowsMax, long bytesMax) {
+    index();
     Map<Bytes, byte[]> found = new LinkedHashMap<>();
     long bytes = 0;
     for (KeyRange piece : range.without(deleted)) {
@@ -127,9 +134,9 @@ final class UnwrittenRows implements CommittedWrite.Rows {
         }
       }
     }
-    records.forEach((key, record) -> {
-      if (record == GONE) found.remove(key);
-      else if (range.contains(key.array())) found.put(key, record);
+    within(range).forEach((key, record) -> {
+      if (record == GONE) found.remove(Bytes.of(key));
+      else found.put(Bytes.of(key), record);
     });
     return found;
   }
@@ -158,12 +165,10 @@ final class UnwrittenRows implements CommittedWrite.Rows {
 
   @Override
   public Cursor scan(KeyRange range, Direction direction) {
+    index();
     List<OverlayCursor.Entry> above = new ArrayList<>();
-    records.forEach((key, record) -> {
-      if (range.contains(key.array()))
-        above.add(new OverlayCursor.Entry(key.array(), record == GONE ? null : CommitRecord.value(record)));
-    });
-    above.sort(Comparator.comparing(OverlayCursor.Entry::key, Arrays::compareUnsigned));
+    within(range).forEach(
+        (key, record) -> above.add(new OverlayCursor.Entry(key, record == GONE ? null : CommitRecord.value(record))));
     Cursor below = ChainedCursor.without(deleted, range, direction,
         piece -> new MvccCursor(engine, piece, direction, ReadTier.DISK));
     return new OverlayCursor(direction == Direction.FORWARD ? above : above.reversed(), below, direction);

@@ -604,10 +604,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     applies.accept(machine, entries);
   }
 
-  /** With a lease, each entry is compared with the rows that the engine lacks, so those must stay few. */
   private boolean needsEngine() {
-    return group.appliedIndex() < neededIndex || runner.needsEngine() || splitting.busy()
-        || !applier.leases().isEmpty();
+    return group.appliedIndex() < neededIndex || runner.needsEngine() || splitting.busy();
   }
 
   @Override

@@ -10,13 +10,17 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.WriteBehind;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.lease.RetentionLease;
+import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.RegionConfig;
@@ -28,6 +32,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -116,6 +121,29 @@ class LeaderRowsTest {
     assertEquals("old", run(Mode.READ, tx -> text(tx.get(bytes("a")))));
     replicas.loop.elapse(DELAY_MILLIS);
     for (TestReplica each : replicas.all()) assertNotNull(stored(each, "a"));
+  }
+
+  @Test
+  void theEngineIsWrittenLateUnderALeaseUntilAReadAtATimestamp() {
+    RetentionLease lease = new RetentionLease(Bytes.utf8("feed"), Set.of(RetentionLease.Kind.CHANGES), 0, 0, Long.MAX_VALUE);
+    run(Mode.WRITE, tx -> {
+      LeaderDuties.of(tx).retain(RetentionLeases.NONE.with(lease));
+      return null;
+    });
+    replicas.loop.elapse(2 * DELAY_MILLIS);
+    assertEquals(List.of(lease), leader.region.leases().all());
+    leader.run(put("b", "new"));
+    replicas.loop.elapse(DELAY_MILLIS / 2);
+    for (TestReplica each : replicas.all()) assertNull(stored(each, "b"));
+
+    long ts = replicas.clock.next();
+    TestOperation read = new TestOperation(Mode.READ, null, tx -> text(tx.get(bytes("b")))) {
+      @Override
+      public long asOf() { return ts; }
+    };
+    leader.submit(read);
+    replicas.loop.elapse(SOON_MILLIS);
+    assertEquals("new", read.result);
   }
 
   @Test
