@@ -101,7 +101,7 @@ public final class RedisChanges {
     CommitView was = CommitView.before(write, limits.work);
     CommitView is = CommitView.behind(write, limits.work);
     write.rows().forEach((key, value) -> {
-      if (RedisKeys.isOfKey(key)) changed(RedisKeys.keyOf(key), was, is);
+      if (RedisKeys.isOfKey(key)) changed(RedisKeys.keyOf(key), value == null ? null : Header.decode(value), was, is);
       else if (RawKeys.isRaw(key) && RawKeys.isValue(key)) emit(raw(key, value));
       else if (Arrays.equals(key, LIBRARIES)) emit(LibraryRecord.command(value));
       was.dropKept();
@@ -158,20 +158,19 @@ public final class RedisChanges {
         header.expires() ? List.of("PXAT", header.expireAtMillis()) : List.of());
   }
 
-  private void changed(Key key, Tx was, Tx is) {
-    StagedValue made = stagedValue(key, was);
+  /** @param after null: the key is deleted */
+  private void changed(Key key, Header after, Tx was, Tx is) {
+    StagedValue made = stagedValue(key, after, was);
     boolean whole = made != null && fitsAsElements(key, made.header(), was);
     Tx base = made == null || whole ? was : asCommand(key, made);
-    KeyChange change = new KeyChange(key, numberOf(key.db(), stored), write, base, is, this::emit);
+    KeyChange change = new KeyChange(key, numberOf(key.db(), stored), after, write, base, is, this::emit);
     if (whole) change.replaceByStagedValue();
     if (change.after() == null) change.remove();
     else DataTypes.of(change.after()).describe(change);
   }
 
   /** What the commit has put under the key; null: it has taken over no staged rows. */
-  private StagedValue stagedValue(Key key, Tx was) {
-    byte[] value = write.rows().get(key.header());
-    Header after = value == null ? null : Header.decode(value);
+  private StagedValue stagedValue(Key key, Header after, Tx was) {
     if (after == null || !after.encoding().hasParts() || after.generation() > 0) return null;
     byte[] stageKey = RedisKeys.stage(key, after.generation());
     StageRecord stage = write.rows().containsKey(stageKey) ? StageRecord.decode(was.get(stageKey)) : null;

@@ -32,18 +32,19 @@ public final class KeyChange {
   private boolean staged;
 
   /**
-   * @param db  as clients say it
-   * @param was the region before the commit, where no key's time is over
-   * @param is  the same behind it
+   * @param db    as clients say it
+   * @param after the header that the commit writes; null: it deletes the key
+   * @param was   the region before the commit, where no key's time is over
+   * @param is    the same behind it
    */
-  public KeyChange(Key key, int db, CommittedWrite write, Tx was, Tx is, Consumer<WriteCommand> out) {
+  public KeyChange(Key key, int db, Header after, CommittedWrite write, Tx was, Tx is, Consumer<WriteCommand> out) {
     this.key = key;
     this.db = db;
     this.write = write;
     this.was = was;
     this.is = is;
     this.out = out;
-    after = header(is);
+    this.after = after;
     // SET replaces whatever there is, and most writes are SETs: they cost no read.
     before = after != null && after.encoding() == Encoding.PLAIN ? null : header(was);
   }

@@ -114,7 +114,8 @@ class LargeRemovalsTest {
     if (!rows.containsKey(KEY.header())) return;
     CommittedWrite write = new CommittedWrite(1, tx.nowMillis(), KeyRange.ALL, SharedSettings.NONE, SharedSettings.NONE,
         List.of(), rows, null);
-    KeyChange change = new KeyChange(KEY, 0, write, was, tx, command -> {
+    byte[] after = rows.get(KEY.header());
+    KeyChange change = new KeyChange(KEY, 0, after == null ? null : Header.decode(after), write, was, tx, command -> {
       emitted.add(command.name());
       run(consumer, command.words());
     });

@@ -104,7 +104,8 @@ class FiltersTest {
     NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
     rows.put(Arrays.copyOf(prefix, prefix.length + 8), HexFormat.of().parseHex("010002" + "0662662e616464" + "0161"));
     List<String> feed = new ArrayList<>();
-    bloom.describe(new KeyChange(KEY, 0, new CommittedWrite(1, 1, null, null, null, List.of(), rows, null),
+    Header after = KeyEntry.of(tx, KEY).header();
+    bloom.describe(new KeyChange(KEY, 0, after, new CommittedWrite(1, 1, null, null, null, List.of(), rows, null),
         new MemoryTx(), tx, command -> feed.add(command.text(0) + " " + command.text(1) + " " + command.text(2))));
     assertEquals(List.of("BF.ADD k a"), feed);
   }

@@ -52,7 +52,8 @@ class JsonChangesTest {
     List<WriteCommand> commands = new ArrayList<>();
     store.tx.resetWork();
     CommittedWrite write = new CommittedWrite(1, 1, null, null, null, List.of(), rows, null);
-    new JsonType().describe(new KeyChange(KEY, 0, write, before.tx, store.tx, commands::add));
+    Header after = Header.decode(store.tx.get(KEY.header()));
+    new JsonType().describe(new KeyChange(KEY, 0, after, write, before.tx, store.tx, commands::add));
     rowsWritten = rows.size();
     rowsRead = before.tx.work().rows + store.tx.work().rows;
     keptBytes = before.tx.work().keptBytes + store.tx.work().keptBytes;

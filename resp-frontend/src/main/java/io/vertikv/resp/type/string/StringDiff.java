@@ -15,7 +15,9 @@ public final class StringDiff {
   public static void describe(KeyChange change) {
     Header after = change.after();
     if (after.encoding() == Encoding.PLAIN || !change.hasSameParts() && isWorthOneCommand(change)) {
-      Slice value = RedisString.of(change.is(), change.key()).whole();
+      Slice value = after.encoding() == Encoding.PLAIN
+          ? new Slice(after.bytes(), after.bodyOffset(), after.bodyLength())
+          : RedisString.of(change.is(), change.key()).whole();
       change.emit("SET", change.key().name(), value,
           after.expires() ? List.of("PXAT", after.expireAtMillis()) : List.of());
       return;
