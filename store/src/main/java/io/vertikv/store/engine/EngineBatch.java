@@ -212,7 +212,9 @@ public final class EngineBatch {
   }
 
   /** Shows every change, in order. */
-  public void forEach(Visitor visitor) { forEach(HEADER_BYTES, sizeBytes(), visitor); }
+  public void forEach(Visitor visitor) {
+    forEach(HEADER_BYTES, sizeBytes(), visitor);
+  }
 
   /** The same for those that were added between two values of {@link #sizeBytes}. */
   public void forEach(int fromSizeBytes, int toSizeBytes, Visitor visitor) {

@@ -54,7 +54,8 @@ class UnwrittenRowsTest {
       engine.write(batch.sorted());
       batch.clear();
     }
-    for (Replica replica : replicas) assertTrue(replica.comparisons > ENTRIES / 20, replica.comparisons + " comparisons");
+    for (Replica replica : replicas)
+      assertTrue(replica.comparisons > ENTRIES / 20, replica.comparisons + " comparisons");
   }
 
   private final class Replica {

@@ -125,7 +125,8 @@ class LeaderRowsTest {
 
   @Test
   void theEngineIsWrittenLateUnderALeaseUntilAReadAtATimestamp() {
-    RetentionLease lease = new RetentionLease(Bytes.utf8("feed"), Set.of(RetentionLease.Kind.CHANGES), 0, 0, Long.MAX_VALUE);
+    RetentionLease lease = new RetentionLease(Bytes.utf8("feed"), Set.of(RetentionLease.Kind.CHANGES), 0, 0,
+        Long.MAX_VALUE);
     run(Mode.WRITE, tx -> {
       LeaderDuties.of(tx).retain(RetentionLeases.NONE.with(lease));
       return null;
