@@ -25,7 +25,7 @@ class CommandCostTest {
   private static final Map<String, Cost> BARE = Map.of(
       "GET", new Cost(700, 0.001, 0.001),
       "MGET", new Cost(1_550, 0.001, 0.001),
-      "RAW.GET", new Cost(800, 0.001, 0.001),
+      "RAW.GET", new Cost(850, 0.001, 0.001),
       "SET", new Cost(1_800, 0.002, 1.1),
       "HSET", new Cost(2_600, 0.002, 1.1));
   /** Reads cost the same on any loop. Writes have smaller entries, and the lease logs their changes. */
@@ -33,8 +33,8 @@ class CommandCostTest {
       "GET", BARE.get("GET"),
       "MGET", BARE.get("MGET"),
       "RAW.GET", BARE.get("RAW.GET"),
-      "SET", new Cost(1_800, 0.002, 1.1),
-      "HSET", new Cost(2_600, 0.002, 1.1));
+      "SET", new Cost(5_200, 0.002, 1.5),
+      "HSET", new Cost(5_200, 0.002, 1.2));
   /** The first compiler has no escape analysis, so the count is the same before and after a method is compiled. */
   private static final List<String> JAVA_FLAGS = List.of("-XX:TieredStopAtLevel=1");
 

@@ -14,6 +14,7 @@ import io.vertikv.server.shell.NodeShell;
 import io.vertikv.server.store.StoreService;
 import io.vertikv.store.engine.EngineStats;
 import io.vertikv.store.engine.rocks.RocksEngine;
+import io.vertikv.txn.region.replica.RegionHost;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -55,8 +56,6 @@ public final class CommandCosts {
   private static final int ROUNDS = 3;
   /** One batch in this time is not counted: a node also writes by a timer, and so more often on a slow machine. */
   private static final long FREE_BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-  /** Writes of {@link #awaitEngine}. */
-  private static final int MARKERS = 2;
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
   private static final long WAIT_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final String VALUE = "v".repeat(BenchmarkSettings.VALUE_BYTES);
@@ -64,8 +63,10 @@ public final class CommandCosts {
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private final RespWire wire;
   private final RocksEngine engine;
+  private final RegionHost regions;
 
-  private CommandCosts(RespWire wire, RocksEngine engine) {
+  private CommandCosts(RespWire wire, RocksEngine engine, RegionHost regions) {
+    this.regions = regions;
     this.wire = wire;
     this.engine = engine;
   }
@@ -91,7 +92,7 @@ public final class CommandCosts {
     int port = port(shell, "Redis");
     shape.establish(List.of(port), port(shell, "admin"));
     CommandCosts costs = new CommandCosts(shape.login().connect(port),
-        (RocksEngine) store.core().store().ports().storage().engine());
+        (RocksEngine) store.core().store().ports().storage().engine(), store.core().store().host());
     costs.print(i -> List.of("SET", "key:" + number(i), VALUE));
     costs.print(i -> List.of("GET", "key:" + number(i)));
     costs.print(i -> List.of("MGET", "key:" + number(i), "key:" + number(KEYS - 1 - i)));
@@ -128,21 +129,16 @@ public final class CommandCosts {
     awaitEngine();
     bytes = allocatedByNode() - bytes;
     EngineStats after = engine.stats();
-    long batches = after.writes() - before.writes() - MARKERS - (System.nanoTime() - startNanos) / FREE_BATCH_NANOS;
+    long batches = after.writes() - before.writes() - (System.nanoTime() - startNanos) / FREE_BATCH_NANOS;
     return new Cost((double) bytes / KEYS, (double) Math.max(0, batches) / KEYS,
         (double) (after.writtenRows() - before.writtenRows()) / KEYS);
   }
 
-  /** The batch after the first marker may have been under way already; the next one has all earlier writes. */
-  private void awaitEngine() throws IOException {
-    for (int i = 0; i < MARKERS; i++) {
-      long writes = engine.stats().writes();
-      long untilNanos = System.nanoTime() + WAIT_NANOS;
-      requireValue(wire.ask("INCR", "marker"));
-      while (engine.stats().writes() == writes) {
-        HeavyClient.check(System.nanoTime() - untilNanos < 0, "a write does not reach the engine");
-        LockSupport.parkNanos(POLL_NANOS);
-      }
+  private void awaitEngine() {
+    long untilNanos = System.nanoTime() + WAIT_NANOS;
+    while (regions.all().stream().anyMatch(each -> each.group().appliedIndex() < each.group().commitIndex())) {
+      HeavyClient.check(System.nanoTime() - untilNanos < 0, "a write does not reach the engine");
+      LockSupport.parkNanos(POLL_NANOS);
     }
   }
 
