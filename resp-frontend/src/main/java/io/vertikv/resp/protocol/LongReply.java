@@ -84,7 +84,7 @@ public final class LongReply {
     if (items.inPairs && items.next % 2 == 0) RespEncoder.beginItems('*', 2, out);
     RespReply next = items.all.get(items.next++);
     switch (next) {
-      case RespReply.Bulk bulk when bulk.length() > bytes -> {
+      case RespReply.Bulk bulk when bulk.length() > bytes - out.readableBytes() -> {
         RespEncoder.beginBulk(bulk.length(), out);
         cut = bulk;
         written = 0;

@@ -3,7 +3,9 @@ package io.vertikv.resp.reply;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.bytes.Span;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -102,54 +104,67 @@ public final class ReplyCodec {
 
   /** @throws MalformedBytes when it is none that this version knows */
   public static RespReply read(ByteReader in) {
-    return read(in, DEPTH_MAX);
+    return read(in, DEPTH_MAX, null);
   }
 
-  private static RespReply read(ByteReader in, int depth) {
+  /**
+   * As {@link #read}, but strings are not copied, so the input must not change any more. Each item is an object, so this is for replies whose
+   * number of items has a small limit.
+   */
+  public static RespReply readInPlace(ByteReader in) {
+    return read(in, DEPTH_MAX, new Span());
+  }
+
+  /** @param place null: strings are copied */
+  private static RespReply read(ByteReader in, int depth, Span place) {
     if (depth == 0) throw new MalformedBytes("a reply nests deeper than " + DEPTH_MAX);
     int kind = in.u8();
     return switch (kind) {
       case SIMPLE -> simple(text(in));
       case FAILURE -> RespReply.error(text(in));
       case INT -> RespReply.integer(in.u64());
-      case BULK -> RespReply.bulk(in.sized());
+      case BULK -> place == null ? RespReply.bulk(in.sized()) : bulk(in.sized(place));
       case NIL -> RespReply.NIL;
       case NIL_ARRAY -> RespReply.NIL_ARRAY;
       case BIG_NUMBER -> new RespReply.BigNumber(text(in));
       case DECIMAL -> RespReply.decimal(Double.longBitsToDouble(in.u64()));
       case FALSE -> new RespReply.Bool(false);
       case TRUE -> new RespReply.Bool(true);
-      case ARRAY -> RespReply.array(all(in, depth));
-      case MAP -> new RespReply.MapOf(all(in, depth));
-      case PAIRS -> new RespReply.Pairs(all(in, depth));
-      case ROWS -> new RespReply.Rows(all(in, depth));
+      case ARRAY -> RespReply.array(all(in, depth, place));
+      case MAP -> new RespReply.MapOf(all(in, depth, place));
+      case PAIRS -> new RespReply.Pairs(all(in, depth, place));
+      case ROWS -> new RespReply.Rows(all(in, depth, place));
       case DIGITS -> new RespReply.Digits(text(in));
-      case SET -> new RespReply.SetOf(all(in, depth));
-      case PUSH -> new RespReply.Push(all(in, depth));
+      case SET -> new RespReply.SetOf(all(in, depth, place));
+      case PUSH -> new RespReply.Push(all(in, depth, place));
       case VERBATIM -> new RespReply.Verbatim(text(in), in.sized());
-      case ATTRIBUTED -> new RespReply.Attributed(all(in, depth), read(in, depth - 1));
-      case AFTER -> new RespReply.After(push(in, depth - 1), read(in, depth - 1));
-      case BY_PROTOCOL -> new RespReply.ByProtocol(read(in, depth - 1), read(in, depth - 1));
+      case ATTRIBUTED -> new RespReply.Attributed(all(in, depth, place), read(in, depth - 1, place));
+      case AFTER -> new RespReply.After(push(in, depth - 1, place), read(in, depth - 1, place));
+      case BY_PROTOCOL -> new RespReply.ByProtocol(read(in, depth - 1, place), read(in, depth - 1, place));
       default -> throw new MalformedBytes("a reply of unknown kind " + kind);
     };
+  }
+
+  private static RespReply bulk(Span string) {
+    return new RespReply.Bulk(string.bytes(), string.at(), string.length());
   }
 
   private static RespReply simple(String text) { return text.equals("OK") ? RespReply.OK : RespReply.simple(text); }
 
   private static String text(ByteReader in) { return new String(in.sized(), StandardCharsets.UTF_8); }
 
-  private static RespReply.Push push(ByteReader in, int depth) {
-    if (read(in, depth) instanceof RespReply.Push push) return push;
+  private static RespReply.Push push(ByteReader in, int depth, Span place) {
+    if (read(in, depth, place) instanceof RespReply.Push push) return push;
     throw new MalformedBytes("what goes out before a reply must be a push");
   }
 
-  private static List<RespReply> all(ByteReader in, int depth) {
+  private static List<RespReply> all(ByteReader in, int depth, Span place) {
     long count = in.varint();
     if (count < 0 || count > in.remaining()) {
       throw new MalformedBytes(count + " replies in " + in.remaining() + " bytes");
     }
-    List<RespReply> items = new ReplyItems(ReplyMeter.NONE);
-    for (long i = 0; i < count; i++) items.add(read(in, depth - 1));
+    List<RespReply> items = place == null ? new ReplyItems(ReplyMeter.NONE) : new ArrayList<>();
+    for (long i = 0; i < count; i++) items.add(read(in, depth - 1, place));
     return items;
   }
 }

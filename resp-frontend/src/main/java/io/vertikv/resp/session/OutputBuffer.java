@@ -47,6 +47,8 @@ final class OutputBuffer {
   private long unflushed;
   /** A long reply of which the client has not taken enough yet for the rest; null: none. */
   private LongReply unfinished;
+  /** About what is left of it, so that its buffers need not grow; 0: unknown. */
+  private long unfinishedBytes;
   /** Asks for the next page of a streamed reply, once {@link #unfinished} is written; null: none is streamed. */
   private Runnable nextPage;
   /** Messages that came meanwhile and do not wait for anything else; null: none. */
@@ -77,9 +79,11 @@ final class OutputBuffer {
   }
 
   /** One whose end may have to wait until the client takes more; not while another one {@link #isUnfinished}. */
-  void writeLong(RespReply reply, int version) {
+  void writeLong(RespReply reply, int version, long bytes) {
     if (muted) return;
+    if (out != null && out.writableBytes() < bytes) sendPart();
     unfinished = new LongReply(reply, version);
+    unfinishedBytes = bytes;
     toSend();
     goOn();
   }
@@ -106,12 +110,14 @@ final class OutputBuffer {
   private void finish() {
     if (unfinished != null && nextPage != null) session.loop().execute(nextPage);
     unfinished = null;
+    unfinishedBytes = 0;
   }
 
   private void goOn() {
     for (int parts = 0; parts < PARTS_AT_ONCE && unfinished != null && !full; parts++) {
-      if (out == null) out = connection.buffer();
+      if (out == null) out = connection.buffer(Math.clamp(unfinishedBytes, 0, partBytes()));
       if (unfinished.writeTo(out, partBytes())) finish();
+      else unfinishedBytes -= out.readableBytes();
       if (out.readableBytes() >= partBytes()) sendPart();
     }
     if (isUnfinished() || behind == null) return;

@@ -76,7 +76,7 @@ public abstract class PendingReply {
   /** Its turn has come. */
   void write(OutputBuffer output) {
     if (longReplyBytes() == 0) output.write(reply, protocol);
-    else output.writeLong(reply, protocol);
+    else output.writeLong(reply, protocol, longReplyBytes());
   }
 
   /** Nobody is there any more to hear it. */

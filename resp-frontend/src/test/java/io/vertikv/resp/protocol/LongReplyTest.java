@@ -1,6 +1,7 @@
 package io.vertikv.resp.protocol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -14,6 +15,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class LongReplyTest {
+  /** A part may be so much longer than wanted, whatever the length of its strings. */
+  private static final int HEAD_BYTES_MAX = 16;
+
   private final Random random = new Random(5);
 
   @Test
@@ -34,6 +38,7 @@ class LongReplyTest {
     for (boolean last = false; !last;) {
       ByteBuf part = Unpooled.buffer();
       last = parts.writeTo(part, bytes);
+      assertTrue(part.readableBytes() <= bytes + HEAD_BYTES_MAX, part.readableBytes() + " bytes in a part of " + bytes);
       all.append(text(part));
     }
     return all.toString();

@@ -60,11 +60,21 @@ class ReplyCodecTest {
   }
 
   @Test
+  void inPlaceItIsTheSameReplyWithoutCopiesOfItsStrings() {
+    byte[] whole = bytes(RespReply.array(List.copyOf(GOLDEN.values())));
+    assertArrayEquals(whole, bytes(ReplyCodec.readInPlace(new ByteReader(whole))));
+    byte[] page = bytes(RespReply.array(RespReply.bulk("key"), RespReply.bulk("value")));
+    RespReply.Array read = (RespReply.Array) ReplyCodec.readInPlace(new ByteReader(page));
+    assertEquals(List.of(new RespReply.Bulk(page, 4, 3), new RespReply.Bulk(page, 9, 5)), read.items());
+  }
+
+  @Test
   void everyCutIsNoticed() {
     byte[] whole = bytes(RespReply.array(List.copyOf(GOLDEN.values())));
     for (int length = 0; length < whole.length; length++) {
       byte[] part = Arrays.copyOf(whole, length);
       assertThrows(MalformedBytes.class, () -> ReplyCodec.read(new ByteReader(part)), "cut at " + length);
+      assertThrows(MalformedBytes.class, () -> ReplyCodec.readInPlace(new ByteReader(part)), "cut at " + length);
     }
   }
 

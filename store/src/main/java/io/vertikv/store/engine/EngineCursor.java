@@ -1,5 +1,7 @@
 package io.vertikv.store.engine;
 
+import io.vertikv.store.bytes.Span;
+
 /**
  * A position in a key range. Every move returns false when there is no such entry inside the range. Moves throw
  * {@link NotInMemory} when the tier forbids what they need. After a move that returned false or threw, only seeks lead
@@ -26,6 +28,12 @@ public interface EngineCursor extends AutoCloseable {
   byte[] key();
 
   byte[] value();
+
+  /** The value for a caller that copies only a part of it: the span is valid until the next call of this cursor. */
+  default Span value(Span into) {
+    byte[] value = value();
+    return into.of(value, 0, value.length);
+  }
 
   @Override
   void close();

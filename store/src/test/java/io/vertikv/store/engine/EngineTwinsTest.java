@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.rocks.RocksConfig;
 import io.vertikv.store.engine.rocks.RocksEngine;
 import java.nio.file.Path;
@@ -134,6 +135,7 @@ class EngineTwinsTest {
       assertEquals(moved, move(b, move, key), "move " + move + " " + Bytes.of(key));
       if (!moved) return;
       assertEquals(bytes(a.key()), bytes(b.key()));
+      assertEquals(bytes(a.value(new Span()).toByteArray()), bytes(b.value(new Span()).toByteArray()));
       assertEquals(bytes(a.value()), bytes(b.value()));
     }
 

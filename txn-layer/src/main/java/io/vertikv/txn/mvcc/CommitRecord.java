@@ -2,6 +2,7 @@ package io.vertikv.txn.mvcc;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineFailure;
 import java.util.Arrays;
 
@@ -31,23 +32,28 @@ public final class CommitRecord {
   }
 
   static long commitTs(byte[] record) {
-    expectHead(record);
+    expectHead(record, 0, record.length);
     return new ByteReader(record, 1, HEAD_BYTES - 1).u64();
   }
 
   /** A copy. */
   public static byte[] value(byte[] record) {
-    expectHead(record);
-    return Arrays.copyOfRange(record, HEAD_BYTES, record.length);
+    return value(record, 0, record.length);
+  }
+
+  static byte[] value(Span record) { return value(record.bytes(), record.at(), record.length()); }
+
+  private static byte[] value(byte[] bytes, int at, int length) {
+    expectHead(bytes, at, length);
+    return Arrays.copyOfRange(bytes, at + HEAD_BYTES, at + length);
   }
 
   /** Nobody but this class writes there, so the engine does not hold what it was given. */
-  private static void expectHead(byte[] record) {
-    if (record.length >= HEAD_BYTES && record[0] == VERSION) return;
-    String what = record.length == 0
+  private static void expectHead(byte[] bytes, int at, int length) {
+    if (length >= HEAD_BYTES && bytes[at] == VERSION) return;
+    String what = length == 0
         ? "an empty commit record"
-        : "a commit record of " + record.length
-            + " bytes that begins with " + record[0];
+        : "a commit record of " + length + " bytes that begins with " + bytes[at];
     throw new EngineFailure(EngineFailure.Kind.CORRUPTION, what, null);
   }
 }

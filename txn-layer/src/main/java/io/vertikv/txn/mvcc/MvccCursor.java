@@ -1,6 +1,7 @@
 package io.vertikv.txn.mvcc;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.Family;
@@ -16,6 +17,7 @@ public final class MvccCursor implements Cursor {
   private final EngineCursor records;
   private final Direction direction;
   private final byte[] start;
+  private final Span record = new Span();
   private boolean started;
 
   public MvccCursor(EngineReader reader, KeyRange range, Direction direction, ReadTier tier) {
@@ -38,7 +40,7 @@ public final class MvccCursor implements Cursor {
   public byte[] key() { return records.key(); }
 
   @Override
-  public byte[] value() { return CommitRecord.value(records.value()); }
+  public byte[] value() { return CommitRecord.value(records.value(record)); }
 
   @Override
   public void close() { records.close(); }

@@ -320,10 +320,15 @@ final class CommandRun implements OperationRun, ReplyMeter {
   }
 
   @Override
+  public byte[] outcome() {
+    return route.onRange ? OperationCodec.measuredOutcome(this::writeOutcome) : OperationRun.super.outcome();
+  }
+
+  @Override
   public void writeOutcome(ByteWriter out) {
     out.varint(nanos).varint(hits).varint(misses).varint(expiredKeys);
-    // About its length in RESP. Growing in steps took a quarter of a leader's time for pages of a scan.
-    if (reply instanceof RespReply.Array) out.expect((int) Math.min(replyBytes, EXPECTED_BYTES_MAX));
+    // About its length in RESP: growing in steps would copy it several times.
+    if (reply instanceof RespReply.Array && !route.onRange) out.expect((int) Math.min(replyBytes, EXPECTED_BYTES_MAX));
     ReplyCodec.write(reply, out);
     if (scriptReads != null) scriptReads.writeTo(out);
     if (isMonitored()) trail.writeCalls(out);
@@ -332,13 +337,16 @@ final class CommandRun implements OperationRun, ReplyMeter {
   @Override
   public String toString() { return route.name; }
 
-  void readOutcome(ByteReader in) {
+  void readOutcome(ByteReader in) { readOutcome(in, false); }
+
+  /** @param inPlace the reply keeps all of the input in memory, so that must hold no other command's outcome */
+  void readOutcome(ByteReader in, boolean inPlace) {
     nanos = in.varint();
     hits = (int) in.varint();
     misses = (int) in.varint();
     expiredKeys = (int) in.varint();
     replyBytes = in.remaining();
-    reply = ReplyCodec.read(in);
+    reply = inPlace ? ReplyCodec.readInPlace(in) : ReplyCodec.read(in);
     replyBytes -= in.remaining();
     if (scriptReads != null) scriptReads = ScriptReads.readFrom(in);
     if (isMonitored()) trail.readCalls(in);

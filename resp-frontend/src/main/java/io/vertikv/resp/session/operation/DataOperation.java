@@ -177,11 +177,11 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
   }
 
   @Override
-  public byte[] outcome() { return OperationCodec.outcome(run::writeOutcome); }
+  public byte[] outcome() { return run.outcome(); }
 
   @Override
   void recalled(ByteReader outcome) {
-    run.readOutcome(outcome);
+    run.readOutcome(outcome, route.onRange);
     replies(run.outcomeBytes());
   }
 

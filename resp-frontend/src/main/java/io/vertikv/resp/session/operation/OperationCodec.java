@@ -90,6 +90,11 @@ final class OperationCodec {
     return out.toByteArray();
   }
 
+  /** The same without a second copy, for an outcome that is mostly long strings. It is written twice. */
+  static byte[] measuredOutcome(Consumer<ByteWriter> writeOutcome) {
+    return ByteWriter.measured(out -> writeOutcome.accept(out.u8(VERSION)));
+  }
+
   /** The outcome of a first look. */
   static void write(CommandRun run, List<byte[]> lastWords, ByteWriter out) {
     run.writeOutcome(out);

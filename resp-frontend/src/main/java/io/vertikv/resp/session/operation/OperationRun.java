@@ -57,4 +57,6 @@ interface OperationRun {
   default void took(long nanos) {}
 
   void writeOutcome(ByteWriter out);
+
+  default byte[] outcome() { return OperationCodec.outcome(this::writeOutcome); }
 }

@@ -59,7 +59,7 @@ abstract class RunOperation<R extends OperationRun> implements RegionOperation {
   }
 
   @Override
-  public byte[] outcome() { return OperationCodec.outcome(run::writeOutcome); }
+  public byte[] outcome() { return run.outcome(); }
 
   @Override
   public String toString() { return run.toString(); }

@@ -1,6 +1,7 @@
 package io.vertikv.store.engine.rocks;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.NotInMemory;
@@ -112,6 +113,13 @@ final class RocksCursor implements EngineCursor {
     requireEntry();
     int length = iterator.value(scratch);
     return length <= scratch.length ? Arrays.copyOf(scratch, length) : outgrown(iterator.value());
+  }
+
+  @Override
+  public Span value(Span into) {
+    requireEntry();
+    int length = iterator.value(scratch);
+    return into.of(length <= scratch.length ? scratch : outgrown(iterator.value()), 0, length);
   }
 
   private byte[] readKey() {
