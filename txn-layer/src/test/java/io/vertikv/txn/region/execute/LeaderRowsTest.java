@@ -132,6 +132,19 @@ class LeaderRowsTest {
   }
 
   @Test
+  void aClientsScanOnTheLoopSeesUnappliedRowsAndDoesNotHurryTheEngine() {
+    leader.run(put("a", "new"), put("c", "only"));
+    TestOperation scan = new TestOperation(Mode.READ, null, this::scan) {
+      @Override
+      public boolean isOfClient() { return true; }
+    };
+    leader.run(scan);
+    replicas.loop.elapse(SOON_MILLIS);
+    assertEquals(List.of("a=new", "c=only"), scan.result);
+    assertNull(stored(leader, "c"));
+  }
+
+  @Test
   void anExclusiveOperationDoesNotWaitForTheDelay() {
     assertEquals(List.of("a=old"), run(Mode.EXCLUSIVE, this::scan));
   }
