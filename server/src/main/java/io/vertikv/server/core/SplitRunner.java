@@ -6,13 +6,14 @@ import io.vertikv.placement.operator.Step;
 import io.vertikv.placement.report.RegionPeers;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineFailure;
-import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.split.SplitChild;
 import io.vertikv.txn.region.split.SplitListener;
+import io.vertikv.txn.split.CutEstimate;
 import io.vertikv.txn.split.CutSearch;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ public final class SplitRunner {
 
   private final Loop loop;
   private final Executor workers;
-  private final EngineReader engine;
+  private final Engine engine;
   private final KeyUnits units;
   private final AtomicBoolean searching;
   private final Map<Long, Whole> whole = new HashMap<>();
@@ -52,7 +53,7 @@ public final class SplitRunner {
    * @param units   what stays together
    * @param searching set while a worker searches split keys for any loop of the store
    */
-  public SplitRunner(Loop loop, Executor workers, EngineReader engine, KeyUnits units,
+  public SplitRunner(Loop loop, Executor workers, Engine engine, KeyUnits units,
       AtomicBoolean searching) {
     this.loop = loop;
     this.workers = workers;
@@ -78,7 +79,9 @@ public final class SplitRunner {
     CutSearch.Weight weight = order.by() == SplitBy.KEYS ? CutSearch.Weight.UNITS : CutSearch.Weight.BYTES;
     workers.execute(() -> {
       try {
-        List<byte[]> keys = CutSearch.find(engine, range, units, weight, order.parts().size() + 1);
+        int pieces = order.parts().size() + 1;
+        List<byte[]> keys = CutEstimate.find(engine, range, units, pieces)
+            .orElseGet(() -> CutSearch.find(engine, range, units, weight, pieces));
         loop.execute(() -> found(region, wanted, keys));
       } catch (RuntimeException failed) {
         loop.execute(() -> notFound(region, failed));

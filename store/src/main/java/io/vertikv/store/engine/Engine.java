@@ -1,5 +1,6 @@
 package io.vertikv.store.engine;
 
+import io.vertikv.store.bytes.KeyRange;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,6 +20,11 @@ public interface Engine extends EngineReader, AutoCloseable {
 
   /** Makes everything written so far survive a crash. Blocks. */
   void flush();
+
+  /** About how many bytes the range takes on disk and in memtables; 0 for an engine that does not estimate. May block. */
+  default long approximateBytes(Family family, KeyRange range) {
+    return 0;
+  }
 
   /** What this engine exports and ingests. */
   TableFormat tableFormat();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Keys are four bytes of unit and one of part; a border is where the third byte of the unit changes. */
 class CutSearchTest {
-  private static final KeyUnits UNITS = new KeyUnits() {
+  static final KeyUnits UNITS = new KeyUnits() {
     @Override
     public byte[] startOf(byte[] key) { return Arrays.copyOf(key, Integer.BYTES); }
 
@@ -53,7 +53,7 @@ class CutSearchTest {
     return CutSearch.find(engine, KeyRange.ALL, UNITS, weight, pieces);
   }
 
-  private static int unit(byte[] cut) { return ByteBuffer.wrap(Arrays.copyOf(cut, Integer.BYTES)).getInt(); }
+  static int unit(byte[] cut) { return ByteBuffer.wrap(Arrays.copyOf(cut, Integer.BYTES)).getInt(); }
 
   @Test
   void piecesWeighTheSame() {

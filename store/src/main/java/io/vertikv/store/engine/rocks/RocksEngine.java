@@ -272,7 +272,7 @@ public final class RocksEngine implements Engine {
     inside("compact", () -> open.compact(family, range));
   }
 
-  /** About how many bytes the range takes on disk and in memtables. */
+  @Override
   public long approximateBytes(Family family, KeyRange range) {
     gate.enter();
     try {
