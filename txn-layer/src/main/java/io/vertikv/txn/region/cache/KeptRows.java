@@ -20,6 +20,8 @@ public final class KeptRows {
   private final List<Large> objects = new ArrayList<>();
   /** Keys without a row are absent. */
   private boolean complete;
+  /** The first pages are copied already. */
+  private boolean copies;
 
   private KeptRows() {}
 
@@ -56,24 +58,27 @@ public final class KeptRows {
   }
 
   /**
-   * Between operations. The table must have a row for each key that was written since these rows were taken; that row stays.
+   * Between operations. The table must have a row for each key that was written since these rows were taken; that row stays. A table with few rows takes
+   * the pages as they are, and any other one copies a page in each call.
    *
    * @param whole these are the rows of the table's whole range
+   * @return false: rows are left for another call
    */
-  public void addTo(KeyTable table, boolean whole) {
-    RowCache cache = table.cache();
-    if (Math.min(cache.count(), pages.count()) + table.objects().count() > ROWS_ON_LOOP_MAX) return;
+  public boolean addTo(KeyTable table, boolean whole) {
     table.shared().close();
-    table.objects().forEach(state -> takeOut(table, state));
-    if (pages.count() > cache.count()) {
-      cache.swap(pages);
-      pages.drain(cache::put);
+    boolean done = true;
+    if (!copies && pages.count() > table.cache().count() && table.count() <= ROWS_ON_LOOP_MAX) {
+      table.objects().forEach(state -> takeOut(table, state));
+      table.cache().swap(pages);
+      pages.drain(table.cache()::put);
     } else {
-      pages.drain((key, _, value, commitTs, _) -> table.offer(key, new Versioned(value, commitTs)));
+      copies = true;
+      done = !pages.drainPage((key, _, value, commitTs, _) -> table.offer(key, new Versioned(value, commitTs)));
     }
-    for (Large row : objects) table.offer(row.key, row.newest);
-    if (complete && whole) table.complete();
+    if (done) for (Large row : objects) table.offer(row.key, row.newest);
+    if (done && complete && whole) table.complete();
     table.evict();
+    return done;
   }
 
   /** A row behind an object would show again when the object is evicted. */

@@ -300,20 +300,24 @@ public final class RowCache {
     void take(byte[] key, int hash, byte[] value, long commitTs, long batch);
   }
 
-  /** Empties the cache, page by page. */
-  void drain(RowSink sink) {
-    for (; pageCount > 0; pageCount--, firstPage = firstPage + 1 & PAGE_NUMBERS - 1) {
-      byte[] page = pages[firstPage & pages.length - 1];
-      for (int row = ALIGN; row < end(page); row += size(page, row)) {
-        int address = firstPage << OFFSET_BITS | row / ALIGN;
-        int hash = (int) I32.get(page, row + HASH_AT);
-        if (slotOf(slots.of(hash), hash, address) < 0) continue;
-        sink.take(Arrays.copyOfRange(page, row + KEY_AT, valueAt(page, row)), hash, value(address), commitTs(address),
-            batch(page, row));
-      }
-      pages[firstPage & pages.length - 1] = null;
+  /** Passes on the rows of the first page, and frees it. Only further calls of this method may follow. False: no page is left. */
+  boolean drainPage(RowSink sink) {
+    if (pageCount == 0) return false;
+    byte[] page = pages[firstPage & pages.length - 1];
+    for (int row = ALIGN; row < end(page); row += size(page, row)) {
+      int address = firstPage << OFFSET_BITS | row / ALIGN;
+      int hash = (int) I32.get(page, row + HASH_AT);
+      if (slotOf(slots.of(hash), hash, address) < 0) continue;
+      sink.take(Arrays.copyOfRange(page, row + KEY_AT, valueAt(page, row)), hash, value(address), commitTs(address),
+          batch(page, row));
     }
-    clear();
+    pages[firstPage & pages.length - 1] = null;
+    firstPage = firstPage + 1 & PAGE_NUMBERS - 1;
+    return --pageCount > 0;
+  }
+
+  void drain(RowSink sink) {
+    for (boolean more = true; more;) more = drainPage(sink);
   }
 
   /** Exchanges all rows. */

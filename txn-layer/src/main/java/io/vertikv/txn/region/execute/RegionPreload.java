@@ -65,12 +65,14 @@ final class RegionPreload {
   /** Before the first operation on the keys, takes what their last leader on this store has left. @param commitTs 0 after a merge */
   void takeRows(long commitTs) {
     long losses = table.losses();
-    boolean comes = parts.handovers().take(bounds.route(), commitTs, parts.loop(), rows -> {
-      awaited--;
-      if (table.losses() == losses) rows.addTo(table, commitTs != 0);
-      installed.run();
-    });
-    if (comes) awaited++;
+    if (parts.handovers().take(bounds.route(), commitTs, parts.loop(), rows -> install(rows, commitTs != 0, losses)))
+      awaited++;
+  }
+
+  private void install(KeptRows rows, boolean whole, long losses) {
+    if (table.losses() != losses || rows.addTo(table, whole)) awaited--;
+    else parts.loop().executeAfterIo(() -> install(rows, whole, losses));
+    installed.run();
   }
 
   /** A key was looked up in the engine. */

@@ -71,14 +71,18 @@ class KeptRowsTest {
     return state.known() ? text(state.value) : NOT_CACHED;
   }
 
-  /** The larger set of pages takes up the smaller one, so both cases are tried. */
+  /** A successor with more rows than it gets copies them page by page. */
   @ParameterizedTest
   @ValueSource(ints = {0, 10})
   void whatTheSuccessorHasWrittenMeanwhileStays(int ownRows) {
     KeyTable successor = table("small", "new", "deleted", null, "grown", LARGE, "shrunk", "new");
     for (int i = 0; i < ownRows; i++) successor.offer(bytes("own " + i), new Versioned(bytes("own"), 1));
-    KeptRows.of(table("small", "old", "deleted", "old", "grown", "old", "shrunk", LARGE, "a", "old", "b", "old"))
-        .addTo(successor, true);
+    KeptRows kept = KeptRows.of(table("small", "old", "deleted", "old", "grown", "old", "shrunk", LARGE, "a", "old", "b", "old",
+        "c", "c".repeat(100), "last", "old"));
+    int calls = 1;
+    while (!kept.addTo(successor, true)) calls++;
+    assertEquals(ownRows == 0 ? 1 : 2, calls);
+    assertEquals("old", value(successor, "last"));
     assertEquals("new", value(successor, "small"));
     assertNull(value(successor, "deleted"));
     assertEquals("new", value(successor, "shrunk"));
