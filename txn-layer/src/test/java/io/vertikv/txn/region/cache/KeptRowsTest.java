@@ -77,8 +77,9 @@ class KeptRowsTest {
   void whatTheSuccessorHasWrittenMeanwhileStays(int ownRows) {
     KeyTable successor = table("small", "new", "deleted", null, "grown", LARGE, "shrunk", "new");
     for (int i = 0; i < ownRows; i++) successor.offer(bytes("own " + i), new Versioned(bytes("own"), 1));
-    KeptRows kept = KeptRows.of(table("small", "old", "deleted", "old", "grown", "old", "shrunk", LARGE, "a", "old", "b", "old",
-        "c", "c".repeat(100), "last", "old"));
+    KeptRows kept = KeptRows
+        .of(table("small", "old", "deleted", "old", "grown", "old", "shrunk", LARGE, "a", "old", "b", "old",
+            "c", "c".repeat(100), "last", "old"));
     int calls = 1;
     while (!kept.addTo(successor, true)) calls++;
     assertEquals(ownRows == 0 ? 1 : 2, calls);
