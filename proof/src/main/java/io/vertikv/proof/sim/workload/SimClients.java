@@ -31,7 +31,7 @@ import java.util.random.RandomGenerator;
 final class SimClients implements SimTraffic {
   /** These lock whole regions: for a flush or SWAPDB, for FUNCTION LOAD, and for KEYS or SCAN in a block. */
   private static final List<SimFeature> CLOSE_REGIONS = List.of(SimFeature.FLUSHES, SimFeature.LIBRARIES,
-      SimFeature.GENERATED_COMMANDS);
+      SimFeature.GENERATED_COMMANDS, SimFeature.PREDICATES);
   private static final int CLIENTS = 6;
   private static final int CLIENTS_BESIDE_OTHERS = 2;
   private static final int PATIENCE_MILLIS = 300;
