@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 
 /**
- * What a process knows of where the regions are, and of what they agree on: one for all its loops. It may lag behind, but for no key does it go back:
+ * What a process knows of where the regions are, and of what they agree on: one for all its loops. It may lag behind, but no route is replaced by an older one:
  * whoever asks in the wrong place is told, tells this cache, and asks again. Any thread; looking up allocates nothing.
  */
 public final class RouteCache {

@@ -243,9 +243,8 @@ public final class RouteMap {
   /** @param fresh by region */
   private RegionRoute[] merged(List<RegionRoute> fresh) {
     RegionRoute[] byRegion = fresh.toArray(RegionRoute[]::new);
-    RouteMap news = new RouteMap(byRegion.clone());
     Comparator<RegionRoute> byStart = (a, b) -> Arrays.compareUnsigned(a.range().start(), b.range().start());
-    Arrays.sort(news.routes, byStart);
+    RouteMap news = new RouteMap(fresh.stream().sorted(byStart).toArray(RegionRoute[]::new));
     List<RegionRoute> merged = new ArrayList<>(routes.length + byRegion.length);
     for (RegionRoute known : routes) {
       if (placeOf(known.region(), byRegion) < 0 && !news.touches(known.range())) merged.add(known);

@@ -79,6 +79,14 @@ class RouteCacheTest {
   }
 
   @Test
+  void mergesThatAreToldTogetherPushOutTheirRightRegionsWhateverTheirIds() {
+    put(route(9, "", "c", 2), route(8, "c", "f", 2), route(7, "f", "h", 2), route(6, "h", "m", 2), route(5, "m", "t", 2),
+        route(4, "t", "", 2));
+    put(route(9, "", "f", 3), route(7, "f", "m", 3), route(5, "m", "", 3));
+    assertEquals(List.of(9L, 7L, 5L), cache.routes().stream().map(RegionRoute::region).toList());
+  }
+
+  @Test
   void anOlderRouteOfTheSameRegionIsPushedOut() {
     put(route(1, "", "c", 2));
     put(route(1, "f", "m", 3));
@@ -149,7 +157,7 @@ class RouteCacheTest {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
   void itNeverOverlapsNeverGoesBackAndKnowsTheLatestToldOfAKey(long seed) {
     Random random = new Random(seed);
-    List<RegionRoute> history = history(random);
+    List<RegionRoute> history = history(random, false);
     String replay = "seed " + seed;
     RegionRoute[] latest = new RegionRoute[256];
     for (int round = 0; round < 200; round++) {
@@ -169,6 +177,25 @@ class RouteCacheTest {
     Collections.shuffle(history, random);
     cache.put(history);
     for (int k = 0; k < 256; k++) assertTrue(cache.find(new byte[]{(byte) k}) != null, replay);
+  }
+
+  /** A gap that a merged region's route leaves may be filled from before the merge, so only what is known must not go back. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+  void withMergesItNeverOverlapsAndReplacesNoRouteByAnOlderOne(long seed) {
+    Random random = new Random(seed);
+    List<RegionRoute> history = history(random, true);
+    for (int known = 1; known <= history.size(); known++) {
+      RouteMap before = cache.map();
+      int from = Math.max(0, known - 10);
+      cache.put(random.ints(4, from, known).mapToObj(history::get).toList());
+      apart("seed " + seed);
+      for (int k = 0; k < 256; k++) {
+        RegionRoute was = before.find(new byte[]{(byte) k});
+        RegionRoute is = cache.find(new byte[]{(byte) k});
+        assertTrue(was == null || is == null || is.epoch().version() >= was.epoch().version(), "seed " + seed);
+      }
+    }
   }
 
   private static void remember(RegionRoute told, RegionRoute[] latest) {
@@ -191,8 +218,8 @@ class RouteCacheTest {
     assertEquals(routes.size(), routes.stream().map(RegionRoute::region).distinct().count(), replay);
   }
 
-  /** All routes that were ever true, of regions of one byte's keys that split and change their peers. */
-  private static List<RegionRoute> history(Random random) {
+  /** All routes that were ever true, of regions of one byte's keys that split, merge and change their peers. */
+  private static List<RegionRoute> history(Random random, boolean merges) {
     List<RegionRoute> current = new ArrayList<>(List.of(route(1, "", "", 1)));
     List<RegionRoute> all = new ArrayList<>(current);
     long regions = 1;
@@ -201,7 +228,14 @@ class RouteCacheTest {
       int from = old.range().start().length == 0 ? 0 : old.range().start()[0] & 0xFF;
       int to = old.range().unbounded() ? 256 : old.range().end()[0] & 0xFF;
       List<RegionRoute> next = new ArrayList<>();
-      if (random.nextInt(3) == 0 || to - from < 2) {
+      RegionRoute right = current.stream().filter(each -> to < 256 && Arrays.equals(each.range().start(), old.range().end()))
+          .findFirst().orElse(null);
+      if (merges && right != null && random.nextInt(3) == 0) {
+        current.remove(right);
+        long version = Math.max(old.epoch().version(), right.epoch().version()) + 1;
+        next.add(new RegionRoute(old.region(), new KeyRange(old.range().start(), right.range().end()),
+            new RegionEpoch(version, old.epoch().confVersion()), 1, List.of(1L)));
+      } else if (random.nextInt(3) == 0 || to - from < 2) {
         next.add(new RegionRoute(old.region(), old.range(),
             new RegionEpoch(old.epoch().version(), old.epoch().confVersion() + 1), 1, List.of(1L)));
       } else {
