@@ -168,6 +168,8 @@ public final class Housekeeping {
       }
       if (this == removals && work.isEmpty()) {
         removalsRun = false;
+        // The collection may have seen a new task while this look was under way.
+        collection.nothing = false;
         return;
       }
       if (!work.isEmpty()) {

@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Runs one loop's {@link DirectRead}s on the {@link SharedRows} of the store's regions, whichever loops lead them. The first pass copies the rows, and the
- * command runs on them. The second pass finds each row unchanged and each lease still valid (R9). So all rows were the newest at the moment between the
+ * command runs on them. The second pass finds each lease still valid (R9) and each row unchanged. So all rows were the newest at the moment between the
  * passes, and a read over several regions needs no transaction.
  */
 public final class DirectReader {
@@ -113,8 +113,9 @@ public final class DirectReader {
       // Whatever it lacks, or has met, it meets again when it is submitted, and there it is handled.
       return false;
     }
-    for (int i = 0; count > 1 && i < count; i++)
-      if (!rows[i].table.isUnchanged(rows[i]) || !rows[i].region.lease().test(endedNanos)) return false;
+    // The lease comes first: after the row's check it might be that of a later term.
+    for (int i = 0; i < count; i++)
+      if (!rows[i].region.lease().test(endedNanos) || !rows[i].table.isUnchanged(rows[i])) return false;
     for (int i = 0; i < named; i++) countRead(rows[i]);
     return true;
   }

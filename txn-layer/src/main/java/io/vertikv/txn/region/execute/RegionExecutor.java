@@ -864,9 +864,10 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     return runner.silentTransactions(nanosMax);
   }
 
-  /** Rises when this leader writes reminders; negative while the engine lacks some of them. For its loop. */
+  /** Rises when reminders are written or moved; negative while the engine lacks some of that. For its loop. */
   public long remindersApplied() {
-    return runner.remindersApplied();
+    long ofWrites = runner.remindersApplied();
+    return ofWrites < 0 || group.appliedIndex() < neededIndex ? -1 : ofWrites + neededIndex;
   }
 
   /** For its loop. */

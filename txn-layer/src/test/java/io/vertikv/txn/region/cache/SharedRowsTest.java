@@ -8,9 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.KeyUsage;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.mvcc.Versioned;
 import io.vertikv.txn.region.RegionTraffic;
+import io.vertikv.txn.region.TestDirectRead;
+import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
+import io.vertikv.txn.region.direct.DirectReader;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
@@ -18,6 +22,8 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One thread writes a table as a leader does, while another one reads it. The simulator has one thread, and cannot show this. */
 @Timeout(120)
@@ -82,6 +88,20 @@ class SharedRowsTest {
     assertNotNull(row.value);
     assertTrue(Arrays.equals(VALUES[row.value[0] & 0xFF], row.value), "a row was copied while it changed");
     return true;
+  }
+
+  /** The reader's thread may stand still while the region loses its leadership, gets newer writes, and leads again. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theLeaseOfALaterTermConfirmsNoRow(boolean reelected) {
+    VirtualRegionLoop loop = new VirtualRegionLoop();
+    table.offer(bytes("a"), new Versioned(bytes("old"), 1));
+    shared.open(new SharedRows.Region(KeyRange.ALL, SharedSettings.NONE, KeyUsage.NONE, REGION.traffic(), _ -> {
+      if (reelected) table.clear();
+      return true;
+    }));
+    DirectReader reader = new DirectReader(loop, _ -> shared, new SplittableRandom(1));
+    assertEquals(!reelected, TestDirectRead.run(reader, loop, tx -> tx.get(bytes("a")), "a"));
   }
 
   @Test

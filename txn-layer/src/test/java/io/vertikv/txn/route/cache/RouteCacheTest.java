@@ -80,7 +80,8 @@ class RouteCacheTest {
 
   @Test
   void mergesThatAreToldTogetherPushOutTheirRightRegionsWhateverTheirIds() {
-    put(route(9, "", "c", 2), route(8, "c", "f", 2), route(7, "f", "h", 2), route(6, "h", "m", 2), route(5, "m", "t", 2),
+    put(route(9, "", "c", 2), route(8, "c", "f", 2), route(7, "f", "h", 2), route(6, "h", "m", 2),
+        route(5, "m", "t", 2),
         route(4, "t", "", 2));
     put(route(9, "", "f", 3), route(7, "f", "m", 3), route(5, "m", "", 3));
     assertEquals(List.of(9L, 7L, 5L), cache.routes().stream().map(RegionRoute::region).toList());
@@ -228,7 +229,8 @@ class RouteCacheTest {
       int from = old.range().start().length == 0 ? 0 : old.range().start()[0] & 0xFF;
       int to = old.range().unbounded() ? 256 : old.range().end()[0] & 0xFF;
       List<RegionRoute> next = new ArrayList<>();
-      RegionRoute right = current.stream().filter(each -> to < 256 && Arrays.equals(each.range().start(), old.range().end()))
+      RegionRoute right = current.stream()
+          .filter(each -> to < 256 && Arrays.equals(each.range().start(), old.range().end()))
           .findFirst().orElse(null);
       if (merges && right != null && random.nextInt(3) == 0) {
         current.remove(right);
