@@ -323,7 +323,8 @@ final class BenchmarkParts {
         (int) Math.ceil(3 * settings.prepareSeconds()));
     List<Figure> figures = timeline.slowestAndBefore();
     table.section("One node with fsync and two loops that splits itself");
-    if (!figures.isEmpty()) table.add("slowest second of GET and SET, pipeline 16", Unit.PER_SECOND, figures);
+    if (figures.isEmpty()) out.println("The node has not split in this time.");
+    else table.add("slowest second of GET and SET, pipeline 16", Unit.PER_SECOND, figures);
     out.println(timeline.chart());
   }
 

@@ -26,12 +26,13 @@ final class SplitTimeline {
   /** Blocks for so many seconds. */
   SplitTimeline(Contenders servers, Contender node, BenchmarkLoad load, int length)
       throws IOException, InterruptedException {
-    // The load outlasts the last sample.
-    CompletableFuture<?> sent = CompletableFuture.runAsync(() -> load.run(node, "--seconds=" + (length + 2)),
+    CompletableFuture<?> sent = CompletableFuture.runAsync(() -> load.run(node, "--seconds=" + length),
         task -> Thread.ofPlatform().start(task));
     long commands = commands(node);
     long nanos = System.nanoTime();
-    while (seconds.size() < length && !sent.isDone()) {
+    // The load must outlast the last second, whatever the pauses between the samples add up to.
+    long lastNanos = nanos + TimeUnit.SECONDS.toNanos(length - 2);
+    while (nanos - lastNanos < 0 && !sent.isDone()) {
       Thread.sleep(TimeUnit.SECONDS.toMillis(1));
       long commandsNow = commands(node);
       long nanosNow = System.nanoTime();
