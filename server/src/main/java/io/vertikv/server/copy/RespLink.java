@@ -37,7 +37,6 @@ public final class RespLink implements Closeable {
   private final RespInput in;
   private final OutputStream out;
   private final Closeable connection;
-  private final ByteWriter unsent = new ByteWriter();
 
   public RespLink(InputStream in, OutputStream out, Closeable connection) {
     this.in = new RespInput(new ByteSource(in));
@@ -53,9 +52,8 @@ public final class RespLink implements Closeable {
   }
 
   public synchronized void send(List<List<byte[]>> commands) throws IOException {
-    unsent.clear();
-    for (List<byte[]> words : commands) encode(words, unsent);
-    out.write(unsent.buffer(), 0, unsent.length());
+    // No buffer is kept: a following node needs the memory of a large request while it waits for the reply.
+    out.write(ByteWriter.measured(request -> commands.forEach(words -> encode(words, request))));
     out.flush();
   }
 
