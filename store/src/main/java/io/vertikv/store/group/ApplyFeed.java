@@ -44,8 +44,8 @@ final class ApplyFeed {
   /** The next entry, which waits at the gate; null: none does. */
   private LogEntry gated;
   private boolean preparing;
-  /** The worker may stop at the gate anywhere up to here, so nothing is handed over behind it. */
-  private long replayedUntil;
+  /** Nothing is handed over before this entry is applied: it has passed the gate, or a replay up to it may stop there. */
+  private long aloneUntil;
 
   /** @param recorded hears of committed entries with memberships among them, once these are in the engine; on the loop */
   ApplyFeed(long group, GroupHost host, RaftGroup.Machine machine, ApplyWorker.Past log, HeldEntries held,
@@ -104,7 +104,7 @@ final class ApplyFeed {
 
   private void feed() {
     GroupLimits limits = host.limits();
-    while (!stopped && handed < committed && gated == null && applied >= replayedUntil
+    while (!stopped && handed < committed && gated == null && applied >= aloneUntil
         && underWay.size() < limits.applyTasksMax() && bytesUnderWay < limits.applyBytesMax()) {
       if (handed + 1 < held.firstIndex()) replay(Math.min(committed, held.firstIndex() - 1));
       else handOver(limits.applyBytesMax());
@@ -124,6 +124,7 @@ final class ApplyFeed {
     gated = null;
     preparing = false;
     if (held.firstIndex() == entry.index()) held.removeFirst();
+    aloneUntil = entry.index();
     hand(List.of(entry), entry.sizeBytes());
     hurry();
     feed();
@@ -135,7 +136,7 @@ final class ApplyFeed {
     bytesUnderWay = 0;
     handed = entry.index() - 1;
     hurried = handed;
-    replayedUntil = handed;
+    aloneUntil = handed;
     gated = entry;
     feed();
   }
@@ -143,7 +144,7 @@ final class ApplyFeed {
   private void replay(long last) {
     long first = handed + 1;
     handed = last;
-    replayedUntil = last;
+    aloneUntil = last;
     // Read piece by piece by the worker: nothing of it is in memory now.
     underWay.add(new Task(last, 0));
     host.apply().replay(replayer, host.loop(), log, first, last);

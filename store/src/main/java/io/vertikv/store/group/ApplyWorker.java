@@ -11,8 +11,11 @@ import io.vertikv.store.loop.SerialWork;
 import io.vertikv.store.loop.SerialWorker;
 import io.vertikv.store.raftlog.GroupLog;
 import io.vertikv.store.raftlog.StoredEntry;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jctools.queues.MpscUnboundedArrayQueue;
@@ -20,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes committed entries of one loop's groups into the engine, in the order in which they came, on a lane of its own:
- * everything that waits goes into one engine batch, and every loop gets one task that says so.
+ * Writes committed entries of one loop's groups into the engine, each group's in order, on a lane of its own:
+ * everything that waits goes into one engine batch, and every loop gets one task that says so. Small entries of a group are joined
+ * ({@link #take}), so that among many groups each is visited once for a batch.
  *
  * <p>Producers are event loops and must not wait, so the queue takes whatever comes. What bounds it is that every group
  * has only a window of entries under way ({@link GroupLimits#applyTasksMax}, {@link GroupLimits#applyBytesMax}) and holds
@@ -40,6 +44,8 @@ public final class ApplyWorker {
   private static final int BATCH_BYTES_MAX = 6 << 20;
   private static final int REPLAY_BYTES = 4 << 20;
   private static final int SMALL_BATCH_BYTES = 64 << 10;
+  private static final int TAKEN_MAX = 1 << 15;
+  private static final int JOINED_BYTES_MAX = 64 << 10;
   private static final long REST_NANOS = 500_000;
   private static final long FULL_DISK_RETRY_NANOS = 200_000_000;
 
@@ -49,6 +55,8 @@ public final class ApplyWorker {
   private final ApplyMarks.Lane marks;
   private final Consumer<RuntimeException> failed;
   private final MpscUnboundedArrayQueue<Task> queue = new MpscUnboundedArrayQueue<>(QUEUE_CHUNK);
+  /** From the queue, and not yet applied. */
+  private final ArrayDeque<Task> taken = new ArrayDeque<>();
   private final EngineBatch batch = new EngineBatch();
   private final List<Applied> done = new ArrayList<>();
   private int writtenBytes;
@@ -93,6 +101,14 @@ public final class ApplyWorker {
 
   /** @param group 0: its entries are not marked */
   private record Applied(long group, ApplyTarget target, Loop loop, List<LogEntry> entries) implements Task {}
+
+  /** A taken task to which later entries of its group are added. */
+  private static final class Joined {
+    final Applied task;
+    long bytes;
+
+    Joined(Applied first) { task = new Applied(first.group, first.target, first.loop, new ArrayList<>()); }
+  }
 
   private record Replayed(Replay target, Loop loop, Past past, long next, long last) implements Task {}
 
@@ -172,13 +188,13 @@ public final class ApplyWorker {
         write();
         return rest();
       }
-      if (replaying == null && queue.isEmpty()) return NEVER;
+      if (!hasTasks()) return NEVER;
       if (!hurried && !gathered && behind.delayNanos() > 0) {
         pause = Pause.GATHERING;
         return behind.delayNanos();
       }
       hurried = false;
-      Task task = replaying != null ? replaying : queue.poll();
+      Task task = replaying != null ? replaying : next();
       replaying = null;
       return gather(task) ? rest() : ENDED;
     }
@@ -193,17 +209,45 @@ public final class ApplyWorker {
     @Override
     public boolean hasWork() {
       return switch (pause) {
-        case NONE -> replaying != null || !queue.isEmpty();
+        case NONE -> hasTasks();
         case GATHERING -> hurried;
         case RESTING -> false;
       };
     }
   }
 
+  private boolean hasTasks() { return replaying != null || !taken.isEmpty() || !queue.isEmpty(); }
+
+  private Task next() {
+    if (taken.isEmpty()) take();
+    return taken.poll();
+  }
+
+  /** Entries pass only those of other groups: any other task ends the joining. */
+  private void take() {
+    Map<Long, Joined> open = new HashMap<>();
+    for (int i = 0; i < TAKEN_MAX; i++) {
+      Task task = queue.poll();
+      if (!(task instanceof Applied applied) || applied.group == 0 || applied.entries.isEmpty()) {
+        if (task != null) taken.add(task);
+        return;
+      }
+      long bytes = bytesOf(applied.entries);
+      Joined joined = open.get(applied.group);
+      if (joined == null || joined.task.target != applied.target || joined.bytes + bytes > JOINED_BYTES_MAX) {
+        joined = new Joined(applied);
+        open.put(applied.group, joined);
+        taken.add(joined.task);
+      }
+      joined.task.entries.addAll(applied.entries);
+      joined.bytes += bytes;
+    }
+  }
+
   /** Takes this task and what waits behind it into one write: after a start thousands of groups have a little to replay. False at the end. */
   private boolean gather(Task first) {
     boolean more = true;
-    for (Task task = first; task != null; task = more && hasRoom() ? queue.poll() : null) {
+    for (Task task = first; task != null; task = more && hasRoom() ? next() : null) {
       switch (task) {
         case Applied applied -> {
           apply(applied);

@@ -162,6 +162,30 @@ class ApplyWorkerTest {
     assertEquals(List.of((byte) 1, (byte) 2, (byte) 3, (byte) 4), applied);
   }
 
+  @Test
+  void entriesOfAGroupAreJoinedButPassNoOtherKindOfTask() {
+    worker.start("apply");
+    List<String> told = new ArrayList<>();
+    List<ApplyTarget> targets = LongStream.range(0, 3).<ApplyTarget>mapToObj(group -> new ApplyTarget() {
+      @Override
+      public void apply(List<LogEntry> entries, EngineBatch batch) {}
+
+      @Override
+      public void applied(List<LogEntry> entries) {
+        told.add(group + ":" + entries.stream().map(LogEntry::index).toList());
+      }
+    }).toList();
+    int index = 0;
+    for (int group : List.of(1, 2, 1, 2, 0, 1, 1)) {
+      LogEntry entry = new LogEntry(++index, 1, EntryKind.COMMAND, new EntryBytes(Bytes.of(KEY)));
+      worker.submit(group, targets.get(group), loop, List.of(entry));
+    }
+    worker.hurry();
+    lanes.step("apply");
+    loop.run();
+    assertEquals(List.of("1:[1, 3]", "2:[2, 4]", "0:[5]", "1:[6, 7]"), told);
+  }
+
   private void submitEntry(int value, int bytes) {
     LogEntry entry = new LogEntry(value, 1, EntryKind.COMMAND, new EntryBytes(Bytes.of(new byte[bytes])));
     worker.submit(target(value), loop, List.of(entry));

@@ -23,6 +23,7 @@ import io.vertikv.txn.route.cache.RouteMap;
 import io.vertikv.txn.route.cache.RouteSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -101,7 +102,7 @@ public final class RegionRouter implements RegionGateway {
     this.cache = cache;
     this.source = source;
     this.environment = new RoutedGateway.Environment(loop, transport, replicas, config, random,
-        new InFlightOperations(loop, config, this::ended));
+        new InFlightOperations(loop, config, this::ended), new HashMap<>());
     this.directReader = new DirectReader(loop, this::sharedRows, random);
     this.waits = new WaitSender(environment);
     this.steps = new StepSender(environment, cache, moves::learned, this::ask);
@@ -208,6 +209,8 @@ public final class RegionRouter implements RegionGateway {
 
   private void flushTouched() {
     if (touched.isEmpty()) return;
+    // All first, so that each other loop gets one task.
+    for (int i = 0; i < touched.size(); i++) touched.get(i).pump();
     // Whoever is answered at once may submit more.
     for (int i = 0; i < touched.size(); i++) touched.get(i).setOut();
     touched.clear();

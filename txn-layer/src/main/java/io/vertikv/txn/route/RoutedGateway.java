@@ -13,7 +13,9 @@ import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.region.cache.SharedRows;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
@@ -63,7 +65,12 @@ public final class RoutedGateway implements RegionGateway {
 
   /** What all gateways of a front-end loop share. */
   record Environment(Loop loop, Transport transport, Replicas replicas, RouteConfig config, RandomGenerator random,
-      InFlightOperations intake) {}
+      InFlightOperations intake, Map<Loop, LoopLink> links) {
+    /** Null: it is this loop. */
+    LoopLink linkTo(Loop other) {
+      return loop.equals(other) ? null : links.computeIfAbsent(other, _ -> new LoopLink(loop, other));
+    }
+  }
 
   private enum State {
     FLOWING, DRAINING, RESTING
@@ -104,7 +111,7 @@ public final class RoutedGateway implements RegionGateway {
   public RoutedGateway(Loop loop, Transport transport, Replica replica, RouteConfig config, RandomGenerator random) {
     this(
         new Environment(loop, transport, region -> replica, config, random,
-            new InFlightOperations(loop, config, told -> {})),
+            new InFlightOperations(loop, config, told -> {}), new HashMap<>()),
         new RegionRoute(replica.region(), KeyRange.ALL, RegionEpoch.FIRST, 0, List.of()), null);
   }
 
@@ -260,7 +267,7 @@ public final class RoutedGateway implements RegionGateway {
 
   // ---- on the way
 
-  private void pump() {
+  void pump() {
     if (state != State.FLOWING || next == null) return;
     if (leadsHere()) {
       for (; next != null; next = next.after) setOutHere(next);
@@ -535,7 +542,7 @@ public final class RoutedGateway implements RegionGateway {
     replica = now;
     // A refusal by the former replica says nothing about this one.
     if (now != null) tracker.forget();
-    sender = now == null ? null : new LocalSender(loop, now, this::cameBack);
+    sender = now == null ? null : new LocalSender(environment, now, this::cameBack);
     unlisten = now == null ? () -> {} : now.leader().listen(loop, this::leaderChanged);
     for (PendingOperation each = line.first(); each != null; each = each.after) each.enters(sender);
     if (now == null) replicaReads.strand().forEach(this::take);

@@ -136,7 +136,7 @@ final class StepSender implements RegionGateway {
       if (now == replica) return;
       if (sender != null) sender.flush();
       replica = now;
-      sender = now == null ? null : new LocalSender(loop, now, pending -> back(pending, pending.failure));
+      sender = now == null ? null : new LocalSender(environment, now, pending -> back(pending, pending.failure));
     }
 
     private boolean chooses(boolean patient) {

@@ -60,6 +60,19 @@ class RegionRouterTest {
   }
 
   @Test
+  void oneTaskCarriesATurnToAllRegionsOfAnotherLoopAndOneBringsItBack() {
+    List<String> starts = List.of("c", "f", "k", "p", "t");
+    for (String start : starts) cluster.lead(cluster.split(start), 1);
+    starts.forEach(cluster::hear);
+    cluster.time.settle();
+    cluster.time.crossings = 0;
+    Note[] notes = starts.stream().map(start -> write(start + ".1")).toArray(Note[]::new);
+    cluster.run(notes);
+    done(notes);
+    assertEquals(2, cluster.time.crossings);
+  }
+
+  @Test
   void eachGoesToTheRegionOfItsKeys() {
     long child = cluster.split("m");
     cluster.lead(child, 3);

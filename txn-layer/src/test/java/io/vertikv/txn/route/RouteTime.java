@@ -14,6 +14,9 @@ public final class RouteTime {
       Comparator.comparingLong(Timer::dueNanos).thenComparingLong(Timer::number));
   private long nanos = 1_000_000_000L;
   private long timersMade;
+  private Loop running;
+  /** Tasks that were not given to a loop by one of its own. */
+  int crossings;
 
   public Loop loop() {
     return new VirtualLoop();
@@ -43,7 +46,14 @@ public final class RouteTime {
 
   private final class VirtualLoop implements Loop {
     @Override
-    public void execute(Runnable task) { tasks.add(task); }
+    public void execute(Runnable task) {
+      if (running != this) crossings++;
+      tasks.add(() -> {
+        running = this;
+        task.run();
+        running = null;
+      });
+    }
 
     @Override
     public Cancellable schedule(long delayMillis, Runnable task) {
