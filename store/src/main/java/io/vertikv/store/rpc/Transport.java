@@ -1,5 +1,7 @@
 package io.vertikv.store.rpc;
 
+import io.vertikv.store.bytes.ByteWriter;
+
 /**
  * One loop's way to other stores. All methods are called, and all answers come, on that loop. What is sent within one turn
  * of the loop to one store leaves in one frame.
@@ -23,6 +25,11 @@ public interface Transport {
    * @param deadlineNanos on the loop's monotonic clock, or {@link #NO_DEADLINE}
    */
   void request(long store, byte[] payload, long deadlineNanos, ReplyTarget reply);
+
+  /** The same for a payload in two parts, which need not be copied together first. */
+  default void request(long store, byte[] head, byte[] rest, long deadlineNanos, ReplyTarget reply) {
+    request(store, new ByteWriter(head.length).raw(head).followedBy(rest), deadlineNanos, reply);
+  }
 
   /** What is queued leaves by the end of this turn of the loop, in one write to each socket. Cheap to call often. */
   void flush();

@@ -1,5 +1,7 @@
 package io.vertikv.txn.region;
 
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -88,6 +90,11 @@ public interface RegionOperation {
     throw new IllegalStateException("an operation with a request id must encode its outcome");
   }
 
+  /** The head and then the {@link #outcome}, in one array. An operation with long outcomes writes them there directly. */
+  default byte[] outcomeAfter(byte[] head) {
+    return new ByteWriter(head.length).raw(head).followedBy(outcome());
+  }
+
   /**
    * Requests of its lane that were answered before it, and that no replica remembers: refused ones, most of all. They are remembered with this
    * one. Else such a one whose answer was lost would be done behind it when it is asked for again.
@@ -98,6 +105,9 @@ public interface RegionOperation {
   default void recall(byte[] outcome) {
     throw new IllegalStateException("an operation with a request id must decode its outcome");
   }
+
+  /** The same for the rest of a message, which does not change any more. An operation with long outcomes may keep parts of it. */
+  default void recall(ByteReader outcome) { recall(outcome.rest()); }
 
   /**
    * False for one that only looks for work to do, in other operations: it may see what is no longer so, and neither wakes

@@ -1,6 +1,5 @@
 package io.vertikv.txn.route;
 
-import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
@@ -14,7 +13,6 @@ public final class InFlightOperations {
   private final Loop loop;
   private final RouteConfig config;
   private final Consumer<PendingOperation> ended;
-  private final ByteWriter scratch = new ByteWriter();
   private long submissions;
   private int count;
   private long formBytes;
@@ -58,7 +56,7 @@ public final class InFlightOperations {
 
   /** Encodes it, unless it is; why it may not wait or travel, or null. */
   RegionFailure form(PendingOperation pending) {
-    formBytes += pending.form(scratch);
+    formBytes += pending.encode();
     RegionFailure tooLong = tooLong(pending);
     if (tooLong != null) return tooLong;
     return formBytes > config.limits().waitingBytesMax()
@@ -68,7 +66,7 @@ public final class InFlightOperations {
 
   /** The same for one that was let in before it had to be encoded. */
   RegionFailure formLate(PendingOperation pending) {
-    formBytes += pending.form(scratch);
+    formBytes += pending.encode();
     return tooLong(pending);
   }
 

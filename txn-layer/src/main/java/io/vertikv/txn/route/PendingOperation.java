@@ -15,6 +15,9 @@ import io.vertikv.txn.route.wire.PortableOperation;
  * process it stands for the operation. Its fields belong to the gateway's loop; while it is at the region, to the region's.
  */
 public final class PendingOperation extends ForwardingOperation {
+  /** Small, so that a command that knows its size gets an array of exactly that size. */
+  private static final int FORM_START_BYTES = 16;
+
   private final PortableOperation portable;
   private final InFlightOperations intake;
   /** Rises with each that the front-end loop takes. */
@@ -101,20 +104,20 @@ public final class PendingOperation extends ForwardingOperation {
     here = true;
   }
 
-  /** Encodes it once; returns how many bytes that has added. */
-  public int form(ByteWriter scratch) {
+  /** Encodes it once, however often it is sent; returns how many bytes that has added. */
+  public int encode() {
     if (form != null) return 0;
-    scratch.clear();
-    portable.writeTo(scratch);
-    form = scratch.toByteArray();
+    ByteWriter out = new ByteWriter(FORM_START_BYTES);
+    portable.writeTo(out);
+    form = out.finish();
     return form.length;
   }
 
   public byte[] form() { return form; }
 
-  /** As it is sent to another store: see {@link OperationRequest}. */
-  public byte[] encode(long region, long stream, long position) {
-    return OperationRequest.encode(region, stream, attempt, position, laneNumber(), request(), form);
+  /** Precedes its {@link #form} on the way to another store: see {@link OperationRequest}. */
+  public byte[] head(long region, long stream, long position) {
+    return OperationRequest.head(region, stream, attempt, position, laneNumber(), request());
   }
 
   int formBytes() { return form == null ? 0 : form.length; }

@@ -52,11 +52,12 @@ final class RemoteSender {
 
   /** Sends one that is encoded. */
   void submit(PendingOperation pending, long region, long store, long answerBy) {
-    byte[] payload = pending.encode(region, stream, position++);
-    flyingBytes += payload.length;
-    pending.flight = new RemoteCall(pending, store, payload.length);
+    byte[] head = pending.head(region, stream, position++);
+    int bytes = head.length + pending.formBytes();
+    flyingBytes += bytes;
+    pending.flight = new RemoteCall(pending, store, bytes);
     unsent = true;
-    transport.request(store, payload, answerBy, pending.flight);
+    transport.request(store, head, pending.form(), answerBy, pending.flight);
   }
 
   void flush() {

@@ -48,6 +48,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
   private static final List<String> TOO_LONG = Stream.of(Errors.REPLY_TOO_LARGE, Errors.REPLY_EXCEEDS_MEMORY,
       Errors.REPLIES_OVERLOAD, RedisString.PIECE_TOO_LONG, DumpCommands.TOO_LARGE).map(CommandError::text).toList();
   private static final int HINTED_BYTES_MAX = 256;
+  private static final int LONG_VALUE_BYTES = 4 << 10;
   private static final int EXPECTED_BYTES_MAX = 2 << 20;
 
   private final BoundCommand route;
@@ -315,13 +316,27 @@ final class CommandRun implements OperationRun, ReplyMeter {
     session.frontLoop().executed(session, route, args, 0, failure);
   }
 
-  void writeTo(ByteWriter out) {
-    OperationCodec.write(route.departure == null ? args : route.departure.forAnotherNode(args).by(args.caller()), out);
+  void writeTo(ByteWriter out) { OperationCodec.write(argsForAnotherNode(), out); }
+
+  /** For an operation that ends with this command: its arguments are copied once, from the socket's bytes to their final place. */
+  void writeLast(ByteWriter out) {
+    Args sent = argsForAnotherNode();
+    OperationCodec.write(sent, out.expect(OperationCodec.bytes(sent)));
+  }
+
+  private Args argsForAnotherNode() {
+    return route.departure == null ? args : route.departure.forAnotherNode(args).by(args.caller());
   }
 
   @Override
-  public byte[] outcome() {
-    return route.onRange ? OperationCodec.measuredOutcome(this::writeOutcome) : OperationRun.super.outcome();
+  public byte[] outcomeAfter(byte[] head) {
+    return isMostlyStrings()
+        ? OperationCodec.measuredOutcome(head, this::writeOutcome)
+        : OperationRun.super.outcomeAfter(head);
+  }
+
+  private boolean isMostlyStrings() {
+    return route.onRange || reply instanceof RespReply.Bulk value && value.length() > LONG_VALUE_BYTES;
   }
 
   @Override

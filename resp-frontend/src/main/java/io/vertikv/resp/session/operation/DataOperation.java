@@ -172,7 +172,7 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
 
   @Override
   void writeOperation(ByteWriter out) {
-    run.writeTo(OperationCodec.begin(run.isTracked() ? OperationCodec.TRACKED_COMMAND : OperationCodec.COMMAND,
+    run.writeLast(OperationCodec.begin(run.isTracked() ? OperationCodec.TRACKED_COMMAND : OperationCodec.COMMAND,
         run.isMonitored(), out));
   }
 

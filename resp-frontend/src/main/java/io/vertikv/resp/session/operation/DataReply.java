@@ -135,7 +135,10 @@ public abstract class DataReply extends PendingReply implements PortableOperatio
   abstract void recalled(ByteReader outcome);
 
   @Override
-  public final void recall(byte[] outcome) {
+  public final void recall(byte[] outcome) { recall(new ByteReader(outcome)); }
+
+  @Override
+  public final void recall(ByteReader outcome) {
     ByteReader in = OperationCodec.outcome(outcome);
     recalled(in);
     in.expectEnd();

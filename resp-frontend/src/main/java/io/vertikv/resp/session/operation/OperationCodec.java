@@ -64,6 +64,8 @@ final class OperationCodec {
   static final int PASS_TURN = 17;
   static final int UNTOUCHED = 20;
 
+  static final byte[] NO_HEAD = {};
+
   private static final int VERSION = 1;
   private static final int EXISTED = 1;
   private static final int EXPIRED = 2;
@@ -84,15 +86,17 @@ final class OperationCodec {
   }
 
   /** What the run came to, as its bytes. */
-  static byte[] outcome(Consumer<ByteWriter> writeOutcome) {
-    ByteWriter out = new ByteWriter().u8(VERSION);
+  static byte[] outcome(Consumer<ByteWriter> writeOutcome) { return outcome(NO_HEAD, writeOutcome); }
+
+  static byte[] outcome(byte[] head, Consumer<ByteWriter> writeOutcome) {
+    ByteWriter out = new ByteWriter().raw(head).u8(VERSION);
     writeOutcome.accept(out);
     return out.toByteArray();
   }
 
   /** The same without a second copy, for an outcome that is mostly long strings. It is written twice. */
-  static byte[] measuredOutcome(Consumer<ByteWriter> writeOutcome) {
-    return ByteWriter.measured(out -> writeOutcome.accept(out.u8(VERSION)));
+  static byte[] measuredOutcome(byte[] head, Consumer<ByteWriter> writeOutcome) {
+    return ByteWriter.measured(out -> writeOutcome.accept(out.raw(head).u8(VERSION)));
   }
 
   /** The outcome of a first look. */
@@ -103,8 +107,9 @@ final class OperationCodec {
   }
 
   /** Outcomes have the same version, since both belong to one operation. */
-  static ByteReader outcome(byte[] bytes) {
-    ByteReader in = new ByteReader(bytes);
+  static ByteReader outcome(byte[] bytes) { return outcome(new ByteReader(bytes)); }
+
+  static ByteReader outcome(ByteReader in) {
     version(in);
     return in;
   }
@@ -130,6 +135,13 @@ final class OperationCodec {
     for (int i = 0; i < args.count(); i++) {
       out.varint(args.length(i)).raw(args.buffer(), args.offset(i), args.length(i));
     }
+  }
+
+  /** What {@link #write(Args, ByteWriter)} takes, without a caller. */
+  static int bytes(Args args) {
+    int bytes = ByteWriter.varintBytes(args.db()) + ByteWriter.varintBytes(args.count());
+    for (int i = 0; i < args.count(); i++) bytes += ByteWriter.varintBytes(args.length(i)) + args.length(i);
+    return bytes;
   }
 
   /** The command with its route. Its arguments are not copied. */

@@ -58,5 +58,7 @@ interface OperationRun {
 
   void writeOutcome(ByteWriter out);
 
-  default byte[] outcome() { return OperationCodec.outcome(this::writeOutcome); }
+  default byte[] outcome() { return outcomeAfter(OperationCodec.NO_HEAD); }
+
+  default byte[] outcomeAfter(byte[] head) { return OperationCodec.outcome(head, this::writeOutcome); }
 }

@@ -62,5 +62,8 @@ abstract class RunOperation<R extends OperationRun> implements RegionOperation {
   public byte[] outcome() { return run.outcome(); }
 
   @Override
+  public byte[] outcomeAfter(byte[] head) { return run.outcomeAfter(head); }
+
+  @Override
   public String toString() { return run.toString(); }
 }

@@ -59,17 +59,21 @@ final class FrameWriter {
     bytes += sizeBytes;
   }
 
-  void request(long number, byte[] payload) { numbered(FrameKind.REQUEST, number, payload); }
+  void request(long number, byte[] head, byte[] rest) {
+    numbered(FrameKind.REQUEST, number, head.length + rest.length).writeBytes(head).writeBytes(rest);
+  }
 
-  void response(long number, byte[] payload) { numbered(FrameKind.RESPONSE, number, payload); }
+  void response(long number, byte[] payload) {
+    numbered(FrameKind.RESPONSE, number, payload.length).writeBytes(payload);
+  }
 
   /** Bytes of the frame that carries such a payload. */
   static int numberedBytes(byte[] payload) {
     return NUMBERED_FRAME_BYTES + payload.length;
   }
 
-  private void numbered(FrameKind kind, long number, byte[] payload) {
-    begin(kind, NUMBERED_BYTES + payload.length, 0).writeLong(number).writeInt(payload.length).writeBytes(payload);
+  private ByteBuf numbered(FrameKind kind, long number, int payloadBytes) {
+    return begin(kind, NUMBERED_BYTES + payloadBytes, 0).writeLong(number).writeInt(payloadBytes);
   }
 
   void heartbeat() { begin(FrameKind.HEARTBEAT, 0, 0); }

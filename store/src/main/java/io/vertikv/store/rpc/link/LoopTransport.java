@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
  * with this loop. One timer beats for all of them. Everything runs on the loop, but {@link #exchange} and {@link #loop}.
  */
 public final class LoopTransport implements Transport {
+  private static final byte[] NO_REST = {};
   private static final Logger LOG = LoggerFactory.getLogger(LoopTransport.class);
 
   /** A flush lets later tasks pass so many times while they still send: a socket's task starts the router's, which starts the regions'. */
@@ -155,11 +156,16 @@ public final class LoopTransport implements Transport {
 
   @Override
   public void request(long store, byte[] payload, long deadlineNanos, ReplyTarget reply) {
-    requireFits(payload);
+    request(store, payload, NO_REST, deadlineNanos, reply);
+  }
+
+  @Override
+  public void request(long store, byte[] head, byte[] rest, long deadlineNanos, ReplyTarget reply) {
+    requireFits(head.length + rest.length);
     OutgoingLink link = outgoing.get(store);
     if (link != null) {
       queued = true;
-      link.request(payload, deadlineNanos, reply);
+      link.request(head, rest, deadlineNanos, reply);
     } else {
       exchange.counters().requestsNotSent.increment();
       loop.execute(() -> reply.failed(RequestFailure.NOT_SENT));
@@ -211,16 +217,16 @@ public final class LoopTransport implements Transport {
 
   /** An answer that was given on this loop; the link may be another loop's. */
   void answer(IncomingLink link, long number, byte[] payload) {
-    requireFits(payload);
+    requireFits(payload.length);
     queued = true;
     if (link.transport() == this) link.answer(number, payload);
     else crossAnswers.get(link.transport().index()).add(new CrossAnswer(link, number, payload));
   }
 
-  private void requireFits(byte[] payload) {
+  private void requireFits(int payloadBytes) {
     int bytesMax = exchange.config().limits().frameBytesMax();
-    if (payload.length + FrameWriter.NUMBERED_FRAME_BYTES > bytesMax) {
-      throw new IllegalArgumentException(payload.length + " bytes do not fit into a frame of " + bytesMax);
+    if (payloadBytes + FrameWriter.NUMBERED_FRAME_BYTES > bytesMax) {
+      throw new IllegalArgumentException(payloadBytes + " bytes do not fit into a frame of " + bytesMax);
     }
   }
 

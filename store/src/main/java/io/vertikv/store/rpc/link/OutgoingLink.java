@@ -144,8 +144,8 @@ final class OutgoingLink {
     return true;
   }
 
-  void request(byte[] payload, long deadlineNanos, ReplyTarget reply) {
-    int bytes = FrameWriter.numberedBytes(payload);
+  void request(byte[] head, byte[] rest, long deadlineNanos, ReplyTarget reply) {
+    int bytes = FrameWriter.numberedBytes(head) + rest.length;
     boolean late = deadlineNanos != Transport.NO_DEADLINE && deadlineNanos - loop.nanoTime() <= 0;
     if (state != State.OPEN || requests.isFull() || late || !attempt.admits(bytes)) {
       counters.requestsNotSent.increment();
@@ -153,7 +153,7 @@ final class OutgoingLink {
       return;
     }
     counters.requestsSent.increment();
-    attempt.writer.request(requests.add(deadlineNanos, transport.affairs().of(reply)), payload);
+    attempt.writer.request(requests.add(deadlineNanos, transport.affairs().of(reply)), head, rest);
   }
 
   void flush() {

@@ -47,6 +47,12 @@ public final class RelayedTransport implements Transport {
         new Relayed(store, reply));
   }
 
+  @Override
+  public void request(long store, byte[] head, byte[] rest, long deadlineNanos, ReplyTarget reply) {
+    if (routes.relayTo(store) == 0) direct.request(store, head, rest, deadlineNanos, reply);
+    else Transport.super.request(store, head, rest, deadlineNanos, reply);
+  }
+
   /** The stores' monotonic clocks cannot be compared, so the relay gets the time that is left. */
   private int timeoutMillis(long deadlineNanos) {
     if (deadlineNanos == NO_DEADLINE) return 0;

@@ -210,9 +210,10 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
 
     @Override
     public void completed() {
-      byte[] told = outcome();
-      if (told.length <= limits.outcomeBytesMax()) end(told, null);
-      else end(null, tooLong(told.length));
+      byte[] done = OperationResponse.done(this);
+      int length = OperationResponse.outcomeBytes(done);
+      if (length <= limits.outcomeBytesMax()) end(done, null);
+      else end(null, tooLong(length));
     }
 
     private RegionFailure tooLong(int length) {
@@ -231,11 +232,11 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
       end(null, failure);
     }
 
-    private void end(byte[] outcome, RegionFailure failure) {
+    private void end(byte[] done, RegionFailure failure) {
       underWay--;
       underWayBytes -= bytes;
       if (operation instanceof TracedOperation traced) traced.answered(failure);
-      tell(answer, failure == null ? OperationResponse.done(outcome) : OperationResponse.failed(failure));
+      tell(answer, failure == null ? done : OperationResponse.failed(failure));
     }
 
   }

@@ -27,6 +27,11 @@ abstract class RemoteOperation extends ForwardingOperation {
   }
 
   @Override
+  public byte[] outcomeAfter(byte[] head) {
+    return outcome == null ? operation.outcomeAfter(head) : super.outcomeAfter(head);
+  }
+
+  @Override
   public void recall(byte[] before) {
     outcome = before;
     recalled = true;

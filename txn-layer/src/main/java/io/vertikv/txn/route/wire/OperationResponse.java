@@ -5,6 +5,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.route.cache.RouteCodec;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +30,7 @@ import java.util.List;
  * @param outcome null: it failed
  * @param failure null: it is done
  */
-public record OperationResponse(byte[] outcome, RegionFailure failure) {
+public record OperationResponse(ByteReader outcome, RegionFailure failure) {
   private static final int VERSION = 1;
   private static final int DONE = 0;
   private static final int NOT_LEADER = 1;
@@ -50,10 +51,14 @@ public record OperationResponse(byte[] outcome, RegionFailure failure) {
   private static final int IDLE_TIMEOUT = 13;
   /** Reasons are for people. */
   private static final int TEXT_BYTES_MAX = 1 << 10;
+  private static final byte[] DONE_HEAD = {VERSION, DONE};
 
-  public static byte[] done(byte[] outcome) {
-    return new ByteWriter(2).u8(VERSION).u8(DONE).followedBy(outcome);
-  }
+  public static byte[] done(byte[] outcome) { return new ByteWriter().raw(DONE_HEAD).followedBy(outcome); }
+
+  public static byte[] done(RegionOperation completed) { return completed.outcomeAfter(DONE_HEAD); }
+
+  /** Of a response that is {@link #done}. */
+  public static int outcomeBytes(byte[] response) { return response.length - DONE_HEAD.length; }
 
   public static byte[] failed(RegionFailure failure) {
     ByteWriter out = new ByteWriter().u8(VERSION);
@@ -91,7 +96,7 @@ public record OperationResponse(byte[] outcome, RegionFailure failure) {
     int version = in.u8();
     if (version != VERSION) throw new MalformedBytes("an answer of version " + version + ", not " + VERSION);
     int kind = in.u8();
-    if (kind == DONE) return new OperationResponse(in.rest(), null);
+    if (kind == DONE) return new OperationResponse(in, null);
     RegionFailure failure = switch (kind) {
       case NOT_LEADER -> new RegionFailure.NotLeader(in.u64());
       case UNAVAILABLE -> new RegionFailure.Unavailable(text(in));

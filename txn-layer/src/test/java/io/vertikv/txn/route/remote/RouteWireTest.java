@@ -47,8 +47,12 @@ class RouteWireTest {
     PendingOperation pending = new PendingOperation(note,
         new InFlightOperations(new RouteTime().loop(), RouteConfig.defaults(), told -> {}), 1, 0);
     pending.name(255, sequence);
-    pending.form(new ByteWriter());
+    pending.encode();
     return pending;
+  }
+
+  private static byte[] sent(PendingOperation pending, long stream) {
+    return new ByteWriter().raw(pending.head(2, stream, 5)).followedBy(pending.form());
   }
 
   private static final RegionRoute MOVED = new RegionRoute(7, new KeyRange(new byte[]{'a'}, new byte[0]),
@@ -59,17 +63,17 @@ class RouteWireTest {
     PendingOperation named = pending(Note.inLane(Note.Mode.WRITE, "a", null, 42), 7);
     named.uncertain = true;
     named.setsOut(3);
-    assertArrayEquals(hex(NAMED), named.encode(2, 255, 5));
+    assertArrayEquals(hex(NAMED), sent(named, 255));
     PendingOperation nameless = pending(Note.read("b"), 0);
     nameless.setsOut(3);
-    assertArrayEquals(hex(NAMELESS), nameless.encode(2, 255, 5));
+    assertArrayEquals(hex(NAMELESS), sent(nameless, 255));
   }
 
   @Test
   void oneThatMovedHereKeepsTheNameOfItsFirstStream() {
     PendingOperation moved = pending(Note.write("a"), 7);
     moved.setsOut(3);
-    byte[] asked = moved.encode(2, 254, 5);
+    byte[] asked = sent(moved, 254);
     assertArrayEquals(hex("02 02 0000000000000002 00000000000000fe 03 05 00 05 07 00000000000000ff 0161"), asked);
     OperationRequest ask = OperationRequest.decode(asked);
     assertEquals(new OperationRequest(2, 254, 3, 5, 0, new RequestId(255, 7, false), ask.operation()), ask);
@@ -143,7 +147,7 @@ class RouteWireTest {
         new RegionFailure.EpochNotMatch(List.of(MOVED), new SharedSettings(300, Bytes.utf8("s"))));
     for (RegionFailure each : failures)
       assertEquals(each, OperationResponse.decode(OperationResponse.failed(each)).failure());
-    assertArrayEquals(new byte[]{1, 2}, OperationResponse.decode(OperationResponse.done(new byte[]{1, 2})).outcome());
+    assertArrayEquals(new byte[]{1, 2}, OperationResponse.decode(OperationResponse.done(new byte[]{1, 2})).outcome().rest());
   }
 
   @Test
