@@ -18,7 +18,7 @@ public abstract class BufferedTx implements Tx, Execution, RegionAccess {
   /** By identity. */
   private static final byte[] DELETED = new byte[0];
 
-  private final NavigableMap<byte[], byte[]> written = new TreeMap<>(Arrays::compareUnsigned);
+  private final SortedWrites written = new SortedWrites();
   /** Keys that were written again since the last savepoint: {@link #undo} has what they held there. */
   private Set<Bytes> rewritten = new HashSet<>();
   private final List<Reminder> reminders = new ArrayList<>();
@@ -50,7 +50,10 @@ public abstract class BufferedTx implements Tx, Execution, RegionAccess {
 
   /** All keys that were written, in order; a null value: deleted. */
   public final List<OverlayCursor.Entry> written() {
-    return entries(written);
+    List<OverlayCursor.Entry> all = written.list();
+    for (int i = 0; i < all.size(); i++)
+      if (all.get(i).value() == DELETED) all.set(i, new OverlayCursor.Entry(all.get(i).key(), null));
+    return all;
   }
 
   public final List<Reminder> reminders() { return reminders; }
@@ -149,7 +152,7 @@ public abstract class BufferedTx implements Tx, Execution, RegionAccess {
     byte[] before = written.put(key, value);
     if (before != null) rewritten.add(Bytes.of(key));
     undo.add(() -> {
-      if (before == null) written.remove(key);
+      if (before == null) written.tree().remove(key);
       else written.put(key, before);
     });
   }
@@ -157,7 +160,7 @@ public abstract class BufferedTx implements Tx, Execution, RegionAccess {
   @Override
   public final Cursor scan(KeyRange wanted, Direction direction) {
     Cursor below = deletedRanges.isEmpty() ? storedIn(wanted, direction) : leftIn(wanted, direction);
-    return counted(overlaid(written, below, wanted, direction));
+    return counted(overlaid(written.tree(), below, wanted, direction));
   }
 
   private Cursor counted(Cursor cursor) {
@@ -235,11 +238,11 @@ public abstract class BufferedTx implements Tx, Execution, RegionAccess {
   }
 
   private void forget(KeyRange range) {
-    NavigableMap<byte[], byte[]> part = part(written, range);
+    NavigableMap<byte[], byte[]> part = part(written.tree(), range);
     if (part.isEmpty()) return;
     NavigableMap<byte[], byte[]> before = new TreeMap<>(part);
     part.clear();
-    undo.add(() -> written.putAll(before));
+    undo.add(() -> written.tree().putAll(before));
   }
 
   /** For what else a transaction collects. */
@@ -264,7 +267,7 @@ public abstract class BufferedTx implements Tx, Execution, RegionAccess {
   }
 
   @Override
-  public final List<OverlayCursor.Entry> writtenIn(KeyRange range) { return entries(part(written, range)); }
+  public final List<OverlayCursor.Entry> writtenIn(KeyRange range) { return entries(part(written.tree(), range)); }
 
   @Override
   public long bytesAtOnceMax() { return Long.MAX_VALUE; }

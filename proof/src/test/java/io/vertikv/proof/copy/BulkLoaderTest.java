@@ -11,6 +11,7 @@ import io.vertikv.proof.run.Shape;
 import io.vertikv.resp.rdb.KeyPart;
 import io.vertikv.resp.rdb.RdbPayload;
 import io.vertikv.resp.rdb.RdbValue;
+import io.vertikv.resp.replay.RestoreKeysCommand;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.BulkLoader;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(NodeExtension.class)
@@ -110,14 +112,14 @@ class BulkLoaderTest {
 
   /** In one buffer, and across many. */
   @ParameterizedTest
-  @ValueSource(ints = {1 << 10, 1 << 20})
-  void commandsOnOneKeyKeepTheirOrder(int bufferBytes) throws IOException {
+  @CsvSource({"1024, false", "1024, true", "1048576, false", "1048576, true"})
+  void commandsOnOneKeyKeepTheirOrder(int bufferBytes, boolean sorts, @TempDir Path folder) throws IOException {
     List<WriteCommand> commands = Stream.<IntFunction<WriteCommand>>of(i -> string(0, "key:" + i, "first", 0),
         i -> i % 2 == 0 ? WriteCommand.of(0, "DEL", "key:" + i) : string(0, "key:" + i, "second", 0),
         i -> string(0, "key:" + i, "third", 0), i -> WriteCommand.of(0, "APPEND", "key:" + i, "+"),
         i -> string(1, "key:" + i, "elsewhere", 0)).flatMap(step -> IntStream.range(0, 100).mapToObj(step)).toList();
     LocalServer server = new LocalServer(node);
-    load(server, bufferBytes, commands);
+    load(server, bufferBytes, sorts ? folder : null, commands);
     for (int i = 0; i < 100; i++) assertEquals("third+", server.text("GET", "key:" + i));
     assertEquals("elsewhere", server.shown("SELECT 1", "GET key:7"));
   }
@@ -133,8 +135,38 @@ class BulkLoaderTest {
     assertStrings(server);
   }
 
+  /** The keys come in many buffers. Some exist already, and the leader knows of others that they are absent. */
+  @Test
+  void sortedKeysFillGapsInLargeBatches(@TempDir Path folder) throws IOException {
+    int keys = 40_000;
+    LocalServer server = new LocalServer(node);
+    List<String> names = IntStream.range(0, keys).mapToObj(i -> "key:" + i).toList();
+    server.call("MSET", "key:7", "old", "key:8", "old", "other", "stays");
+    server.call("MGET", names.subList(0, 500));
+    long before = calls(server, "restore-keys");
+    load(server, 256 << 10, folder,
+        IntStream.range(0, keys).mapToObj(i -> string(0, "key:" + i, "value " + i, i % 2 * FUTURE_MILLIS)).toList());
+    assertEquals(List.of(), lost);
+    LocalServer.assertHas(server.text("INFO", "keyspace"), "db0:keys=" + (keys + 1) + ",expires=" + keys / 2 + ",");
+    List<RespReply> values = ReplyParts.items(server.call("MGET", names));
+    for (int i = 0; i < keys; i++) assertEquals("value " + i, ReplyParts.text(values.get(i)));
+    assertEquals("stays", server.text("GET", "other"));
+    long batches = calls(server, "restore-keys") - before;
+    assertTrue(batches < keys / RestoreKeysCommand.KEYS_MAX, batches + " batches");
+    try (Stream<Path> left = Files.list(folder)) {
+      assertEquals(List.of(), left.toList());
+    }
+  }
+
   private void load(RespLink.Opener cluster, int bufferBytes, List<WriteCommand> commands) throws IOException {
+    load(cluster, bufferBytes, null, commands);
+  }
+
+  /** @param sortFolder null: none */
+  private void load(RespLink.Opener cluster, int bufferBytes, Path sortFolder, List<WriteCommand> commands)
+      throws IOException {
     try (BulkLoader loader = new BulkLoader(cluster, 3, bufferBytes, lost::add)) {
+      if (sortFolder != null) loader.sortIn(sortFolder, _ -> {});
       for (WriteCommand command : commands) loader.add(command);
       loader.finish();
     }

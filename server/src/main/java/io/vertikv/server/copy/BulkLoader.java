@@ -4,9 +4,12 @@ import io.vertikv.resp.rdb.KeyPart;
 import io.vertikv.resp.replay.BatchedKey;
 import io.vertikv.resp.type.Key;
 import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.txn.split.KeyUnits;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -14,11 +17,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /**
  * Stores the commands of a snapshot or an RDB file. It collects them in a {@link SortBuffer}; while the next buffer fills, each connection sends one
  * range of the sorted keys. Commands on one key keep their order; all may be done twice. A key of which a part is refused is named and removed, never
  * left in half. For one thread.
+ *
+ * <p>With {@link #sortIn}, full buffers go to a {@link SortFile} first. All keys then arrive in order, which the cluster stores several times faster.
  */
 public final class BulkLoader implements Closeable {
   /** For a load inside a node, whose heap is for its clients. */
@@ -40,6 +46,11 @@ public final class BulkLoader implements Closeable {
   private final List<Future<?>> sending = new ArrayList<>();
   private final Set<Key> refused = ConcurrentHashMap.newKeySet();
   private SortBuffer buffer;
+  /** Null: buffers are sent as they are filled. */
+  private SortFile sortFile;
+  /** The database of all commands in the file. */
+  private int savedDb = WriteCommand.NO_DATABASE;
+  private IntConsumer sentPercent;
 
   /**
    * @param bufferBytesMax of each of two buffers; with the shortest keys, its index takes as much again
@@ -54,6 +65,18 @@ public final class BulkLoader implements Closeable {
     for (int i = 0; i < connections; i++)
       senders.add(new ShareSender(new ClusterLink(LoadLimits.lifted(cluster)), limits.wordBytesMax(), this::refuse));
     buffer = new SortBuffer(Math.min(FIRST_BUFFER_BYTES, bufferBytesMax));
+  }
+
+  /**
+   * Before the first command, for input in any order. What does not fit into the folder is sent in further rounds, which are slower.
+   *
+   * @param sentPercent hears how much of the file is sent
+   * @throws IOException no file can be made there; the loader works without one
+   */
+  public void sortIn(Path folder, IntConsumer sentPercent) throws IOException {
+    sortFile = new SortFile(folder);
+    this.sentPercent = sentPercent;
+    buffer = new SortBuffer(bufferBytesMax);
   }
 
   /** For a process that does nothing but load. */
@@ -77,7 +100,7 @@ public final class BulkLoader implements Closeable {
       refuse(command, objection);
       return;
     }
-    if (!buffer.takes(command.db(), command.bytes())) handOver();
+    if (!buffer.takes(command.db(), command.bytes())) makeRoom();
     buffer.add(command);
   }
 
@@ -89,15 +112,57 @@ public final class BulkLoader implements Closeable {
       add(string.toPart(db).toCommand());
       return;
     }
-    if (!buffer.takes(db, bytes)) handOver();
+    if (!buffer.takes(db, bytes)) makeRoom();
     buffer.add(db, string);
+  }
+
+  private void makeRoom() throws IOException {
+    if (sortFile == null) {
+      handOver();
+      return;
+    }
+    if (!SortBuffer.mayShare(savedDb, buffer.db()) || !sortFile.takes(buffer)) sendSaved();
+    if (!sortFile.takes(buffer)) {
+      handOver();
+      return;
+    }
+    buffer.sort();
+    sortFile.add(buffer);
+    if (buffer.db() != WriteCommand.NO_DATABASE) savedDb = buffer.db();
+    buffer.clear();
+  }
+
+  /** Sends the file part by part; {@link #buffer}, which is younger, stays. */
+  private void sendSaved() throws IOException {
+    if (sortFile.isEmpty()) return;
+    SortBuffer younger = buffer;
+    buffer = new SortBuffer(bufferBytesMax);
+    Span command = new Span();
+    for (int part = 0; part < SortFile.PARTS; part++) {
+      // The second half of a part would find no gap.
+      if (!buffer.takes(savedDb, sortFile.bytesOf(part))) handOver();
+      for (int run = 0; run < sortFile.runs(); run++) {
+        for (ByteReader saved = sortFile.read(run, part); saved.remaining() > 0;) {
+          long place = saved.u64();
+          if (!buffer.takes(savedDb, saved.sized(command).length())) handOver();
+          buffer.load(savedDb, place, command);
+        }
+      }
+      sentPercent.accept(100 * part / SortFile.PARTS);
+    }
+    handOver();
+    sortFile.clear();
+    savedDb = WriteCommand.NO_DATABASE;
+    buffer = younger;
   }
 
   /** A buffer is sent only when the previous one is stored, since both may have commands on one key. */
   private void handOver() throws IOException {
     SortBuffer full = buffer;
-    List<SortBuffer.Share> shares = full.sort(senders.size());
+    full.sort();
     awaitSent();
+    // A gap lies in one region, which fills it batch by batch. In one order, the engine's tables do not overlap and need no compaction.
+    List<SortBuffer.Share> shares = full.divide(senders.getFirst().fillsGaps() ? 1 : senders.size());
     for (int i = 0; i < shares.size(); i++) sending.add(senders.get(i).start(full, shares.get(i)));
     buffer = new SortBuffer(
         Math.clamp(2L * full.bytes(), Math.min(FIRST_BUFFER_BYTES, bufferBytesMax), bufferBytesMax));
@@ -137,6 +202,10 @@ public final class BulkLoader implements Closeable {
 
   /** Returns when all is committed. Nothing can be added after it. */
   public void finish() throws IOException {
+    if (sortFile != null && !sortFile.isEmpty()) {
+      makeRoom();
+      sendSaved();
+    }
     handOver();
     awaitSent();
     for (Key key : refused)
@@ -149,5 +218,6 @@ public final class BulkLoader implements Closeable {
     sending.forEach(share -> share.cancel(true));
     senders.forEach(ShareSender::close);
     link.close();
+    if (sortFile != null) sortFile.close();
   }
 }

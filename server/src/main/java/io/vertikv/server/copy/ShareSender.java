@@ -33,6 +33,7 @@ final class ShareSender implements Closeable {
   private static final long PIPELINE_BYTES = 1 << 20;
   private static final int BATCH_BYTES = 512 << 10;
   private static final int BATCH_KEYS_MIN = 16;
+  private static final int BETWEEN_LARGE_MAX = 255;
   /** A collection may take a row for every few bytes, so its bytes count so many times. */
   private static final int COLLECTION_WEIGHT = 8;
 
@@ -43,13 +44,18 @@ final class ShareSender implements Closeable {
   private final long batchBytesMax;
   private final ByteWriter batch = new ByteWriter();
   /** Of each key in {@link #batch}, its index in the buffer. */
-  private final int[] batched = new int[RestoreKeysCommand.KEYS_MAX];
+  private final int[] batched = new int[RestoreKeysCommand.GAP_KEYS_MAX];
   private final List<WriteCommand> pipeline = new ArrayList<>();
   private int batchKeys;
   private long pipelineBytes;
   /** Twice what the last batch has stored: keys beyond a region's end are sent in the next batch again. */
   private int batchKeysMax = RestoreKeysCommand.KEYS_MAX;
+  /** So many batches are sent before the next one that is large enough to fill a gap; and so many after that, if it finds none. */
+  private int untilLarge;
+  private int betweenLarge;
   private boolean mayBatch = true;
+  /** Of the last share: the keys that have filled gaps, less all other commands. */
+  private long gapBalance;
 
   ShareSender(ClusterLink link, long wordBytesMax, Refusals refusals) {
     this.link = link;
@@ -65,10 +71,15 @@ final class ShareSender implements Closeable {
     });
   }
 
+  /** After a share has ended: most of it has gone into ranges without rows. */
+  boolean fillsGaps() { return gapBalance > 0; }
+
   private void send(SortBuffer buffer, SortBuffer.Share share) throws IOException {
+    gapBalance = share.from() - share.to();
     for (int at = share.from(); at < share.to();) {
       int end = fillBatch(buffer, at, share.to());
       int stored = batchKeys == 0 ? 0 : sendBatch(buffer.db());
+      if (stored > RestoreKeysCommand.KEYS_MAX) gapBalance += 2L * stored;
       if (stored > 0 && stored < batchKeys) end = batched[stored];
       for (int next = 0; at < end; at++) {
         if (next < stored && batched[next] == at) next++;
@@ -83,6 +94,7 @@ final class ShareSender implements Closeable {
     batch.clear();
     batchKeys = 0;
     if (!mayBatch) return to;
+    int keysMax = untilLarge == 0 ? RestoreKeysCommand.GAP_KEYS_MAX : batchKeysMax;
     long batchWeight = 0;
     for (int at = from; at < to; at++) {
       if (!buffer.isLoneFirstPart(at)) continue;
@@ -90,7 +102,7 @@ final class ShareSender implements Closeable {
       long weight = (long) entry.length() * (buffer.isString(at) ? 1 : COLLECTION_WEIGHT);
       if (weight > batchBytesMax) continue;
       batchWeight += weight;
-      if (batchWeight > batchBytesMax || batchKeys == batchKeysMax) return at;
+      if (batchWeight > batchBytesMax || batchKeys == keysMax) return at;
       batch.raw(entry.array(), entry.offset(), entry.length());
       batched[batchKeys++] = at;
     }
@@ -111,7 +123,20 @@ final class ShareSender implements Closeable {
     if (stored < 1 || stored > batchKeys)
       throw new ProtocolException(stored + " of " + batchKeys + " keys were stored");
     batchKeysMax = Math.clamp(2 * stored, BATCH_KEYS_MIN, RestoreKeysCommand.KEYS_MAX);
+    planLarge(stored > RestoreKeysCommand.KEYS_MAX || stored == batchKeys);
     return (int) stored;
+  }
+
+  /** Most of a large batch that finds no gap is sent in vain. */
+  private void planLarge(boolean wasUseful) {
+    if (untilLarge > 0) {
+      untilLarge--;
+    } else if (wasUseful) {
+      betweenLarge = 0;
+    } else {
+      untilLarge = betweenLarge;
+      betweenLarge = Math.min(2 * betweenLarge + 1, BETWEEN_LARGE_MAX);
+    }
   }
 
   private void add(WriteCommand command) throws IOException {

@@ -8,6 +8,7 @@ import io.vertikv.resp.type.Slice;
 import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Span;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -50,10 +51,23 @@ final class SortBuffer {
 
   int db() { return db; }
 
+  int count() { return count; }
+
   /** An empty buffer takes any command. */
   boolean takes(int database, long bytes) {
-    boolean sameDb = database == db || database == WriteCommand.NO_DATABASE || db == WriteCommand.NO_DATABASE;
-    return count == 0 || sameDb && count < COMMANDS_MAX && packed.length() + bytes <= capacityBytes;
+    return count == 0 || mayShare(db, database) && count < COMMANDS_MAX && packed.length() + bytes <= capacityBytes;
+  }
+
+  /** Whether commands of these databases may be in one buffer. */
+  static boolean mayShare(int db, int other) {
+    return db == other || db == WriteCommand.NO_DATABASE || other == WriteCommand.NO_DATABASE;
+  }
+
+  /** Only while no other thread reads it. */
+  void clear() {
+    packed.clear();
+    count = 0;
+    db = WriteCommand.NO_DATABASE;
   }
 
   void add(int database, BatchedKey key) {
@@ -72,13 +86,15 @@ final class SortBuffer {
     }
   }
 
-  private void added(int database, byte[] key) {
+  private void added(int database, byte[] key) { added(database, placeOf(key)); }
+
+  private void added(int database, long place) {
     if (database != WriteCommand.NO_DATABASE) db = database;
     if (count == order.length) {
       order = Arrays.copyOf(order, 2 * count);
       offsets = Arrays.copyOf(offsets, 2 * count + 1);
     }
-    order[count] = placeOf(key) << INDEX_BITS | count;
+    order[count] = place << INDEX_BITS | count;
     offsets[++count] = packed.length();
   }
 
@@ -87,9 +103,10 @@ final class SortBuffer {
         | KeyHash.position(key, 0, key.length) >>> Integer.SIZE - POSITION_BITS;
   }
 
-  /** Sorts the commands, and divides them into at most so many shares of equal length. No key is in two shares. */
-  List<Share> sort(int sharesMax) {
-    Arrays.sort(order, 0, count);
+  void sort() { Arrays.sort(order, 0, count); }
+
+  /** Divides the sorted commands into at most so many shares of equal length. No key is in two shares. */
+  List<Share> divide(int sharesMax) {
     List<Share> shares = new ArrayList<>();
     for (int from = 0; from < count;) {
       int to = Math.min(count, from + Math.ceilDiv(count, sharesMax));
@@ -123,6 +140,27 @@ final class SortBuffer {
     int start = offsets[arrival(index)];
     ByteReader in = new ByteReader(packed.buffer(), start, packed.length() - start);
     return in.u8() == OTHER ? WriteCommand.readFrom(in) : BatchedKey.readFrom(in).toPart(db).toCommand();
+  }
+
+  /** In which of so many equal ranges of slots a sorted command lies. */
+  int partOf(int index, int parts) {
+    return (int) (order[index] >>> INDEX_BITS + POSITION_BITS) * parts / KeyHash.SLOTS;
+  }
+
+  /** Of all commands together. */
+  long savedBytesMax() { return packed.length() + (long) count * (Long.BYTES + Integer.BYTES); }
+
+  /** {@code place u64 | packed command sized} */
+  void save(int index, ByteWriter out) {
+    int start = offsets[arrival(index)];
+    int length = offsets[arrival(index) + 1] - start;
+    out.u64(order[index] >>> INDEX_BITS).varint(length).raw(packed.buffer(), start, length);
+  }
+
+  /** Adds a command that was saved with this place. */
+  void load(int database, long place, Span saved) {
+    packed.raw(saved.bytes(), saved.at(), saved.length());
+    added(database, place);
   }
 
   private int arrival(int index) { return (int) order[index] & COMMANDS_MAX - 1; }

@@ -29,6 +29,9 @@ import java.util.regex.Pattern;
  * while there are any, nothing expires.
  */
 final class FileImport implements RdbReader.Listener, Closeable {
+  /** How RDB data is sent. */
+  record Loading(int connections, Path sortFolder) {}
+
   private static final int START_BYTES = 512;
   /** A master ends a diskless transfer with 40 random hex digits, and {@code redis-cli --rdb -} passes them on. */
   private static final Pattern END_MARK = Pattern.compile("[0-9a-f]{40}");
@@ -38,7 +41,7 @@ final class FileImport implements RdbReader.Listener, Closeable {
 
   private final RespLink.Opener cluster;
   private final KeySelection selection;
-  private final int connections;
+  private final Loading loading;
   private final Report report;
   private final String name;
   private final boolean ofManifest;
@@ -54,11 +57,11 @@ final class FileImport implements RdbReader.Listener, Closeable {
   private long commands;
 
   /** @throws IOException it is a manifest, and damaged */
-  FileImport(Path path, RespLink.Opener cluster, KeySelection selection, int connections, Report report)
+  FileImport(Path path, RespLink.Opener cluster, KeySelection selection, Loading loading, Report report)
       throws IOException {
     this.cluster = cluster;
     this.selection = selection;
-    this.connections = connections;
+    this.loading = loading;
     this.report = report;
     name = new InputFile(path).toString();
     ofManifest = AofManifest.isOne(path);
@@ -132,13 +135,23 @@ final class FileImport implements RdbReader.Listener, Closeable {
   }
 
   private void load() throws IOException {
-    try (BulkLoader bulk = new BulkLoader(cluster, connections, BulkLoader.largeBufferBytes(), report::lost)) {
+    try (BulkLoader bulk = new BulkLoader(cluster, loading.connections(), BulkLoader.largeBufferBytes(), report::lost)) {
       loader = bulk;
+      sortInFile();
       try {
         RdbReader.read(source, DataTypes::module, this);
       } finally {
         bulk.finish();
       }
+    }
+  }
+
+  private void sortInFile() {
+    try {
+      loader.sortIn(loading.sortFolder(),
+          percent -> report.progress(() -> progress() + ", of which " + percent + " % are sent"));
+    } catch (IOException refused) {
+      report.warn("the import is slower, because it cannot sort in " + loading.sortFolder() + ": " + refused);
     }
   }
 

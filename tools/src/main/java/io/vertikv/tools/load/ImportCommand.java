@@ -49,6 +49,9 @@ public final class ImportCommand implements Callable<Integer> {
       description = "Number of parallel connections, by default ${DEFAULT-VALUE}.")
   private int connections;
 
+  @Option(names = "--sort-folder", paramLabel = "FOLDER", defaultValue = "${sys:java.io.tmpdir}",
+      description = "Where large RDB data is sorted, in at most half of the free space. Default: the temporary folder.")
+  private Path sortFolder;
   @Mixin
   private ClusterOptions cluster;
 
@@ -66,7 +69,8 @@ public final class ImportCommand implements Callable<Integer> {
       throw new IllegalArgumentException("standard input can be read only once");
     RespLink.Opener target = cluster.connect();
     List<FileImport> imports = new ArrayList<>();
-    for (Path path : paths) imports.add(new FileImport(path, target, selection, connections, report));
+    FileImport.Loading loading = new FileImport.Loading(connections, sortFolder);
+    for (Path path : paths) imports.add(new FileImport(path, target, selection, loading, report));
     try {
       for (FileImport each : imports) each.open();
       runAll(imports, target, report);

@@ -6,6 +6,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.store.region.RegionEpoch;
+import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.batch.Batch;
@@ -85,6 +86,7 @@ public final class RegionWrite {
     out.u64(batch.commitTs).u64(clockMillis).u8(kept.ordinal());
     RequestCodec.encode(batch.requests, out);
     encodeCounters(batch.counterDeltas, out);
+    for (OverlayCursor.Entry row : batch.bulk.rows()) out.u8(PUT).sized(row.key()).sized(row.value());
     long asOf = batch.deletedRanges.isEmpty() ? 0 : batch.deletedAsOf;
     if (asOf != 0) out.u8(AS_OF).u64(asOf);
     for (KeyRange range : batch.deletedRanges) out.u8(DELETE_RANGE).sized(range.start()).sized(range.end());

@@ -2,6 +2,7 @@ package io.vertikv.txn.region.batch;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.raftlog.JointAppend;
+import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.lease.RetentionLeases;
@@ -9,6 +10,7 @@ import io.vertikv.txn.region.CommitTimes;
 import io.vertikv.txn.region.RegionOperation;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * What one run of the inbox wrote: one Raft entry, one commit timestamp, one write to the engine. Operations whose replies
@@ -18,12 +20,29 @@ public final class Batch implements Version, CommitTimes {
   /** A moved reminder. */
   public record Reminder(byte[] key, long oldDueMillis, long newDueMillis) {}
 
+  /** Values of keys, none of them null. */
+  public record Bulk(List<OverlayCursor.Entry> rows, long loggedBytes) {
+    public static final Bulk NONE = new Bulk(List.of(), 0);
+
+    /** {@link #NONE} if a key is deleted. */
+    public static Bulk of(List<OverlayCursor.Entry> rows) {
+      long bytes = 0;
+      for (OverlayCursor.Entry row : rows) {
+        if (row.value() == null) return NONE;
+        bytes += KeyState.loggedBytes(row.key(), row.value());
+      }
+      return new Bulk(rows, bytes);
+    }
+  }
+
   /** Rises by one per batch of the region; what a gate compares. */
   public final long sequence;
   /** Keys written, each once; a state whose {@link KeyState#batch} is another one by now was rolled back. */
   public final ArrayList<KeyState> states = new ArrayList<>();
   /** Rows that stay objects, and are to be told when the engine has the batch. */
   public final ArrayList<KeyState> objects = new ArrayList<>();
+  /** Values that go to the engine without a row in the table, which is cleared once they are there. */
+  public Bulk bulk = Bulk.NONE;
   public final ArrayList<Reminder> reminders = new ArrayList<>();
   public final ArrayList<KeyRange> deletedRanges = new ArrayList<>();
   /** See {@link io.vertikv.txn.LeaderDuties#writeAsOf}: of the ranges. */
@@ -83,15 +102,17 @@ public final class Batch implements Version, CommitTimes {
 
   /** What its writes take in its entry, about. */
   public long loggedBytes() {
-    long bytes = 0;
+    long bytes = bulk.loggedBytes;
     for (KeyState state : states) if (state.batch == this) bytes += state.loggedBytes();
     return bytes;
   }
 
+  /** True if rows of the table may be wrong once it is applied. */
+  public boolean passesTable() { return !deletedRanges.isEmpty() || !bulk.rows.isEmpty(); }
+
   public boolean isEmpty() {
     // What was written and taken back again has been done all the same.
-    if (tellsTime || settings != null || leases != null || !requests.isEmpty() || !reminders.isEmpty()
-        || !deletedRanges.isEmpty())
+    if (tellsTime || settings != null || leases != null || !requests.isEmpty() || !reminders.isEmpty() || passesTable())
       return false;
     for (KeyState state : states) if (state.batch == this && state.changes()) return false;
     for (long delta : counterDeltas) if (delta != 0) return false;

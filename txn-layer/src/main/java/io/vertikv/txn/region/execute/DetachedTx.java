@@ -50,6 +50,8 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   private final WorkMemory memory;
   private ReadTier scanTier = ReadTier.DISK;
   private long uniqueIds;
+  /** The engine has no row here; null: no such range is known. */
+  private KeyRange gap;
   private byte[] held;
   private boolean sawExpiry;
   /** Written by the worker, read by the region's loop. */
@@ -66,10 +68,20 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
     this.moment = moment;
   }
 
-  /** Repeats all writes on the region's own transaction; deleted ranges come first there, as in its entry. */
-  void installOn(RegionTx tx) {
+  /**
+   * Repeats all writes on the region's own transaction; deleted ranges come first there, as in its entry.
+   *
+   * @param mayPassTable see {@link RegionTx#putInBulk}
+   * @return true: they have passed the region's table of rows
+   */
+  boolean installOn(RegionTx tx, boolean mayPassTable) {
     deletedRanges().forEach(tx::dropRange);
-    for (OverlayCursor.Entry entry : written()) {
+    List<OverlayCursor.Entry> rows = written();
+    boolean isLoad = gap != null && !rows.isEmpty() && gap.contains(rows.getFirst().key())
+        && gap.contains(rows.getLast().key());
+    boolean inBulk = mayPassTable && deletedRanges().isEmpty() && tx.putInBulk(rows, isLoad);
+    for (int i = 0; i < rows.size() && !inBulk; i++) {
+      OverlayCursor.Entry entry = rows.get(i);
       if (entry.value() == null) tx.delete(entry.key());
       else tx.put(entry.key(), entry.value());
     }
@@ -81,9 +93,8 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
     if (settled() != null) tx.settle(settled());
     tx.raiseUniqueId(moment.firstUniqueId() + uniqueIds);
     following().forEach(tx::afterCommit);
+    return inBulk || !deletedRanges().isEmpty();
   }
-
-  boolean deletesRanges() { return !deletedRanges().isEmpty(); }
 
   /** The unit at which the run ended because somebody holds it; null: none. */
   byte[] held() {
@@ -104,7 +115,8 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
     require(key);
     if (!unreadable.isEmpty() && unreadable.containsKey(key)) stopAt(key);
     PendingRows.Row row = pending.get(key);
-    return row != null ? row.value() : MvccReader.newest(engine, key, ReadTier.DISK).value();
+    if (row != null) return row.value();
+    return gap != null && gap.contains(key) ? null : MvccReader.newest(engine, key, ReadTier.DISK).value();
   }
 
   @Override
@@ -167,8 +179,35 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
     MvccCursor below = new MvccCursor(engine, range, direction, scanTier);
     if (scanTier == ReadTier.DISK_BOUNDED) below.limitDeleted();
     return over.isEmpty()
-        ? below
+        ? direction == Direction.FORWARD ? findingGap(range, below) : below
         : new OverlayCursor(direction == Direction.FORWARD ? over : over.reversed(), below, direction);
+  }
+
+  /** An operation that fills an empty range then reads nothing from the engine for its keys. */
+  private Cursor findingGap(KeyRange range, Cursor rows) {
+    return new Cursor() {
+      private boolean started;
+      /** The first key, which the engine's cursor gives only once. */
+      private byte[] first;
+
+      @Override
+      public boolean next() {
+        boolean found = rows.next();
+        first = found && !started ? rows.key() : null;
+        if (!started && gap == null) gap = found ? new KeyRange(range.start(), first.clone()) : range;
+        started = true;
+        return found;
+      }
+
+      @Override
+      public byte[] key() { return first == null ? rows.key() : first; }
+
+      @Override
+      public byte[] value() { return rows.value(); }
+
+      @Override
+      public void close() { rows.close(); }
+    };
   }
 
   /** It was closed, or not, before the operation left the loop. */

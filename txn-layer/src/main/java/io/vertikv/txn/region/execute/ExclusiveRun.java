@@ -10,7 +10,7 @@ import io.vertikv.txn.region.wait.ParkedOperation;
  * the moment it stands here until its own effects are there, but for clients who read while it runs: they are before it.
  *
  * <pre>
- *   stand ─► WAITING ── all before it is applied ─► RUNNING on a worker ─► INSTALLED ── ranges that it deletes are gone ─► gone
+ *   stand ─► WAITING ── all before it is applied ─► RUNNING on a worker ─► INSTALLED ── what passes the table is applied ─► gone
  * </pre>
  */
 final class ExclusiveRun {
@@ -27,7 +27,7 @@ final class ExclusiveRun {
   /** What it runs on while a worker has it. */
   private DetachedTx running;
   private Stage stage = Stage.WAITING;
-  private boolean rangesDeleted;
+  private boolean passesTable;
   /** An operation that ran on the loop has deleted ranges, as the last one of its batch: what rows say is void once that is applied. */
   private boolean clearing;
   /** Leadership was lost while the worker had it: what it computed is void. */
@@ -86,9 +86,9 @@ final class ExclusiveRun {
         running = detached.write(parked, tx, this::ran);
       }
       case RUNNING -> {}
-      // What it has written stands in rows, what it has deleted of ranges only in the engine.
+      // What it has written stands in rows, its deleted ranges and bulk values only in the engine.
       case INSTALLED -> {
-        if (!rangesDeleted || runner.settled()) end();
+        if (!passesTable || runner.settled()) end();
       }
     }
   }
@@ -112,8 +112,8 @@ final class ExclusiveRun {
     runner.beginRun();
     tx.beginOperation(false);
     tx.locks().letPass();
-    effects.installOn(tx);
-    rangesDeleted = effects.deletesRanges();
+    // An observer of the region would have to read all of it again.
+    passesTable = effects.installOn(tx, !runner.journal().isContinuous());
     runner.finish(parked.operation);
     runner.endRun();
   }
@@ -121,8 +121,8 @@ final class ExclusiveRun {
   private void end() {
     RegionOperation operation = parked.operation;
     parked = null;
-    if (rangesDeleted) runner.forgetRows();
-    rangesDeleted = false;
+    if (passesTable) runner.forgetRows();
+    passesTable = false;
     runner.resume(operation);
   }
 
@@ -140,7 +140,7 @@ final class ExclusiveRun {
   void drop(RegionFailure elsewhere) {
     clearing = false;
     if (parked == null) return;
-    rangesDeleted = false;
+    passesTable = false;
     if (stage == Stage.RUNNING) {
       dropped = true;
       if (running != null) running.cancel();

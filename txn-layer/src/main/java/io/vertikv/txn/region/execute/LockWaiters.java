@@ -62,6 +62,7 @@ final class LockWaiters {
 
   /** Of an operation that writes where nobody looks at locks. False: nothing that it names is locked, nor the region closed. */
   boolean awaitsLock(ParkedOperation parked) {
+    if (tx.locks().isIdle()) return false;
     if (tx.locks().awaitOpen(parked, loop.nanoTime())) return true;
     boolean[] awaits = new boolean[1];
     parked.operation.keys(key -> {

@@ -80,7 +80,9 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   /** The same for a row that is read or written by its key: its bytes are only copied. */
   private static final int BYTES_PER_SINGLE_ROW = 1024;
 
-  private enum Kind { ROW, COUNTER, REMINDER, RANGE, SETTINGS, LEASES }
+  private static final int BULK_ROWS_MIN = 2048;
+
+  private enum Kind { ROW, COUNTER, REMINDER, RANGE, BULK, SETTINGS, LEASES }
 
   /** How one row was before, or what else to take back; undone backwards. */
   private static final class Undo {
@@ -119,6 +121,8 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   private final RandomGenerator random;
   private final RegionBounds bounds;
   private final boolean keepsHistory;
+  /** Smaller for a small cache. */
+  private final int bulkRowsMin;
   private final SafePoint safePoint;
   private final WorkMemory memory;
   private final ClusterVersion version;
@@ -179,6 +183,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     this.version = parts.version();
     this.memory = memory;
     this.keepsHistory = config.retentionMillis() > 0;
+    this.bulkRowsMin = Math.clamp(config.versionCacheBytesMax() >> 13, 1, BULK_ROWS_MIN);
     this.safePoint = parts.safePoint();
     this.bounds = bounds;
     this.locks = new LockTable(this::row, this::raiseUniqueId, () -> bounds.region().epoch().version());
@@ -298,6 +303,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     } else {
       keys = new ArrayList<>();
       eachWritten(row -> keys.add(row.key));
+      batch.bulk.rows().forEach(row -> keys.add(row.key()));
       ranges = deletedRanges();
     }
     boolean settled = settled();
@@ -347,7 +353,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   }
 
   private long bytesOfWritten(ToIntFunction<KeyState> each) {
-    long bytes = 0;
+    long bytes = batch.bulk.loggedBytes();
     for (int i = 0; i < undoCount; i++) {
       KeyState state = undo.get(i).state;
       if (state != null) bytes += each.applyAsInt(state);
@@ -553,6 +559,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
         case COUNTER -> addToCounter(u.counter, -u.delta);
         case REMINDER -> batch.reminders.removeLast();
         case RANGE -> batch.deletedRanges.removeLast();
+        case BULK -> batch.bulk = Batch.Bulk.NONE;
         case LEASES -> {
           leases = u.leases;
           batch.leases = u.batchLeases;
@@ -928,6 +935,22 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     batch.deletedRanges.add(bounds.range().intersect(range));
     batch.deletedAsOf = asOf;
     raiseGate(batch);
+  }
+
+  /**
+   * Puts the values into the batch without making rows of them, if they are many. As after {@link #dropRange}, nothing may read until the
+   * batch is applied and the table is cleared.
+   *
+   * @param isLoad they fill a gap, and more will follow; other values must outnumber what the table loses
+   * @return false: nothing was done
+   */
+  boolean putInBulk(List<OverlayCursor.Entry> rows, boolean isLoad) {
+    if (rows.size() < bulkRowsMin || !isLoad && rows.size() < table.count() || !locks.isIdle()) return false;
+    batch.bulk = Batch.Bulk.of(rows);
+    if (batch.bulk.rows().isEmpty()) return false;
+    nextUndo(Kind.BULK);
+    raiseGate(batch);
+    return true;
   }
 
   @Override
