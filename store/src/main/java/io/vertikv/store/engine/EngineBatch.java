@@ -54,16 +54,14 @@ public final class EngineBatch {
   private static final int COPIED_BYTES_MAX = 16 << 20;
   private static final byte LOG_DATA = 0x03;
   private static final int VARINT_BYTES_MAX = 5;
+  private static final int PADDING_BYTES_MIN = 1 + VARINT_BYTES_MAX;
+  private static final int PADDED_BYTES_MIN = 256 << 10;
 
   private ByteWriter records;
   private int count;
   private final List<Runnable> whenCleared = new ArrayList<>(0);
 
-  public EngineBatch() { this(INITIAL_BYTES); }
-
-  private EngineBatch(int capacity) {
-    records = new ByteWriter(capacity).u64(0).u32(0);
-  }
+  public EngineBatch() { records = new ByteWriter(INITIAL_BYTES).u64(0).u32(0); }
 
   /** Runs the task once, at the next {@link #clear}. */
   public void whenCleared(Runnable task) {
@@ -175,8 +173,8 @@ public final class EngineBatch {
   public byte[] serialized() {
     byte[] buffer = records.buffer();
     int at = records.length();
-    int unused = buffer.length - at - 1 - VARINT_BYTES_MAX;
-    if (at <= COPIED_BYTES_MAX || unused < 0) return toByteArray();
+    if (!isPadded(at)) return toByteArray();
+    int unused = buffer.length - at - PADDING_BYTES_MIN;
     U32_LE.set(buffer, COUNT_AT, count);
     buffer[at++] = LOG_DATA;
     for (int i = 0; i < VARINT_BYTES_MAX; i++)
@@ -188,7 +186,10 @@ public final class EngineBatch {
    * A batch with the same effect that is cheaper to write: only the last put or delete of each key, and those of a family in the order
    * of their keys. A family with other kinds of changes keeps its order. This batch is not changed, and may be the result.
    */
-  public EngineBatch sorted() {
+  public EngineBatch sorted() { return sorted(new EngineBatch()); }
+
+  /** @param sorted is cleared, and may be the result. Its buffer is used again, since large arrays start cycles of the collector. */
+  public EngineBatch sorted(EngineBatch sorted) {
     if (count < 2 || count > FamilyChanges.CHANGES_MAX || sizeBytes() > COPIED_BYTES_MAX) return this;
     byte[] bytes = records.buffer();
     FamilyChanges[] families = new FamilyChanges[FAMILIES];
@@ -206,9 +207,23 @@ public final class EngineBatch {
     }
     int size = HEADER_BYTES;
     for (FamilyChanges each : families) if (each != null) size += each.sort();
-    EngineBatch sorted = new EngineBatch(size);
+    sorted.clearFor(size);
     for (FamilyChanges each : families) if (each != null) sorted.count += each.copyTo(sorted.records);
     return sorted;
+  }
+
+  private void clearFor(int bytes) {
+    if (bytes < PADDED_BYTES_MIN) records = new ByteWriter(bytes);
+    else if (!isPadded(bytes)) records = new ByteWriter(bytes + bytes / 4);
+    records.clear();
+    records.u64(0).u32(0);
+    count = 0;
+  }
+
+  /** RocksDB copies the padding too. */
+  private boolean isPadded(int bytes) {
+    int unused = records.buffer().length - bytes - PADDING_BYTES_MIN;
+    return unused >= 0 && (bytes > COPIED_BYTES_MAX || bytes >= PADDED_BYTES_MIN && unused <= bytes);
   }
 
   /** Shows every change, in order. */

@@ -58,6 +58,7 @@ public final class ApplyWorker {
   /** From the queue, and not yet applied. */
   private final ArrayDeque<Task> taken = new ArrayDeque<>();
   private final EngineBatch batch = new EngineBatch();
+  private final EngineBatch sorted = new EngineBatch();
   private final List<Applied> done = new ArrayList<>();
   private int writtenBytes;
   /** The engine had no room for the batch. */
@@ -314,6 +315,7 @@ public final class ApplyWorker {
     marks.clear();
     if (held) return;
     batch.clear();
+    sorted.clear();
     for (int i = 0; i < done.size(); i++) {
       if (i == 0 || done.get(i).loop() != done.get(i - 1).loop()) tell(i);
     }
@@ -323,7 +325,7 @@ public final class ApplyWorker {
   private boolean tookBatch() {
     if (batch.isEmpty()) return true;
     try {
-      engine.write(batch.sorted());
+      engine.write(batch.sorted(sorted));
       return true;
     } catch (EngineFailure failure) {
       if (failure.kind() != EngineFailure.Kind.DISK_FULL) throw failure;

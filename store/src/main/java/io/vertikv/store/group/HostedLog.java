@@ -20,6 +20,9 @@ import java.util.concurrent.Executor;
  * catches up, and several take turns.
  */
 final class HostedLog implements LogReader {
+  /** So many appends are cached after a follower has needed an entry that was not held any more. */
+  private static final int CACHED_APPENDS = 1024;
+
   private final GroupLog log;
   private final LostPeers lost;
   private final HeldEntries held;
@@ -28,6 +31,7 @@ final class HostedLog implements LogReader {
   private final int loadBytesMax;
   private boolean mayBlock = true;
   private boolean loading;
+  private int appendsToCache;
   /** Counts replacements: what was being read before one may not be what the log holds now. */
   private int replacements;
   private List<LogEntry> loaded = List.of();
@@ -47,6 +51,13 @@ final class HostedLog implements LogReader {
   void neverBlock(Runnable onLoaded) {
     mayBlock = false;
     this.onLoaded = onLoaded;
+  }
+
+  /** Asked once for each append. While all followers keep up, nothing is cached: the collector would copy it in each of its pauses. */
+  boolean cachesNext() {
+    if (appendsToCache == 0) return false;
+    appendsToCache--;
+    return true;
   }
 
   /** Entries from here on are replaced. */
@@ -72,6 +83,7 @@ final class HostedLog implements LogReader {
     // Behind what is held, the writer may not yet have cut what Raft has already replaced.
     long end = Math.min(Math.min(last, held.firstIndex() - 1), log.lastIndex()) + 1;
     if (mayBlock) return new EntryRead.Available(recovered(log.entries(first, end, bytesMax)));
+    appendsToCache = CACHED_APPENDS;
     List<LogEntry> found = decoded(log.cached(first, end, bytesMax));
     if (found.isEmpty()) found = fromLoaded(first, last, bytesMax);
     if (!found.isEmpty()) return new EntryRead.Available(found);

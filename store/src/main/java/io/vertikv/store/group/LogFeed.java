@@ -76,7 +76,7 @@ final class LogFeed {
     state = new StoredState(hard.term(), hard.vote(), hard.commit());
     promises.add(new Promise(append.ack(), append.sendAfterSync()));
     boolean joins = joint != null && !entries.isEmpty() && entries.getLast().index() >= jointIndex;
-    enqueue(new LogOperation.Append(group, Optional.of(state), entries, joins ? joint : null));
+    enqueue(new LogOperation.Append(group, Optional.of(state), entries, joins ? joint : null, log.cachesNext()));
     if (joins) joint = null;
   }
 

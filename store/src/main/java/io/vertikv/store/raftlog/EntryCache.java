@@ -3,8 +3,8 @@ package io.vertikv.store.raftlog;
 import java.util.ArrayDeque;
 
 /**
- * Bounds the payloads of new entries that stay in memory, over all groups, first in first out: followers and the apply
- * worker read what has just been written. Owned by the writer; the entries themselves hang in the groups' indexes.
+ * Bounds the payloads of new entries that stay in memory, over all groups, first in first out: followers that are
+ * behind read what has just been written. Owned by the writer; the entries themselves hang in the groups' indexes.
  */
 final class EntryCache {
   /** What an entry costs in memory besides its payload. */

@@ -23,12 +23,14 @@ public sealed interface LogOperation {
   /**
    * Appends entries with consecutive indexes and, when given, replaces the hard state. Entries at or after the first
    * new index are dropped, as Raft's conflict rule wants; there may be no entries at all.
+   *
+   * @param cached the entries will probably be read soon, so they stay in memory
    */
-  record Append(long group, Optional<StoredState> state, List<StoredEntry> entries, JointAppend joint)
+  record Append(long group, Optional<StoredState> state, List<StoredEntry> entries, JointAppend joint, boolean cached)
       implements
         LogOperation {
     public Append(long group, Optional<StoredState> state, List<StoredEntry> entries) {
-      this(group, state, entries, null);
+      this(group, state, entries, null, true);
     }
 
     @Override

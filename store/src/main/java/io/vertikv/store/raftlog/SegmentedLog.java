@@ -275,7 +275,10 @@ public final class SegmentedLog implements AutoCloseable {
     long body = encoder.append(append.group(), index.nextOrdinal(), state, first, entries, continued);
     index.append(entries, Segment.place(segments.active().sequence, body));
     if (state != null) index.state(state, place);
-    for (int i = 0; i < entries.size(); i++) cache.added(index, entries.get(i));
+    for (int i = 0; i < entries.size(); i++) {
+      if (append.cached()) cache.added(index, entries.get(i));
+      else index.evict(entries.get(i));
+    }
   }
 
   /** Moves what groups still need out of the oldest segment, as one batch; false when nothing could be moved. */

@@ -32,5 +32,25 @@ class LargeBatchTest {
     }
   }
 
+  /** What an earlier batch has left in the buffer lies in the padding. */
+  @Test
+  void sortedBatchesOfSimilarSizeShareOneBuffer(@TempDir Path folder) {
+    EngineBatch sorted = new EngineBatch();
+    try (RocksEngine engine = RocksEngine.open(folder, RocksConfig.defaults(RocksConfig.MEMORY_BYTES_MIN),
+        HealthListener.DEAF)) {
+      byte[] buffer = rows(4).sorted(sorted).serialized();
+      assertSame(buffer, rows(3).sorted(sorted).serialized());
+      engine.write(sorted);
+      assertArrayEquals(value(3), engine.get(Family.WRITE, new byte[]{3}, ReadTier.DISK));
+      assertNull(engine.get(Family.WRITE, new byte[]{4}, ReadTier.DISK));
+    }
+  }
+
+  private static EngineBatch rows(int count) {
+    EngineBatch batch = new EngineBatch();
+    for (int row = count; row > 0; row--) batch.put(Family.WRITE, new byte[]{(byte) row}, value(row));
+    return batch;
+  }
+
   private static byte[] value(int row) { return Arrays.copyOf(new byte[]{(byte) row}, 1 << 20); }
 }
