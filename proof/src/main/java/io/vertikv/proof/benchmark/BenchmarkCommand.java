@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
         + "Takes about 10 minutes. docs/performance.md explains the method.",
     footer = {"", "Parts with one node: plain, latency, pipelined, sync, import, large, idle.",
         "  Only if named: pubsub, queues, scripts, lua, types, users, hotkey, observed, tests, keys,",
-        "    splitting, production.",
+        "    collections, splitting, production.",
         "Parts with three nodes: set, regions.", "  Only if named: get, pubsub, queues, exec, production.", "",
         "Exit codes: 0 all was measured; 1 a part failed; 2 command line refused."})
 public final class BenchmarkCommand extends TrialCommand {

@@ -38,6 +38,7 @@ final class BenchmarkParts {
       new Part("plain", 1, true, BenchmarkParts::plain),
       new Part("latency", 1, true, BenchmarkParts::latency),
       new Part("pipelined", 1, true, BenchmarkParts::pipelined),
+      new Part("collections", 1, false, BenchmarkParts::collections),
       new Part("pubsub", 1, false, parts -> parts.pubsub(parts.inMemory())),
       new Part("queues", 1, false, parts -> parts.queues(parts.inMemory())),
       new Part("scripts", 1, false, BenchmarkParts::scripts),
@@ -120,13 +121,18 @@ final class BenchmarkParts {
     pipelined("SET", load(SET));
     pipelined("INCR", load("INCR counter:{n}"));
     pipelined("HSET", load(HSET));
-    pipelined("LPUSH", load("LPUSH mylist {value}").growing("mylist"));
-    pipelined("SADD", load("SADD myset element:{n}"));
-    pipelined("ZADD", load("ZADD myzset {n} element:{n}"));
+    collections();
     pipelined("XADD", load("XADD mystream * myfield {value}").growing("mystream"));
     // The TTL is longer than a run, so that expiry does not fall into later cases.
     pipelined("script of INCR and PEXPIRE",
         script("redis.call('INCR',KEYS[1]) return redis.call('PEXPIRE',KEYS[1],86400000)", "1 rate:{n}"));
+  }
+
+  private void collections() throws IOException, InterruptedException {
+    inMemory();
+    pipelined("LPUSH", load("LPUSH mylist {value}").growing("mylist"));
+    pipelined("SADD", load("SADD myset element:{n}"));
+    pipelined("ZADD", load("ZADD myzset {n} element:{n}"));
   }
 
   private void sync() throws IOException, InterruptedException {
