@@ -105,6 +105,15 @@ public abstract class BufferedTx implements Tx, Execution, RegionAccess {
   public final Object attached(byte[] key) { return null; }
 
   @Override
+  public final void change(byte[] key, Draft draft, Runnable undoChange) {
+    undo.add(undoChange);
+    put(key, draft.encode());
+  }
+
+  @Override
+  public final Draft draftOf(byte[] key) { return null; }
+
+  @Override
   public final void afterCommit(Runnable task) { following.add(task); }
 
   /** What is to be done once it is committed. */

@@ -63,6 +63,17 @@ public interface Execution {
   /** What is {@linkplain #attach attached} to a row that the operation has read, or null. */
   Object attached(byte[] key);
 
+  /**
+   * Writes a row with a draft that the operation has just changed. The row must have been read, or be {@linkplain #attached known}, to hold what the
+   * draft held before.
+   *
+   * @param undo takes the change back from the draft
+   */
+  void change(byte[] key, Draft draft, Runnable undo);
+
+  /** The draft that a row follows, or null. Counts as a read, but only if there is one. */
+  Draft draftOf(byte[] key);
+
   /** A value whose rows take more memory than this, with {@link StagedWrite#ROW_BYTES} for each, is better {@linkplain #stage staged}. */
   long bytesAtOnceMax();
 

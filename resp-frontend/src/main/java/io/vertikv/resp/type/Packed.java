@@ -153,7 +153,8 @@ public final class Packed {
     return ByteWriter.varintBytes(count + added.length) + end - first + bytesOf(added);
   }
 
-  private static int bytesOf(byte[][] elements) {
+  /** What the elements take once they are packed, without a count. */
+  public static int bytesOf(byte[][] elements) {
     int sum = 0;
     for (byte[] element : elements) sum += ByteWriter.varintBytes(element.length) + element.length;
     return sum;

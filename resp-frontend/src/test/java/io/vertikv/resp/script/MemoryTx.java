@@ -13,6 +13,7 @@ import io.vertikv.txn.AccessCounts;
 import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.Draft;
 import io.vertikv.txn.Execution;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.OverlayCursor;
@@ -468,6 +469,16 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
 
   @Override
   public Object attached(byte[] key) { return attachments.get(key); }
+
+  @Override
+  public void change(byte[] key, Draft draft, Runnable undoChange) {
+    undo.add(undoChange);
+    put(key, draft.encode());
+    attachments.put(key, draft);
+  }
+
+  @Override
+  public Draft draftOf(byte[] key) { return attached(key) instanceof Draft draft ? draft : null; }
 
   @Override
   public void afterCommit(Runnable task) { following.add(task); }

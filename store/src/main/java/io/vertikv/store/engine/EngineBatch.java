@@ -56,6 +56,7 @@ public final class EngineBatch {
   private static final int VARINT_BYTES_MAX = 5;
   private static final int PADDING_BYTES_MIN = 1 + VARINT_BYTES_MAX;
   private static final int PADDED_BYTES_MIN = 256 << 10;
+  private static final int PADDING_FACTOR_MAX = 8;
 
   private ByteWriter records;
   private int count;
@@ -213,8 +214,7 @@ public final class EngineBatch {
   }
 
   private void clearFor(int bytes) {
-    if (bytes < PADDED_BYTES_MIN) records = new ByteWriter(bytes);
-    else if (!isPadded(bytes)) records = new ByteWriter(bytes + bytes / 4);
+    if (records.buffer().length < bytes + PADDING_BYTES_MIN) records = new ByteWriter(bytes + bytes / 4);
     records.clear();
     records.u64(0).u32(0);
     count = 0;
@@ -223,7 +223,7 @@ public final class EngineBatch {
   /** RocksDB copies the padding too. */
   private boolean isPadded(int bytes) {
     int unused = records.buffer().length - bytes - PADDING_BYTES_MIN;
-    return unused >= 0 && (bytes > COPIED_BYTES_MAX || bytes >= PADDED_BYTES_MIN && unused <= bytes);
+    return unused >= 0 && (bytes > COPIED_BYTES_MAX || bytes >= PADDED_BYTES_MIN && unused / PADDING_FACTOR_MAX <= bytes);
   }
 
   /** Shows every change, in order. */

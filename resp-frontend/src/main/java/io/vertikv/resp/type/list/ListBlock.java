@@ -41,7 +41,7 @@ public record ListBlock(long number, Packed elements) {
     return fits(elements.count() + added.length, elements.sizeBytesWith(added));
   }
 
-  private static boolean fits(int count, int sizeBytes) {
+  static boolean fits(int count, int sizeBytes) {
     return count == 1 || count <= ELEMENTS_MAX && sizeBytes <= BYTES_MAX;
   }
 

@@ -122,39 +122,49 @@ final class ListBlocks {
 
   /** Puts elements at an end one by one: the last of them becomes the end. */
   void push(ListEnd end, byte[][] elements) {
-    byte[][] ordered = end == ListEnd.HEAD ? reversed(elements) : elements;
     boolean empty = size == 0;
     size += elements.length;
     if (inline != null || empty) {
       Packed old = empty ? Packed.EMPTY : inline;
       boolean stays = inline != null;
-      inline = joined(end, old, ordered);
+      inline = joined(end, old, elements);
       if (!stays || inline.sizeBytes() > INLINE_BYTES_MAX) convert();
     } else {
       findEnds();
-      pushBlocks(end, ordered);
+      pushBlocks(end, elements);
     }
   }
 
-  private void pushBlocks(ListEnd end, byte[][] ordered) {
+  private void pushBlocks(ListEnd end, byte[][] elements) {
     long number = end == ListEnd.HEAD ? head : tail;
     boolean full = (end == ListEnd.HEAD ? headCount : tailCount) >= ListBlock.ELEMENTS_MAX;
+    // A removal may hide elements of a block without writing it.
+    boolean drafts = !removals.hidesRows();
+    if (drafts && !full && tx.execution().draftOf(key(number)) instanceof GrowingBlock block
+        && block.takes(end, elements)) {
+      push(block, end, number, elements);
+      return;
+    }
     Packed old = full ? Packed.EMPTY : block(number).elements();
-    if (full || ordered.length == 1 && !ListBlock.fits(old, ordered)) {
+    if (full || elements.length == 1 && !ListBlock.fits(old, elements)) {
       number = next(number, end);
       old = Packed.EMPTY;
     }
-    if (ListBlock.fits(old, ordered)) {
-      tx.put(key(number), removals.stamped(ListBlock.encode(old, end, ordered)));
-      grown(end, number, old.count() + ordered.length);
+    if (drafts && ListBlock.fits(old, elements)) {
+      push(new GrowingBlock(old, end), end, number, elements);
       return;
     }
-    List<Packed> pieces = ListBlock.cut(joined(end, old, ordered), end == ListEnd.HEAD ? ListEnd.TAIL : ListEnd.HEAD);
+    List<Packed> pieces = ListBlock.cut(joined(end, old, elements), end == ListEnd.HEAD ? ListEnd.TAIL : ListEnd.HEAD);
     for (int i = 0; i < pieces.size(); i++) {
       if (i > 0) number = next(number, end);
       if (i > 0 || pieces.get(i).count() != old.count()) putCounted(number, pieces.get(i));
     }
     grown(end, number, pieces.getLast().count());
+  }
+
+  private void push(GrowingBlock block, ListEnd end, long number, byte[][] elements) {
+    block.push(tx.execution(), key(number), elements);
+    grown(end, number, block.count());
   }
 
   /** This block, of so many elements, is the end. */
@@ -164,8 +174,8 @@ final class ListBlocks {
     counted(number, count);
   }
 
-  private static Packed joined(ListEnd end, Packed old, byte[][] ordered) {
-    return old.splice(end == ListEnd.HEAD ? old.first() : old.end(), 0, ordered);
+  private static Packed joined(ListEnd end, Packed old, byte[][] pushed) {
+    return end == ListEnd.HEAD ? old.splice(old.first(), 0, reversed(pushed)) : old.splice(old.end(), 0, pushed);
   }
 
   private static byte[][] reversed(byte[][] elements) {

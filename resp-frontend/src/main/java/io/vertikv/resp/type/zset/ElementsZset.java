@@ -88,8 +88,8 @@ public final class ElementsZset implements ZsetBody {
     byte[] record = encode(score);
     if (Double.isNaN(old)) elements.append(member, record);
     else elements.replace(member, record);
-    if (!Double.isNaN(old)) order().remove(RedisKeys.place(old, member));
-    order().add(RedisKeys.place(score, member), score);
+    if (Double.isNaN(old)) order().add(RedisKeys.place(score, member), score);
+    else order().move(RedisKeys.place(old, member), RedisKeys.place(score, member), score);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.vertikv.resp.type.zset;
 
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.Execution;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -20,7 +21,7 @@ import java.util.List;
  * </pre>
  *
  * There is one bound less than there are children: the first child begins where the node does, which is in the node's
- * key. Both records are read in place; what is changed is a copy.
+ * key. Both records are read in place; what is changed is a copy, or the counts of a {@link RankOutline}.
  */
 final class RankNode implements RankPart {
   /** A node with more children, or with bounds of more bytes, is halved. */
@@ -85,6 +86,13 @@ final class RankNode implements RankPart {
     return new RankNode(level, lower, bounds, counts);
   }
 
+  static RankNode of(int level, RankOutline outline) {
+    RankNode node = new RankNode(level, outline.lower, outline.bounds, outline.counts.bytes());
+    node.countsKey = outline.counts.key();
+    node.outline = outline;
+    return node;
+  }
+
   /** A node that is not stored yet. */
   static RankNode of(int level, List<Child> children) {
     RankNode node = new RankNode(level, children.getFirst().lower(), encodeBounds(children),
@@ -108,8 +116,7 @@ final class RankNode implements RankPart {
     counts[0] = VERSION;
     for (int i = 0; i < children.size(); i++) {
       Child child = children.get(i);
-      if (child.mask() == ScoreBlock.NO_MASK) setCount(level, counts, i, child.count());
-      else setMask(counts, i, child.mask());
+      setEntry(level, counts, i, child.mask() == ScoreBlock.NO_MASK ? child.count() : MASKED | child.mask());
     }
     return counts;
   }
@@ -121,9 +128,15 @@ final class RankNode implements RankPart {
     else U32.set(counts, COUNTS_AT + 4 * child, Math.toIntExact(count));
   }
 
-  private static void setMask(byte[] counts, int child, int mask) {
-    counts[0] = VERSION_WITH_MASKS;
-    setCount(1, counts, child, MASKED | mask);
+  /** @param entry a count, or at level 1 a mask with its mark */
+  static void setEntry(int level, byte[] counts, int child, long entry) {
+    if (level == 1 && entry >= MASKED) counts[0] = VERSION_WITH_MASKS;
+    setCount(level, counts, child, entry);
+  }
+
+  static long entry(int level, byte[] counts, int child) {
+    if (level == 1) return (short) U16.get(counts, COUNTS_AT + 2 * child) & 0xFFFF;
+    return (int) U32.get(counts, COUNTS_AT + 4 * child) & 0xFFFF_FFFFL;
   }
 
   int level() { return level; }
@@ -196,7 +209,7 @@ final class RankNode implements RankPart {
   }
 
   long count(int child) {
-    if (level > 1) return (int) U32.get(counts, COUNTS_AT + 4 * child) & 0xFFFF_FFFFL;
+    if (level > 1) return entry(level, counts, child);
     int entry = entry(child);
     return entry < MASKED ? entry : Integer.bitCount(entry - MASKED);
   }
@@ -206,7 +219,7 @@ final class RankNode implements RankPart {
     return level > 1 || entry(child) < MASKED ? ScoreBlock.NO_MASK : entry(child) - MASKED;
   }
 
-  private int entry(int child) { return (short) U16.get(counts, COUNTS_AT + 2 * child) & 0xFFFF; }
+  private int entry(int child) { return (int) entry(1, counts, child); }
 
   /** Members of all children before this one. */
   long before(int child) {
@@ -218,12 +231,19 @@ final class RankNode implements RankPart {
   @Override
   public long total() { return before(children()); }
 
-  /** The child has gained or lost members. */
-  void add(int child, int change) {
-    if (counts == storedCounts) counts = counts.clone();
+  /** The child has gained or lost members. Counts of an outline are written at once. */
+  void add(int child, int change, Execution execution) {
     int mask = loaded(child) instanceof ScoreBlock block ? block.mask() : ScoreBlock.NO_MASK;
-    if (mask == ScoreBlock.NO_MASK) setCount(level, counts, child, count(child) + change);
-    else setMask(counts, child, mask);
+    long entry = mask == ScoreBlock.NO_MASK ? count(child) + change : MASKED | mask;
+    if (entry == entry(level, counts, child)) return;
+    if (outline != null && counts == outline.counts.bytes()) {
+      outline.counts.set(execution, level, child, entry);
+      counts = outline.counts.bytes();
+      storedCounts = counts;
+      return;
+    }
+    if (counts == storedCounts) counts = counts.clone();
+    setEntry(level, counts, child, entry);
   }
 
   /** Null when it has not been looked at. */

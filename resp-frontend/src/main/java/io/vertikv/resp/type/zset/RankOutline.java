@@ -3,19 +3,19 @@ package io.vertikv.resp.type.zset;
 import io.vertikv.resp.type.RedisKeys;
 
 /**
- * The bounds of a {@link RankNode}, and of the nodes below it that writes have passed. The leader keeps the root's outline between commands,
+ * The bounds and counts of a {@link RankNode}, and of the nodes below it that writes have passed. The leader keeps the root's outline between commands,
  * {@linkplain io.vertikv.txn.Execution#attach attached} to the set's header. Every change of the tree writes the header, so an outline that is
  * still attached is true. It holds nothing that the records lack.
  */
 final class RankOutline {
   /** The object and the headers of its arrays. */
-  private static final int OVERHEAD_BYTES = 128;
+  private static final int OVERHEAD_BYTES = 176;
   private static final int REFERENCE_BYTES = 8;
 
   final long generation;
   final byte[] lower;
   final byte[] bounds;
-  final byte[] countsKey;
+  RankCounts counts;
   /** Null at level 1. An entry is null until a write passes that child. */
   private final RankOutline[] below;
   /** With all that is below. */
@@ -24,16 +24,17 @@ final class RankOutline {
   private RankOutline(RankNode node) {
     lower = node.lower();
     bounds = node.bounds();
-    countsKey = node.countsKey;
-    generation = RedisKeys.generationOf(countsKey);
+    counts = new RankCounts(node.countsKey, node.counts());
+    generation = RedisKeys.generationOf(node.countsKey);
     below = node.level() == 1 ? null : new RankOutline[node.children()];
-    heapBytes = OVERHEAD_BYTES + lower.length + bounds.length + countsKey.length
+    heapBytes = OVERHEAD_BYTES + lower.length + bounds.length + node.countsKey.length + node.counts().length
         + (below == null ? 0 : REFERENCE_BYTES * below.length);
   }
 
   /** Of a node that was just saved. It changes the outline that the node was read from, which must not be attached any more. */
   static RankOutline of(RankNode node) {
     RankOutline outline = describes(node) ? node.outline : new RankOutline(node);
+    if (outline.counts.bytes() != node.counts()) outline.counts = new RankCounts(node.countsKey, node.counts());
     for (int i = 0; node.level() > 1 && i < node.loadedCount(); i++)
       outline.update(node.loadedChild(i), (RankNode) node.loadedAt(i));
     return outline;

@@ -59,7 +59,7 @@ public final class RankTree {
   static RankTree of(Tx tx, Key key, long generation, int height) {
     RankTree tree = new RankTree(tx, key, generation);
     if (tx.execution().attached(key.header()) instanceof RankOutline outline && outline.generation == generation)
-      tree.root = tree.read(height, outline);
+      tree.root = RankNode.of(height, outline);
     else tree.root = tree.read(height, LOWEST);
     return tree;
   }
@@ -76,24 +76,48 @@ public final class RankTree {
   long total() { return root.total(); }
 
   /** Adds a member that is not there. */
-  void add(byte[] place, double score) {
-    RankNode right = add(root, place, score);
+  void add(byte[] place, double score) { grow(add(root, place, score)); }
+
+  /** Gives a member that is there another place. The counts above both places stay as they are. */
+  void move(byte[] from, byte[] to, double score) { grow(move(root, from, to, score)); }
+
+  private void grow(RankNode right) {
     if (right != null) root = RankNode.of(root.level() + 1, List.of(Child.of(root), Child.of(right)));
   }
 
   /** The new node on its right, when the node was halved, or null. */
   private RankNode add(RankNode node, byte[] place, double score) {
     int at = node.child(place);
-    RankPart right = null;
-    switch (load(node, at)) {
-      case ScoreBlock block -> {
-        block.add(place, score);
-        if (block.full()) right = block.halve();
-      }
-      case RankNode below -> right = add(below, place, score);
+    return counted(node, at, 1, switch (load(node, at)) {
+      case ScoreBlock block -> add(block, place, score);
+      case RankNode below -> add(below, place, score);
+    });
+  }
+
+  private static ScoreBlock add(ScoreBlock block, byte[] place, double score) {
+    block.add(place, score);
+    return block.full() ? block.halve() : null;
+  }
+
+  private RankNode move(RankNode node, byte[] from, byte[] to, double score) {
+    int at = node.child(from);
+    if (at != node.child(to)) {
+      remove(node, from);
+      return add(node, to, score);
     }
-    node.add(at, 1);
-    if (right != null) node.cut(at, right);
+    return counted(node, at, 0, switch (load(node, at)) {
+      case ScoreBlock block -> {
+        block.remove(from, false);
+        yield add(block, to, score);
+      }
+      case RankNode below -> move(below, from, to, score);
+    });
+  }
+
+  /** @param right what was cut off the child; null: nothing */
+  private RankNode counted(RankNode node, int child, int change, RankPart right) {
+    node.add(child, change, tx.execution());
+    if (right != null) node.cut(child, right);
     return node.full() ? node.halve() : null;
   }
 
@@ -106,7 +130,7 @@ public final class RankTree {
       case ScoreBlock block -> block.remove(place, tx.supports(Feature.MEMBER_MASKS));
       case RankNode below -> remove(below, place);
     }
-    node.add(at, -1);
+    node.add(at, -1, tx.execution());
     if (joins(node, at - 1)) join(node, at);
     else if (joins(node, at)) join(node, at + 1);
   }
@@ -294,7 +318,7 @@ public final class RankTree {
     if (part != null) return part;
     int level = parent.level() - 1;
     RankOutline outline = level == 0 ? null : RankOutline.ofChild(parent, child);
-    if (outline != null) part = read(level, outline);
+    if (outline != null) part = RankNode.of(level, outline);
     else part = level > 0 ? read(level, parent.lower(child)) : readBlock(parent.lower(child), parent.mask(child));
     parent.load(child, part);
     return part;
@@ -304,13 +328,6 @@ public final class RankTree {
     byte[] countsKey = key(level, true, lower);
     RankNode node = RankNode.decode(level, lower, record(key(level, false, lower)), record(countsKey));
     node.countsKey = countsKey;
-    return node;
-  }
-
-  private RankNode read(int level, RankOutline outline) {
-    RankNode node = RankNode.decode(level, outline.lower, outline.bounds, record(outline.countsKey));
-    node.countsKey = outline.countsKey;
-    node.outline = outline;
     return node;
   }
 

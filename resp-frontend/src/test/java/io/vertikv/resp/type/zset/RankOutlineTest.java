@@ -22,6 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RankOutlineTest {
   private static final Key KEY = new Key(0, "zset".getBytes(StandardCharsets.UTF_8));
 
+  private static final int OBJECT_BYTES_PER_ROW = 64;
+
   private final MemoryTx tx = new MemoryTx();
   private TreeSet<ScoredMember> model = new TreeSet<>();
 
@@ -49,14 +51,14 @@ class RankOutlineTest {
   }
 
   @Test
-  void aChangeOfAScoreReadsNoBounds() {
+  void aChangeOfAScoreReadsNoNode() {
     fill();
     List<byte[]> read = new ArrayList<>();
     tx.observe((key, touch) -> {
       if (touch == MemoryTx.Touch.READ) read.add(key);
     });
     put(member(0, 3), 4000.5);
-    assertEquals(2 + 3 + 2, read.size(), "header and member, counts of three nodes, two blocks");
+    assertEquals(2 + 2, read.size(), "header and member, two blocks");
   }
 
   @Test
@@ -66,7 +68,7 @@ class RankOutlineTest {
     for (int i = 0; i < 20_000; i++) put(member(0, random.nextInt(5000)), random.nextInt(5000));
     long stored = tx.data().entrySet().stream()
         .filter(row -> RedisKeys.ranks(KEY, header().generation()).contains(row.getKey()))
-        .mapToLong(row -> row.getKey().length + row.getValue().length).sum();
+        .mapToLong(row -> OBJECT_BYTES_PER_ROW + row.getKey().length + row.getValue().length).sum();
     assertEquals(stored, outline().heapBytes(), stored / 4.0);
   }
 

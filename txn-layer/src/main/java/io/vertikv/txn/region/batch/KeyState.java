@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.batch;
 
+import io.vertikv.txn.Draft;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.region.lock.LockableKey;
 import io.vertikv.txn.region.wait.ParkedOperation;
@@ -61,6 +62,8 @@ public final class KeyState extends LockableKey {
   public ArrayList<ParkedOperation> waiters;
   /** Null: none. A row that has one stays an object. */
   public Attachment attachment;
+  /** Null: none. While the open batch has one, {@link #value} may be out of date; see {@code OpenDrafts}. */
+  public Draft draft;
 
   public KeyState(byte[] key, int hash) {
     super(key);

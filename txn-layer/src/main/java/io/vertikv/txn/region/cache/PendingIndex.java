@@ -29,11 +29,15 @@ public final class PendingIndex {
   private record Unsorted(Batch batch, List<KeyState> rows) {}
 
   private final NavigableMap<byte[], KeyState> sorted = new TreeMap<>(Arrays::compareUnsigned);
+  private final Runnable settle;
   private final ArrayDeque<Unsorted> ended = new ArrayDeque<>();
   private List<KeyState> open = new ArrayList<>();
   private int unsorted;
   private long sortedBytes;
   private long cleanAtBytes = CLEAN_BYTES_AT_LEAST;
+
+  /** @param settle brings the values of all pending rows up to date; it is run before any is shown */
+  public PendingIndex(Runnable settle) { this.settle = settle; }
 
   /** The open batch has written the row for the first time. */
   public void add(KeyState state) {
@@ -102,6 +106,7 @@ public final class PendingIndex {
 
   /** All pending rows, not by key. Of those with the same key the last one counts. */
   public void forEach(Consumer<KeyState> each) {
+    settle.run();
     sorted.values().removeIf(state -> !state.isPending());
     sorted.values().forEach(each);
     forEachUnsorted(each);
@@ -114,6 +119,7 @@ public final class PendingIndex {
 
   /** Sorts in the rows of the range, and the oldest of the others, so that many scans do not all go through a long list. */
   public void sort(KeyRange range) {
+    settle.run();
     if (unsorted == 0) return;
     int others = SORTED_AT_ONCE;
     for (Unsorted batch : ended) others = sort(batch.rows, range, others);

@@ -8,6 +8,7 @@ import io.vertikv.txn.AccessCounts;
 import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.Draft;
 import io.vertikv.txn.Execution;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.OverlayCursor;
@@ -135,6 +136,12 @@ final class DirectTx implements Tx, Execution, RegionAccess {
 
   @Override
   public void attach(byte[] key, Object derived, int heapBytes) { throw needsQueue(); }
+
+  @Override
+  public void change(byte[] key, Draft draft, Runnable undo) { throw needsQueue(); }
+
+  @Override
+  public Draft draftOf(byte[] key) { throw needsQueue(); }
 
   @Override
   public void affectsOutside() { throw needsQueue(); }

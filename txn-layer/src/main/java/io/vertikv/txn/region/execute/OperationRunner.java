@@ -72,7 +72,7 @@ public final class OperationRunner implements MergeIntake {
   private final Runnable flush;
   private final Runnable lost;
   private final KeyTable table;
-  private final PendingIndex index = new PendingIndex();
+  private final PendingIndex index = new PendingIndex(this::closeDrafts);
   private final UnappliedBatches unapplied = new UnappliedBatches();
   private final LookAhead lookAhead;
   private final RegionPreload preload;
@@ -474,7 +474,10 @@ public final class OperationRunner implements MergeIntake {
     return Math.max(clockMillis, uniqueIdMillis);
   }
 
+  private void closeDrafts() { tx.closeDrafts(); }
+
   private void cut() {
+    closeDrafts();
     if (!batches.blocked()) {
       if (version.supports(Feature.FALLING_TIME)) batches.open().lastUniqueId = tx.lastUniqueId();
       if (!batches.cut(loggedClockMillis())) lost.run();
@@ -775,6 +778,7 @@ public final class OperationRunner implements MergeIntake {
 
   /** All rows are clean, or void: they are read again when somebody asks. */
   void forgetRows() {
+    closeDrafts();
     lockWaiters.forgetLocks();
     parking.forgetRows();
     table.clear();

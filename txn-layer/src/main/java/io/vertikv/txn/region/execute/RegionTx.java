@@ -11,6 +11,7 @@ import io.vertikv.txn.AccessCounts;
 import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.Draft;
 import io.vertikv.txn.Execution;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.OverlayCursor;
@@ -40,6 +41,7 @@ import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.batch.KeyState.Knowledge;
 import io.vertikv.txn.region.batch.RecentDeletes;
 import io.vertikv.txn.region.cache.KeyTable;
+import io.vertikv.txn.region.cache.OpenDrafts;
 import io.vertikv.txn.region.cache.PendingIndex;
 import io.vertikv.txn.region.cache.ReadingCursor;
 import io.vertikv.txn.region.cache.RowCache;
@@ -80,9 +82,11 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   /** The same for a row that is read or written by its key: its bytes are only copied. */
   private static final int BYTES_PER_SINGLE_ROW = 1024;
 
+  /** What it takes to undo one. */
+  private static final int DRAFT_CHANGE_BYTES = 112;
   private static final int BULK_ROWS_MIN = 2048;
 
-  private enum Kind { ROW, COUNTER, REMINDER, RANGE, BULK, SETTINGS, LEASES }
+  private enum Kind { ROW, DRAFT, COUNTER, REMINDER, RANGE, BULK, SETTINGS, LEASES }
 
   /** How one row was before, or what else to take back; undone backwards. */
   private static final class Undo {
@@ -102,8 +106,13 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     long settledAsOf;
     RetentionLeases leases;
     RetentionLeases batchLeases;
+    Runnable ofDraft;
+    /** Null: the change has written the row, which has its own entry. */
+    OpenDrafts.Link link;
 
     void forget() {
+      ofDraft = null;
+      link = null;
       state = null;
       value = null;
       batch = null;
@@ -114,6 +123,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
 
   private final KeyTable table;
   private final PendingIndex index;
+  private final OpenDrafts drafts;
   private final UnappliedBatches unapplied;
   private final RegionPreload preload;
   private final EngineReader engine;
@@ -189,6 +199,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     this.locks = new LockTable(this::row, this::raiseUniqueId, () -> bounds.region().epoch().version());
     this.table = table;
     this.index = index;
+    this.drafts = new OpenDrafts(table);
     this.unapplied = unapplied;
     this.preload = preload;
     this.engine = parts.engine();
@@ -357,6 +368,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     for (int i = 0; i < undoCount; i++) {
       KeyState state = undo.get(i).state;
       if (state != null) bytes += each.applyAsInt(state);
+      else if (undo.get(i).link != null) bytes += undo.get(i).delta;
     }
     return bytes;
   }
@@ -402,6 +414,12 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
 
   /** The key's row, made when there is none. A key outside the region has none and never gets one. */
   public KeyState row(byte[] key) {
+    KeyState state = rowWithDraft(key);
+    if (state.draft != null) drafts.close(state);
+    return state;
+  }
+
+  private KeyState rowWithDraft(byte[] key) {
     KeyState recent = table.recent(key);
     if (recent != null) return recent;
     int hash = table.hash(key);
@@ -556,6 +574,10 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
       Undo u = undo.get(--undoCount);
       switch (u.kind) {
         case ROW -> restore(u);
+        case DRAFT -> {
+          u.ofDraft.run();
+          if (u.link != null) drafts.undone(u.link);
+        }
         case COUNTER -> addToCounter(u.counter, -u.delta);
         case REMINDER -> batch.reminders.removeLast();
         case RANGE -> batch.deletedRanges.removeLast();
@@ -577,6 +599,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
 
   private void restore(Undo u) {
     KeyState state = u.state;
+    if (state.draft != null) drafts.drop(state);
     table.detach(state);
     table.resized(KeyState.heapBytes(u.value) - KeyState.heapBytes(state.value));
     if (state.batch == batch && u.batch != batch) batch.states.removeLast();
@@ -712,6 +735,30 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   public Object attached(byte[] key) { return table.attached(key); }
 
   @Override
+  public void change(byte[] key, Draft draft, Runnable undoChange) {
+    Undo u = nextUndo(Kind.DRAFT);
+    u.ofDraft = undoChange;
+    if (draft.tracking() instanceof OpenDrafts.Link link) {
+      u.link = link;
+      u.delta = link.changed();
+      memory.write(DRAFT_CHANGE_BYTES + u.delta);
+      if (locks.guardsRanges()) locks.passRanges(key);
+      raiseGate(batch);
+    } else {
+      write(key, draft.encode());
+      drafts.open(row(key), draft);
+    }
+  }
+
+  @Override
+  public Draft draftOf(byte[] key) {
+    KeyState state = rowWithDraft(key);
+    return state.draft == null ? null : read(state).draft;
+  }
+
+  void closeDrafts() { drafts.closeAll(); }
+
+  @Override
   public void afterCommit(Runnable task) {
     if (following == null) following = new ArrayList<>(1);
     following.add(task);
@@ -735,6 +782,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
 
   @Override
   public List<OverlayCursor.Entry> writtenIn(KeyRange range) {
+    closeDrafts();
     Set<KeyState> rows = new LinkedHashSet<>();
     eachWritten(row -> {
       if (range.contains(row.key)) rows.add(row);

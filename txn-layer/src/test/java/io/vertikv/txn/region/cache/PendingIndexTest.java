@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 class PendingIndexTest {
-  private final PendingIndex index = new PendingIndex();
+  private final PendingIndex index = new PendingIndex(() -> {});
 
   private KeyState written(int first, int length) {
     byte[] key = new byte[length];
