@@ -472,8 +472,12 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
 
   @Override
   public void change(byte[] key, Draft draft, Runnable undoChange) {
-    undo.add(undoChange);
     put(key, draft.encode());
+    Runnable undoPut = undo.removeLast();
+    undo.add(() -> {
+      undoPut.run();
+      undoChange.run();
+    });
     attachments.put(key, draft);
   }
 

@@ -9,6 +9,7 @@ import static io.vertikv.proof.sim.profile.SimFeature.EXPIRY;
 import static io.vertikv.proof.sim.profile.SimFeature.FILTERS;
 import static io.vertikv.proof.sim.profile.SimFeature.FRONT_END;
 import static io.vertikv.proof.sim.profile.SimFeature.GENERATED_COMMANDS;
+import static io.vertikv.proof.sim.profile.SimFeature.HOT_COLLECTIONS;
 import static io.vertikv.proof.sim.profile.SimFeature.JOBS;
 import static io.vertikv.proof.sim.profile.SimFeature.JSON;
 import static io.vertikv.proof.sim.profile.SimFeature.KEYSPACE_EVENTS;
@@ -29,6 +30,7 @@ import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.check.online.ConfigWorkload;
 import io.vertikv.proof.check.online.CopyWorkload;
 import io.vertikv.proof.check.online.FilterWorkload;
+import io.vertikv.proof.check.online.HotCollectionWorkload;
 import io.vertikv.proof.check.online.JsonWorkload;
 import io.vertikv.proof.check.online.LargeRemovalWorkload;
 import io.vertikv.proof.check.online.LargeValueWorkload;
@@ -105,6 +107,7 @@ public final class Workloads implements SimTraffic {
     online(LARGE_VALUES, "RENAME|EVAL .*(RENAME|SUNIONSTORE)",
         _ -> new LargeValueWorkload(Workloads::violation, FaultProfile.LARGE_VALUE_BYTES));
     online(LARGE_REMOVALS, "EVAL", _ -> new LargeRemovalWorkload(Workloads::violation));
+    online(HOT_COLLECTIONS, "EVAL", _ -> new HotCollectionWorkload(Workloads::violation));
     online(LONG_REPLIES, "HGETALL|DUMP", _ -> new LongReadWorkload(Workloads::violation,
         () -> note("has checked a streamed reply"), FaultProfile.REPLY_BYTES_MAX, cluster.profile().snapshotsMayEnd()));
   }
