@@ -16,7 +16,7 @@ import java.util.List;
  */
 public final class Args {
   /** A longer one is not kept, since the limits on waiting commands do not count its copies. */
-  private static final int KEPT_KEY_BYTES_MAX = 128;
+  public static final int KEPT_KEY_BYTES_MAX = 128;
 
   private final byte[] buffer;
   /** Start and end of argument i at 2i and 2i + 1. */
@@ -211,11 +211,6 @@ public final class Args {
   public void keepKeys() {
     keys = new Key[count];
     keys[1] = firstKey;
-  }
-
-  /** The stored key for argument 1, if asking for it again costs nothing; else null. */
-  public byte[] firstHeader() {
-    return count > 1 && length(1) <= KEPT_KEY_BYTES_MAX ? key(1).header() : null;
   }
 
   public Key key(int i, int inDb) { return new Key(inDb, bytes(i)); }

@@ -126,7 +126,8 @@ final class CommandRun implements OperationRun, ReplyMeter {
   public byte[] firstKey(Databases databases) {
     if (!databases.usual()) return null;
     if (route.runsScript) return firstKeyOfScript();
-    return route.command.keys().first() == 1 ? args.firstHeader() : null;
+    boolean isShort = args.count() > 1 && args.length(1) <= Args.KEPT_KEY_BYTES_MAX;
+    return isShort && route.command.keys().first() == 1 ? route.command.keys().place(args, 1) : null;
   }
 
   private byte[] firstKeyOfScript() {

@@ -24,7 +24,6 @@ import java.util.List;
  */
 public final class DirectReads {
   private static final int ARGUMENTS_MAX = 8;
-  private static final int KEY_BYTES_MAX = 128;
   private static final int KEYS_MAX = 256;
   private static final int UPCOMING_MAX = 31;
 
@@ -68,7 +67,7 @@ public final class DirectReads {
         : route.readsKeys && args.count() <= 1 + KEYS_MAX && args.totalBytes() <= ReplyMemory.SHORT_BYTES;
   }
 
-  private static boolean hasShortKey(Args args) { return args.count() > 1 && args.length(1) <= KEY_BYTES_MAX; }
+  private static boolean hasShortKey(Args args) { return args.count() > 1 && args.length(1) <= Args.KEPT_KEY_BYTES_MAX; }
 
   private void trace(Session session, BoundCommand route, long beganNanos, long endedNanos) {
     LoopTracer tracer = frontLoop.tracer();

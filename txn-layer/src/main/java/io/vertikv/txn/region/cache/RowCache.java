@@ -85,17 +85,8 @@ public final class RowCache {
 
   // ---- reading
 
-  /** The row's address, see {@link #moves}; or {@link #NONE}. Marks the row as used. */
+  /** The row's address, see {@link #moves}; or {@link #NONE}. Marks the row as used, unless another thread has changed its slot meanwhile. */
   public int find(byte[] key, int hash) {
-    long[] table = slots.of(hash);
-    int at = indexOf(table, key, hash);
-    if (at < 0) return NONE;
-    if ((table[at] & USED) == 0) table[at] |= USED;
-    return (int) table[at] & ADDRESS;
-  }
-
-  /** The same for another thread, which must not write a slot that has changed meanwhile. */
-  int findShared(byte[] key, int hash) {
     long[] table = slots.of(hash);
     int at = indexOf(table, key, hash);
     if (at < 0) return NONE;

@@ -16,13 +16,15 @@ import java.util.random.RandomGenerator;
  * successors already serve from the engine. Any thread.
  */
 public final class RowHandovers {
+  /** In place of a timestamp for a merge, whose rows are taken before the first write. */
+  public static final long MERGED = -1;
   /** Rows that wait here are not in the cache's budget, and a successor that is not elected by then is probably led elsewhere. */
   private static final long KEPT_MILLIS = 2000;
 
   /**
    * The state of a region for which rows are valid.
    *
-   * @param commitTs of the region's last write; 0 for a merge, whose rows are taken before the first write
+   * @param commitTs of the region's last write, or {@link #MERGED}
    */
   private record Successor(long region, long version, long commitTs) {
     Successor(RegionRoute route, long commitTs) { this(route.region(), route.epoch().version(), commitTs); }

@@ -139,7 +139,7 @@ public final class SharedRows {
       if (!state.referenced) state.referenced = true;
       return found(row, state.value, state.valueTs());
     }
-    int address = cache.findShared(row.key, row.hash);
+    int address = cache.find(row.key, row.hash);
     if (address == RowCache.NONE)
       return table.isAbsent(row.hash) && row.region.range.contains(row.key) && found(row, null, 0);
     return cache.batch(address) <= committed && found(row, cache.value(address), cache.commitTs(address));

@@ -29,6 +29,7 @@ import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.cache.KeyTable;
 import io.vertikv.txn.region.cache.LookAhead;
 import io.vertikv.txn.region.cache.PendingIndex;
+import io.vertikv.txn.region.cache.RowHandovers;
 import io.vertikv.txn.region.cache.SharedRows;
 import io.vertikv.txn.region.cache.UnappliedBatches;
 import io.vertikv.txn.region.lock.EndedTransactions;
@@ -765,7 +766,7 @@ public final class OperationRunner implements MergeIntake {
   /**
    * Before the rows are forgotten, leaves them to these regions' leaders on this store.
    *
-   * @param appliedTs of the last write that is applied; 0: the region is merged into its successor
+   * @param appliedTs of the last write that is applied, or {@link RowHandovers#MERGED}
    */
   void leaveRows(List<RegionRoute> successors, long appliedTs) {
     if (!active || !quiet()) return;

@@ -448,7 +448,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
 
   /** The same for a replica that has applied the freeze of this very merge, so that its rows are final. */
   public void absorbedBy(RegionRoute route) {
-    runner.leaveRows(List.of(route), 0);
+    runner.leaveRows(List.of(route), RowHandovers.MERGED);
     mergedInto(route);
   }
 
@@ -561,7 +561,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
       if (change.isMerge()) {
         runner.remember(new RequestMemory(change.requests()));
         runner.grown();
-        runner.takeRows(0);
+        runner.takeRows(RowHandovers.MERGED);
         garbage.inherited();
         release();
       }

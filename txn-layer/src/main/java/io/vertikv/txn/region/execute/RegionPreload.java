@@ -62,10 +62,10 @@ final class RegionPreload {
     parts.handovers().leave(KeptRows.of(table), successors, commitTs, parts.loop(), parts.workers());
   }
 
-  /** Before the first operation on the keys, takes what their last leader on this store has left. @param commitTs 0 after a merge */
+  /** Before the first operation on the keys, takes what their last leader on this store has left. See {@link RowHandovers#take}. */
   void takeRows(long commitTs) {
     long losses = table.losses();
-    if (parts.handovers().take(bounds.route(), commitTs, parts.loop(), rows -> install(rows, commitTs != 0, losses)))
+    if (parts.handovers().take(bounds.route(), commitTs, parts.loop(), rows -> install(rows, commitTs != RowHandovers.MERGED, losses)))
       awaited++;
   }
 
