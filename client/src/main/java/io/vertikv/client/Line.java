@@ -12,7 +12,7 @@ interface Line {
   enum Effect {
     /** Reads some keys. */
     READ,
-    /** Reads a page of a range. */
+    /** Reads a page of a range of raw keys, whose start is the first argument. */
     SCAN,
     /** Writes, and neither blocks nor changes its session. */
     WRITE,

@@ -82,8 +82,9 @@ final class TcpLine implements Line {
     if (bytes >= BusMessage.BYTES_MAX) return Future.failedFuture(Command.tooLarge());
     if (effect == Effect.ANY)
       return link().exchange(List.of(command), true, false).compose(replies -> Line.outcome(replies.get(0)));
-    SharedConnections shared = effect == Effect.READ ? reads : effect == Effect.SCAN ? scans : writes;
     List<Buffer> own = Command.copy(command);
+    if (effect == Effect.SCAN) return onLoop(() -> scans.sendScan(own, bytes).map(TcpLine::reply));
+    SharedConnections shared = effect == Effect.READ ? reads : writes;
     return onLoop(() -> shared.send(own, bytes).map(TcpLine::reply));
   }
 

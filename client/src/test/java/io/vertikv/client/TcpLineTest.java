@@ -33,6 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class TcpLineTest {
   private static final Buffer K = Buffer.buffer("k");
   private static final Buffer V = Buffer.buffer("v");
+  private static final String EMPTY_PAGE = "*2\r\n_\r\n*0\r\n";
   private static final String VALUE = "$1\r\nv\r\n";
 
   private Vertx vertx;
@@ -82,6 +83,40 @@ class TcpLineTest {
     RawClient raw = connect(broken, node()).raw();
     for (int i = 0; i < 4; i++) assertEquals(V, raw.get(K).await());
     assertFalse(broken.commands.isEmpty());
+  }
+
+  private ScriptedNode scanned(String led) {
+    return new ScriptedNode(vertx,
+        command -> command.startsWith("RAW.LEADS") ? led : command.startsWith("RAW.SCAN") ? EMPTY_PAGE : OK);
+  }
+
+  /** Returns how many of the scans each node has got. */
+  private static List<Long> scan(RawClient raw, String from, ScriptedNode... nodes) {
+    for (ScriptedNode node : nodes) node.commands.clear();
+    for (int i = 0; i < 40; i++) raw.scan(new RawRange(Buffer.buffer(from), Buffer.buffer("z")), 1).await();
+    return Arrays.stream(nodes).map(node -> node.commands.stream().filter(each -> each.startsWith("RAW.SCAN")).count())
+        .toList();
+  }
+
+  @Test
+  void frequentScansGoToTheLeaderOfTheirRangeWhileThatIsReached() {
+    ScriptedNode follower = scanned("_\r\n");
+    ScriptedNode leader = scanned("*2\r\n$0\r\n\r\n$1\r\nm\r\n");
+    RawClient raw = connect(follower, leader).raw();
+    scan(raw, "k", follower, leader);
+    assertEquals(List.of(0L, 40L), scan(raw, "a", follower, leader));
+    assertEquals(List.of(20L, 20L), scan(raw, "m", follower, leader));
+    leader.stop();
+    assertEquals(List.of(40L), scan(raw, "a", follower));
+  }
+
+  @Test
+  void aNodeThatRefusesToNameItsRangesIsAskedOnce() {
+    ScriptedNode first = scanned("-NOPERM no\r\n");
+    ScriptedNode second = scanned("-NOPERM no\r\n");
+    RawClient raw = connect(first, second).raw();
+    assertEquals(List.of(20L, 20L), scan(raw, "a", first, second));
+    assertEquals(41, first.commands.size() + second.commands.size());
   }
 
   @Test

@@ -14,7 +14,9 @@ public abstract class Draft {
   public abstract int sizeBytes();
 
   /** For the transaction alone: how it tracks the row. Null: the row does not follow this draft at present. */
-  public final Object tracking() { return tracking; }
+  public final Object tracking() {
+    return tracking;
+  }
 
   public final void tracking(Object byTransaction) { tracking = byTransaction; }
 }

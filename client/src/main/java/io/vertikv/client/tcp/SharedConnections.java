@@ -17,6 +17,7 @@ public final class SharedConnections {
   private final KnownNodes nodes;
   private final boolean onlyReads;
   private final List<Future<NodeConnection>> connections;
+  private final RangeLeaders leaders;
   private int waiting;
   private long waitingBytes;
 
@@ -25,16 +26,26 @@ public final class SharedConnections {
     this.nodes = nodes;
     this.onlyReads = onlyReads;
     connections = new ArrayList<>(Collections.nCopies(nodes.count(), null));
+    leaders = new RangeLeaders(nodes, (node, command) -> connection(node).compose(open -> open.send(command)));
   }
 
   /** The response is null for nil. Fails with {@link TcpFailure}. */
   public Future<Response> send(List<Buffer> command, long bytes) {
+    return sendTo(nodes.next(), command, bytes);
+  }
+
+  /** The same for a command whose first argument begins a range of raw keys. It goes to that range's leader, if that is known. */
+  public Future<Response> sendScan(List<Buffer> command, long bytes) {
+    return sendTo(leaders.nodeFor(command.get(1)), command, bytes);
+  }
+
+  private Future<Response> sendTo(int node, List<Buffer> command, long bytes) {
     if (waiting >= nodes.options().waitingMax() || waitingBytes + bytes > WAITING_BYTES_MAX)
       return Future.failedFuture(TcpFailure.refused("BUSY " + waiting + " commands with " + waitingBytes
           + " bytes wait for their answers. This one was not sent."));
     waiting++;
     waitingBytes += bytes;
-    return send(command, nodes.next(), nodes.count()).andThen(done -> {
+    return send(command, node, nodes.count()).andThen(done -> {
       waiting--;
       waitingBytes -= bytes;
     });

@@ -102,7 +102,7 @@ public final class Rules {
         "REPLICAOF", "SLAVEOF", "PSYNC", "SYNC",
         "REPLCONF", "SAVE", "BGSAVE", "RESTORE-PART", "RESTORE-KEYS", "REPLAY");
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT, "timestamps and regions differ by design",
-        "RETENTION|CREATE", "RETENTION|RENEW",
+        "RAW.LEADS", "RETENTION|CREATE", "RETENTION|RENEW",
         "RETENTION|DROP", "RETENTION|LIST", "CHANGES", "SNAPSHOT|CURSORS", "SNAPSHOT|SCAN", "RETENTION|HELP",
         "SNAPSHOT|HELP", "SNAPSHOT|DATABASES", "SNAPSHOT|SCAN-KEPT", "PLACEMENT|GET", "PLACEMENT|HELP");
     return Map.copyOf(rules);

@@ -23,8 +23,8 @@ class SimulatedCommandsTest {
           ROLLBACK SAVEPOINT SNAPSHOT SPUBLISH SSUBSCRIBE SUBSCRIBE SWAPDB WAITAOF WATCH""");
   private static final Map<String, List<String>> NOT_SIMULATED = Map.of(
       "they report or change the process, its sockets or its files, which a simulated store lacks", names("""
-          ASKING BGSAVE CLUSTER COMMAND DEBUG INFO LASTSAVE LATENCY LOLWUT MEMORY MODULE PLACEMENT ROLE SAVE SENTINEL
-          SHUTDOWN SLOWLOG TIME WAIT"""),
+          ASKING BGSAVE CLUSTER COMMAND DEBUG INFO LASTSAVE LATENCY LOLWUT MEMORY MODULE PLACEMENT RAW.LEADS ROLE SAVE
+          SENTINEL SHUTDOWN SLOWLOG TIME WAIT"""),
       "they need a connection to a Redis", names("MIGRATE PSYNC REPLCONF REPLICAOF SLAVEOF SYNC"),
       "it would delete the keys of all workloads; FLUSHDB takes the same path", names("FLUSHALL"),
       "only the copy of WholeCopy gets them, which has no faults", names("REPLAY RESTORE-PART"),

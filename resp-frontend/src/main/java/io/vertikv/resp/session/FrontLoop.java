@@ -16,6 +16,7 @@ import io.vertikv.resp.session.stats.LoopStatistics;
 import io.vertikv.resp.session.stats.StageTimes;
 import io.vertikv.resp.trace.LoopTracer;
 import io.vertikv.resp.tracking.TrackingLoop;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.Lane;
@@ -212,6 +213,9 @@ public final class FrontLoop {
 
   /** See {@link RegionGateway#readNow}. */
   public boolean readNow(DirectRead read) { return gateway.readNow(read); }
+
+  /** See {@link RegionGateway#ledHere}. */
+  public KeyRange ledHere(byte[] key) { return gateway.ledHere(key); }
 
   /** See {@link RegionGateway#await}. */
   public WaitHandle await(WaitingOperation operation) {

@@ -72,7 +72,9 @@ final class ShareSender implements Closeable {
   }
 
   /** After a share has ended: most of it has gone into ranges without rows. */
-  boolean fillsGaps() { return gapBalance > 0; }
+  boolean fillsGaps() {
+    return gapBalance > 0;
+  }
 
   private void send(SortBuffer buffer, SortBuffer.Share share) throws IOException {
     gapBalance = share.from() - share.to();

@@ -148,7 +148,9 @@ final class SortBuffer {
   }
 
   /** Of all commands together. */
-  long savedBytesMax() { return packed.length() + (long) count * (Long.BYTES + Integer.BYTES); }
+  long savedBytesMax() {
+    return packed.length() + (long) count * (Long.BYTES + Integer.BYTES);
+  }
 
   /** {@code place u64 | packed command sized} */
   void save(int index, ByteWriter out) {

@@ -223,7 +223,8 @@ public final class EngineBatch {
   /** RocksDB copies the padding too. */
   private boolean isPadded(int bytes) {
     int unused = records.buffer().length - bytes - PADDING_BYTES_MIN;
-    return unused >= 0 && (bytes > COPIED_BYTES_MAX || bytes >= PADDED_BYTES_MIN && unused / PADDING_FACTOR_MAX <= bytes);
+    return unused >= 0
+        && (bytes > COPIED_BYTES_MAX || bytes >= PADDED_BYTES_MIN && unused / PADDING_FACTOR_MAX <= bytes);
   }
 
   /** Shows every change, in order. */

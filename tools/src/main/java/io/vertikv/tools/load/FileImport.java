@@ -135,7 +135,8 @@ final class FileImport implements RdbReader.Listener, Closeable {
   }
 
   private void load() throws IOException {
-    try (BulkLoader bulk = new BulkLoader(cluster, loading.connections(), BulkLoader.largeBufferBytes(), report::lost)) {
+    try (
+        BulkLoader bulk = new BulkLoader(cluster, loading.connections(), BulkLoader.largeBufferBytes(), report::lost)) {
       loader = bulk;
       sortInFile();
       try {

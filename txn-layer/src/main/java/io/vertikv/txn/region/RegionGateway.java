@@ -1,5 +1,6 @@
 package io.vertikv.txn.region;
 
+import io.vertikv.store.bytes.KeyRange;
 import java.util.function.IntConsumer;
 
 /**
@@ -22,6 +23,11 @@ public interface RegionGateway {
    * @return false: whatever it has found is void, and it is to be submitted
    */
   default boolean readNow(DirectRead read) { return false; }
+
+  /** The range of the key's region if this store leads it, as far as is known; else null. */
+  default KeyRange ledHere(byte[] key) {
+    return null;
+  }
 
   /** The end of a socket read, or of a turn of the loop. */
   void flush();

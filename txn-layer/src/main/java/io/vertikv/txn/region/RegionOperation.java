@@ -107,7 +107,9 @@ public interface RegionOperation {
   }
 
   /** The same for the rest of a message, which does not change any more. An operation with long outcomes may keep parts of it. */
-  default void recall(ByteReader outcome) { recall(outcome.rest()); }
+  default void recall(ByteReader outcome) {
+    recall(outcome.rest());
+  }
 
   /**
    * False for one that only looks for work to do, in other operations: it may see what is no longer so, and neither wakes

@@ -143,6 +143,13 @@ public final class RegionRouter implements RegionGateway {
     return map == cache.map() && directReader.read(read);
   }
 
+  @Override
+  public KeyRange ledHere(byte[] key) {
+    RegionRoute route = cache.map().find(key);
+    RoutedGateway.Replica own = route == null ? null : environment.replicas().find(route.region());
+    return own != null && own.leader().leaderStore() == own.store() ? route.range() : null;
+  }
+
   private SharedRows sharedRows(byte[] key) {
     RoutedGateway owner = sole != null ? sole : owner(key);
     return owner == null ? null : owner.sharedRows();

@@ -7,6 +7,7 @@ import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
 import io.vertikv.resp.command.Category;
 import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandSpec.Flag;
+import io.vertikv.resp.command.CommandSpec.Subject;
 import io.vertikv.resp.command.CommandSpec.Trait;
 import io.vertikv.resp.command.Tip;
 import java.util.List;
@@ -93,6 +94,9 @@ public final class ConnectionCommands {
       CommandSpec.session("READWRITE", 1).in(Category.CONNECTION).with(Flag.LOADING, Flag.STALE, Flag.FAST).doc(CLUSTER,
           "3.0.0", "O(1)",
           "Sends all commands of the connection to the leader again."),
+      CommandSpec.session("RAW.LEADS", 2).syntax("from").checking(Subject.ALL_KEYS).in(Category.READ)
+          .with(Flag.NOSCRIPT, Flag.NO_MULTI, Flag.FAST).doc(SERVER, "VertiKV", "O(log N) with N regions",
+              "Returns the range of the region where a raw scan begins, if this node leads it. Only a hint."),
       CommandSpec.session("RESET", 1).with(Trait.NEVER_QUEUED, Trait.WHILE_SUBSCRIBED)
           .with(Flag.NOSCRIPT, Flag.LOADING, Flag.STALE, Flag.FAST, Flag.NO_AUTH, Flag.ALLOW_BUSY)
           .doc(CONNECTION, "6.2.0", "O(1)", "Resets the connection."),

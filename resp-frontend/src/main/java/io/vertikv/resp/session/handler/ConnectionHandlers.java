@@ -8,10 +8,14 @@ import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Login;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.type.RawKeys;
+import io.vertikv.resp.type.raw.SqlRange;
+import io.vertikv.store.bytes.KeyRange;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/** PING, ECHO, HELLO, AUTH, SELECT, READONLY, READWRITE, MONITOR, QUIT, RESET, SQL.LOGIN. */
+/** PING, ECHO, HELLO, AUTH, SELECT, READONLY, READWRITE, MONITOR, QUIT, RESET, RAW.LEADS, SQL.LOGIN. */
 public final class ConnectionHandlers {
 
   private static final RespReply PONG = RespReply.simple("PONG");
@@ -42,7 +46,17 @@ public final class ConnectionHandlers {
         Map.entry("QUIT", ConnectionHandlers::quit),
         Map.entry("MONITOR", ConnectionHandlers::monitor),
         Map.entry("RESET", ConnectionHandlers::reset),
+        Map.entry("RAW.LEADS", ConnectionHandlers::leads),
         Map.entry("SQL.LOGIN", ConnectionHandlers::sqlLogin));
+  }
+
+  /** A bound among SQL's keys is a key that the user may not see. */
+  private static RespReply leads(Session session, Args args) {
+    KeyRange range = session.frontLoop().ledHere(RawKeys.place(args.bytes(1)));
+    if (range == null || SqlRange.STORED.contains(range.start()) || SqlRange.STORED.contains(range.end()))
+      return RespReply.NIL_ARRAY;
+    return RespReply.array(Stream.of(range.start(), range.end())
+        .map(bound -> RespReply.bulk(RawKeys.isRaw(bound) ? RawKeys.keyOf(bound) : new byte[0])).toList());
   }
 
   /** The user's rules have allowed the command by now, which is all that a SQL server asks. */

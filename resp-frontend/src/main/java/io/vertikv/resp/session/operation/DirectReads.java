@@ -67,7 +67,9 @@ public final class DirectReads {
         : route.readsKeys && args.count() <= 1 + KEYS_MAX && args.totalBytes() <= ReplyMemory.SHORT_BYTES;
   }
 
-  private static boolean hasShortKey(Args args) { return args.count() > 1 && args.length(1) <= Args.KEPT_KEY_BYTES_MAX; }
+  private static boolean hasShortKey(Args args) {
+    return args.count() > 1 && args.length(1) <= Args.KEPT_KEY_BYTES_MAX;
+  }
 
   private void trace(Session session, BoundCommand route, long beganNanos, long endedNanos) {
     LoopTracer tracer = frontLoop.tracer();

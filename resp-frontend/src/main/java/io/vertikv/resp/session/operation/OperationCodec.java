@@ -86,7 +86,9 @@ final class OperationCodec {
   }
 
   /** What the run came to, as its bytes. */
-  static byte[] outcome(Consumer<ByteWriter> writeOutcome) { return outcome(NO_HEAD, writeOutcome); }
+  static byte[] outcome(Consumer<ByteWriter> writeOutcome) {
+    return outcome(NO_HEAD, writeOutcome);
+  }
 
   static byte[] outcome(byte[] head, Consumer<ByteWriter> writeOutcome) {
     ByteWriter out = new ByteWriter().raw(head).u8(VERSION);
@@ -107,7 +109,9 @@ final class OperationCodec {
   }
 
   /** Outcomes have the same version, since both belong to one operation. */
-  static ByteReader outcome(byte[] bytes) { return outcome(new ByteReader(bytes)); }
+  static ByteReader outcome(byte[] bytes) {
+    return outcome(new ByteReader(bytes));
+  }
 
   static ByteReader outcome(ByteReader in) {
     version(in);

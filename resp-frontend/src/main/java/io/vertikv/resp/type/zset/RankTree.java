@@ -79,7 +79,9 @@ public final class RankTree {
   void add(byte[] place, double score) { grow(add(root, place, score)); }
 
   /** Gives a member that is there another place. The counts above both places stay as they are. */
-  void move(byte[] from, byte[] to, double score) { grow(move(root, from, to, score)); }
+  void move(byte[] from, byte[] to, double score) {
+    grow(move(root, from, to, score));
+  }
 
   private void grow(RankNode right) {
     if (right != null) root = RankNode.of(root.level() + 1, List.of(Child.of(root), Child.of(right)));

@@ -108,7 +108,9 @@ public final class Batch implements Version, CommitTimes {
   }
 
   /** True if rows of the table may be wrong once it is applied. */
-  public boolean passesTable() { return !deletedRanges.isEmpty() || !bulk.rows.isEmpty(); }
+  public boolean passesTable() {
+    return !deletedRanges.isEmpty() || !bulk.rows.isEmpty();
+  }
 
   public boolean isEmpty() {
     // What was written and taken back again has been done all the same.

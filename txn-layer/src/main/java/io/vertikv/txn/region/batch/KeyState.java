@@ -126,7 +126,9 @@ public final class KeyState extends LockableKey {
   }
 
   /** In an entry: the key, the value, their lengths, and what it is. */
-  public int loggedBytes() { return loggedBytes(key, value); }
+  public int loggedBytes() {
+    return loggedBytes(key, value);
+  }
 
   static int loggedBytes(byte[] key, byte[] value) {
     return ENTRY_BYTES + key.length + (value == null ? 0 : value.length);

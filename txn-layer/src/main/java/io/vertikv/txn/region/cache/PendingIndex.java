@@ -37,7 +37,9 @@ public final class PendingIndex {
   private long cleanAtBytes = CLEAN_BYTES_AT_LEAST;
 
   /** @param settle brings the values of all pending rows up to date; it is run before any is shown */
-  public PendingIndex(Runnable settle) { this.settle = settle; }
+  public PendingIndex(Runnable settle) {
+    this.settle = settle;
+  }
 
   /** The open batch has written the row for the first time. */
   public void add(KeyState state) {

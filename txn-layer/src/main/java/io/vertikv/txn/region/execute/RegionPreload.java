@@ -65,7 +65,8 @@ final class RegionPreload {
   /** Before the first operation on the keys, takes what their last leader on this store has left. See {@link RowHandovers#take}. */
   void takeRows(long commitTs) {
     long losses = table.losses();
-    if (parts.handovers().take(bounds.route(), commitTs, parts.loop(), rows -> install(rows, commitTs != RowHandovers.MERGED, losses)))
+    if (parts.handovers().take(bounds.route(), commitTs, parts.loop(),
+        rows -> install(rows, commitTs != RowHandovers.MERGED, losses)))
       awaited++;
   }
 

@@ -58,7 +58,9 @@ public record OperationResponse(ByteReader outcome, RegionFailure failure) {
   public static byte[] done(RegionOperation completed) { return completed.outcomeAfter(DONE_HEAD); }
 
   /** Of a response that is {@link #done}. */
-  public static int outcomeBytes(byte[] response) { return response.length - DONE_HEAD.length; }
+  public static int outcomeBytes(byte[] response) {
+    return response.length - DONE_HEAD.length;
+  }
 
   public static byte[] failed(RegionFailure failure) {
     ByteWriter out = new ByteWriter().u8(VERSION);

@@ -147,7 +147,8 @@ class RouteWireTest {
         new RegionFailure.EpochNotMatch(List.of(MOVED), new SharedSettings(300, Bytes.utf8("s"))));
     for (RegionFailure each : failures)
       assertEquals(each, OperationResponse.decode(OperationResponse.failed(each)).failure());
-    assertArrayEquals(new byte[]{1, 2}, OperationResponse.decode(OperationResponse.done(new byte[]{1, 2})).outcome().rest());
+    assertArrayEquals(new byte[]{1, 2},
+        OperationResponse.decode(OperationResponse.done(new byte[]{1, 2})).outcome().rest());
   }
 
   @Test
