@@ -14,6 +14,8 @@ interface Line {
     READ,
     /** Reads a page of a range of raw keys, whose start is the first argument. */
     SCAN,
+    /** Reads a page from the end of a range. */
+    BACKWARD_SCAN,
     /** Writes, and neither blocks nor changes its session. */
     WRITE,
     /** Anything, including blocking. */

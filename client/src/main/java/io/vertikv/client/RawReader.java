@@ -64,7 +64,7 @@ public abstract sealed class RawReader permits RawClient, RawTransaction {
   public Future<Scan.Page> page(Scan scan) {
     if (scan.wantsNothing()) return Future.succeededFuture(new Scan.Page(List.of(), null));
     // In a transaction, the node may read one page in several steps.
-    return read(scan.command(), Line.Effect.SCAN, false).map(scan::page);
+    return read(scan.command(), scan.effect(), false).map(scan::page);
   }
 
   /**

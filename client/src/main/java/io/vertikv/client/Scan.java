@@ -68,6 +68,8 @@ public final class Scan {
 
   boolean wantsNothing() { return limit == 0; }
 
+  Line.Effect effect() { return backwards ? Line.Effect.BACKWARD_SCAN : Line.Effect.SCAN; }
+
   List<Buffer> command() {
     List<Buffer> command = Command.of("RAW.SCAN", range.from(), range.to(), Buffer.buffer("COUNT"),
         Command.number(Math.min(pageSize, limit)));

@@ -106,6 +106,10 @@ class TcpLineTest {
     scan(raw, "k", follower, leader);
     assertEquals(List.of(0L, 40L), scan(raw, "a", follower, leader));
     assertEquals(List.of(20L, 20L), scan(raw, "m", follower, leader));
+    follower.commands.clear();
+    for (int i = 0; i < 2; i++)
+      raw.page(Scan.of(new RawRange(Buffer.buffer("a"), Buffer.buffer("z"))).backwards()).await();
+    assertEquals(1, follower.commands.size(), "a page from the end of the range has another leader");
     leader.stop();
     assertEquals(List.of(40L), scan(raw, "a", follower));
   }
