@@ -81,7 +81,7 @@ securityContext:
     drop: [ALL]
 {{- end }}
 
-{{/* Only Java's tools, such as jcmd, need /tmp. */}}
+{{/* Only tools, such as jcmd and import, need /tmp. */}}
 {{- define "vertikv.volumes" -}}
 - name: tmp
   emptyDir: {}

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.vertikv.proof.chaos.cluster.SmallDisk;
 import io.vertikv.proof.clients.NodeExtension;
 import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.run.Shape;
@@ -158,6 +160,25 @@ class BulkLoaderTest {
     }
   }
 
+  @Test
+  @Tag("slow")
+  void aSortFolderThatFillsUpLosesNoKey(@TempDir Path folder) throws IOException, InterruptedException {
+    assumeTrue(SmallDisk.possible(folder), "this user may not mount");
+    LocalServer server = new LocalServer(node);
+    List<IOException> failures = new CopyOnWriteArrayList<>();
+    List<WriteCommand> commands = strings();
+    try (SmallDisk disk = SmallDisk.mount(folder.resolve("sort"));
+        BulkLoader loader = new BulkLoader(server, 3, 16 << 10, lost::add)) {
+      loader.sortIn(folder.resolve("sort"), _ -> {}, failures::add);
+      for (WriteCommand command : commands.subList(0, KEYS / 2)) loader.add(command);
+      disk.fill();
+      for (WriteCommand command : commands.subList(KEYS / 2, KEYS)) loader.add(command);
+      loader.finish();
+    }
+    assertEquals(1, failures.size());
+    assertStrings(server);
+  }
+
   private void load(RespLink.Opener cluster, int bufferBytes, List<WriteCommand> commands) throws IOException {
     load(cluster, bufferBytes, null, commands);
   }
@@ -166,7 +187,7 @@ class BulkLoaderTest {
   private void load(RespLink.Opener cluster, int bufferBytes, Path sortFolder, List<WriteCommand> commands)
       throws IOException {
     try (BulkLoader loader = new BulkLoader(cluster, 3, bufferBytes, lost::add)) {
-      if (sortFolder != null) loader.sortIn(sortFolder, _ -> {});
+      if (sortFolder != null) loader.sortIn(sortFolder, _ -> {}, failure -> lost.add(failure.toString()));
       for (WriteCommand command : commands) loader.add(command);
       loader.finish();
     }

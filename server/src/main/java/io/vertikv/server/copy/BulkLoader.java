@@ -51,9 +51,10 @@ public final class BulkLoader implements Closeable {
   /** The database of all commands in the file. */
   private int savedDb = WriteCommand.NO_DATABASE;
   private IntConsumer sentPercent;
+  private Consumer<IOException> sortFailed;
 
   /**
-   * @param bufferBytesMax of each of two buffers; with the shortest keys, its index takes as much again
+   * @param bufferBytesMax of each of two buffers, or of three with a file; with the shortest keys, its index takes as much again
    * @param lost           hears what is not stored; any thread
    */
   public BulkLoader(RespLink.Opener cluster, int connections, int bufferBytesMax, Consumer<String> lost)
@@ -71,11 +72,13 @@ public final class BulkLoader implements Closeable {
    * Before the first command, for input in any order. What does not fit into the folder is sent in further rounds, which are slower.
    *
    * @param sentPercent hears how much of the file is sent
+   * @param failed      hears that the file could not be written; the loader goes on without it
    * @throws IOException no file can be made there; the loader works without one
    */
-  public void sortIn(Path folder, IntConsumer sentPercent) throws IOException {
+  public void sortIn(Path folder, IntConsumer sentPercent, Consumer<IOException> failed) throws IOException {
     sortFile = new SortFile(folder);
     this.sentPercent = sentPercent;
+    sortFailed = failed;
     buffer = new SortBuffer(bufferBytesMax);
   }
 
@@ -127,14 +130,23 @@ public final class BulkLoader implements Closeable {
       return;
     }
     buffer.sort();
-    sortFile.add(buffer);
+    try {
+      sortFile.add(buffer);
+    } catch (IOException full) {
+      sortFailed.accept(full);
+      sendSaved();
+      sortFile.close();
+      sortFile = null;
+      handOver();
+      return;
+    }
     if (buffer.db() != WriteCommand.NO_DATABASE) savedDb = buffer.db();
     buffer.clear();
   }
 
   /** Sends the file part by part; {@link #buffer}, which is younger, stays. */
   private void sendSaved() throws IOException {
-    if (sortFile.isEmpty()) return;
+    if (sortFile == null || sortFile.isEmpty()) return;
     SortBuffer younger = buffer;
     buffer = new SortBuffer(bufferBytesMax);
     Span command = new Span();

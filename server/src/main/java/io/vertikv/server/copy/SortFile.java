@@ -24,7 +24,6 @@ final class SortFile implements Closeable {
   static final int PARTS = 1024;
   private static final int WRITE_BYTES = 1 << 20;
 
-  private final Path folder;
   private final FileChannel file;
   private final long bytesMax;
   /** For each buffer: where each part begins, and where the last one ends. */
@@ -33,7 +32,6 @@ final class SortFile implements Closeable {
 
   /** It takes at most half of the folder's free space. */
   SortFile(Path folder) throws IOException {
-    this.folder = folder;
     bytesMax = Files.getFileStore(folder).getUsableSpace() / 2;
     file = FileChannel.open(Files.createTempFile(folder, "vertikv-sort-", ""), READ, WRITE, DELETE_ON_CLOSE);
   }
@@ -45,6 +43,7 @@ final class SortFile implements Closeable {
     return runs.size() < PARTS && bytes + buffer.savedBytesMax() <= bytesMax;
   }
 
+  /** After a failure, the file holds what it held before. */
   void add(SortBuffer sorted) throws IOException {
     long[] starts = new long[PARTS + 1];
     long end = bytes;
@@ -63,11 +62,7 @@ final class SortFile implements Closeable {
 
   private long write(ByteWriter out, long from) throws IOException {
     ByteBuffer unwritten = ByteBuffer.wrap(out.buffer(), 0, out.length());
-    try {
-      while (unwritten.hasRemaining()) file.write(unwritten, from + unwritten.position());
-    } catch (IOException failure) {
-      throw new IOException("sorting in " + folder + " has failed: " + failure.getMessage(), failure);
-    }
+    while (unwritten.hasRemaining()) file.write(unwritten, from + unwritten.position());
     out.clear();
     return from + unwritten.position();
   }

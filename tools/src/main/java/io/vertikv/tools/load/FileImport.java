@@ -138,7 +138,8 @@ final class FileImport implements RdbReader.Listener, Closeable {
     try (
         BulkLoader bulk = new BulkLoader(cluster, loading.connections(), BulkLoader.largeBufferBytes(), report::lost)) {
       loader = bulk;
-      sortInFile();
+      // Nothing is read while sorted keys are sent, and a master ends a transfer that stalls.
+      if (file.isRegular()) sortInFile();
       try {
         RdbReader.read(source, DataTypes::module, this);
       } finally {
@@ -150,10 +151,16 @@ final class FileImport implements RdbReader.Listener, Closeable {
   private void sortInFile() {
     try {
       loader.sortIn(loading.sortFolder(),
-          percent -> report.progress(() -> progress() + ", of which " + percent + " % are sent"));
+          percent -> report.progress(() -> progress() + "; " + percent + " % of the sorted keys are sent"),
+          this::cannotSort);
     } catch (IOException refused) {
-      report.warn("the import is slower, because it cannot sort in " + loading.sortFolder() + ": " + refused);
+      cannotSort(refused);
     }
+  }
+
+  private void cannotSort(IOException cause) {
+    report
+        .warn("the import is slower, because it cannot sort in " + loading.sortFolder() + " (--sort-folder): " + cause);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.vertikv.tools.load;
 
 import io.vertikv.server.copy.RespLink;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,8 +50,8 @@ public final class ImportCommand implements Callable<Integer> {
       description = "Number of parallel connections, by default ${DEFAULT-VALUE}.")
   private int connections;
 
-  @Option(names = "--sort-folder", paramLabel = "FOLDER", defaultValue = "${sys:java.io.tmpdir}",
-      description = "Where large RDB data is sorted, in at most half of the free space. Default: the temporary folder.")
+  @Option(names = "--sort-folder", paramLabel = "FOLDER",
+      description = "Where large RDB files are sorted, in at most half of the free space. Default: the temporary folder, or /var/tmp if that is in memory.")
   private Path sortFolder;
   @Mixin
   private ClusterOptions cluster;
@@ -69,7 +70,8 @@ public final class ImportCommand implements Callable<Integer> {
       throw new IllegalArgumentException("standard input can be read only once");
     RespLink.Opener target = cluster.connect();
     List<FileImport> imports = new ArrayList<>();
-    FileImport.Loading loading = new FileImport.Loading(connections, sortFolder);
+    FileImport.Loading loading = new FileImport.Loading(connections,
+        sortFolder != null ? sortFolder : temporaryFolderOnDisk());
     for (Path path : paths) imports.add(new FileImport(path, target, selection, loading, report));
     try {
       for (FileImport each : imports) each.open();
@@ -79,6 +81,17 @@ public final class ImportCommand implements Callable<Integer> {
     }
     if (!selection.takesAll() && imports.stream().noneMatch(FileImport::hasMatched))
       throw new IOException("no key matches --db, --match and --type. Nothing was imported");
+  }
+
+  /** In a container, a file in memory counts against the limit of the node. */
+  private static Path temporaryFolderOnDisk() {
+    Path usual = Path.of(System.getProperty("java.io.tmpdir"));
+    try {
+      return Files.getFileStore(usual).type().equals("tmpfs") ? Path.of("/var/tmp") : usual;
+    } catch (IOException missing) {
+      // The import warns of it when it tries to sort there.
+      return usual;
+    }
   }
 
   private void runAll(List<FileImport> imports, RespLink.Opener target, Report report) throws IOException {

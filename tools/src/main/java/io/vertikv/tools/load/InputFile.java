@@ -25,6 +25,9 @@ final class InputFile implements Closeable {
 
   InputFile(Path path) { this.path = path; }
 
+  /** False for a pipe. */
+  boolean isRegular() { return !path.equals(STANDARD_INPUT) && Files.isRegularFile(path); }
+
   /** Up to so many of its first bytes; {@link #stream} still has them. */
   byte[] start(int count) throws IOException {
     try {

@@ -34,7 +34,7 @@ public final class SmallDisk implements AutoCloseable {
   }
 
   /** Not one byte is left. */
-  void fill() throws IOException {
+  public void fill() throws IOException {
     byte[] piece = new byte[PIECE_BYTES];
     try (OutputStream out = Files.newOutputStream(folder.resolve(BALLAST))) {
       for (int i = 0; i <= MEBIBYTES; i++) out.write(piece);
