@@ -77,7 +77,10 @@ public interface Execution {
   /** A value whose rows take more memory than this, with {@link StagedWrite#ROW_BYTES} for each, is better {@linkplain #stage staged}. */
   long bytesAtOnceMax();
 
-  /** The rows in the range that this operation has written so far; a null value: deleted. May take time in proportion to all its writes. */
+  /**
+   * The rows in the range that this operation has written so far; a null value: deleted. A row that it changed through a {@link Draft} may be missing.
+   * May take time in proportion to all its writes.
+   */
   List<OverlayCursor.Entry> writtenIn(KeyRange range);
 
   /**

@@ -36,7 +36,7 @@ import java.util.function.Predicate;
  * as do empty neighbours on any level: the left one stays. So a queue leaves at most every other part empty, and an
  * emptied set is removed with its header.
  *
- * <p>The object is one command's view: parts are read when needed and written by {@link #save}.
+ * <p>The object is one command's view: parts are read when needed and changed by {@link #save}.
  */
 public final class RankTree {
   private static final int BLOCK_MIN = 4;
@@ -79,9 +79,7 @@ public final class RankTree {
   void add(byte[] place, double score) { grow(add(root, place, score)); }
 
   /** Gives a member that is there another place. The counts above both places stay as they are. */
-  void move(byte[] from, byte[] to, double score) {
-    grow(move(root, from, to, score));
-  }
+  void move(byte[] from, byte[] to, double score) { grow(move(root, from, to, score)); }
 
   private void grow(RankNode right) {
     if (right != null) root = RankNode.of(root.level() + 1, List.of(Child.of(root), Child.of(right)));

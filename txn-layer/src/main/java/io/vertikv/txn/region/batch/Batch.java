@@ -108,13 +108,14 @@ public final class Batch implements Version, CommitTimes {
   }
 
   /** True if rows of the table may be wrong once it is applied. */
-  public boolean passesTable() {
+  public boolean bypassesTable() {
     return !deletedRanges.isEmpty() || !bulk.rows.isEmpty();
   }
 
   public boolean isEmpty() {
     // What was written and taken back again has been done all the same.
-    if (tellsTime || settings != null || leases != null || !requests.isEmpty() || !reminders.isEmpty() || passesTable())
+    if (tellsTime || settings != null || leases != null || !requests.isEmpty() || !reminders.isEmpty()
+        || bypassesTable())
       return false;
     for (KeyState state : states) if (state.batch == this && state.changes()) return false;
     for (long delta : counterDeltas) if (delta != 0) return false;

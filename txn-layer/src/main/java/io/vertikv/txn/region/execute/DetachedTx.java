@@ -71,15 +71,15 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   /**
    * Repeats all writes on the region's own transaction; deleted ranges come first there, as in its entry.
    *
-   * @param mayPassTable see {@link RegionTx#putInBulk}
+   * @param mayBypassTable see {@link RegionTx#putInBulk}
    * @return true: they have passed the region's table of rows
    */
-  boolean installOn(RegionTx tx, boolean mayPassTable) {
+  boolean installOn(RegionTx tx, boolean mayBypassTable) {
     deletedRanges().forEach(tx::dropRange);
     List<OverlayCursor.Entry> rows = written();
     boolean isLoad = gap != null && !rows.isEmpty() && gap.contains(rows.getFirst().key())
         && gap.contains(rows.getLast().key());
-    boolean inBulk = mayPassTable && deletedRanges().isEmpty() && tx.putInBulk(rows, isLoad);
+    boolean inBulk = mayBypassTable && deletedRanges().isEmpty() && tx.putInBulk(rows, isLoad);
     for (int i = 0; i < rows.size() && !inBulk; i++) {
       OverlayCursor.Entry entry = rows.get(i);
       if (entry.value() == null) tx.delete(entry.key());

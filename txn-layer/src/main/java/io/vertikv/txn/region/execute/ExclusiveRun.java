@@ -27,7 +27,7 @@ final class ExclusiveRun {
   /** What it runs on while a worker has it. */
   private DetachedTx running;
   private Stage stage = Stage.WAITING;
-  private boolean passesTable;
+  private boolean bypassesTable;
   /** An operation that ran on the loop has deleted ranges, as the last one of its batch: what rows say is void once that is applied. */
   private boolean clearing;
   /** Leadership was lost while the worker had it: what it computed is void. */
@@ -88,7 +88,7 @@ final class ExclusiveRun {
       case RUNNING -> {}
       // What it has written stands in rows, its deleted ranges and bulk values only in the engine.
       case INSTALLED -> {
-        if (!passesTable || runner.settled()) end();
+        if (!bypassesTable || runner.settled()) end();
       }
     }
   }
@@ -113,7 +113,7 @@ final class ExclusiveRun {
     tx.beginOperation(false);
     tx.locks().letPass();
     // An observer of the region would have to read all of it again.
-    passesTable = effects.installOn(tx, !runner.journal().isContinuous());
+    bypassesTable = effects.installOn(tx, !runner.journal().isContinuous());
     runner.finish(parked.operation);
     runner.endRun();
   }
@@ -121,8 +121,8 @@ final class ExclusiveRun {
   private void end() {
     RegionOperation operation = parked.operation;
     parked = null;
-    if (passesTable) runner.forgetRows();
-    passesTable = false;
+    if (bypassesTable) runner.forgetRows();
+    bypassesTable = false;
     runner.resume(operation);
   }
 
@@ -140,7 +140,7 @@ final class ExclusiveRun {
   void drop(RegionFailure elsewhere) {
     clearing = false;
     if (parked == null) return;
-    passesTable = false;
+    bypassesTable = false;
     if (stage == Stage.RUNNING) {
       dropped = true;
       if (running != null) running.cancel();

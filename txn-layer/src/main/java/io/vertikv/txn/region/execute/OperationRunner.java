@@ -662,7 +662,7 @@ public final class OperationRunner implements MergeIntake {
   /** Who waits for what the operation has written runs next. */
   private void feed(RegionOperation operation) {
     // Names may stand for other keys from here on, and ranges be gone.
-    if (tx.settled() || batches.open().passesTable() || operation.mode() == RegionOperation.Mode.EXCLUSIVE)
+    if (tx.settled() || batches.open().bypassesTable() || operation.mode() == RegionOperation.Mode.EXCLUSIVE)
       waiters.sendBack((_, _) -> true);
     else tx.eachWritten(row -> waiters.written(row.key, row.value == null));
   }
