@@ -79,7 +79,9 @@ public final class RankTree {
   void add(byte[] place, double score) { grow(add(root, place, score)); }
 
   /** Gives a member that is there another place. The counts above both places stay as they are. */
-  void move(byte[] from, byte[] to, double score) { grow(move(root, from, to, score)); }
+  void move(byte[] from, byte[] to, double score) {
+    grow(move(root, from, to, score));
+  }
 
   private void grow(RankNode right) {
     if (right != null) root = RankNode.of(root.level() + 1, List.of(Child.of(root), Child.of(right)));
@@ -89,14 +91,9 @@ public final class RankTree {
   private RankNode add(RankNode node, byte[] place, double score) {
     int at = node.child(place);
     return counted(node, at, 1, switch (load(node, at)) {
-      case ScoreBlock block -> add(block, place, score);
+      case ScoreBlock block -> block.addAndHalve(place, score);
       case RankNode below -> add(below, place, score);
     });
-  }
-
-  private static ScoreBlock add(ScoreBlock block, byte[] place, double score) {
-    block.add(place, score);
-    return block.full() ? block.halve() : null;
   }
 
   private RankNode move(RankNode node, byte[] from, byte[] to, double score) {
@@ -108,7 +105,7 @@ public final class RankTree {
     return counted(node, at, 0, switch (load(node, at)) {
       case ScoreBlock block -> {
         block.remove(from, false);
-        yield add(block, to, score);
+        yield block.addAndHalve(to, score);
       }
       case RankNode below -> move(below, from, to, score);
     });

@@ -161,6 +161,12 @@ final class ScoreBlock implements RankPart {
     return at;
   }
 
+  /** {@link #add}, and {@link #halve} if the block is then full. Null: it was not. */
+  ScoreBlock addAndHalve(byte[] place, double score) {
+    add(place, score);
+    return full() ? halve() : null;
+  }
+
   /** Moves the second half of the members to a new block. After {@link #add}, so none is hidden. */
   ScoreBlock halve() {
     int left = stored / 2;
