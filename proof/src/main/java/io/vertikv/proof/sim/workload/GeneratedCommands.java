@@ -180,6 +180,8 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
       outcomeUnknown = !audits;
     } else if (command.word(1).startsWith(FADING.toUpperCase(Locale.ROOT))) {
       SimViolation.check(error.isEmpty(), "%s was answered: %s", command, error);
+    } else if (audits && command.word(0).equals("RAW.SCAN")) {
+      comparePage(command, reply);
     } else {
       compare(command, ends ? withoutRefusedScripts(reply) : reply);
     }
@@ -244,6 +246,18 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
       expectAlike(command, reply, expected);
       if (!inBlock && command.word(0).matches("[SZ]RANDMEMBER|HRANDFIELD")) expectMembers(command, reply);
     }
+  }
+
+  /** A page ends with its region. It must hold all keys before the next one that it names, and the audit goes on there. */
+  private void comparePage(TestCommand scan, WireReply reply) {
+    if (!(reply instanceof WireReply.Items(List<WireReply> page)
+        && page.getFirst() instanceof WireReply.Text(String next))) {
+      compare(scan, reply);
+      return;
+    }
+    WireReply.Items expected = (WireReply.Items) reference.ask(List.of("RAW.SCAN", scan.words().get(1), next));
+    expectAlike(scan, reply, new WireReply.Items(List.of(page.getFirst(), expected.values().getLast())));
+    unread.add(new Read(0, TestCommand.of("RAW.SCAN", next, scan.words().get(2))));
   }
 
   /** What the cluster has drawn must exist with the value that it gave, and only a negative count allows repeats. */
