@@ -200,9 +200,14 @@ public final class Args {
     return true;
   }
 
+  /** Whether {@link #key(int)} keeps the first argument as a key. */
+  public boolean hasShortKey() {
+    return count > 1 && length(1) <= KEPT_KEY_BYTES_MAX;
+  }
+
   public Key key(int i) {
     if (keys != null) return keys[i] == null ? keys[i] = new Key(db, bytes(i)) : keys[i];
-    if (i != 1 || length(1) > KEPT_KEY_BYTES_MAX) return new Key(db, bytes(i));
+    if (i != 1 || !hasShortKey()) return new Key(db, bytes(i));
     if (firstKey == null) firstKey = new Key(db, bytes(1));
     return firstKey;
   }

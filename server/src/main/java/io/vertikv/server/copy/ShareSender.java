@@ -129,7 +129,7 @@ final class ShareSender implements Closeable {
     return (int) stored;
   }
 
-  /** Most of a large batch that finds no gap is sent in vain. */
+  /** Most of a large batch that finds no gap must be sent again. */
   private void planLarge(boolean wasUseful) {
     if (untilLarge > 0) {
       untilLarge--;

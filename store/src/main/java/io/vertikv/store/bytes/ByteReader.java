@@ -62,7 +62,11 @@ public final class ByteReader {
 
   /** As {@link #sized()}, without a copy: points the span at the bytes. */
   public Span sized(Span to) {
-    int count = length();
+    return raw(length(), to);
+  }
+
+  /** Without a copy. */
+  public Span raw(int count, Span to) {
     return to.of(buffer, take(count), count);
   }
 

@@ -8,6 +8,8 @@ public final class Span {
   private int at;
   private int length;
 
+  public static Span whole(byte[] bytes) { return new Span().of(bytes, 0, bytes.length); }
+
   public Span of(byte[] bytes, int at, int length) {
     this.bytes = bytes;
     this.at = at;

@@ -1,6 +1,7 @@
 package io.vertikv.store.rpc;
 
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Span;
 
 /**
  * One loop's way to other stores. All methods are called, and all answers come, on that loop. What is sent within one turn
@@ -27,8 +28,9 @@ public interface Transport {
   void request(long store, byte[] payload, long deadlineNanos, ReplyTarget reply);
 
   /** The same for a payload in two parts, which need not be copied together first. */
-  default void request(long store, byte[] head, byte[] rest, long deadlineNanos, ReplyTarget reply) {
-    request(store, new ByteWriter(head.length).raw(head).followedBy(rest), deadlineNanos, reply);
+  default void request(long store, byte[] head, Span rest, long deadlineNanos, ReplyTarget reply) {
+    ByteWriter whole = new ByteWriter(head.length + rest.length());
+    request(store, whole.raw(head).raw(rest.bytes(), rest.at(), rest.length()).finish(), deadlineNanos, reply);
   }
 
   /** What is queued leaves by the end of this turn of the loop, in one write to each socket. Cheap to call often. */

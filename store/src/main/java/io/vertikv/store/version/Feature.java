@@ -129,7 +129,9 @@ public enum Feature {
   JOINT_APPENDS(15),
 
   /** A member that leaves a large sorted set may stay in its block, hidden by a mask in the node above. */
-  MEMBER_MASKS(16);
+  MEMBER_MASKS(16),
+  /** A forwarded command travels as the bytes that its client sent. */
+  PASSED_COMMANDS(17);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -53,6 +53,7 @@ public final class ImportCommand implements Callable<Integer> {
   @Option(names = "--sort-folder", paramLabel = "FOLDER",
       description = "Where large RDB files are sorted, in at most half of the free space. Default: the temporary folder, or /var/tmp if that is in memory.")
   private Path sortFolder;
+
   @Mixin
   private ClusterOptions cluster;
 

@@ -1,6 +1,7 @@
 package io.vertikv.txn.route;
 
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.Origin;
@@ -15,8 +16,8 @@ import io.vertikv.txn.route.wire.PortableOperation;
  * process it stands for the operation. Its fields belong to the gateway's loop; while it is at the region, to the region's.
  */
 public final class PendingOperation extends ForwardingOperation {
-  /** Small, so that a command that knows its size gets an array of exactly that size. */
-  private static final int FORM_START_BYTES = 16;
+  private static final int FORM_START_BYTES = 32;
+  private static final byte[] NO_START = {};
 
   private final PortableOperation portable;
   private final InFlightOperations intake;
@@ -30,7 +31,9 @@ public final class PendingOperation extends ForwardingOperation {
   private long stream;
   private long sequence;
   private RequestId request;
-  private byte[] form;
+  /** Its encoded form is these two. Null: it is not encoded. */
+  private byte[] formStart;
+  private Span formRest;
 
   /** Rises along the line; 0: it is in none. */
   long number;
@@ -106,21 +109,22 @@ public final class PendingOperation extends ForwardingOperation {
 
   /** Encodes it once, however often it is sent; returns how many bytes that has added. */
   public int encode() {
-    if (form != null) return 0;
+    if (formRest != null) return 0;
     ByteWriter out = new ByteWriter(FORM_START_BYTES);
-    portable.writeTo(out);
-    form = out.finish();
-    return form.length;
+    Span passed = portable.writeStart(out);
+    formStart = passed == null ? NO_START : out.finish();
+    formRest = passed == null ? Span.whole(out.finish()) : passed;
+    return formBytes();
   }
 
-  public byte[] form() { return form; }
+  public Span rest() { return formRest; }
 
-  /** Precedes its {@link #form} on the way to another store: see {@link OperationRequest}. */
+  /** Precedes its {@link #rest} on the way to another store: see {@link OperationRequest}. */
   public byte[] head(long region, long stream, long position) {
-    return OperationRequest.head(region, stream, attempt, position, laneNumber(), request());
+    return OperationRequest.head(region, stream, attempt, position, laneNumber(), request(), formStart);
   }
 
-  int formBytes() { return form == null ? 0 : form.length; }
+  int formBytes() { return formRest == null ? 0 : formStart.length + formRest.length(); }
 
   boolean hasSetOut() { return attempt != 0; }
 

@@ -53,11 +53,11 @@ final class RemoteSender {
   /** Sends one that is encoded. */
   void submit(PendingOperation pending, long region, long store, long answerBy) {
     byte[] head = pending.head(region, stream, position++);
-    int bytes = head.length + pending.formBytes();
+    int bytes = head.length + pending.rest().length();
     flyingBytes += bytes;
     pending.flight = new RemoteCall(pending, store, bytes);
     unsent = true;
-    transport.request(store, head, pending.form(), answerBy, pending.flight);
+    transport.request(store, head, pending.rest(), answerBy, pending.flight);
   }
 
   void flush() {

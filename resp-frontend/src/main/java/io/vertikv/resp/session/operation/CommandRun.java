@@ -28,6 +28,7 @@ import io.vertikv.resp.type.string.RedisString;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.txn.AccessCounts;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation.Mode;
@@ -126,8 +127,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
   public byte[] firstKey(Databases databases) {
     if (!databases.usual()) return null;
     if (route.runsScript) return firstKeyOfScript();
-    boolean isShort = args.count() > 1 && args.length(1) <= Args.KEPT_KEY_BYTES_MAX;
-    return isShort && route.command.keys().first() == 1 ? route.command.keys().place(args, 1) : null;
+    return args.hasShortKey() && route.command.keys().first() == 1 ? route.command.keys().place(args, 1) : null;
   }
 
   private byte[] firstKeyOfScript() {
@@ -319,10 +319,13 @@ final class CommandRun implements OperationRun, ReplyMeter {
 
   void writeTo(ByteWriter out) { OperationCodec.write(argsForAnotherNode(), out); }
 
-  /** For an operation that ends with this command: its arguments are copied once, from the socket's bytes to their final place. */
-  void writeLast(ByteWriter out) {
-    Args sent = argsForAnotherNode();
-    OperationCodec.write(sent, out.expect(OperationCodec.bytes(sent)));
+  boolean mayBePassed() {
+    return !isTracked() && !isMonitored() && args.count() <= OperationCodec.PASSED_ARGUMENTS_MAX;
+  }
+
+  /** As an operation of its own; see {@link OperationCodec#pass}. */
+  Span pass(ByteWriter out) {
+    return OperationCodec.pass(argsForAnotherNode(), out);
   }
 
   private Args argsForAnotherNode() {

@@ -14,6 +14,7 @@ import io.vertikv.resp.session.SessionTracking;
 import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.OpenTransaction;
@@ -172,8 +173,16 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
 
   @Override
   void writeOperation(ByteWriter out) {
-    run.writeLast(OperationCodec.begin(run.isTracked() ? OperationCodec.TRACKED_COMMAND : OperationCodec.COMMAND,
+    run.writeTo(OperationCodec.begin(run.isTracked() ? OperationCodec.TRACKED_COMMAND : OperationCodec.COMMAND,
         run.isMonitored(), out));
+  }
+
+  @Override
+  public Span writeStart(ByteWriter out) {
+    writeContext(out);
+    if (run.mayBePassed() && session.frontEnd().supports(Feature.PASSED_COMMANDS)) return run.pass(out);
+    writeOperation(out);
+    return null;
   }
 
   @Override

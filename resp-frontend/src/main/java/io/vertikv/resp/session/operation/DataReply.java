@@ -93,13 +93,18 @@ public abstract class DataReply extends PendingReply implements PortableOperatio
 
   @Override
   public final void writeTo(ByteWriter out) {
+    writeContext(out);
+    writeOperation(out);
+  }
+
+  /** What precedes the operation itself. */
+  final void writeContext(ByteWriter out) {
     if (trace != null) {
       trace.spendsItsTimeIn(TraceStage.FORWARD);
       if (session.frontEnd().supports(Feature.TRACED_OPERATIONS))
         trace.context().writeTo(OperationCodec.begin(OperationCodec.TRACED, out));
     }
     if (untouched && session.frontEnd().supports(Feature.EVICTION)) OperationCodec.begin(OperationCodec.UNTOUCHED, out);
-    writeOperation(out);
   }
 
   /** In the format of {@link OperationCodec}. */

@@ -63,12 +63,8 @@ public final class DirectReads {
 
   private static boolean isShort(BoundCommand route, Args args) {
     return route.readsOneKey
-        ? args.count() <= ARGUMENTS_MAX && hasShortKey(args)
+        ? args.count() <= ARGUMENTS_MAX && args.hasShortKey()
         : route.readsKeys && args.count() <= 1 + KEYS_MAX && args.totalBytes() <= ReplyMemory.SHORT_BYTES;
-  }
-
-  private static boolean hasShortKey(Args args) {
-    return args.count() > 1 && args.length(1) <= Args.KEPT_KEY_BYTES_MAX;
   }
 
   private void trace(Session session, BoundCommand route, long beganNanos, long endedNanos) {
@@ -110,7 +106,7 @@ public final class DirectReads {
       while (upcoming.size() < UPCOMING_MAX) {
         Args next = decoder.decodeAhead(session.db());
         BoundCommand route = next == null ? null : frontEnd.routes().find(next);
-        if (route == null || !route.readsOneKey || !hasShortKey(next)) break;
+        if (route == null || !route.readsOneKey || !next.hasShortKey()) break;
         upcoming.add(route.command.keys().place(next, 1));
       }
       return upcoming;

@@ -15,6 +15,7 @@ import io.vertikv.store.bytes.Span;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -39,6 +40,8 @@ import java.util.function.Function;
  *       14 page     see {@link PageRun}
  *       16, 17    as 6, for one key: a wait that takes a turn, and the end of that turn
  *       20 untouched  an operation of a client with NO-TOUCH, from its version on; inside 12
+ *       21 passed   db varint | [0 | client sized | user sized] | count varint | (gap varint | length varint)* | bytes
+ *                   the client's bytes from the name to the last argument; a gap precedes its argument
  * command: db varint | [0 | client sized | user sized] | count varint | argument sized*      with a {@link Caller}
  * watched: key | stored db varint | commit_ts u64 | flags u8: 1 existed, 2 had expired, 4 since varint follows
  * key:     db varint | name sized
@@ -63,6 +66,10 @@ final class OperationCodec {
   static final int WAIT_FOR_TURN = 16;
   static final int PASS_TURN = 17;
   static final int UNTOUCHED = 20;
+  static final int PASSED = 21;
+
+  /** With more arguments, RESP's own bytes could take a command past the limit of an operation. */
+  static final int PASSED_ARGUMENTS_MAX = 1024;
 
   static final byte[] NO_HEAD = {};
 
@@ -132,20 +139,33 @@ final class OperationCodec {
 
   /** @param args not bound to what is stored */
   static void write(Args args, ByteWriter out) {
-    out.varint(args.db());
-    if (args.caller() != null)
-      out.u8(0).sized(args.caller().client().getBytes(StandardCharsets.UTF_8)).sized(args.caller().encoded());
-    out.varint(args.count());
+    writeSender(args, out).varint(args.count());
     for (int i = 0; i < args.count(); i++) {
       out.varint(args.length(i)).raw(args.buffer(), args.offset(i), args.length(i));
     }
   }
 
-  /** What {@link #write(Args, ByteWriter)} takes, without a caller. */
-  static int bytes(Args args) {
-    int bytes = ByteWriter.varintBytes(args.db()) + ByteWriter.varintBytes(args.count());
-    for (int i = 0; i < args.count(); i++) bytes += ByteWriter.varintBytes(args.length(i)) + args.length(i);
-    return bytes;
+  /**
+   * Writes only where the arguments lie, so that neither node copies or parses them again.
+   *
+   * @return the bytes that must follow, which are part of the socket's
+   */
+  static Span pass(Args args, ByteWriter out) {
+    writeSender(args, begin(PASSED, out)).varint(args.count());
+    int end = args.offset(0);
+    for (int i = 0; i < args.count(); i++) {
+      out.varint(args.offset(i) - end).varint(args.length(i));
+      end = args.offset(i) + args.length(i);
+    }
+    return new Span().of(args.buffer(), args.offset(0), end - args.offset(0));
+  }
+
+  private static ByteWriter writeSender(Args args, ByteWriter out) {
+    out.varint(args.db());
+    Caller caller = args.caller();
+    return caller == null
+        ? out
+        : out.u8(0).sized(caller.client().getBytes(StandardCharsets.UTF_8)).sized(caller.encoded());
   }
 
   /** The command with its route. Its arguments are not copied. */
@@ -154,21 +174,49 @@ final class OperationCodec {
     return new Queued(route(args, routes), args);
   }
 
+  /** The same for what {@link #pass} has written, with the bytes that follow it. */
+  static Queued passedCommand(ByteReader in, BoundCommands routes) {
+    Args args = args(in, OperationCodec::findPassed);
+    return new Queued(route(args, routes), args);
+  }
+
   /** They are not copied. */
   static Args args(ByteReader in) {
+    return args(in, OperationCodec::findSized);
+  }
+
+  /** @param finder fills in the bounds of the arguments, and returns the array that they are in */
+  private static Args args(ByteReader in, BiFunction<ByteReader, int[], byte[]> finder) {
     int db = number(in);
     int count = count(in);
     Caller caller = count > 0 ? null : new Caller(new String(in.sized(), StandardCharsets.UTF_8), in.sized());
     if (caller != null) count = count(in);
     if (count == 0) throw new MalformedBytes("a command without a name");
     int[] bounds = new int[2 * count];
+    return new Args(finder.apply(in, bounds), bounds, count, db).by(caller);
+  }
+
+  private static byte[] findSized(ByteReader in, int[] bounds) {
     Span span = new Span();
-    for (int i = 0; i < count; i++) {
+    for (int i = 0; i < bounds.length; i += 2) {
       in.sized(span);
-      bounds[2 * i] = span.at();
-      bounds[2 * i + 1] = span.at() + span.length();
+      bounds[i] = span.at();
+      bounds[i + 1] = span.at() + span.length();
     }
-    return new Args(span.bytes(), bounds, count, db).by(caller);
+    return span.bytes();
+  }
+
+  private static byte[] findPassed(ByteReader in, int[] bounds) {
+    int end = 0;
+    for (int i = 0; i < bounds.length; i++) {
+      int step = count(in);
+      if (step > in.remaining() - end) throw new MalformedBytes("an argument ends after its command");
+      end += step;
+      bounds[i] = end;
+    }
+    Span bytes = in.raw(end, new Span());
+    for (int i = 0; i < bounds.length; i++) bounds[i] += bytes.at();
+    return bytes.bytes();
   }
 
   private static BoundCommand route(Args args, BoundCommands routes) {

@@ -60,6 +60,7 @@ public final class SessionOperationReader implements OperationReader {
   private OperationRun read(int kind, ByteReader in) {
     return switch (kind) {
       case OperationCodec.COMMAND -> command(in);
+      case OperationCodec.PASSED -> run(OperationCodec.passedCommand(in, frontEnd.routes()));
       case OperationCodec.BLOCK -> block(in);
       case OperationCodec.TRACKED_COMMAND -> {
         CommandRun command = command(in);
@@ -97,8 +98,9 @@ public final class SessionOperationReader implements OperationReader {
 
   private Queued queued(ByteReader in) { return OperationCodec.command(in, frontEnd.routes()); }
 
-  private CommandRun command(ByteReader in) {
-    Queued queued = queued(in);
+  private CommandRun command(ByteReader in) { return run(queued(in)); }
+
+  private CommandRun run(Queued queued) {
     return new CommandRun(queued.route(), queued.args(), frontEnd.replyMemory());
   }
 

@@ -39,6 +39,7 @@ import io.vertikv.resp.type.Key;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.CommittedChanges;
@@ -66,11 +67,13 @@ class SessionOperationReaderTest {
 
   private final TickingLoop loop = new TickingLoop();
   private final MemoryTx tx = new MemoryTx();
+  /** A cluster that lacks it lacks all later ones too. */
   private Feature unsupportedHere;
-  private final FrontEnd here = frontEnd(feature -> feature != unsupportedHere);
+  private final FrontEnd here = frontEnd(feature -> unsupportedHere == null || feature.compareTo(unsupportedHere) < 0);
   private final FrontEnd there = frontEnd(feature -> true);
   private final SessionOperationReader reader = new SessionOperationReader(there, loop);
   private final List<byte[]> sent = new ArrayList<>();
+  private final List<Integer> copied = new ArrayList<>();
   private final List<Boolean> anywhere = new ArrayList<>();
   private final List<Long> staleness = new ArrayList<>();
   private final List<Boolean> needy = new ArrayList<>();
@@ -120,7 +123,9 @@ class SessionOperationReaderTest {
 
     private void travel(PortableOperation operation) {
       ByteWriter out = new ByteWriter();
-      operation.writeTo(out);
+      Span rest = operation.writeStart(out);
+      copied.add(out.length());
+      if (rest != null) out.raw(rest.bytes(), rest.at(), rest.length());
       sent.add(out.toByteArray());
       anywhere.add(operation.anyReplica());
       staleness.add(operation.staleNanosMax());
@@ -230,7 +235,31 @@ class SessionOperationReaderTest {
   }
 
   @Test
-  void aCommandIsWrittenLikeThis() {
+  void aCommandIsPassedOnAsItsClientSentIt() {
+    ask("SELECT 3", "GET ab");
+    assertEquals("0115 03 02 0003 0602 474554 0d0a24320d0a 6162".replace(" ", ""),
+        HexFormat.of().formatHex(sent.getFirst()));
+  }
+
+  @Test
+  void aLongValueIsPassedOnWithoutACopy() {
+    String value = "v".repeat(100_000);
+    assertEquals("+OK $100000 " + value, ask("SET a " + value, "GET a"));
+    assertEquals(12, copied.getFirst());
+  }
+
+  @Test
+  void inlineCommandsAndManyArgumentsArriveWhole() {
+    session.received(Unpooled.wrappedBuffer("MSET a '' b \"x y\"\r\n".getBytes(StandardCharsets.US_ASCII)));
+    loop.runAll();
+    assertEquals("*2 $0  $3 x y", ask("MGET a b"));
+    assertEquals(":1023 :1024", ask("EXISTS" + " a".repeat(1023), "EXISTS" + " a".repeat(1024)));
+    assertEquals(List.of(21, 21, 21, 1), sent.stream().map(each -> (int) each[1]).toList());
+  }
+
+  @Test
+  void aCommandIsWrittenLikeThisForAnOlderCluster() {
+    unsupportedHere = Feature.PASSED_COMMANDS;
     ask("SELECT 3", "GET ab");
     assertEquals("0101030203474554026162", HexFormat.of().formatHex(sent.getFirst()));
   }
@@ -386,7 +415,9 @@ class SessionOperationReaderTest {
       }
     }
     for (String bad : List.of("0101 00 01 03 666f6f", "0101 00 01 04 50494e47", "0101 00 01 03 474554", "0109",
-        "0101 00 00", "0901", "0102 00 ffffffff7f")) {
+        "0101 00 00", "0901", "0102 00 ffffffff7f", "0115 00 02 0003 ffffffff0701 474554 61",
+        "0115 00 02 0003 0002 474554 61",
+        "0115 00 02 0003 0001 474554 6162")) {
       byte[] bytes = HexFormat.of().parseHex(bad.replace(" ", ""));
       assertThrows(MalformedBytes.class, () -> reader.read(new ByteReader(bytes)), bad);
     }

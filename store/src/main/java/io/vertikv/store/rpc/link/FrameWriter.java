@@ -1,7 +1,8 @@
 package io.vertikv.store.rpc.link;
 
-import io.vertikv.store.rpc.ClusterSecret;
 import io.netty.buffer.ByteBuf;
+import io.vertikv.store.bytes.Span;
+import io.vertikv.store.rpc.ClusterSecret;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.codec.FrameKind;
 import io.vertikv.store.rpc.codec.HandshakeCodec;
@@ -59,8 +60,9 @@ final class FrameWriter {
     bytes += sizeBytes;
   }
 
-  void request(long number, byte[] head, byte[] rest) {
-    numbered(FrameKind.REQUEST, number, head.length + rest.length).writeBytes(head).writeBytes(rest);
+  void request(long number, byte[] head, Span rest) {
+    numbered(FrameKind.REQUEST, number, head.length + rest.length()).writeBytes(head)
+        .writeBytes(rest.bytes(), rest.at(), rest.length());
   }
 
   void response(long number, byte[] payload) {

@@ -1,6 +1,7 @@
 package io.vertikv.store.rpc.link;
 
 import io.netty.util.collection.LongObjectHashMap;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Mailbox;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * with this loop. One timer beats for all of them. Everything runs on the loop, but {@link #exchange} and {@link #loop}.
  */
 public final class LoopTransport implements Transport {
-  private static final byte[] NO_REST = {};
+  private static final Span NO_REST = Span.whole(new byte[0]);
   private static final Logger LOG = LoggerFactory.getLogger(LoopTransport.class);
 
   /** A flush lets later tasks pass so many times while they still send: a socket's task starts the router's, which starts the regions'. */
@@ -160,8 +161,8 @@ public final class LoopTransport implements Transport {
   }
 
   @Override
-  public void request(long store, byte[] head, byte[] rest, long deadlineNanos, ReplyTarget reply) {
-    requireFits(head.length + rest.length);
+  public void request(long store, byte[] head, Span rest, long deadlineNanos, ReplyTarget reply) {
+    requireFits(head.length + rest.length());
     OutgoingLink link = outgoing.get(store);
     if (link != null) {
       queued = true;

@@ -1,11 +1,11 @@
 package io.vertikv.store.rpc.link;
 
-import io.vertikv.store.rpc.ClusterSecret;
-import io.vertikv.store.version.Feature;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.rpc.ClusterSecret;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.RpcConfig;
 import io.vertikv.store.rpc.RpcCounters;
@@ -21,6 +21,7 @@ import io.vertikv.store.rpc.codec.MessageCodec;
 import io.vertikv.store.rpc.codec.Refused;
 import io.vertikv.store.rpc.codec.Welcome;
 import io.vertikv.store.rpc.codec.WireReader;
+import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -144,8 +145,8 @@ final class OutgoingLink {
     return true;
   }
 
-  void request(byte[] head, byte[] rest, long deadlineNanos, ReplyTarget reply) {
-    int bytes = FrameWriter.numberedBytes(head) + rest.length;
+  void request(byte[] head, Span rest, long deadlineNanos, ReplyTarget reply) {
+    int bytes = FrameWriter.numberedBytes(head) + rest.length();
     boolean late = deadlineNanos != Transport.NO_DEADLINE && deadlineNanos - loop.nanoTime() <= 0;
     if (state != State.OPEN || requests.isFull() || late || !attempt.admits(bytes)) {
       counters.requestsNotSent.increment();

@@ -1,5 +1,6 @@
 package io.vertikv.store.rpc.relay;
 
+import io.vertikv.store.bytes.Span;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
@@ -48,7 +49,7 @@ public final class RelayedTransport implements Transport {
   }
 
   @Override
-  public void request(long store, byte[] head, byte[] rest, long deadlineNanos, ReplyTarget reply) {
+  public void request(long store, byte[] head, Span rest, long deadlineNanos, ReplyTarget reply) {
     if (routes.relayTo(store) == 0) direct.request(store, head, rest, deadlineNanos, reply);
     else Transport.super.request(store, head, rest, deadlineNanos, reply);
   }

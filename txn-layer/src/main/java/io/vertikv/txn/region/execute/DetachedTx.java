@@ -72,7 +72,7 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
    * Repeats all writes on the region's own transaction; deleted ranges come first there, as in its entry.
    *
    * @param mayBypassTable see {@link RegionTx#putInBulk}
-   * @return true: they have passed the region's table of rows
+   * @return true: they have bypassed the region's table of rows
    */
   boolean installOn(RegionTx tx, boolean mayBypassTable) {
     deletedRanges().forEach(tx::dropRange);

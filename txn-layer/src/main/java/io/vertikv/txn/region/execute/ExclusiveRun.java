@@ -10,7 +10,7 @@ import io.vertikv.txn.region.wait.ParkedOperation;
  * the moment it stands here until its own effects are there, but for clients who read while it runs: they are before it.
  *
  * <pre>
- *   stand ─► WAITING ── all before it is applied ─► RUNNING on a worker ─► INSTALLED ── what passes the table is applied ─► gone
+ *   stand ─► WAITING ── all before it is applied ─► RUNNING on a worker ─► INSTALLED ── what bypasses the table is applied ─► gone
  * </pre>
  */
 final class ExclusiveRun {

@@ -89,7 +89,7 @@ final class WaitServer {
     }
 
     @Override
-    public void completed() { end(OperationResponse.done(outcome())); }
+    public void completed() { end(OperationResponse.done(this)); }
 
     @Override
     public void failed(RegionFailure failure) { end(OperationResponse.failed(failure)); }

@@ -33,8 +33,9 @@ public record OperationRequest(long region, long stream, long attempt, long posi
   private static final int FOREIGN = 4;
   private static final int HEADER_BYTES_MAX = 2 + 8 + 8 + 10 + 10 + 10 + 1 + 10 + 8;
 
-  /** All that precedes the operation. */
-  public static byte[] head(long region, long stream, long attempt, long position, long lane, RequestId request) {
+  /** All that precedes the operation, and then its {@code start}. */
+  public static byte[] head(long region, long stream, long attempt, long position, long lane, RequestId request,
+      byte[] start) {
     boolean foreign = request != null && request.stream() != stream;
     ByteWriter out = new ByteWriter(HEADER_BYTES_MAX);
     out.u8(RequestKind.OPERATIONS.code()).u8(foreign ? VERSION_FOREIGN : VERSION).u64(region).u64(stream)
@@ -42,7 +43,7 @@ public record OperationRequest(long region, long stream, long attempt, long posi
     if (request == null) out.u8(0);
     else out.u8(NAMED | (request.again() ? AGAIN : 0) | (foreign ? FOREIGN : 0)).varint(request.sequence());
     if (foreign) out.u64(request.stream());
-    return out.toByteArray();
+    return out.followedBy(start);
   }
 
   /** Which region is asked, of an operation of any version. @throws MalformedBytes when it is none */

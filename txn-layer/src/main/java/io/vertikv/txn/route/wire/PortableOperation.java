@@ -1,12 +1,23 @@
 package io.vertikv.txn.route.wire;
 
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.txn.region.RegionOperation;
 
 /** An operation that a leader in another process can run: it travels as bytes, and its outcome comes back as bytes. */
 public interface PortableOperation extends RegionOperation {
   /** What {@link OperationReader} makes the same operation of, in another process of the same version or a later one. */
   void writeTo(ByteWriter out);
+
+  /**
+   * The same for an operation that can end with bytes which it already has, so that they need not be copied.
+   *
+   * @return what follows the written bytes, and does not change while the operation is under way; null: all was written
+   */
+  default Span writeStart(ByteWriter out) {
+    writeTo(out);
+    return null;
+  }
 
   /**
    * Operations of one number and one gateway run in the order of their submission: the number of their

@@ -52,7 +52,7 @@ class RouteWireTest {
   }
 
   private static byte[] sent(PendingOperation pending, long stream) {
-    return new ByteWriter().raw(pending.head(2, stream, 5)).followedBy(pending.form());
+    return new ByteWriter().raw(pending.head(2, stream, 5)).followedBy(pending.rest().toByteArray());
   }
 
   private static final RegionRoute MOVED = new RegionRoute(7, new KeyRange(new byte[]{'a'}, new byte[0]),
