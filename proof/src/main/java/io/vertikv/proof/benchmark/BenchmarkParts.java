@@ -312,6 +312,14 @@ final class BenchmarkParts {
     Contender divided = servers.shaped(competitors.getFirst(), 1, MANY_REGIONS);
     warmUpKeys(divided);
     compare("SET on 1,000 regions, pipeline 16", List.of(new Side(divided, baseline.load()), baseline));
+    // In these two loads both nodes write as many entries, so only the number of regions differs.
+    for (var load : List.of(
+        Map.entry("keys in one slot, pipeline 16",
+            load("SET " + Contenders.FIRST_REGION + "{key} {value}").pipeline(PIPELINE)),
+        Map.entry("1 client", load(SET).clients(1)))) {
+      compare("SET on 1,000 regions, " + load.getKey(),
+          List.of(new Side(divided, load.getValue()), new Side(baseline.contender(), load.getValue())));
+    }
   }
 
   private void warmUpKeys(Contender contender) throws IOException, InterruptedException {
