@@ -136,7 +136,12 @@ public final class FileLogDevice implements LogDevice {
   @Override
   public void delete(long sequence) throws IOException {
     Path spare = path(sequence, SPARE);
-    Files.move(path(sequence, SEGMENT), spare, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    // A number is used again after recovery has deleted its segment, and the background may be about to delete that spare.
+    if (Files.exists(spare)) {
+      Files.delete(path(sequence, SEGMENT));
+      return;
+    }
+    Files.move(path(sequence, SEGMENT), spare, StandardCopyOption.ATOMIC_MOVE);
     keep(spare, Files.size(spare));
   }
 

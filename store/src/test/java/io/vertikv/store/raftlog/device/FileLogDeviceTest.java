@@ -125,6 +125,22 @@ class FileLogDeviceTest {
     device.close();
   }
 
+  /** Recovery deletes a segment that a crash left without a header, and its number is used again. */
+  @Test
+  void aSegmentDoesNotTakeTheNameOfASpareThatWaitsForItsDeletion() throws IOException {
+    ArrayDeque<Runnable> background = new ArrayDeque<>();
+    LogDevice device = FileLogDevice.open(folder, 0, background::add);
+    device.create(3, 512).close();
+    device.delete(3);
+    for (long sequence = 1; sequence <= 3; sequence++) device.create(sequence, 4096).close();
+    for (long sequence = 1; sequence <= 3; sequence++) device.delete(sequence);
+    assertEquals(List.of(), device.list());
+    assertEquals(512, Files.size(folder.resolve("0000000000000003.spare")));
+    while (!background.isEmpty()) background.remove().run();
+    assertEquals(2, files(".spare"));
+    device.close();
+  }
+
   @Test
   void aSegmentWaitsForTheSpareThatIsBeingFilled() throws IOException {
     Executor late = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
