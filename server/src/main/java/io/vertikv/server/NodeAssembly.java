@@ -10,6 +10,7 @@ import io.vertikv.server.acl.UsersService;
 import io.vertikv.server.admin.AdminBackend;
 import io.vertikv.server.admin.FollowPage;
 import io.vertikv.server.admin.LogLevelPage;
+import io.vertikv.server.cluster.FoundedCluster;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.console.CommandPage;
 import io.vertikv.server.console.SessionPage;
@@ -75,7 +76,7 @@ public final class NodeAssembly implements NodeServices {
         System::nanoTime);
     // The front end answers REPLICAOF through the replication, which writes through the front end's loops.
     AtomicReference<FrontEndService> served = new AtomicReference<>();
-    ReplicationService replication = new ReplicationService(context, member.store(), () -> served.get().loops());
+    ReplicationService replication = new ReplicationService(context.vertx(), context.config().replication(), context.data(), member.store(), () -> served.get().loops());
     AdminFeature adminCommands = new AdminFeature(store.facts(), new NetDialer(context.vertx()), replication,
         store::memoryAccounts);
     ConfigFeature directives = new ConfigFeature(new ConfigCommands(store.facts()));
@@ -111,7 +112,7 @@ public final class NodeAssembly implements NodeServices {
     context.meters().getPrometheusRegistry().register(new FollowMetrics(replication::masters));
     admin.open(new FollowPage(replication, () -> store.supports(Feature.RETENTION)));
     if (!context.embedded()) LogLevelPage.serve(admin);
-    services.add(replication);
+    services.add(Service.of("replication", replication::start, replication::stop));
     LeaseLimit leaseLimit = new LeaseLimit(store::leases, replication.ownNode());
     context.meters().getPrometheusRegistry().register(new LeaseMetrics(store::leases, leaseLimit::dropped));
     services.add(leaseLimit);

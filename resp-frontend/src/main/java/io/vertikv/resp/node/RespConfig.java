@@ -18,6 +18,9 @@ import io.vertikv.resp.protocol.RespDecoder;
  */
 public record RespConfig(String host, int port, int backlog, int databases, String password, int idleSeconds,
     long drainMillis, long slowMicros, Limits limits, boolean clusterMode, int keepAliveSeconds) {
+  /** No value can be larger: it has to fit into one Raft entry. */
+  public static final long BULK_BYTES_HARD = 64L << 20;
+
   /** As Redis. */
   public static final int KEEP_ALIVE_SECONDS = 300;
   /** What a reply may take that comes from another node, whatever is configured. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.script.DataTable;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.type.StoredParts;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +36,7 @@ class CommandWorkTest {
         Arrays.stream(command.split(" ")).map(word -> word.getBytes(StandardCharsets.UTF_8)).toArray(byte[][]::new));
     tx.commit();
     tx.resetWork();
-    CommandSpec spec = DataScriptsTest.COMMANDS.find(args);
+    CommandSpec spec = DataTable.COMMANDS.find(args);
     for (CommandSpec sub : spec.subcommands()) if (args.is(1, sub.name())) spec = sub;
     List<String> flat = new ArrayList<>();
     flatten(spec.handler().run(tx, args), flat);

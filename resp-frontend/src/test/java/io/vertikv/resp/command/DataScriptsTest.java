@@ -1,6 +1,6 @@
 package io.vertikv.resp.command;
 
-import io.vertikv.resp.command.table.DataCommands;
+import io.vertikv.resp.script.DataTable;
 import io.vertikv.resp.script.ScriptTest;
 import io.vertikv.resp.script.TableTarget;
 import io.vertikv.resp.type.StoredParts;
@@ -12,9 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Sessions with data, without a server: what is stored beneath can be looked at when they have ended. */
-public class DataScriptsTest {
-  public static final CommandTable COMMANDS = new CommandTable(DataCommands.TABLE);
-
+class DataScriptsTest {
   static Stream<Path> sessions() {
     return Stream
         .of("string", "bitmap", "generic", "sort", "hash", "set", "list", "zset", "dump", "raw", "stream", "geo",
@@ -33,7 +31,7 @@ public class DataScriptsTest {
   @ParameterizedTest
   @MethodSource("sessions")
   void aSessionGoesAsWrittenAndLeavesNothingWithoutAnOwner(Path session) throws IOException {
-    try (TableTarget target = new TableTarget(COMMANDS)) {
+    try (TableTarget target = new TableTarget(DataTable.COMMANDS)) {
       ScriptTest.check(session, target, "the commands alone");
       StoredParts.assertOwned(target.tx());
     }

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.vertikv.resp.datatype.DataType;
 import io.vertikv.resp.datatype.all.DataTypes;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.script.DataTable;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.type.Encoding;
 import io.vertikv.resp.type.Header;
@@ -20,7 +22,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import io.vertikv.resp.datatype.DataType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -139,7 +140,7 @@ class HashRepliesTest {
         .toArray(byte[][]::new);
     Args args = Args.of(0, words);
     try {
-      return DataScriptsTest.COMMANDS.find(args).handler().run(tx, args);
+      return DataTable.COMMANDS.find(args).handler().run(tx, args);
     } catch (io.vertikv.resp.reply.CommandError error) {
       return RespReply.error(error.text());
     }

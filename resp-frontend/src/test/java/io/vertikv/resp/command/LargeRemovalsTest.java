@@ -9,6 +9,7 @@ import io.vertikv.resp.datatype.DataType;
 import io.vertikv.resp.datatype.all.DataTypes;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.script.DataTable;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.type.GarbageCollection;
 import io.vertikv.resp.type.Header;
@@ -73,7 +74,7 @@ class LargeRemovalsTest {
     on.commit();
     List<String> flat = new ArrayList<>();
     try {
-      flatten(DataScriptsTest.COMMANDS.find(args).handler().run(on, args), flat);
+      flatten(DataTable.COMMANDS.find(args).handler().run(on, args), flat);
     } catch (CommandError error) {
       flat.add(error.text());
     }

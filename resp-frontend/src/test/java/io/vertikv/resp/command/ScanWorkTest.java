@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.script.DataTable;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.type.KeyScan;
 import io.vertikv.resp.type.Slice;
@@ -33,7 +34,7 @@ class ScanWorkTest {
         Arrays.stream(command.split(" ")).map(word -> word.getBytes(StandardCharsets.UTF_8)).toArray(byte[][]::new));
     tx.commit();
     tx.resetWork();
-    return DataScriptsTest.COMMANDS.find(args).handler().run(tx, args);
+    return DataTable.COMMANDS.find(args).handler().run(tx, args);
   }
 
   private void fill(String begin, IntStream numbers, IntFunction<String> words) {

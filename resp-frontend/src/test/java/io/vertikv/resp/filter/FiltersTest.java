@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.DataScriptsTest;
 import io.vertikv.resp.datatype.DataType;
 import io.vertikv.resp.datatype.ModuleType;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.script.DataTable;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.type.Header;
 import io.vertikv.resp.type.Key;
@@ -47,7 +47,7 @@ class FiltersTest {
     Args args = Args.of(0, WriteCommand.of(0, List.of(line.split(" ")), List.of(more)).words().toArray(byte[][]::new));
     tx.commit();
     tx.resetWork();
-    return DataScriptsTest.COMMANDS.find(args).handler().run(tx, args);
+    return DataTable.COMMANDS.find(args).handler().run(tx, args);
   }
 
   private static List<Integer> items(int count) { return IntStream.range(0, count).boxed().toList(); }

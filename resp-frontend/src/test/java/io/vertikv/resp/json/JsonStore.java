@@ -3,9 +3,9 @@ package io.vertikv.resp.json;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.DataScriptsTest;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.script.DataTable;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.type.Slice;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,7 @@ final class JsonStore {
         .toArray(byte[][]::new));
     tx.commit();
     tx.resetWork();
-    return DataScriptsTest.COMMANDS.find(args).handler().run(tx, args);
+    return DataTable.COMMANDS.find(args).handler().run(tx, args);
   }
 
   byte[] bytes(Object... words) {

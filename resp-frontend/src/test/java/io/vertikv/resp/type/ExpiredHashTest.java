@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.command.DataScriptsTest;
 import io.vertikv.resp.command.Databases;
+import io.vertikv.resp.script.DataTable;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.script.TableTarget;
 import io.vertikv.resp.session.client.WatchedKey;
@@ -34,7 +34,7 @@ class ExpiredHashTest {
       "MOVE K 1", "SET K 1 NX PX T", "SET K 1 XX KEEPTTL", "MSETNX K 1", "GET K", "LPUSH K 1", "SCARD K", "UNLINK K",
       "SUNIONSTORE K K", "SCAN 0", "SCAN 0 TYPE hash", "KEYS *", "DBSIZE", "DUMP K", "OBJECT ENCODING K");
 
-  private final TableTarget target = new TableTarget(DataScriptsTest.COMMANDS);
+  private final TableTarget target = new TableTarget(DataTable.COMMANDS);
   private final Databases databases = new Databases();
   private final MemoryTx tx = target.tx();
 
@@ -75,8 +75,8 @@ class ExpiredHashTest {
   void noReplyDependsOnTheSweep() throws IOException {
     for (int seed = 0; seed < 150; seed++) {
       Random random = new Random(seed);
-      TableTarget swept = new TableTarget(DataScriptsTest.COMMANDS);
-      TableTarget lagging = new TableTarget(DataScriptsTest.COMMANDS);
+      TableTarget swept = new TableTarget(DataTable.COMMANDS);
+      TableTarget lagging = new TableTarget(DataTable.COMMANDS);
       for (int step = 0; step < 200; step++) {
         int millis = random.nextInt(12);
         swept.tx().advance(millis);

@@ -1,5 +1,6 @@
 package io.vertikv.server.config;
 
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.server.config.setting.Quantities;
 import io.vertikv.server.config.setting.Setting;
 import io.vertikv.server.config.setting.SettingType;
@@ -13,14 +14,11 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
   /** How far one subscriber may be behind, and all together. */
   public record Subscribers(long outputBytes, long softOutputBytes, long softMillis, long totalOutputBytes) {}
 
-  /** No value can be larger: it has to fit into one Raft entry. */
-  public static final long BULK_BYTES_HARD = 64L << 20;
-
   static final Setting<Integer> CONNECTIONS = Setting.of("limits.connections",
       SettingType.autoInteger(1, 1_000_000, machine -> machine.budget().connections()), "auto",
       "Maximum number of client connections. Further connections get an error and are closed.",
       "auto: 10000 with 4GiB of memory or more, fewer with less.");
-  static final Setting<Long> BULK = Setting.of("limits.bulk-length", SettingType.size(1024, BULK_BYTES_HARD), "16MiB",
+  static final Setting<Long> BULK = Setting.of("limits.bulk-length", SettingType.size(1024, RespConfig.BULK_BYTES_HARD), "16MiB",
       "Maximum length of an argument, such as a key or a value.");
   static final Setting<Integer> MULTIBULK = Setting.of("limits.multibulk-count", SettingType.integer(64, 16 << 20),
       "4194304",
@@ -28,7 +26,7 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
   static final Setting<Long> INLINE = Setting.of("limits.inline-length", SettingType.size(1024, 1 << 20), "64KiB",
       "Maximum length of an inline command or a protocol line.");
   static final Setting<Long> UNAUTHENTICATED_BULK = Setting.of("limits.unauthenticated-bulk-length",
-      SettingType.size(512, BULK_BYTES_HARD), "16KiB",
+      SettingType.size(512, RespConfig.BULK_BYTES_HARD), "16KiB",
       "Maximum length of an argument before AUTH, when a password is set.");
   static final Setting<Integer> UNAUTHENTICATED_MULTIBULK = Setting.of("limits.unauthenticated-multibulk-count",
       SettingType.integer(4, 1024), "10",
@@ -99,7 +97,7 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
 
   /** The default makes room for a limits.bulk-length that was raised. */
   private static long pipelineBytes(SettingValues values) {
-    long least = values.isDefault(PIPELINE_BYTES) ? Math.min(BULK_BYTES_HARD, values.get(BULK) + (1 << 20)) : 0;
+    long least = values.isDefault(PIPELINE_BYTES) ? Math.min(RespConfig.BULK_BYTES_HARD, values.get(BULK) + (1 << 20)) : 0;
     return Math.max(least, values.get(PIPELINE_BYTES));
   }
 }

@@ -5,12 +5,13 @@ import io.vertikv.server.config.setting.Setting;
 import io.vertikv.server.config.setting.SettingType;
 import io.vertikv.server.config.setting.SettingValues;
 import io.vertikv.server.config.setting.TextFormats;
+import io.vertikv.server.replication.ReplicationService;
 import java.util.List;
 import java.util.Set;
 
 /** A node as a replica of a Redis, and as a writer of its files. Empty texts: there is no such thing. */
 public record ReplicationConfig(String masteruser, String masterauth, boolean tls, String tlsCa, String tlsCert,
-    String tlsKey, String rdbFile, RdbDialect rdbDialect, Set<ExtraData> leaveOut) {
+    String tlsKey, String rdbFile, RdbDialect rdbDialect, Set<ExtraData> leaveOut) implements ReplicationService.Settings {
   static final Setting<String> MASTERUSER = Setting.of("replication.masteruser", TextFormats.PASSWORD, "",
       "User name with which REPLICAOF logs in to Redis. Empty: the default user.");
   static final Setting<String> MASTERAUTH = Setting

@@ -1,8 +1,8 @@
 package io.vertikv.server.copy;
 
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.type.WriteCommand;
-import io.vertikv.server.config.LimitsConfig;
 import java.io.IOException;
 import java.util.List;
 
@@ -43,7 +43,7 @@ public record LoadLimits(long wordBytesMax, long commandBytesMax) {
     // An earlier release lacks the command, and a narrow user the permission.
     if (allowed instanceof RespReply.Failure) return new LoadLimits(bulkBytes, commandBytes);
     long wanted = Math.max(bulkBytes + PART_BYTES, Runtime.getRuntime().maxMemory() / HEAP_PER_WORD);
-    return new LoadLimits(Math.min(wanted, LimitsConfig.BULK_BYTES_HARD), commandBytes);
+    return new LoadLimits(Math.min(wanted, RespConfig.BULK_BYTES_HARD), commandBytes);
   }
 
   /** The number that CONFIG GET gives. */

@@ -3,12 +3,26 @@ package io.vertikv.server.node;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A part of the node that is started and stopped. Services start one after the other in the order given and stop in
  * reverse, so one may rely on all before it. Both calls come once, on a Vert.x context; neither may block.
  */
 public interface Service {
+  static Service of(String name, Supplier<Future<?>> start, Supplier<Future<?>> stop) {
+    return new Service() {
+      @Override
+      public String name() { return name; }
+
+      @Override
+      public Future<?> start() { return start.get(); }
+
+      @Override
+      public Future<?> stop() { return stop.get(); }
+    };
+  }
+
   String name();
 
   /** Completes when the service does its work. A failure keeps the node from starting. */

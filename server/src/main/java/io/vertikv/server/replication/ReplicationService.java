@@ -8,14 +8,12 @@ import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.server.config.ExtraData;
-import io.vertikv.server.config.ReplicationConfig;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.RedisServer;
 import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.copy.RespLink;
-import io.vertikv.server.node.NodeContext;
-import io.vertikv.server.node.Service;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +37,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A node as a replica of Redis, as a master for it, and as a writer of its files. It is a client of its own front end for that. */
-public final class ReplicationService implements Service, RedisReplication {
+public final class ReplicationService implements RedisReplication {
+  /** The node's settings of the section {@code replication}. */
+  public interface Settings {
+    String masteruser();
+
+    String masterauth();
+
+    boolean tls();
+
+    String tlsCa();
+
+    String tlsCert();
+
+    String tlsKey();
+
+    String rdbFile();
+
+    RdbDialect rdbDialect();
+
+    Set<ExtraData> leaveOut();
+  }
+
   /** What its threads need of the node. */
   interface Host {
     /** Sessions that may do everything. */
@@ -84,8 +103,8 @@ public final class ReplicationService implements Service, RedisReplication {
   private static final RespReply ALREADY = RespReply.simple("OK Already connected to specified master");
   private static final Duration GLANCE = Duration.ofSeconds(2);
 
-  private final NodeContext context;
-  private final ReplicationConfig config;
+  private final Vertx vertx;
+  private final Settings config;
   private final Host node;
   private final RdbSaver saver;
   private final List<ReplicaFeed> feeds = new CopyOnWriteArrayList<>();
@@ -100,16 +119,16 @@ public final class ReplicationService implements Service, RedisReplication {
   private volatile Following following;
 
   /** @param loops of the front end, once that has started */
-  public ReplicationService(NodeContext context, long store, Supplier<List<FrontLoop>> loops) {
-    this.context = context;
-    config = context.config().replication();
+  public ReplicationService(Vertx vertx, Settings config, Path data, long store, Supplier<List<FrontLoop>> loops) {
+    this.vertx = vertx;
+    this.config = config;
     login = new MasterLogin(config.masteruser(), config.masterauth());
     node = new Host() {
       @Override
       public RespLink.Opener cluster() { return () -> InternalConnection.open(loops.get().getLast()); }
 
       @Override
-      public Path scratch() { return context.data().resolve(FOLDER); }
+      public Path scratch() { return data.resolve(FOLDER); }
 
       @Override
       public int port() { return loops.get().getFirst().frontEnd().config().port(); }
@@ -132,12 +151,8 @@ public final class ReplicationService implements Service, RedisReplication {
     return node.cluster();
   }
 
-  @Override
-  public String name() { return "replication"; }
-
-  @Override
   public Future<?> start() {
-    return context.vertx().executeBlocking(() -> {
+    return vertx.executeBlocking(() -> {
       try (Stream<Path> left = Files.list(Files.createDirectories(node.scratch()))) {
         for (Path file : left.toList()) Files.delete(file);
       } catch (IOException failure) {
@@ -148,11 +163,10 @@ public final class ReplicationService implements Service, RedisReplication {
     });
   }
 
-  @Override
   public Future<?> stop() {
     orders.shutdownNow();
     feeds.forEach(ReplicaFeed::stop);
-    return context.vertx().executeBlocking(() -> {
+    return vertx.executeBlocking(() -> {
       saver.stop(FAREWELL);
       if (orders.awaitTermination(FAREWELL.toMillis(), TimeUnit.MILLISECONDS) && following != null) following.pause();
       for (ReplicaFeed feed : feeds) feed.awaitEnd(FAREWELL);

@@ -3,7 +3,6 @@ package io.vertikv.tools.backup;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.Refusal;
 import io.vertikv.tools.backup.BackupWriter.ChainEnd;
-import io.vertikv.tools.ctl.Table;
 import io.vertikv.tools.load.Report;
 import java.io.IOException;
 import java.time.Duration;
@@ -103,7 +102,7 @@ final class BackupChain {
       changes.writeTo(storage);
       if (last == null || changes.count() > 0)
         report.say("changes " + changes.id() + ": " + Report.count(changes.count()) + " commands until "
-            + BackupSet.time(changes.untilTs()) + ", " + Table.size(changes.bytes()));
+            + BackupSet.time(changes.untilTs()) + ", " + Report.size(changes.bytes()));
       last = changes;
       end = new ChainEnd(end.chain(), changes.untilTs());
     }

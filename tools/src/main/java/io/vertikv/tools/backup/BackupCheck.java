@@ -1,6 +1,6 @@
 package io.vertikv.tools.backup;
 
-import io.vertikv.server.config.LimitsConfig;
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.tools.load.Report;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ final class BackupCheck {
   /** @param wordBytesMax of the cluster that was backed up; 0: not known */
   private static Optional<String> tooLong(BackupContents contents, long wordBytesMax) {
     BackupContents.Need longest = contents.wordBytes();
-    if (longest.amount() > LimitsConfig.BULK_BYTES_HARD)
+    if (longest.amount() > RespConfig.BULK_BYTES_HARD)
       return Optional.of(longest.by() + " has an argument of " + longest.amount() + " bytes, which no cluster takes");
     if (wordBytesMax == 0 || longest.amount() <= wordBytesMax) return Optional.empty();
     return Optional.of(longest.by() + " can only be restored with a limits.bulk-length of " + longest.amount()

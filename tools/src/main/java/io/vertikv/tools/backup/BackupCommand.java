@@ -5,6 +5,7 @@ import io.vertikv.server.copy.RespLink;
 import io.vertikv.tools.ctl.Table;
 import io.vertikv.tools.load.ClusterOptions;
 import io.vertikv.tools.load.Report;
+import io.vertikv.tools.load.Reports;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -65,7 +66,7 @@ public final class BackupCommand implements Callable<Integer> {
           description = "Write only the changes. If the cluster has not kept them, "
               + "write a full backup and keep the changes from then on.") boolean incremental,
       @Mixin Reading reading, @Mixin ClusterOptions options) {
-    return Report.of(spec.commandLine(), report -> {
+    return Reports.run(spec.commandLine(), report -> {
       RespLink.Opener cluster = options.connect().allowingOom();
       try (BackupStorage storage = where.open(report); ClusterLink link = new ClusterLink(cluster)) {
         BackupChain chain = reading.chain(cluster, link, storage, report);
@@ -81,7 +82,7 @@ public final class BackupCommand implements Callable<Integer> {
       @Option(names = "--interval", paramLabel = "SECONDS", defaultValue = "10",
           description = "Time between rounds, and so the most that a disaster can lose. By default ${DEFAULT-VALUE}.") int seconds,
       @Mixin Reading reading, @Mixin ClusterOptions options) {
-    return Report.of(spec.commandLine(), report -> {
+    return Reports.run(spec.commandLine(), report -> {
       if (seconds < 1) throw new IllegalArgumentException("--interval must be at least 1");
       RespLink.Opener cluster = options.connect().allowingOom();
       try (BackupStorage storage = where.open(report); ClusterLink link = new ClusterLink(cluster)) {
@@ -92,7 +93,7 @@ public final class BackupCommand implements Callable<Integer> {
 
   @Command(name = "list", description = "List the full backups, and the latest time that each can be restored to.")
   int list(@Mixin StorageOptions where) {
-    return Report.of(spec.commandLine(), report -> {
+    return Reports.run(spec.commandLine(), report -> {
       try (BackupStorage storage = where.open(report)) {
         list(storage, report);
       }
@@ -103,16 +104,16 @@ public final class BackupCommand implements Callable<Integer> {
     List<BackupSet> all = BackupSet.atLeastOneIn(storage);
     Table table = new Table("backup", "as of", "size", "any moment until", "sets of changes", "their size", "cluster");
     for (BackupSet set : all) {
-      if (!set.isComplete()) table.row(set.id(), BackupSet.time(set.fromTs()), Table.size(set.bytes()), "incomplete");
+      if (!set.isComplete()) table.row(set.id(), BackupSet.time(set.fromTs()), Report.size(set.bytes()), "incomplete");
       if (!set.isComplete() || !set.full()) continue;
       RestorePlan plan = RestorePlan.from(set, all, Long.MAX_VALUE);
       try {
-        table.row(set.id(), BackupSet.time(set.untilTs()), Table.size(set.bytes()), BackupSet.time(plan.untilTs()),
-            plan.changes().size(), Table.size(plan.changes().stream().mapToLong(BackupSet::bytes).sum()),
+        table.row(set.id(), BackupSet.time(set.untilTs()), Report.size(set.bytes()), BackupSet.time(plan.untilTs()),
+            plan.changes().size(), Report.size(plan.changes().stream().mapToLong(BackupSet::bytes).sum()),
             BackupManifest.of(set, storage).source().cluster());
         plan.gap(all, Long.MAX_VALUE).ifPresent(gap -> report.warn("after " + set.id() + ", " + gap));
       } catch (DamagedBackup damage) {
-        table.row(set.id(), BackupSet.time(set.fromTs()), Table.size(set.bytes()), "damaged");
+        table.row(set.id(), BackupSet.time(set.fromTs()), Report.size(set.bytes()), "damaged");
         report.warn(damage.getMessage());
       }
     }
@@ -123,7 +124,7 @@ public final class BackupCommand implements Callable<Integer> {
   @Command(name = "verify",
       description = "Read all complete backups, and check their checksums, their values and that no changes are missing between them.")
   int verify(@Mixin StorageOptions where) {
-    return Report.of(spec.commandLine(), report -> {
+    return Reports.run(spec.commandLine(), report -> {
       try (BackupStorage storage = where.open(report)) {
         BackupCheck.run(storage, report);
       }
@@ -136,7 +137,7 @@ public final class BackupCommand implements Callable<Integer> {
   int prune(@Mixin StorageOptions where,
       @Option(names = "--keep", required = true, paramLabel = "N",
           description = "Number of intact full backups to keep per cluster.") int keep) {
-    return Report.of(spec.commandLine(), report -> {
+    return Reports.run(spec.commandLine(), report -> {
       if (keep < 1) throw new IllegalArgumentException("--keep must be at least 1");
       try (BackupStorage storage = where.open(report)) {
         BackupPrune.run(storage, keep, report);

@@ -5,13 +5,13 @@ import io.vertikv.resp.command.CommandSpec;
 import io.vertikv.resp.command.CommandTable;
 import io.vertikv.resp.command.table.DataCommands;
 import io.vertikv.resp.datatype.all.DataTypes;
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.rdb.BadPayload;
 import io.vertikv.resp.rdb.KeyPart;
 import io.vertikv.resp.rdb.RdbFunctions;
 import io.vertikv.resp.rdb.RdbPayload;
 import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.type.WriteCommand;
-import io.vertikv.server.config.LimitsConfig;
 import io.vertikv.server.copy.BulkLoader;
 import io.vertikv.server.copy.LoadLimits;
 import io.vertikv.server.copy.PastReader;
@@ -41,7 +41,7 @@ final class BackupContents {
   }
 
   private static final CommandTable COMMANDS = new CommandTable(DataCommands.TABLE);
-  private static final int VALUE_BYTES_MAX = (int) LimitsConfig.BULK_BYTES_HARD;
+  private static final int VALUE_BYTES_MAX = (int) RespConfig.BULK_BYTES_HARD;
   private static final int SAMPLE_BYTES_MAX = 64;
 
   private final BackupStorage storage;

@@ -1,6 +1,5 @@
 package io.vertikv.tools.backup;
 
-import io.vertikv.tools.ctl.Table;
 import io.vertikv.tools.load.Report;
 import java.io.IOException;
 import java.time.Duration;
@@ -45,7 +44,7 @@ final class BackupPrune {
     gone.retainAll(new HashSet<>(BackupSet.allIn(storage)));
     // Newest first, and the manifest sorts first: an interrupted prune leaves no gap, and no part that is taken for the whole.
     for (BackupSet set : gone.reversed()) for (String file : set.files()) storage.delete(file);
-    report.say(gone.size() + " sets deleted, " + Table.size(gone.stream().mapToLong(BackupSet::bytes).sum()) + "; "
+    report.say(gone.size() + " sets deleted, " + Report.size(gone.stream().mapToLong(BackupSet::bytes).sum()) + "; "
         + stay + " full backups stay");
     if (faults > 0)
       throw new IOException("full backups that are damaged or have damaged changes, and did not count: " + faults);

@@ -10,7 +10,6 @@ import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.server.copy.RespLink;
 import io.vertikv.store.version.Feature;
-import io.vertikv.tools.ctl.Table;
 import io.vertikv.tools.load.Report;
 import io.vertikv.txn.lease.RetentionLease;
 import java.io.IOException;
@@ -119,7 +118,7 @@ final class BackupWriter {
     markBackedUp(link, manifest.untilTs());
     report.say("full backup " + id + ": " + Report.count(manifest.count()) + " keys"
         + (manifest.catchUp().isEmpty() ? "" : " and the changes up to the last deletion of a range,") + " as of "
-        + BackupSet.time(manifest.untilTs()) + ", " + Table.size(manifest.bytes()) + ", after " + report.seconds()
+        + BackupSet.time(manifest.untilTs()) + ", " + Report.size(manifest.bytes()) + ", after " + report.seconds()
         + " s");
     return manifest.untilTs();
   }
@@ -165,7 +164,7 @@ final class BackupWriter {
               int read = file.add(page);
               bytes.addAndGet(read);
               throttle.pass(read);
-              report.progress(() -> done + " of " + cursors.size() + " regions, " + Table.size(bytes.get()) + " read");
+              report.progress(() -> done + " of " + cursors.size() + " regions, " + Report.size(bytes.get()) + " read");
             });
           }
           done.incrementAndGet();

@@ -11,7 +11,7 @@ import io.vertikv.server.copy.LeaseKeeper;
 import io.vertikv.server.copy.LoadLimits;
 import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.copy.RespLink;
-import io.vertikv.tools.ctl.Table;
+import io.vertikv.tools.load.Report;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.SocketException;
@@ -137,8 +137,8 @@ final class RestoreCheck {
         .mapToLong(disk -> Math.min(storedBytes, disk.getLong("available") + disk.getLong("used"))).sum();
     return room >= copies * storedBytes
         ? Optional.empty()
-        : Optional.of("the disks have room for " + Table.size(room) + ", and the backup takes at least " + copies
-            + " times " + Table.size(storedBytes));
+        : Optional.of("the disks have room for " + Report.size(room) + ", and the backup takes at least " + copies
+            + " times " + Report.size(storedBytes));
   }
 
   /**

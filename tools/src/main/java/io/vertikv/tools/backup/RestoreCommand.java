@@ -13,6 +13,7 @@ import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.server.copy.RespLink;
 import io.vertikv.tools.load.ClusterOptions;
 import io.vertikv.tools.load.Report;
+import io.vertikv.tools.load.Reports;
 import io.vertikv.txn.lease.RetentionLease;
 import java.io.IOException;
 import java.time.OffsetDateTime;
@@ -62,7 +63,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return Report.of(spec.commandLine(), report -> {
+    return Reports.run(spec.commandLine(), report -> {
       if (moment != null && id != null) throw new IllegalArgumentException("--at and --backup exclude each other");
       long wanted = moment == null ? Long.MAX_VALUE : timestamp(moment);
       try (BackupStorage storage = where.open(report)) {

@@ -6,6 +6,7 @@ import io.vertikv.server.copy.RedisServer;
 import io.vertikv.server.shell.ExitCode;
 import io.vertikv.tools.load.KeySelection;
 import io.vertikv.tools.load.Report;
+import io.vertikv.tools.load.Reports;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -106,7 +107,7 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    int code = Report.of(spec.commandLine(), this::run);
+    int code = Reports.run(spec.commandLine(), this::run);
     return code == ExitCode.OK && differences > 0 ? ExitCode.INCOMPLETE : code;
   }
 

@@ -3,6 +3,7 @@ package io.vertikv.tools.ctl;
 import io.vertikv.server.admin.FollowPage;
 import io.vertikv.server.config.ExtraData;
 import io.vertikv.server.config.Variables;
+import io.vertikv.tools.load.Report;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -124,7 +125,7 @@ final class FollowCommand implements Callable<Integer> {
     Table table = new Table("master", "state", "offset", "lag", "silent", "problem");
     PlacementAsk.each(masters,
         each -> table.row(each.getString("master"), each.getString("state"), each.getLong("offset"),
-            Table.size(each.getLong("lagBytes")), each.getLong("silentMillis") / 1000 + " s",
+            Report.size(each.getLong("lagBytes")), each.getLong("silentMillis") / 1000 + " s",
             each.getString("problem")));
     table.print(ctl.out());
   }

@@ -1,5 +1,6 @@
 package io.vertikv.tools.ctl;
 
+import io.vertikv.tools.load.Report;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -55,7 +56,7 @@ final class RegionsCommand implements Callable<Integer> {
         region.getLong("region"), edge(region.getString("slots")), edge(region.getString("start")),
         edge(region.getString("end")),
         region.getLong("version") + "." + region.getLong("confVersion"), "store " + region.getLong("leaderStore"),
-        Table.size(region.getLong("bytes")), region.getLong("keys"), Table.rate(region.getLong("load")),
+        Report.size(region.getLong("bytes")), region.getLong("keys"), Table.rate(region.getLong("load")),
         peers(region.getJsonArray("peers"))));
     table.print(out);
     if (one) {

@@ -1,12 +1,13 @@
 package io.vertikv.tools.ctl;
 
-import java.util.TreeSet;
-import java.util.Set;
+import io.vertikv.tools.load.Report;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -42,8 +43,8 @@ final class StoresCommand implements Callable<Integer> {
           .collect(Collectors.joining(","));
       table.row(store.getLong("store"), store.getString("name", ""), state(store), version(store),
           leaders(store, said), Table.rate(store.getLong("load")), store.getLong("regions"),
-          Table.size(store.getLong("bytes")),
-          disk.containsKey("available") ? Table.size(disk.getLong("available")) : "",
+          Report.size(store.getLong("bytes")),
+          disk.containsKey("available") ? Report.size(disk.getLong("available")) : "",
           store.getLong("silentMillis") / 1000 + " s", store.getString("address"), store.getString("clientAddress"),
           labels);
     });

@@ -1,5 +1,6 @@
 package io.vertikv.tools.ctl;
 
+import io.vertikv.tools.load.Report;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,21 +37,8 @@ public final class Table {
     }
   }
 
-  /** {@code 1.5 GiB}. */
-  public static String size(long bytes) {
-    if (bytes < 1 << 10) return bytes + " B";
-    if (bytes < 1 << 20) return tenths(bytes, 1L << 10) + " KiB";
-    if (bytes < 1 << 30) return tenths(bytes, 1L << 20) + " MiB";
-    return tenths(bytes, 1L << 30) + " GiB";
-  }
-
   /** {@code 1.5 MiB/s}. */
   static String rate(long bytesPerSecond) {
-    return size(bytesPerSecond) + "/s";
-  }
-
-  private static String tenths(long bytes, long unit) {
-    long tenths = Math.round(10.0 * bytes / unit);
-    return tenths / 10 + "." + tenths % 10;
+    return Report.size(bytesPerSecond) + "/s";
   }
 }

@@ -10,7 +10,6 @@ import io.vertikv.server.copy.CommandStream;
 import io.vertikv.server.copy.LeaseKeeper;
 import io.vertikv.server.copy.Replayer;
 import io.vertikv.server.copy.RespLink;
-import io.vertikv.tools.ctl.Table;
 import io.vertikv.txn.lease.RetentionLease;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -194,7 +193,7 @@ final class FileImport implements RdbReader.Listener, Closeable {
   }
 
   private String progress() {
-    return file + ": " + Table.size(source.position()) + " read, " + summary();
+    return file + ": " + Report.size(source.position()) + " read, " + summary();
   }
 
   @Override

@@ -61,7 +61,7 @@ public final class ImportCommand implements Callable<Integer> {
   private boolean help;
 
   @Override
-  public Integer call() { return Report.of(spec.commandLine(), this::run); }
+  public Integer call() { return Reports.run(spec.commandLine(), this::run); }
 
   private void run(Report report) throws IOException {
     if (connections < 1 || connections > CONNECTIONS_MAX)

@@ -1,24 +1,14 @@
 package io.vertikv.tools.load;
 
-import io.vertikv.server.shell.ExitCode;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.FileSystemException;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import picocli.CommandLine;
 
 /** Tells an operator how far a long command is, and what it has left out. Any thread. */
 public final class Report {
   private static final long LINE_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-  /** What a command does. */
-  @FunctionalInterface
-  public interface Work {
-    void run(Report report) throws IOException;
-  }
 
   private final PrintWriter out;
   private final PrintWriter err;
@@ -26,25 +16,14 @@ public final class Report {
   private volatile long toldNanos = beganNanos;
   private final AtomicLong losses = new AtomicLong();
 
-  private Report(CommandLine command) {
-    out = command.getOut();
-    err = command.getErr();
+  public Report(PrintWriter out, PrintWriter err) {
+    this.out = out;
+    this.err = err;
   }
 
-  /** Returns the exit code. */
-  public static int of(CommandLine command, Work work) {
-    Report report = new Report(command);
-    try {
-      work.run(report);
-      if (report.losses.get() > 0) report.warn("left out in all: " + report.losses);
-      return report.losses.get() == 0 ? ExitCode.OK : ExitCode.INCOMPLETE;
-    } catch (IllegalArgumentException refused) {
-      report.warn(refused.getMessage());
-      return ExitCode.USAGE;
-    } catch (IOException failure) {
-      report.warn(failure instanceof FileSystemException ? failure.toString() : failure.getMessage());
-      return ExitCode.FAILED;
-    }
+  /** How often {@link #lost} was called. */
+  public long losses() {
+    return losses.get();
   }
 
   public PrintWriter out() { return out; }
@@ -78,4 +57,17 @@ public final class Report {
 
   /** {@code 1,000}. */
   public static String count(long number) { return String.format(Locale.ROOT, "%,d", number); }
+
+  /** {@code 1.5 GiB}. */
+  public static String size(long bytes) {
+    if (bytes < 1 << 10) return bytes + " B";
+    if (bytes < 1 << 20) return tenths(bytes, 1L << 10) + " KiB";
+    if (bytes < 1 << 30) return tenths(bytes, 1L << 20) + " MiB";
+    return tenths(bytes, 1L << 30) + " GiB";
+  }
+
+  private static String tenths(long bytes, long unit) {
+    long tenths = Math.round(10.0 * bytes / unit);
+    return tenths / 10 + "." + tenths % 10;
+  }
 }

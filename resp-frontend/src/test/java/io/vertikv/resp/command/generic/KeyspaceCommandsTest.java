@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.DataScriptsTest;
 import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.script.DataTable;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.type.KeyHash;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +26,7 @@ class KeyspaceCommandsTest {
     byte[][] arguments = new byte[words.length][];
     for (int i = 0; i < words.length; i++) arguments[i] = words[i].getBytes(StandardCharsets.US_ASCII);
     Args args = Args.of(0, arguments);
-    return DataScriptsTest.COMMANDS.find(args).handler().run(tx, args);
+    return DataTable.COMMANDS.find(args).handler().run(tx, args);
   }
 
   /** One SCAN: the names go to the set, the cursor comes back. */

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.command.Args;
 import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.DataScriptsTest;
 import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.script.DataTable;
 import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.script.TableTarget;
 import io.vertikv.resp.type.Key;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StreamFormatTest {
   private static final Key KEY = new Key(0, new byte[]{'s'});
 
-  private final TableTarget target = new TableTarget(DataScriptsTest.COMMANDS);
+  private final TableTarget target = new TableTarget(DataTable.COMMANDS);
 
   private void say(String command) throws IOException {
     List<String> reply = target.send(1,
@@ -94,7 +94,7 @@ class StreamFormatTest {
   void anOptionWaitsForItsClusterVersion(String command, int since) {
     Args args = Args.of(0,
         Stream.of(command.split(" ")).map(word -> word.getBytes(StandardCharsets.US_ASCII)).toArray(byte[][]::new));
-    CommandSpec spec = DataScriptsTest.COMMANDS.find(args);
+    CommandSpec spec = DataTable.COMMANDS.find(args);
     assertTrue(spec.isUnderstood(feature -> feature.since() <= since, args));
     assertFalse(spec.isUnderstood(feature -> feature.since() < since, args));
   }

@@ -1,0 +1,33 @@
+package io.vertikv.tools.load;
+
+import io.vertikv.server.shell.ExitCode;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import picocli.CommandLine;
+
+/** Runs a long command with a {@link Report}, and turns its end into an exit code. */
+public final class Reports {
+  /** What a command does. */
+  @FunctionalInterface
+  public interface Work {
+    void run(Report report) throws IOException;
+  }
+
+  private Reports() {}
+
+  /** Returns the exit code. */
+  public static int run(CommandLine command, Work work) {
+    Report report = new Report(command.getOut(), command.getErr());
+    try {
+      work.run(report);
+      if (report.losses() > 0) report.warn("left out in all: " + report.losses());
+      return report.losses() == 0 ? ExitCode.OK : ExitCode.INCOMPLETE;
+    } catch (IllegalArgumentException refused) {
+      report.warn(refused.getMessage());
+      return ExitCode.USAGE;
+    } catch (IOException failure) {
+      report.warn(failure instanceof FileSystemException ? failure.toString() : failure.getMessage());
+      return ExitCode.FAILED;
+    }
+  }
+}
