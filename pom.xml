@@ -27,6 +27,7 @@
     <module>raft</module>
     <module>store</module>
     <module>placement</module>
+    <module>region</module>
     <module>txn-layer</module>
     <module>resp-frontend</module>
     <module>server</module>
@@ -135,6 +136,7 @@
         <artifactId>server</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency><groupId>io.vertikv</groupId><artifactId>region</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>embedded</artifactId><version>${project.version}</version></dependency>
       <dependency>
         <groupId>io.vertikv</groupId>

@@ -8,6 +8,7 @@ import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.region.RouteCodec;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -9,6 +9,7 @@ import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.region.RouteCodec;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

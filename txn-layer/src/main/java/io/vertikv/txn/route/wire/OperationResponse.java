@@ -7,7 +7,7 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
-import io.vertikv.txn.route.cache.RouteCodec;
+import io.vertikv.txn.region.RouteCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

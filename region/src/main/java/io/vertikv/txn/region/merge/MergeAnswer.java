@@ -5,7 +5,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.region.RegionRoute;
-import io.vertikv.txn.route.cache.RouteCodec;
+import io.vertikv.txn.region.RouteCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -1,11 +1,10 @@
-package io.vertikv.txn.route.cache;
+package io.vertikv.txn.region;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.region.RegionEpoch;
-import io.vertikv.txn.region.RegionRoute;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,7 +18,7 @@ import java.util.List;
  */
 public final class RouteCodec {
   /** In one message; more than a region splits into at once. */
-  static final int ROUTES_MAX = 1 << 10;
+  public static final int ROUTES_MAX = 1 << 10;
   private static final int STORES_MAX = 1 << 6;
 
   private RouteCodec() {}
