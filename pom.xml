@@ -29,6 +29,7 @@
     <module>placement</module>
     <module>region</module>
     <module>txn-layer</module>
+    <module>redis-data</module>
     <module>resp-frontend</module>
     <module>server</module>
     <module>embedded</module>
@@ -137,6 +138,7 @@
         <version>${project.version}</version>
       </dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>region</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.vertikv</groupId><artifactId>redis-data</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>embedded</artifactId><version>${project.version}</version></dependency>
       <dependency>
         <groupId>io.vertikv</groupId>

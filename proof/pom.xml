@@ -36,6 +36,13 @@
     </dependency>
     <dependency>
       <groupId>io.vertikv</groupId>
+      <artifactId>redis-data</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.vertikv</groupId>
       <artifactId>resp-frontend</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

@@ -13,33 +13,22 @@
   <dependencies>
     <dependency>
       <groupId>io.vertikv</groupId>
-      <artifactId>txn-layer</artifactId>
+      <artifactId>redis-data</artifactId>
     </dependency>
     <dependency>
       <groupId>io.vertikv</groupId>
-      <artifactId>client</artifactId>
+      <artifactId>lua</artifactId>
     </dependency>
     <dependency>
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
-    <!-- For JSON: the parser, and regular expressions in linear time. -->
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
-    </dependency>
-    <!-- XXH3, for DIGEST. -->
-    <dependency>
-      <groupId>com.dynatrace.hash4j</groupId>
-      <artifactId>hash4j</artifactId>
-    </dependency>
     <dependency>
       <groupId>io.vertikv</groupId>
-      <artifactId>lua</artifactId>
+      <artifactId>redis-data</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>

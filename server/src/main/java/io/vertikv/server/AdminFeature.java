@@ -1,12 +1,12 @@
 package io.vertikv.server;
 
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.Databases;
 import io.vertikv.resp.admin.AdminCommands;
 import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.admin.ServerFacts;
 import io.vertikv.resp.admin.sentinel.MasterSwitches;
 import io.vertikv.resp.cluster.ClusterClients;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.node.FrontPorts;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.server.NetDialer;

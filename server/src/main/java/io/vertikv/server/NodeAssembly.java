@@ -1,11 +1,11 @@
 package io.vertikv.server;
 
+import io.vertikv.redis.type.EventKind;
 import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.admin.ConfigCommands;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.server.NetDialer;
 import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.type.EventKind;
 import io.vertikv.server.acl.UsersService;
 import io.vertikv.server.admin.AdminBackend;
 import io.vertikv.server.admin.FollowPage;

@@ -9,7 +9,7 @@ import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.run.WireReply;
-import io.vertikv.resp.type.KeyHash;
+import io.vertikv.redis.type.KeyHash;
 import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;

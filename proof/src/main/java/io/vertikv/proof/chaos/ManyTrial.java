@@ -10,7 +10,7 @@ import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.run.WireReply;
-import io.vertikv.resp.type.KeyHash;
+import io.vertikv.redis.type.KeyHash;
 import io.vertikv.tools.bench.ProcessUsage;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.vertikv.proof.console;
 
 import io.vertikv.proof.run.ScratchFolder;
 import io.vertikv.proof.run.TrialCommand;
-import io.vertikv.resp.type.KeyHash;
+import io.vertikv.redis.type.KeyHash;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

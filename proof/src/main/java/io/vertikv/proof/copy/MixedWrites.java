@@ -1,6 +1,6 @@
 package io.vertikv.proof.copy;
 
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.type.WriteCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

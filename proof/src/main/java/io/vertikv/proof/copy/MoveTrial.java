@@ -1,8 +1,8 @@
 package io.vertikv.proof.copy;
 
 import io.vertikv.proof.run.Credentials;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.RedisServer;
 import io.vertikv.server.copy.Refusal;

@@ -1,12 +1,12 @@
 package io.vertikv.proof.differential;
 
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.command.all.DataCommands;
 import io.vertikv.resp.admin.ServerCommands;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.table.ConnectionCommands;
-import io.vertikv.resp.command.table.DataCommands;
-import io.vertikv.resp.command.table.TransactionCommands;
 import io.vertikv.resp.eval.Scripts;
+import io.vertikv.resp.table.ConnectionCommands;
+import io.vertikv.resp.table.TransactionCommands;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.vertikv.proof.differential;
 
-import io.vertikv.resp.type.Numbers;
+import io.vertikv.redis.type.Numbers;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

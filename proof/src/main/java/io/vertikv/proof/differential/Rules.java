@@ -1,6 +1,6 @@
 package io.vertikv.proof.differential;
 
-import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec;
 import java.util.HashMap;
 import java.util.Map;
 

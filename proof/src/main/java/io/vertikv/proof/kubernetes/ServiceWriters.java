@@ -1,7 +1,7 @@
 package io.vertikv.proof.kubernetes;
 
 import io.vertikv.proof.run.TrialFailed;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.server.copy.RedisServer;
 import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.server.copy.RespLink;

@@ -7,7 +7,7 @@ import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.config.Variables;
 import io.vertikv.server.copy.ClusterLink;
 import java.io.IOException;

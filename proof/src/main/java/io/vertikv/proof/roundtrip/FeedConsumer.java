@@ -1,7 +1,7 @@
 package io.vertikv.proof.roundtrip;
 
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.PastReader;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static io.vertikv.proof.run.WireReply.items;
 import static io.vertikv.proof.run.WireReply.text;
 
 import io.vertikv.proof.run.WireReply;
-import io.vertikv.resp.replay.BatchedKey;
+import io.vertikv.redis.replay.BatchedKey;
 import io.vertikv.store.bytes.ByteWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package io.vertikv.proof.roundtrip;
 import io.vertikv.proof.differential.CommandLines;
 import io.vertikv.proof.differential.CommandLines.CommandLine;
 import io.vertikv.proof.differential.TestCommand;
-import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,6 +1,6 @@
 package io.vertikv.proof.run;
 
-import io.vertikv.resp.type.KeyHash;
+import io.vertikv.redis.type.KeyHash;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

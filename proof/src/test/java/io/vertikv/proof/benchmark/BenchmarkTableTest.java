@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.benchmark.BenchmarkTable.Unit;
 import io.vertikv.proof.run.Median;
-import io.vertikv.resp.type.KeyHash;
+import io.vertikv.redis.type.KeyHash;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -11,7 +11,7 @@ import io.vertikv.proof.run.Installed;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.server.copy.RespLink;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package io.vertikv.proof.copy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.proof.clients.RunningNode;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.copy.ReplyParts;
 import java.io.IOException;
 import java.util.Map;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.node.DataFolder;

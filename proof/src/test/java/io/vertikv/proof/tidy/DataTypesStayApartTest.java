@@ -3,9 +3,9 @@ package io.vertikv.proof.tidy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.datatype.DataType;
-import io.vertikv.resp.datatype.all.DataTypes;
-import io.vertikv.resp.datatype.core.StringType;
+import io.vertikv.redis.datatype.DataType;
+import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.datatype.core.StringType;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

@@ -78,10 +78,10 @@ class TidyTest {
   @Test
   void commandsDoNotKnowKeyBytesAndTypesDoNotKnowCommands() {
     assertEquals(NO_VIOLATIONS,
-        sources.main().only("/resp/command/").lines("^import io\\.vertikv\\.resp\\.type\\.RedisKeys;"));
+        sources.main().only("/redis/command/").lines("^import io\\.vertikv\\.redis\\.type\\.RedisKeys;"));
     assertEquals(NO_VIOLATIONS,
-        sources.main().only("/resp/type/")
-            .lines("^import io\\.vertikv\\.resp\\.(command|protocol|session|server)\\..*"));
+        sources.main().only("/redis/type/")
+            .lines("^import io\\.vertikv\\.redis\\.command\\..*"));
   }
 
   @Test

@@ -1,11 +1,11 @@
 package io.vertikv.resp.acl;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Caller;
-import io.vertikv.resp.command.generic.SortCommands;
-import io.vertikv.resp.command.table.BoundCommand;
-import io.vertikv.resp.reply.CommandError;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Caller;
+import io.vertikv.redis.command.generic.SortCommands;
+import io.vertikv.redis.reply.CommandError;
 import io.vertikv.resp.shared.SharedRecord;
+import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.store.bytes.ByteReader;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,15 +1,15 @@
 package io.vertikv.resp.acl;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Category;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandSpec.Subject;
-import io.vertikv.resp.command.KeySpec;
-import io.vertikv.resp.command.KeyUse;
-import io.vertikv.resp.command.Keys;
-import io.vertikv.resp.command.MissingCommands;
-import io.vertikv.resp.command.table.BoundCommand;
-import io.vertikv.resp.command.table.BoundCommands;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Category;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec.Subject;
+import io.vertikv.redis.command.KeySpec;
+import io.vertikv.redis.command.KeyUse;
+import io.vertikv.redis.command.Keys;
+import io.vertikv.redis.command.MissingCommands;
+import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.resp.table.BoundCommands;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.vertikv.resp.acl;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Category;
-import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Category;
+import io.vertikv.resp.table.BoundCommand;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;

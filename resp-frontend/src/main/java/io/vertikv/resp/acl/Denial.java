@@ -1,7 +1,7 @@
 package io.vertikv.resp.acl;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.redis.command.Args;
+import io.vertikv.resp.table.BoundCommand;
 import java.util.Locale;
 
 /**

@@ -1,7 +1,7 @@
 package io.vertikv.resp.acl;
 
-import io.vertikv.resp.reply.ReplyFields;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.ReplyFields;
+import io.vertikv.redis.reply.RespReply;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;

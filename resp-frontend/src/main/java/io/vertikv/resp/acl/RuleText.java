@@ -1,7 +1,7 @@
 package io.vertikv.resp.acl;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.reply.RespReply;
 import java.nio.charset.StandardCharsets;
 
 /** Bytes as text in which each char is one byte, and back. */

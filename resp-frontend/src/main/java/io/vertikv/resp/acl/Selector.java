@@ -1,10 +1,10 @@
 package io.vertikv.resp.acl;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.table.BoundCommand;
-import io.vertikv.resp.replay.ReplayCommand;
-import io.vertikv.resp.reply.ReplyFields;
-import io.vertikv.resp.type.Glob;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.replay.ReplayCommand;
+import io.vertikv.redis.reply.ReplyFields;
+import io.vertikv.redis.type.Glob;
+import io.vertikv.resp.table.BoundCommand;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

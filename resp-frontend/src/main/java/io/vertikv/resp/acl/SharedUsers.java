@@ -1,8 +1,8 @@
 package io.vertikv.resp.acl;
 
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.shared.RecordContent;
 import io.vertikv.resp.shared.SharedRecord;
-import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;

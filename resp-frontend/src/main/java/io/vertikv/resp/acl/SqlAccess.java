@@ -1,15 +1,15 @@
 package io.vertikv.resp.acl;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandSpec.Subject;
-import io.vertikv.resp.command.table.BoundCommand;
-import io.vertikv.resp.replay.ReplayCommand;
-import io.vertikv.resp.type.raw.SqlRange;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec.Subject;
+import io.vertikv.redis.replay.ReplayCommand;
+import io.vertikv.redis.type.raw.SqlRange;
+import io.vertikv.resp.table.BoundCommand;
 
 /**
  * Refuses the commands that name SQL's raw keys to a user without the right to SQL. A range that only overlaps those
- * keys is allowed, and its command leaves them alone ({@link io.vertikv.resp.command.Caller#WITHOUT_SQL}).
+ * keys is allowed, and its command leaves them alone ({@link io.vertikv.redis.command.Caller#WITHOUT_SQL}).
  */
 final class SqlAccess {
   private SqlAccess() {}

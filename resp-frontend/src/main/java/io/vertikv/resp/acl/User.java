@@ -1,11 +1,11 @@
 package io.vertikv.resp.acl;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Caller;
-import io.vertikv.resp.command.table.BoundCommand;
-import io.vertikv.resp.reply.ReplyFields;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.raw.SqlRange;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Caller;
+import io.vertikv.redis.reply.ReplyFields;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.raw.SqlRange;
+import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Digest;

@@ -1,6 +1,6 @@
 package io.vertikv.resp.acl;
 
-import io.vertikv.resp.reply.CommandError;
+import io.vertikv.redis.reply.CommandError;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,7 +1,14 @@
 package io.vertikv.resp.admin;
 
-import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
+import static io.vertikv.redis.command.CommandSpec.Group.SERVER;
 
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec.Flag;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.command.Tip;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.acl.AclFile;
 import io.vertikv.resp.acl.CommandCatalog;
@@ -11,17 +18,10 @@ import io.vertikv.resp.acl.RuleText;
 import io.vertikv.resp.acl.User;
 import io.vertikv.resp.acl.UserTable;
 import io.vertikv.resp.acl.UserText;
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandSpec.Flag;
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.command.Tip;
-import io.vertikv.resp.command.table.BoundCommand;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.output.ReplyPromise;
+import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.store.version.Feature;
 import java.util.BitSet;
 import java.util.HexFormat;

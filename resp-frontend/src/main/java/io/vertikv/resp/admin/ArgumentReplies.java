@@ -1,8 +1,8 @@
 package io.vertikv.resp.admin;
 
-import io.vertikv.resp.command.Argument;
-import io.vertikv.resp.command.Argument.Type;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Argument;
+import io.vertikv.redis.command.Argument.Type;
+import io.vertikv.redis.reply.RespReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package io.vertikv.resp.admin;
 
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.datatype.ModuleType;
-import io.vertikv.resp.datatype.all.DataTypes;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.datatype.ModuleType;
+import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.reply.RespReply;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -2,14 +2,14 @@ package io.vertikv.resp.admin;
 
 import static io.vertikv.resp.session.SessionCommand.ofNode;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandTable;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Glob;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.SessionCommand;
-import io.vertikv.resp.type.Glob;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.vertikv.resp.admin;
 
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandSpec.Flag;
-import io.vertikv.resp.command.KeySpec;
-import io.vertikv.resp.command.Keys;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec.Flag;
+import io.vertikv.redis.command.KeySpec;
+import io.vertikv.redis.command.Keys;
+import io.vertikv.redis.reply.RespReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

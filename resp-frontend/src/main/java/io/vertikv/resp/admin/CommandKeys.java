@@ -1,12 +1,12 @@
 package io.vertikv.resp.admin;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.command.KeySpec;
-import io.vertikv.resp.command.KeyUse;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandTable;
+import io.vertikv.redis.command.KeySpec;
+import io.vertikv.redis.command.KeyUse;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.vertikv.resp.admin;
 
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandSpec.Group;
-import io.vertikv.resp.command.MissingCommands;
-import io.vertikv.resp.command.Syntax;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec.Group;
+import io.vertikv.redis.command.MissingCommands;
+import io.vertikv.redis.command.Syntax;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -22,7 +22,7 @@ public final class CommandReference {
   private static final String HEAD = """
       # Redis commands
 
-      This file is generated from the command table. Do not edit it: change the table (`io.vertikv.resp.command`) or the
+      This file is generated from the command table. Do not edit it: change the table (`io.vertikv.redis.command`) or the
       list of differences (`resp-frontend/src/main/resources/io/vertikv/resp/admin/redis-differences.md`), then run
 
           mvn -q -pl resp-frontend -am test -Dtest=CommandReferenceTest -Drewrite=true -Dsurefire.failIfNoSpecifiedTests=false

@@ -1,17 +1,17 @@
 package io.vertikv.resp.admin;
 
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Glob;
 import io.vertikv.resp.acl.Access;
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.resp.shared.SharedRecord;
 import io.vertikv.resp.shared.StoredConfig;
-import io.vertikv.resp.type.Glob;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.Feature;

@@ -1,16 +1,16 @@
 package io.vertikv.resp.admin;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.generic.MemoryUsage;
-import io.vertikv.resp.datatype.all.DataTypes;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.generic.MemoryUsage;
+import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Key;
+import io.vertikv.redis.type.KeyEntry;
+import io.vertikv.redis.type.Numbers;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.output.ReplyPromise;
-import io.vertikv.resp.type.Key;
-import io.vertikv.resp.type.KeyEntry;
-import io.vertikv.resp.type.Numbers;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.List;

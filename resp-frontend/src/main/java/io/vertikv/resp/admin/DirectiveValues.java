@@ -1,9 +1,9 @@
 package io.vertikv.resp.admin;
 
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.shared.RecordContent;
 import io.vertikv.resp.shared.StoredConfig;
-import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.rpc.RequestKind;
 import java.util.Map;
 import java.util.Objects;

@@ -6,11 +6,11 @@ import static io.vertikv.resp.admin.Directive.only;
 import static io.vertikv.resp.admin.Directive.parsed;
 import static io.vertikv.resp.admin.Directive.text;
 
+import io.vertikv.redis.rdb.RdbDialect;
+import io.vertikv.redis.type.EventKind;
 import io.vertikv.resp.node.RespConfig;
-import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.type.EventKind;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

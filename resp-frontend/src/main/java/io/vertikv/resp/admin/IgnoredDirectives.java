@@ -1,7 +1,7 @@
 package io.vertikv.resp.admin;
 
-import io.vertikv.resp.type.Packed;
-import io.vertikv.resp.type.set.IntSet;
+import io.vertikv.redis.type.Packed;
+import io.vertikv.redis.type.set.IntSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;

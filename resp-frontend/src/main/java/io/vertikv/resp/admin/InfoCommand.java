@@ -1,9 +1,9 @@
 package io.vertikv.resp.admin;
 
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.admin.copy.MasterOffset;
-import io.vertikv.resp.command.Args;
 import io.vertikv.resp.replication.ReplicationMarker;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;

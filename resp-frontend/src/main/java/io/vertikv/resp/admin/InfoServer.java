@@ -1,9 +1,9 @@
 package io.vertikv.resp.admin;
 
+import io.vertikv.redis.command.RedisVersion;
 import io.vertikv.resp.admin.InfoCommand.Findings;
 import io.vertikv.resp.admin.InfoSection.Lines;
 import io.vertikv.resp.cluster.ClusterMap;
-import io.vertikv.resp.command.RedisVersion;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.replication.ReplicaConnection;
 import io.vertikv.resp.replication.ReplicationMarker;

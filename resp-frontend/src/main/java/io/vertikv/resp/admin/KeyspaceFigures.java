@@ -1,11 +1,11 @@
 package io.vertikv.resp.admin;
 
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.command.Scope;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.admin.InfoCommand.Database;
 import io.vertikv.resp.change.KeyCounts;
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.command.Scope;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.operation.RegionVisit;

@@ -1,6 +1,6 @@
 package io.vertikv.resp.admin;
 
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.stats.LatencyEvents;
 import io.vertikv.resp.session.stats.LatencyEvents.Sample;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.vertikv.resp.admin;
 
 import static io.vertikv.resp.session.SessionCommand.ofNode;
 
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.admin.InfoCommand.Database;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;

@@ -1,7 +1,7 @@
 package io.vertikv.resp.admin;
 
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;

@@ -1,21 +1,21 @@
 package io.vertikv.resp.admin;
 
-import static io.vertikv.resp.command.CommandSpec.Group.GENERIC;
-import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
+import static io.vertikv.redis.command.CommandSpec.Group.GENERIC;
+import static io.vertikv.redis.command.CommandSpec.Group.SERVER;
 
+import io.vertikv.redis.command.Category;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec.Flag;
+import io.vertikv.redis.command.DatabaseMap;
+import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.command.Keys;
+import io.vertikv.redis.command.Tip;
+import io.vertikv.redis.command.generic.MemoryUsage;
 import io.vertikv.resp.admin.copy.CopyCommands;
 import io.vertikv.resp.admin.copy.ReplicationCommands;
 import io.vertikv.resp.admin.sentinel.SentinelCommands;
-import io.vertikv.resp.command.Category;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandSpec.Flag;
-import io.vertikv.resp.command.DatabaseMap;
-import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.Keys;
-import io.vertikv.resp.command.Tip;
-import io.vertikv.resp.command.generic.MemoryUsage;
-import io.vertikv.resp.command.table.ClusterCommands;
 import io.vertikv.resp.session.operation.Migration;
+import io.vertikv.resp.table.ClusterCommands;
 import java.util.ArrayList;
 import java.util.List;
 

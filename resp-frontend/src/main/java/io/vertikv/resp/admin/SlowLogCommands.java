@@ -2,9 +2,9 @@ package io.vertikv.resp.admin;
 
 import static io.vertikv.resp.session.SessionCommand.ofNode;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.stats.SlowLog;

@@ -1,6 +1,6 @@
 package io.vertikv.resp.change;
 
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;

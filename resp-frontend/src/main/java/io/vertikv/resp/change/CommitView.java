@@ -1,7 +1,7 @@
 package io.vertikv.resp.change;
 
-import io.vertikv.resp.type.Header;
-import io.vertikv.resp.type.Key;
+import io.vertikv.redis.type.Header;
+import io.vertikv.redis.type.Key;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.version.Feature;

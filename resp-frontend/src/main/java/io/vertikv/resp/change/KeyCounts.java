@@ -1,10 +1,10 @@
 package io.vertikv.resp.change;
 
-import io.vertikv.resp.command.DatabaseMap;
-import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.KeyEntry;
-import io.vertikv.resp.type.Keyspace;
+import io.vertikv.redis.command.DatabaseMap;
+import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.KeyEntry;
+import io.vertikv.redis.type.Keyspace;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.vertikv.resp.change;
 
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.List;
  * {@link WriteCommand} | db varint | key sized
  * </pre>
  *
- * @param origin see {@link io.vertikv.resp.datatype.large.StagedValue}; its database, like the key's, is the number that clients used before the commit
+ * @param origin see {@link io.vertikv.redis.datatype.large.StagedValue}; its database, like the key's, is the number that clients used before the commit
  */
 record StagedChange(WriteCommand origin, int db, byte[] key) {
   static StagedChange readFrom(ByteReader in) {

@@ -1,10 +1,10 @@
 package io.vertikv.resp.cluster;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.generic.KeyspaceCommands;
-import io.vertikv.resp.command.table.BoundCommand;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.generic.KeyspaceCommands;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.resp.table.BoundCommand;
 import java.util.function.Supplier;
 
 /**

@@ -1,7 +1,7 @@
 package io.vertikv.resp.cluster;
 
-import io.vertikv.resp.type.KeyHash;
-import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.redis.type.KeyHash;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.store.bytes.KeyRange;
 import java.util.ArrayList;
 import java.util.Comparator;

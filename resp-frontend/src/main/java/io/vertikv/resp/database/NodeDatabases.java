@@ -1,9 +1,9 @@
 package io.vertikv.resp.database;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.DatabaseMap;
-import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.reply.CommandError;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.DatabaseMap;
+import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.reply.CommandError;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;

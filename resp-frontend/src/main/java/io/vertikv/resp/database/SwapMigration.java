@@ -1,9 +1,9 @@
 package io.vertikv.resp.database;
 
-import io.vertikv.resp.command.DatabaseMap;
-import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.type.DatabaseNumbers;
-import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.redis.command.DatabaseMap;
+import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.type.DatabaseNumbers;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;

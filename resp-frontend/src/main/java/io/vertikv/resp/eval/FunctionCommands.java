@@ -1,19 +1,19 @@
 package io.vertikv.resp.eval;
 
-import static io.vertikv.resp.command.CommandSpec.Group.SCRIPTING;
+import static io.vertikv.redis.command.CommandSpec.Group.SCRIPTING;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.CommandSpec.Trait;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandSpec.Flag;
-import io.vertikv.resp.command.Keys;
-import io.vertikv.resp.command.Scope;
-import io.vertikv.resp.command.Tip;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec.Flag;
+import io.vertikv.redis.command.CommandSpec.Trait;
+import io.vertikv.redis.command.Keys;
+import io.vertikv.redis.command.Scope;
+import io.vertikv.redis.command.Tip;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Glob;
 import io.vertikv.resp.lua.ReplyTables;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.SessionCommand;
-import io.vertikv.resp.type.Glob;
 import io.vertikv.txn.Tx;
 import java.util.List;
 import java.util.Map;

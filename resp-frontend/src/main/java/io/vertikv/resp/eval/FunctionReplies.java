@@ -1,7 +1,7 @@
 package io.vertikv.resp.eval;
 
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.Glob;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Glob;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

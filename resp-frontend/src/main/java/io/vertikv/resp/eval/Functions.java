@@ -1,11 +1,11 @@
 package io.vertikv.resp.eval;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.rdb.BadPayload;
-import io.vertikv.resp.rdb.RdbFunctions;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.rdb.BadPayload;
+import io.vertikv.redis.rdb.RdbFunctions;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionGateway;

@@ -1,8 +1,8 @@
 package io.vertikv.resp.eval;
 
+import io.vertikv.redis.reply.CommandError;
 import io.vertikv.resp.lua.ReplyTables;
 import io.vertikv.resp.protocol.Words;
-import io.vertikv.resp.reply.CommandError;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

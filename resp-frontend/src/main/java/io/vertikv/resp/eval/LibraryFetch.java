@@ -1,6 +1,6 @@
 package io.vertikv.resp.eval;
 
-import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;

@@ -1,7 +1,7 @@
 package io.vertikv.resp.eval;
 
-import io.vertikv.resp.rdb.RdbFunctions;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.rdb.RdbFunctions;
+import io.vertikv.redis.type.WriteCommand;
 import java.util.List;
 
 /** The stored record of all libraries, for those who copy the data. */

@@ -1,6 +1,6 @@
 package io.vertikv.resp.eval;
 
-import io.vertikv.resp.command.Args;
+import io.vertikv.redis.command.Args;
 
 /** Predicts whether a script publishes, because the wait for earlier subscriptions comes before its run and would slow all others. */
 final class PublishingScripts {

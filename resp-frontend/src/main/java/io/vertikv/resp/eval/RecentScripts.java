@@ -1,7 +1,7 @@
 package io.vertikv.resp.eval;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.reply.CommandError;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.reply.CommandError;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.zip.CRC32C;

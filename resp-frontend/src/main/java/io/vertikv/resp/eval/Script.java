@@ -1,6 +1,6 @@
 package io.vertikv.resp.eval;
 
-import io.vertikv.resp.reply.CommandError;
+import io.vertikv.redis.reply.CommandError;
 import io.vertikv.store.bytes.Digest;
 import java.nio.charset.StandardCharsets;
 

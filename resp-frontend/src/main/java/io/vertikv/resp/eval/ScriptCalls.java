@@ -1,12 +1,12 @@
 package io.vertikv.resp.eval;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.CommandSpec.Flag;
-import io.vertikv.resp.command.table.BoundCommand;
-import io.vertikv.resp.command.table.BoundCommands;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec.Flag;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.pubsub.ChannelKind;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.resp.table.BoundCommands;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;

@@ -1,15 +1,15 @@
 package io.vertikv.resp.eval;
 
-import static io.vertikv.resp.command.CommandSpec.Group.SCRIPTING;
+import static io.vertikv.redis.command.CommandSpec.Group.SCRIPTING;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.CommandSpec.Trait;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandSpec.Flag;
-import io.vertikv.resp.command.Keys;
-import io.vertikv.resp.command.Tip;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec.Flag;
+import io.vertikv.redis.command.CommandSpec.Trait;
+import io.vertikv.redis.command.Keys;
+import io.vertikv.redis.command.Tip;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import java.nio.charset.StandardCharsets;

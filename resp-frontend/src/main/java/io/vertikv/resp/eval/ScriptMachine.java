@@ -4,10 +4,10 @@ import io.vertikv.lua.Closure;
 import io.vertikv.lua.LuaCall;
 import io.vertikv.lua.LuaString;
 import io.vertikv.lua.LuaTable;
-import io.vertikv.resp.command.Args;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.lua.CallResults;
 import io.vertikv.resp.lua.Sandbox;
-import io.vertikv.resp.reply.RespReply;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
@@ -27,7 +27,7 @@ final class ScriptMachine {
 
   boolean hasCompiled(Script script) { return compiled.containsKey(script.hash()); }
 
-  /** In a run. @throws io.vertikv.resp.reply.CommandError it has a syntax error */
+  /** In a run. @throws io.vertikv.redis.reply.CommandError it has a syntax error */
   Closure compile(Script script) {
     Closure known = compiled.get(script.hash());
     if (known != null) return known;

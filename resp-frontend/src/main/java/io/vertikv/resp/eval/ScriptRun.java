@@ -1,12 +1,12 @@
 package io.vertikv.resp.eval;
 
 import io.vertikv.lua.LuaCall;
-import io.vertikv.resp.command.Args;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.lua.Sandbox;
 import io.vertikv.resp.lua.ScriptHost;
 import io.vertikv.resp.protocol.RespEncoder;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.txn.Tx;
 import java.util.function.Function;
 

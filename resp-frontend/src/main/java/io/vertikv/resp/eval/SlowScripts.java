@@ -1,8 +1,8 @@
 package io.vertikv.resp.eval;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

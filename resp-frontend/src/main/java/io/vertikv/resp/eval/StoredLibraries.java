@@ -1,10 +1,10 @@
 package io.vertikv.resp.eval;
 
-import io.vertikv.resp.type.DatabaseNumbers;
-import io.vertikv.resp.type.Encoding;
-import io.vertikv.resp.type.Header;
-import io.vertikv.resp.type.RedisKeys;
-import io.vertikv.resp.type.ValueType;
+import io.vertikv.redis.type.DatabaseNumbers;
+import io.vertikv.redis.type.Encoding;
+import io.vertikv.redis.type.Header;
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.redis.type.ValueType;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;

@@ -1,12 +1,12 @@
 package io.vertikv.resp.events;
 
-import io.vertikv.resp.command.Databases;
+import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.EventKind;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.pubsub.Channels;
 import io.vertikv.resp.pubsub.LoopChannels;
 import io.vertikv.resp.pubsub.Publication;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.EventKind;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Loop;

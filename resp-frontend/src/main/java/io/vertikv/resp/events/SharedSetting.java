@@ -34,7 +34,7 @@ public final class SharedSetting implements RequestDispatcher.RequestHandler {
   /**
    * @param number rises with each CONFIG SET; 0: there was none, and a store's own configuration holds there
    * @param store  where it was said
-   * @param kinds  see {@link io.vertikv.resp.type.EventKind}
+   * @param kinds  see {@link io.vertikv.redis.type.EventKind}
    */
   record Setting(long number, long store, int kinds) {
     static final Setting NONE = new Setting(0, 0, 0);

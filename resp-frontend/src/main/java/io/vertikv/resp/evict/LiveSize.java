@@ -1,12 +1,12 @@
 package io.vertikv.resp.evict;
 
-import io.vertikv.resp.datatype.RowSample;
-import io.vertikv.resp.type.GarbageCollection;
-import io.vertikv.resp.type.Header;
-import io.vertikv.resp.type.RedisKeys;
-import io.vertikv.resp.type.RedisUnits;
-import io.vertikv.resp.type.Removals;
-import io.vertikv.resp.type.ValueType;
+import io.vertikv.redis.datatype.RowSample;
+import io.vertikv.redis.type.GarbageCollection;
+import io.vertikv.redis.type.Header;
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.redis.type.RedisUnits;
+import io.vertikv.redis.type.Removals;
+import io.vertikv.redis.type.ValueType;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;

@@ -1,10 +1,10 @@
 package io.vertikv.resp.evict;
 
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.redis.type.SweepBatch;
 import io.vertikv.resp.evict.RoundAnswer.Measured;
 import io.vertikv.resp.evict.VictimSearch.Sample;
 import io.vertikv.resp.evict.VictimSearch.Victim;
-import io.vertikv.resp.type.RedisKeys;
-import io.vertikv.resp.type.SweepBatch;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.LeaderDuties;

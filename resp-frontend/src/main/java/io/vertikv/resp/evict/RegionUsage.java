@@ -1,7 +1,7 @@
 package io.vertikv.resp.evict;
 
-import io.vertikv.resp.type.Header;
-import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.redis.type.Header;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.txn.KeyUsage;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;

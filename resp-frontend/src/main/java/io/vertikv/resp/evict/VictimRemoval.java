@@ -1,10 +1,10 @@
 package io.vertikv.resp.evict;
 
+import io.vertikv.redis.type.EventKind;
+import io.vertikv.redis.type.KeyEntry;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.events.ExpiredKeys;
 import io.vertikv.resp.evict.VictimSearch.Victim;
-import io.vertikv.resp.type.EventKind;
-import io.vertikv.resp.type.KeyEntry;
-import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;

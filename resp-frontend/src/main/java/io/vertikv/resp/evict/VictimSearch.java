@@ -1,8 +1,8 @@
 package io.vertikv.resp.evict;
 
+import io.vertikv.redis.type.Header;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.evict.RoundAnswer.Candidate;
-import io.vertikv.resp.type.Header;
-import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;

@@ -4,8 +4,8 @@ import io.vertikv.lua.Lua;
 import io.vertikv.lua.LuaCall;
 import io.vertikv.lua.LuaString;
 import io.vertikv.lua.LuaTable;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.Numbers;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Numbers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -4,8 +4,8 @@ import io.vertikv.lua.Lua;
 import io.vertikv.lua.LuaNumbers;
 import io.vertikv.lua.LuaString;
 import io.vertikv.lua.LuaTable;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -19,8 +19,8 @@ import io.vertikv.lua.library.MessagePackLibrary;
 import io.vertikv.lua.library.StringLibrary;
 import io.vertikv.lua.library.StructLibrary;
 import io.vertikv.lua.library.TableLibrary;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 

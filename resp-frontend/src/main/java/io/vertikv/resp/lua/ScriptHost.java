@@ -1,7 +1,7 @@
 package io.vertikv.resp.lua;
 
 import io.vertikv.lua.RunMonitor;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 
 /** What one run of a script asks of the node, on the thread that runs it. An exception thrown here ends the run, past every {@code pcall}. */
 public interface ScriptHost extends RunMonitor {

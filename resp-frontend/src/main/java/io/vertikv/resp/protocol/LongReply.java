@@ -1,7 +1,7 @@
 package io.vertikv.resp.protocol;
 
 import io.netty.buffer.ByteBuf;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import java.util.ArrayDeque;
 import java.util.List;
 

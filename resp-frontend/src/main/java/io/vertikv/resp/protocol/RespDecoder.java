@@ -1,8 +1,8 @@
 package io.vertikv.resp.protocol;
 
 import io.netty.buffer.ByteBuf;
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.type.Numbers;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.type.Numbers;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 

@@ -2,8 +2,8 @@ package io.vertikv.resp.protocol;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.Numbers;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Numbers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.vertikv.resp.pubsub;
 
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.store.bytes.Bytes;
 import java.util.ArrayList;
 import java.util.Collection;

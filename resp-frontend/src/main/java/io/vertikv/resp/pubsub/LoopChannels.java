@@ -3,7 +3,7 @@ package io.vertikv.resp.pubsub;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
-import io.vertikv.resp.type.Glob;
+import io.vertikv.redis.type.Glob;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Loop;
 import java.util.ArrayList;

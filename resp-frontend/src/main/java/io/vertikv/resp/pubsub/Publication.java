@@ -2,8 +2,8 @@ package io.vertikv.resp.pubsub;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.protocol.RespEncoder;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.store.bytes.Bytes;
 import java.util.Arrays;
 import java.util.List;

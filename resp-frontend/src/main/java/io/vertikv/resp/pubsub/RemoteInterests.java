@@ -1,7 +1,7 @@
 package io.vertikv.resp.pubsub;
 
+import io.vertikv.redis.type.Glob;
 import io.vertikv.resp.pubsub.PubSubWire.Change;
-import io.vertikv.resp.type.Glob;
 import io.vertikv.store.bytes.Bytes;
 import java.util.ArrayList;
 import java.util.Collection;

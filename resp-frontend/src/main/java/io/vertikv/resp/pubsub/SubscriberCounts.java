@@ -1,6 +1,6 @@
 package io.vertikv.resp.pubsub;
 
-import io.vertikv.resp.type.Glob;
+import io.vertikv.redis.type.Glob;
 import java.util.Arrays;
 
 /** How many subscribers to a name the loops of this node have. Immutable. @param pattern null for a channel */

@@ -1,8 +1,8 @@
 package io.vertikv.resp.replication;
 
-import io.vertikv.resp.rdb.RdbDialect;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.rdb.RdbDialect;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -1,6 +1,6 @@
 package io.vertikv.resp.replication;
 
-import io.vertikv.resp.rdb.RdbDialect;
+import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.store.loop.Loop;
 import java.util.function.LongConsumer;
 

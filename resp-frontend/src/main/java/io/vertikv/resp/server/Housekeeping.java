@@ -1,11 +1,11 @@
 package io.vertikv.resp.server;
 
+import io.vertikv.redis.type.GarbageCollection;
+import io.vertikv.redis.type.Reminder;
+import io.vertikv.redis.type.SweepBatch;
+import io.vertikv.redis.type.generic.ExpirySweep;
+import io.vertikv.redis.type.generic.RemovalSweep;
 import io.vertikv.resp.events.ExpiredKeys;
-import io.vertikv.resp.type.GarbageCollection;
-import io.vertikv.resp.type.Reminder;
-import io.vertikv.resp.type.SweepBatch;
-import io.vertikv.resp.type.generic.ExpirySweep;
-import io.vertikv.resp.type.generic.RemovalSweep;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;

@@ -1,7 +1,7 @@
 package io.vertikv.resp.session;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.table.MultiBlock.Queued;
+import io.vertikv.redis.command.Args;
+import io.vertikv.resp.table.MultiBlock.Queued;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package io.vertikv.resp.session;
 
-import io.vertikv.resp.command.table.MultiBlock;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.session.client.Client;
 import io.vertikv.resp.session.client.Subscriptions;
+import io.vertikv.resp.table.MultiBlock;
 
 /** One line of CLIENT LIST, with every field of Redis 8.0 in its order (networking.c, catClientInfoString). */
 public final class ClientInfo {

@@ -1,9 +1,9 @@
 package io.vertikv.resp.session;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.protocol.RespEncoder;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.resp.table.BoundCommand;
 
 /**
  * A connection's replies to SUBSCRIBE, UNSUBSCRIBE and their variants, while they wait for the other nodes. Messages stay behind

@@ -1,7 +1,7 @@
 package io.vertikv.resp.session;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.redis.command.Args;
+import io.vertikv.resp.table.BoundCommand;
 
 /** Decides what happens to the commands of one loop's sessions. Called on that loop. */
 public interface Dispatch {

@@ -1,11 +1,11 @@
 package io.vertikv.resp.session;
 
 import io.netty.buffer.ByteBuf;
-import io.vertikv.resp.command.Args;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.protocol.ProtocolError;
 import io.vertikv.resp.protocol.RespDecoder;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.client.Connection;
 import io.vertikv.resp.session.output.ReplyForecast;

@@ -1,19 +1,19 @@
 package io.vertikv.resp.session;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.CommandSpec.Flag;
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec.Flag;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.node.RegionFacts;
 import io.vertikv.resp.pubsub.LoopChannels;
 import io.vertikv.resp.pubsub.ReadBarrier;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.client.CloseLog;
 import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.client.Connection;
 import io.vertikv.resp.session.stats.KeySampler;
 import io.vertikv.resp.session.stats.LoopStatistics;
 import io.vertikv.resp.session.stats.StageTimes;
+import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.resp.trace.LoopTracer;
 import io.vertikv.resp.tracking.TrackingLoop;
 import io.vertikv.store.bytes.KeyRange;

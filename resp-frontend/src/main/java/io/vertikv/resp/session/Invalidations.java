@@ -2,9 +2,9 @@ package io.vertikv.resp.session;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.pubsub.Message;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.store.bytes.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,19 +1,19 @@
 package io.vertikv.resp.session;
 
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Caller;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.RawKeys;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.acl.Denial;
 import io.vertikv.resp.acl.RuleText;
 import io.vertikv.resp.acl.User;
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Caller;
-import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.pubsub.ChannelKind;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.client.Subscriptions;
-import io.vertikv.resp.type.RawKeys;
-import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.table.BoundCommand;
 import java.util.Map;
 import java.util.stream.Stream;
 

@@ -2,10 +2,10 @@ package io.vertikv.resp.session;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Secrets;
-import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Secrets;
 import io.vertikv.resp.pubsub.Message;
+import io.vertikv.resp.table.BoundCommand;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
 import java.util.List;

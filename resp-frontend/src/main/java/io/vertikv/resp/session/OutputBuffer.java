@@ -1,10 +1,10 @@
 package io.vertikv.resp.session;
 
 import io.netty.buffer.ByteBuf;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.protocol.LongReply;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.pubsub.Message;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.client.Connection;
 import java.util.ArrayDeque;
 

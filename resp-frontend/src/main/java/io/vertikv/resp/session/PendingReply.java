@@ -1,9 +1,9 @@
 package io.vertikv.resp.session;
 
-import io.vertikv.resp.command.table.BoundCommand;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.output.ReplyMode;
 import io.vertikv.resp.session.stats.StageTimes;
+import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.txn.region.Lane;
 
 /** A place in a session's line of replies; the link is its own, so that waiting costs no further object. */

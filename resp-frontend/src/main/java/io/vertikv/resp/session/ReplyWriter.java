@@ -1,9 +1,9 @@
 package io.vertikv.resp.session;
 
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.protocol.LongReply;
 import io.vertikv.resp.pubsub.Message;
 import io.vertikv.resp.pubsub.Subscriber;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.output.ReplyMode;
 import io.vertikv.store.bytes.Bytes;
 import java.util.ArrayList;

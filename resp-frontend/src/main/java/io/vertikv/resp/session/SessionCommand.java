@@ -1,8 +1,8 @@
 package io.vertikv.resp.session;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.txn.Tx;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;

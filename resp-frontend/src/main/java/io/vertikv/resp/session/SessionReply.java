@@ -1,9 +1,9 @@
 package io.vertikv.resp.session;
 
-import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.protocol.RespEncoder;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.output.ReplyMemory;
+import io.vertikv.resp.table.BoundCommand;
 
 /** The reply of a command that needs no region. A long one is counted, and leaves as the client takes it, as those with data do. */
 public final class SessionReply extends PendingReply {

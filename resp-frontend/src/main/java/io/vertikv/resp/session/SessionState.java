@@ -1,9 +1,9 @@
 package io.vertikv.resp.session;
 
-import io.vertikv.resp.command.table.MultiBlock;
 import io.vertikv.resp.replication.ReplicaConnection;
 import io.vertikv.resp.session.client.Subscriptions;
 import io.vertikv.resp.session.client.Watches;
+import io.vertikv.resp.table.MultiBlock;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OpenTransaction;
 

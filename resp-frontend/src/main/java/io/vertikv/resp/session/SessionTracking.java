@@ -1,6 +1,6 @@
 package io.vertikv.resp.session;
 
-import io.vertikv.resp.command.Args;
+import io.vertikv.redis.command.Args;
 import io.vertikv.resp.session.client.ReadsInFlight;
 import io.vertikv.resp.session.client.ScriptReads;
 import io.vertikv.resp.tracking.Tracker;

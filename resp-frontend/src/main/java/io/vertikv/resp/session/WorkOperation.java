@@ -1,10 +1,10 @@
 package io.vertikv.resp.session;
 
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.session.output.ReplyPromise;
-import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;

@@ -1,10 +1,10 @@
 package io.vertikv.resp.shared;
 
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.type.Encoding;
-import io.vertikv.resp.type.Header;
-import io.vertikv.resp.type.ValueType;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.type.Encoding;
+import io.vertikv.redis.type.Header;
+import io.vertikv.redis.type.ValueType;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;

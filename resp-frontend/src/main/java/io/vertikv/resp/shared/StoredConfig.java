@@ -1,6 +1,6 @@
 package io.vertikv.resp.shared;
 
-import io.vertikv.resp.reply.CommandError;
+import io.vertikv.redis.reply.CommandError;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;

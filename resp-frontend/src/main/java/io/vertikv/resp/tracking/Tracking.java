@@ -1,8 +1,8 @@
 package io.vertikv.resp.tracking;
 
-import io.vertikv.resp.type.RawKeys;
-import io.vertikv.resp.type.RedisKeys;
-import io.vertikv.resp.type.raw.SqlRange;
+import io.vertikv.redis.type.RawKeys;
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.redis.type.raw.SqlRange;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;

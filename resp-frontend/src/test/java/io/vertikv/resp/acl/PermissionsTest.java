@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Caller;
-import io.vertikv.resp.reply.CommandError;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Caller;
+import io.vertikv.redis.reply.CommandError;
 import io.vertikv.resp.server.TestServer;
 import io.vertikv.resp.server.Wire;
 import java.util.List;

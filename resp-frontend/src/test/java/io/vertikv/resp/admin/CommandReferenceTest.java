@@ -2,7 +2,7 @@ package io.vertikv.resp.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.resp.server.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;

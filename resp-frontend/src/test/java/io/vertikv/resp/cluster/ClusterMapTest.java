@@ -3,11 +3,11 @@ package io.vertikv.resp.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.vertikv.redis.type.Key;
+import io.vertikv.redis.type.KeyHash;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.cluster.ClusterMap.Range;
-import io.vertikv.resp.type.Key;
-import io.vertikv.resp.type.KeyHash;
-import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.KeyRange;
 import java.util.Arrays;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.vertikv.resp.database;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.script.MemoryTx;
+import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.memory.MemoryTx;
 import io.vertikv.resp.session.BusyLoop;
 import io.vertikv.txn.route.cache.RouteCache;
 import org.junit.jupiter.api.Test;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.script.MemoryTx;
-import io.vertikv.resp.type.DatabaseNumbers;
-import io.vertikv.resp.type.Keyspace;
+import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.type.DatabaseNumbers;
+import io.vertikv.redis.type.Keyspace;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import io.vertikv.resp.command.Args;
+import io.vertikv.redis.command.Args;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 

@@ -2,9 +2,9 @@ package io.vertikv.resp.eval;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.vertikv.resp.command.CommandSpec.Flag;
-import io.vertikv.resp.command.table.BoundCommands;
+import io.vertikv.redis.command.CommandSpec.Flag;
 import io.vertikv.resp.server.TestServer;
+import io.vertikv.resp.table.BoundCommands;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

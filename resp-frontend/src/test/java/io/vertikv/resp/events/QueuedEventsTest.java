@@ -2,9 +2,9 @@ package io.vertikv.resp.events;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.vertikv.resp.command.Databases;
+import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.memory.MemoryTx;
 import io.vertikv.resp.pubsub.Channels;
-import io.vertikv.resp.script.MemoryTx;
 import io.vertikv.resp.session.BusyLoop;
 import io.vertikv.txn.KeyEvents;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.redis.type.EventKind;
 import io.vertikv.resp.pubsub.Channels;
-import io.vertikv.resp.type.EventKind;
 import io.vertikv.resp.server.TaskLoop;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;

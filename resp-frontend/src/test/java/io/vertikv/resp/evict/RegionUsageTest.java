@@ -2,7 +2,7 @@ package io.vertikv.resp.evict;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.store.bytes.Bytes;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.vertikv.resp.lua;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.netty.buffer.Unpooled;
-import io.vertikv.resp.command.Args;
+import io.vertikv.redis.command.Args;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 

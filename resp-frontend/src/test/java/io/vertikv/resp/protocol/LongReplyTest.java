@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.vertikv.resp.reply.ReplyItems;
-import io.vertikv.resp.reply.ReplyMeter;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.ReplyItems;
+import io.vertikv.redis.reply.ReplyMeter;
+import io.vertikv.redis.reply.RespReply;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

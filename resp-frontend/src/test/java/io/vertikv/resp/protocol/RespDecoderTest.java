@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.Unpooled;
-import io.vertikv.resp.command.Args;
+import io.vertikv.redis.command.Args;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

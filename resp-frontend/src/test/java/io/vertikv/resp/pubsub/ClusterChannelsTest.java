@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.pubsub.Stores.Ear;
 import io.vertikv.resp.pubsub.Stores.Store;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.vertikv.resp.pubsub;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.server.TaskLoop;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Loop;

@@ -1,6 +1,6 @@
 package io.vertikv.resp.script;
 
-import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.vertikv.resp.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

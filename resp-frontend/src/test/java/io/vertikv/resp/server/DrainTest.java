@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.type.Header;
-import io.vertikv.resp.type.Key;
-import io.vertikv.resp.type.KeyEntry;
+import io.vertikv.redis.type.Header;
+import io.vertikv.redis.type.Key;
+import io.vertikv.redis.type.KeyEntry;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.vertikv.resp.server;
 
 import io.vertikv.placement.time.Timestamps;
-import io.vertikv.resp.script.MemoryTx;
-import io.vertikv.resp.type.RedisUnits;
+import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.redis.type.RedisUnits;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.SharedSettings;

@@ -1,12 +1,12 @@
 package io.vertikv.resp.server;
 
-import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.table.ConnectionCommands;
-import io.vertikv.resp.command.table.TransactionCommands;
+import io.vertikv.redis.command.CommandTable;
+import io.vertikv.redis.command.Databases;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.session.TestPorts;
 import io.vertikv.resp.session.dispatch.FrontEnds;
+import io.vertikv.resp.table.ConnectionCommands;
+import io.vertikv.resp.table.TransactionCommands;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

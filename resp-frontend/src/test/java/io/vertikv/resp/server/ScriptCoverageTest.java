@@ -2,11 +2,11 @@ package io.vertikv.resp.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Argument;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandSpec.Group;
-import io.vertikv.resp.command.CommandTable;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Argument;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec.Group;
+import io.vertikv.redis.command.CommandTable;
 import io.vertikv.resp.script.ScriptTest;
 import io.vertikv.resp.script.SessionScript;
 import io.vertikv.resp.script.SessionScript.Exchange;

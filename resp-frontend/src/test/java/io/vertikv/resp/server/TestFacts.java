@@ -1,12 +1,12 @@
 package io.vertikv.resp.server;
 
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.KeyHash;
 import io.vertikv.resp.admin.ServerFacts;
 import io.vertikv.resp.admin.copy.PlacementCommands;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.cluster.ClusterMap.Range;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.KeyHash;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

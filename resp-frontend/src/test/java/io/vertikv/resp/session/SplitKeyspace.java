@@ -1,6 +1,6 @@
 package io.vertikv.resp.session;
 
-import io.vertikv.resp.script.MemoryTx;
+import io.vertikv.redis.memory.MemoryTx;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;

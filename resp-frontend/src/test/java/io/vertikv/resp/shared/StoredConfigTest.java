@@ -3,7 +3,7 @@ package io.vertikv.resp.shared;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.vertikv.resp.reply.CommandError;
+import io.vertikv.redis.reply.CommandError;
 import io.vertikv.store.bytes.MalformedBytes;
 import java.util.HexFormat;
 import java.util.Map;

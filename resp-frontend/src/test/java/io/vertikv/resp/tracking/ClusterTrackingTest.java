@@ -3,7 +3,7 @@ package io.vertikv.resp.tracking;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.server.TaskLoop;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;

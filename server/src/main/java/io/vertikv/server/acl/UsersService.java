@@ -1,8 +1,8 @@
 package io.vertikv.server.acl;
 
+import io.vertikv.redis.reply.CommandError;
 import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.acl.UserTable;
-import io.vertikv.resp.reply.CommandError;
 import io.vertikv.resp.shared.SharedRecord;
 import io.vertikv.server.feature.UsersFeature;
 import io.vertikv.server.node.NodeContext;

@@ -1,8 +1,8 @@
 package io.vertikv.server.admin;
 
-import io.vertikv.resp.command.Errors;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.replication.RedisReplication;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.server.config.ExtraData;
 import io.vertikv.server.replication.ReplicationService;
 import io.vertx.core.json.JsonArray;

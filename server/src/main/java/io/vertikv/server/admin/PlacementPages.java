@@ -3,7 +3,7 @@ package io.vertikv.server.admin;
 import io.vertikv.placement.host.PlacementAnswer;
 import io.vertikv.placement.host.PlacementClient;
 import io.vertikv.placement.host.PlacementRequest;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.store.loop.Loop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

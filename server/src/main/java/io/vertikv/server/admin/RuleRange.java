@@ -1,8 +1,8 @@
 package io.vertikv.server.admin;
 
-import io.vertikv.resp.type.KeyHash;
-import io.vertikv.resp.type.RawKeys;
-import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.redis.type.KeyHash;
+import io.vertikv.redis.type.RawKeys;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;

@@ -1,6 +1,6 @@
 package io.vertikv.server.config;
 
-import io.vertikv.resp.rdb.RdbDialect;
+import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.server.config.setting.Setting;
 import io.vertikv.server.config.setting.SettingType;
 import io.vertikv.server.config.setting.SettingValues;

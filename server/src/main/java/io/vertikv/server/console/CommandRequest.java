@@ -1,6 +1,6 @@
 package io.vertikv.server.console;
 
-import io.vertikv.resp.command.Args;
+import io.vertikv.redis.command.Args;
 import io.vertikv.resp.protocol.Words;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;

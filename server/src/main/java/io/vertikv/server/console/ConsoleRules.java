@@ -2,10 +2,10 @@ package io.vertikv.server.console;
 
 import static java.util.Map.entry;
 
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.reply.CommandError;
 import io.vertikv.resp.acl.CommandCatalog;
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.table.BoundCommand;
-import io.vertikv.resp.reply.CommandError;
+import io.vertikv.resp.table.BoundCommand;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

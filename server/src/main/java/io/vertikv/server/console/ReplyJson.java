@@ -1,7 +1,7 @@
 package io.vertikv.server.console;
 
-import io.vertikv.resp.rdb.ByteSource;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.rdb.ByteSource;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.server.admin.AdminPage;
 import io.vertikv.server.copy.RespInput;
 import io.vertx.core.json.JsonArray;

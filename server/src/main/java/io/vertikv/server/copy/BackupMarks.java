@@ -1,7 +1,7 @@
 package io.vertikv.server.copy;
 
-import io.vertikv.resp.type.Header;
-import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.redis.type.Header;
+import io.vertikv.redis.type.RedisKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 

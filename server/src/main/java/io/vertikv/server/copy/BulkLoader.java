@@ -1,9 +1,9 @@
 package io.vertikv.server.copy;
 
-import io.vertikv.resp.rdb.KeyPart;
-import io.vertikv.resp.replay.BatchedKey;
-import io.vertikv.resp.type.Key;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.rdb.KeyPart;
+import io.vertikv.redis.replay.BatchedKey;
+import io.vertikv.redis.type.Key;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.txn.split.KeyUnits;

@@ -1,9 +1,9 @@
 package io.vertikv.server.copy;
 
-import io.vertikv.resp.rdb.ByteSource;
-import io.vertikv.resp.type.Slice;
-import io.vertikv.resp.type.WriteCommand;
-import io.vertikv.resp.type.stream.IdempotentAdd;
+import io.vertikv.redis.rdb.ByteSource;
+import io.vertikv.redis.type.Slice;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.redis.type.stream.IdempotentAdd;
 import io.vertikv.store.bytes.Digest;
 import java.io.IOException;
 import java.io.StreamCorruptedException;

@@ -1,7 +1,7 @@
 package io.vertikv.server.copy;
 
 import io.vertikv.client.tuple.Tuple;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.server.config.ExtraData;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.split.KeyUnits;

@@ -1,7 +1,7 @@
 package io.vertikv.server.copy;
 
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.txn.lease.RetentionLease;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.vertikv.server.copy;
 
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.node.RespConfig;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.WriteCommand;
 import java.io.IOException;
 import java.util.List;
 

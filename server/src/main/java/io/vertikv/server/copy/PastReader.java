@@ -1,9 +1,9 @@
 package io.vertikv.server.copy;
 
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.change.CommitCursor;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.WriteCommand;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.vertikv.server.copy;
 
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.RespReply;
 import java.io.IOException;
 import java.util.Set;
 

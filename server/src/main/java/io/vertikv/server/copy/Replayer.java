@@ -1,15 +1,15 @@
 package io.vertikv.server.copy;
 
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec.Trait;
+import io.vertikv.redis.command.CommandTable;
+import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.admin.ServerCommands;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandSpec.Trait;
-import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.command.table.DataCommands;
 import io.vertikv.resp.eval.Scripts;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.WriteCommand;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.vertikv.server.copy;
 
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
 import java.net.ProtocolException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

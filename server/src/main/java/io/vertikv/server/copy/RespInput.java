@@ -1,8 +1,8 @@
 package io.vertikv.server.copy;
 
-import io.vertikv.resp.rdb.ByteSource;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.string.RedisString;
+import io.vertikv.redis.rdb.ByteSource;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.string.RedisString;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StreamCorruptedException;

@@ -1,9 +1,9 @@
 package io.vertikv.server.copy;
 
-import io.vertikv.resp.rdb.ByteSource;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.Numbers;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.rdb.ByteSource;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Numbers;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.bytes.ByteWriter;
 import java.io.Closeable;
 import java.io.IOException;

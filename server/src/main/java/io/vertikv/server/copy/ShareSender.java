@@ -1,10 +1,10 @@
 package io.vertikv.server.copy;
 
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.replay.RestoreKeysCommand;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.Slice;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.replay.RestoreKeysCommand;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Slice;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.bytes.ByteWriter;
 import java.io.Closeable;
 import java.io.IOException;

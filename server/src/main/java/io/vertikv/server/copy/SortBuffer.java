@@ -1,11 +1,11 @@
 package io.vertikv.server.copy;
 
-import io.vertikv.resp.rdb.KeyPart;
-import io.vertikv.resp.replay.BatchedKey;
-import io.vertikv.resp.replay.RestoreKeysCommand;
-import io.vertikv.resp.type.KeyHash;
-import io.vertikv.resp.type.Slice;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.rdb.KeyPart;
+import io.vertikv.redis.replay.BatchedKey;
+import io.vertikv.redis.replay.RestoreKeysCommand;
+import io.vertikv.redis.type.KeyHash;
+import io.vertikv.redis.type.Slice;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Span;

@@ -5,7 +5,7 @@ import io.vertikv.placement.tso.PlacementGroup;
 import io.vertikv.placement.tso.PlacementReplica;
 import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.raft.log.LogEntry;
-import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.health.ProbedStatus;
 import io.vertikv.store.loop.Loop;

@@ -1,9 +1,9 @@
 package io.vertikv.server.core;
 
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.command.DatabaseMap;
-import io.vertikv.resp.command.Databases;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandTable;
+import io.vertikv.redis.command.DatabaseMap;
+import io.vertikv.redis.command.Databases;
 import io.vertikv.resp.evict.StoreEviction;
 import io.vertikv.resp.node.FrontPorts;
 import io.vertikv.resp.session.FrontEnd;

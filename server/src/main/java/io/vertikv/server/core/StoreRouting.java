@@ -1,8 +1,8 @@
 package io.vertikv.server.core;
 
 import io.vertikv.placement.tso.TimestampRequest;
+import io.vertikv.redis.type.RedisUnits;
 import io.vertikv.resp.node.DiskRoom;
-import io.vertikv.resp.type.RedisUnits;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;

@@ -1,7 +1,7 @@
 package io.vertikv.server.feature;
 
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.Databases;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.Databases;
 import io.vertikv.resp.node.FrontPorts;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.SessionCommand;

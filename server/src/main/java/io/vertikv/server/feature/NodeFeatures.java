@@ -1,11 +1,11 @@
 package io.vertikv.server.feature;
 
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.table.ConnectionCommands;
-import io.vertikv.resp.command.table.DataCommands;
-import io.vertikv.resp.command.table.TransactionCommands;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.command.all.DataCommands;
 import io.vertikv.resp.eval.Scripts;
+import io.vertikv.resp.table.ConnectionCommands;
+import io.vertikv.resp.table.TransactionCommands;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,7 +1,7 @@
 package io.vertikv.server.feature;
 
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.Databases;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.Databases;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.eval.SharedScripts;
 import io.vertikv.resp.node.FrontPorts;

@@ -1,10 +1,10 @@
 package io.vertikv.server.insight;
 
-import io.vertikv.server.admin.AdminPage;
+import io.vertikv.redis.command.Args;
 import io.vertikv.resp.acl.User;
-import io.vertikv.resp.command.Args;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.server.admin.AdminBackend;
+import io.vertikv.server.admin.AdminPage;
 import io.vertikv.server.admin.AdminRequest;
 import io.vertikv.server.admin.NodeQuestions;
 import io.vertikv.server.admin.PageQuery;

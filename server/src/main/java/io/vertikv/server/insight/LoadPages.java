@@ -1,10 +1,10 @@
 package io.vertikv.server.insight;
 
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.acl.User;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.session.stats.HotKey;
 import io.vertikv.resp.session.stats.KeySampler;
-import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.server.admin.PageQuery;
 import io.vertikv.server.console.EscapedText;
 import io.vertikv.txn.region.RegionRoute;

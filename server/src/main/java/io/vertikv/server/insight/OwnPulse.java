@@ -1,13 +1,13 @@
 package io.vertikv.server.insight;
 
 import io.vertikv.placement.time.Timestamps;
-import io.vertikv.resp.command.table.BoundCommand;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.stats.HotKey;
 import io.vertikv.resp.session.stats.KeySampler;
 import io.vertikv.resp.session.stats.Statistics;
+import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.server.admin.FollowPage;
 import io.vertikv.server.console.EscapedText;
 import io.vertikv.server.core.StoreStorage;

@@ -1,7 +1,7 @@
 package io.vertikv.server.insight;
 
-import io.vertikv.resp.type.KeyHash;
-import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.redis.type.KeyHash;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.server.admin.PageQuery;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

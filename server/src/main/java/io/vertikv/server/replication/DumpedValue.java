@@ -1,7 +1,7 @@
 package io.vertikv.server.replication;
 
-import io.vertikv.resp.rdb.ByteSource;
-import io.vertikv.resp.type.Key;
+import io.vertikv.redis.rdb.ByteSource;
+import io.vertikv.redis.type.Key;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

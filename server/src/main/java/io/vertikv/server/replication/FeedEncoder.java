@@ -1,9 +1,9 @@
 package io.vertikv.server.replication;
 
-import io.vertikv.resp.rdb.RdbDialect;
-import io.vertikv.resp.rdb.RdbWriter;
-import io.vertikv.resp.type.WriteCommand;
-import io.vertikv.resp.type.stream.StreamDiff;
+import io.vertikv.redis.rdb.RdbDialect;
+import io.vertikv.redis.rdb.RdbWriter;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.redis.type.stream.StreamDiff;
 import io.vertikv.server.config.ExtraData;
 import io.vertikv.server.copy.RespLink;
 import io.vertikv.store.bytes.ByteWriter;

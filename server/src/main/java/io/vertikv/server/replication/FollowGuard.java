@@ -1,7 +1,7 @@
 package io.vertikv.server.replication;
 
 import io.vertikv.placement.time.Timestamps;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.LeaseKeeper;
 import io.vertikv.server.copy.Refusal;

@@ -1,10 +1,10 @@
 package io.vertikv.server.replication;
 
-import io.vertikv.resp.datatype.all.DataTypes;
-import io.vertikv.resp.rdb.ByteSource;
-import io.vertikv.resp.rdb.RdbReader;
-import io.vertikv.resp.type.ValueType;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.rdb.ByteSource;
+import io.vertikv.redis.rdb.RdbReader;
+import io.vertikv.redis.type.ValueType;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.copy.BulkLoader;
 import io.vertikv.server.copy.CommandStream;
 import io.vertikv.server.copy.RespInput;

@@ -1,12 +1,12 @@
 package io.vertikv.server.replication;
 
-import io.vertikv.resp.datatype.all.DataTypes;
-import io.vertikv.resp.rdb.RdbReader;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.Key;
-import io.vertikv.resp.type.KeyHash;
-import io.vertikv.resp.type.ValueType;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.rdb.RdbReader;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Key;
+import io.vertikv.redis.type.KeyHash;
+import io.vertikv.redis.type.ValueType;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.copy.BulkLoader;
 import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.copy.ReplyParts;

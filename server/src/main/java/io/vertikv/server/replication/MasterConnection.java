@@ -1,6 +1,6 @@
 package io.vertikv.server.replication;
 
-import io.vertikv.resp.rdb.ByteSource;
+import io.vertikv.redis.rdb.ByteSource;
 import io.vertikv.resp.replication.ReplicaConnection;
 import io.vertikv.server.copy.LeaseKeeper;
 import io.vertikv.server.copy.RedisServer;

@@ -1,11 +1,11 @@
 package io.vertikv.server.replication;
 
-import io.vertikv.resp.rdb.ByteSource;
+import io.vertikv.redis.rdb.ByteSource;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Key;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.replication.RedisReplication.LinkState;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.Key;
-import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.CommandStream;
 import io.vertikv.server.copy.LeaseKeeper;

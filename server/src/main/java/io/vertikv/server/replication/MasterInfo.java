@@ -1,6 +1,6 @@
 package io.vertikv.server.replication;
 
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.server.copy.ReplyParts;
 import java.net.ProtocolException;
 import java.util.Arrays;

@@ -1,11 +1,11 @@
 package io.vertikv.server.replication;
 
+import io.vertikv.redis.rdb.KeyPart;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.KeyHash;
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.change.SnapshotCursor;
-import io.vertikv.resp.rdb.KeyPart;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.KeyHash;
-import io.vertikv.resp.type.RedisKeys;
-import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.LeaseKeeper;
 import io.vertikv.server.copy.PastReader;

@@ -1,6 +1,6 @@
 package io.vertikv.server.replication;
 
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.server.config.ExtraData;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.ExtraDataReader;

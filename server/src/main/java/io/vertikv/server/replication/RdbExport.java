@@ -1,11 +1,11 @@
 package io.vertikv.server.replication;
 
 import io.vertikv.placement.time.Timestamps;
-import io.vertikv.resp.command.RedisVersion;
-import io.vertikv.resp.datatype.all.DataTypes;
-import io.vertikv.resp.rdb.RdbDialect;
-import io.vertikv.resp.rdb.RdbWriter;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.command.RedisVersion;
+import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.rdb.RdbDialect;
+import io.vertikv.redis.rdb.RdbWriter;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.config.ExtraData;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.ExtraDataReader;

@@ -1,9 +1,9 @@
 package io.vertikv.server.replication;
 
-import io.vertikv.resp.rdb.RdbDialect;
+import io.vertikv.redis.rdb.RdbDialect;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.replication.RedisReplication;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.node.AtomicFiles;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.vertikv.server.replication;
 
 import io.vertikv.placement.time.Timestamps;
+import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.resp.change.CommitCursor;
-import io.vertikv.resp.rdb.RdbDialect;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.replication.ReplicaConnection;
 import io.vertikv.server.copy.ClusterLink;

@@ -1,11 +1,11 @@
 package io.vertikv.server.replication;
 
-import io.vertikv.resp.rdb.RdbDialect;
+import io.vertikv.redis.rdb.RdbDialect;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.replication.ReplicaConnection;
 import io.vertikv.resp.replication.ReplicationMarker;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.server.config.ExtraData;
 import io.vertikv.server.copy.ClusterLink;

@@ -1,7 +1,7 @@
 package io.vertikv.server.replication;
 
-import io.vertikv.resp.type.Key;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.type.Key;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.copy.BulkLoader;
 import io.vertikv.server.copy.Replayer;
 import io.vertikv.txn.split.KeyUnits;

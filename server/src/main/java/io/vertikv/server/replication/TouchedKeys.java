@@ -1,12 +1,12 @@
 package io.vertikv.server.replication;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.command.KeySpec;
-import io.vertikv.resp.command.table.DataCommands;
-import io.vertikv.resp.type.Key;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandTable;
+import io.vertikv.redis.command.KeySpec;
+import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.redis.type.Key;
+import io.vertikv.redis.type.WriteCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

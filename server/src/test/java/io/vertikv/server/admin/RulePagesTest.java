@@ -8,7 +8,7 @@ import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.rule.StoreLabels;
-import io.vertikv.resp.type.RawKeys;
+import io.vertikv.redis.type.RawKeys;
 import io.vertikv.store.bytes.KeyRange;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.report.LoadBucket;
 import io.vertikv.placement.report.RegionFlow;
-import io.vertikv.resp.type.RawKeys;
-import io.vertikv.resp.type.RedisKeys;
-import io.vertikv.resp.type.RedisUnits;
+import io.vertikv.redis.type.RawKeys;
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.redis.type.RedisUnits;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;

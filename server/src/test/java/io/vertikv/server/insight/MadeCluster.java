@@ -1,6 +1,6 @@
 package io.vertikv.server.insight;
 
-import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.server.admin.NodeQuestions;
 import io.vertikv.server.admin.PlacementQuestion;
 import io.vertikv.server.admin.StillLoop;

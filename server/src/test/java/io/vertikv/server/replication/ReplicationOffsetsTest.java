@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.rdb.RdbDialect;
+import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.resp.replication.ReplicationMarker;
 import io.vertikv.resp.replication.ReplicationMarker.Progress;
 import io.vertikv.server.replication.ReplicationOffsets.Position;

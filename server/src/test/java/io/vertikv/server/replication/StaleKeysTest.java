@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.type.Key;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.type.Key;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.copy.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.vertikv.tools.backup;
 
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.LeaseKeeper;
 import io.vertikv.server.copy.PastReader;

@@ -1,6 +1,6 @@
 package io.vertikv.tools.backup;
 
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.server.copy.BackupMarks;
 import io.vertikv.server.copy.BulkLoader;
 import io.vertikv.server.copy.ClusterLink;

@@ -1,7 +1,7 @@
 package io.vertikv.tools.backup;
 
-import io.vertikv.resp.rdb.KeyPart;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.rdb.KeyPart;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.copy.PastReader;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;

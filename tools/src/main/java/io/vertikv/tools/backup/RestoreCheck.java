@@ -2,9 +2,9 @@ package io.vertikv.tools.backup;
 
 import io.vertikv.client.tuple.Tuple;
 import io.vertikv.placement.cluster.PlacementSetting;
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.copy.BulkLoader;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.LeaseKeeper;

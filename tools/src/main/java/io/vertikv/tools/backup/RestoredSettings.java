@@ -1,7 +1,7 @@
 package io.vertikv.tools.backup;
 
 import io.vertikv.placement.cluster.PlacementSetting;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.Refusal;
 import io.vertikv.server.copy.ReplyParts;

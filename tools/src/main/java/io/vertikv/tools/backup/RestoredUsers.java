@@ -1,9 +1,9 @@
 package io.vertikv.tools.backup;
 
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.acl.User;
 import io.vertikv.resp.acl.UserTable;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.LeaseKeeper;
 import io.vertikv.server.copy.Refusal;

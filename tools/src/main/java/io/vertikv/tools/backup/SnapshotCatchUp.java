@@ -1,6 +1,6 @@
 package io.vertikv.tools.backup;
 
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.copy.BulkLoader;
 import io.vertikv.server.copy.PastReader;
 import java.io.IOException;

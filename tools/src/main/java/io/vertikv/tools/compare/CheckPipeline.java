@@ -1,7 +1,7 @@
 package io.vertikv.tools.compare;
 
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.tools.compare.ComparedSide.Request;
 import java.io.IOException;
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 package io.vertikv.tools.compare;
 
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.vertikv.tools.compare;
 
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.KeyHash;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.KeyHash;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.RedisServer;
 import io.vertikv.server.copy.Refusal;

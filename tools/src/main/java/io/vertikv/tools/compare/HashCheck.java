@@ -1,10 +1,10 @@
 package io.vertikv.tools.compare;
 
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.server.copy.ReplyParts;
-import io.vertikv.tools.compare.ComparedSide.Extra;
 import io.vertikv.tools.compare.CheckStep.Differs;
 import io.vertikv.tools.compare.CheckStep.Read;
+import io.vertikv.tools.compare.ComparedSide.Extra;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.vertikv.tools.compare;
 
-import io.vertikv.resp.datatype.all.DataTypes;
-import io.vertikv.resp.rdb.BadPayload;
-import io.vertikv.resp.rdb.Crc64;
-import io.vertikv.resp.rdb.ModuleForm;
-import io.vertikv.resp.rdb.ModuleInput;
-import io.vertikv.resp.rdb.RdbPayload;
-import io.vertikv.resp.rdb.RdbValue;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.sketch.HyperLogLog;
+import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.rdb.BadPayload;
+import io.vertikv.redis.rdb.Crc64;
+import io.vertikv.redis.rdb.ModuleForm;
+import io.vertikv.redis.rdb.ModuleInput;
+import io.vertikv.redis.rdb.RdbPayload;
+import io.vertikv.redis.rdb.RdbValue;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.sketch.HyperLogLog;
 import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.tools.compare.CheckStep.Differs;
 import io.vertikv.tools.compare.CheckStep.Read;

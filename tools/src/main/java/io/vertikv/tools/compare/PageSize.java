@@ -1,6 +1,6 @@
 package io.vertikv.tools.compare;
 
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 
 /** How many elements of one value are read at once, so that a reply has about {@link #BYTES}. It starts small, because the first estimate is from a sample. */
 final class PageSize {

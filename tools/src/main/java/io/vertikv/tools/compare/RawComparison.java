@@ -1,7 +1,7 @@
 package io.vertikv.tools.compare;
 
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.copy.ClusterLink;
 import io.vertikv.server.copy.ExtraDataReader.ScanRange;
 import io.vertikv.server.copy.Refusal;

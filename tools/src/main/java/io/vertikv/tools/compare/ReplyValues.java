@@ -1,6 +1,6 @@
 package io.vertikv.tools.compare;
 
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.txn.split.KeyUnits;
 import java.net.ProtocolException;

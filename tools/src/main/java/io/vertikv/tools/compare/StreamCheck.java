@@ -1,7 +1,7 @@
 package io.vertikv.tools.compare;
 
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.stream.StreamId;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.stream.StreamId;
 import io.vertikv.server.copy.ReplyParts;
 import io.vertikv.tools.compare.CheckStep.Differs;
 import io.vertikv.tools.compare.CheckStep.Read;

@@ -1,14 +1,14 @@
 package io.vertikv.tools.load;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.command.table.DataCommands;
-import io.vertikv.resp.datatype.DataType;
-import io.vertikv.resp.datatype.all.DataTypes;
-import io.vertikv.resp.type.Glob;
-import io.vertikv.resp.type.ValueType;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandTable;
+import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.redis.datatype.DataType;
+import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.type.Glob;
+import io.vertikv.redis.type.ValueType;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.copy.BulkLoader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

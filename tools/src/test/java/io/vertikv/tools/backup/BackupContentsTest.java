@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.time.Timestamps;
-import io.vertikv.resp.rdb.KeyPart;
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.rdb.KeyPart;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.copy.BulkLoader;
 import io.vertikv.server.copy.PastReader;
 import io.vertikv.store.bytes.Digest;

@@ -3,7 +3,7 @@ package io.vertikv.tools.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.vertikv.resp.type.WriteCommand;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.copy.PastReader;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -4,9 +4,9 @@ import static io.vertikv.proof.run.WireReply.items;
 import static io.vertikv.proof.run.WireReply.number;
 
 import io.vertikv.proof.run.WireReply;
-import io.vertikv.resp.rdb.KeyPart;
-import io.vertikv.resp.rdb.RdbPayload;
-import io.vertikv.resp.rdb.RdbValue;
+import io.vertikv.redis.rdb.KeyPart;
+import io.vertikv.redis.rdb.RdbPayload;
+import io.vertikv.redis.rdb.RdbValue;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

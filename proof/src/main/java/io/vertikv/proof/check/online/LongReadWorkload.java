@@ -2,8 +2,8 @@ package io.vertikv.proof.check.online;
 
 import io.vertikv.proof.check.online.OnlineWorkload.Question;
 import io.vertikv.proof.run.WireReply;
-import io.vertikv.resp.rdb.RdbPayload;
-import io.vertikv.resp.rdb.RdbValue;
+import io.vertikv.redis.rdb.RdbPayload;
+import io.vertikv.redis.rdb.RdbValue;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,7 +2,7 @@ package io.vertikv.proof.differential.generate;
 
 import io.vertikv.proof.differential.CommandLines.CommandLine;
 import io.vertikv.proof.differential.TestCommand;
-import io.vertikv.resp.command.Argument;
+import io.vertikv.redis.command.Argument;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

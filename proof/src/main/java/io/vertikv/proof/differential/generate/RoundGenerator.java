@@ -8,7 +8,7 @@ import io.vertikv.proof.differential.Rules;
 import io.vertikv.proof.differential.ScriptedCommand;
 import io.vertikv.proof.differential.SeedRange;
 import io.vertikv.proof.differential.TestCommand;
-import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -2,7 +2,7 @@ package io.vertikv.proof.differential.generate;
 
 import io.vertikv.proof.differential.CommandLines.CommandLine;
 import io.vertikv.proof.differential.Rules;
-import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec;
 import java.util.function.Predicate;
 
 /** What a round is mostly about. Groups of consumers, places and users need many commands of their kind before anything comes of them. */

@@ -2,11 +2,11 @@ package io.vertikv.proof.differential.generate;
 
 import static java.util.Map.entry;
 
-import io.vertikv.resp.command.Argument;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.rdb.RdbFunctions;
-import io.vertikv.resp.rdb.RdbPayload;
-import io.vertikv.resp.rdb.RdbValue;
+import io.vertikv.redis.command.Argument;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.rdb.RdbFunctions;
+import io.vertikv.redis.rdb.RdbPayload;
+import io.vertikv.redis.rdb.RdbValue;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

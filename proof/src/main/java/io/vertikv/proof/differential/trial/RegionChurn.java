@@ -3,7 +3,7 @@ package io.vertikv.proof.differential.trial;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.run.Credentials;
-import io.vertikv.resp.type.KeyHash;
+import io.vertikv.redis.type.KeyHash;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

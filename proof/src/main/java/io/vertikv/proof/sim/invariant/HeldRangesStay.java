@@ -3,7 +3,7 @@ package io.vertikv.proof.sim.invariant;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.profile.SimFeature;
-import io.vertikv.resp.type.RedisUnits;
+import io.vertikv.redis.type.RedisUnits;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.ReadTier;

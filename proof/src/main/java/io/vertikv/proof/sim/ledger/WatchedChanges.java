@@ -1,7 +1,7 @@
 package io.vertikv.proof.sim.ledger;
 
 import io.vertikv.proof.check.online.LeaseLosses;
-import io.vertikv.resp.type.DatabaseNumbers;
+import io.vertikv.redis.type.DatabaseNumbers;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.change.CommittedWrite;

@@ -50,7 +50,7 @@ import io.vertikv.proof.sim.profile.Focus;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.raft.RaftConfig;
 import io.vertikv.raft.log.LogEntry;
-import io.vertikv.resp.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.resp.evict.EvictionPolicy;
 import io.vertikv.resp.evict.SizeLimit;
 import io.vertikv.store.engine.EngineBatch;

@@ -1,6 +1,6 @@
 package io.vertikv.proof.sim.mutation;
 
-import io.vertikv.resp.type.RedisUnits;
+import io.vertikv.redis.type.RedisUnits;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;

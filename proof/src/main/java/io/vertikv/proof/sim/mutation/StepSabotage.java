@@ -1,6 +1,6 @@
 package io.vertikv.proof.sim.mutation;
 
-import io.vertikv.resp.type.RedisUnits;
+import io.vertikv.redis.type.RedisUnits;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.action.Decision;

@@ -1,7 +1,7 @@
 package io.vertikv.proof.sim.work;
 
-import io.vertikv.resp.type.GarbageCollection;
-import io.vertikv.resp.type.Removals;
+import io.vertikv.redis.type.GarbageCollection;
+import io.vertikv.redis.type.Removals;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.OrderedBytes;

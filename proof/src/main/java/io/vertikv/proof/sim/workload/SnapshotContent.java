@@ -2,12 +2,12 @@ package io.vertikv.proof.sim.workload;
 
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.proof.sim.kernel.SimViolation;
-import io.vertikv.resp.rdb.KeyPart;
-import io.vertikv.resp.rdb.ModuleId;
-import io.vertikv.resp.rdb.RdbPayload;
-import io.vertikv.resp.rdb.RdbValue;
-import io.vertikv.resp.type.stream.PendingEntry;
-import io.vertikv.resp.type.stream.StreamValue;
+import io.vertikv.redis.rdb.KeyPart;
+import io.vertikv.redis.rdb.ModuleId;
+import io.vertikv.redis.rdb.RdbPayload;
+import io.vertikv.redis.rdb.RdbValue;
+import io.vertikv.redis.type.stream.PendingEntry;
+import io.vertikv.redis.type.stream.StreamValue;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;

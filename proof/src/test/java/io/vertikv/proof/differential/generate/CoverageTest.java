@@ -8,7 +8,7 @@ import io.vertikv.proof.differential.CommandScope;
 import io.vertikv.proof.differential.Pipeline;
 import io.vertikv.proof.differential.Rules;
 import io.vertikv.proof.differential.TestCommand;
-import io.vertikv.resp.command.Argument;
+import io.vertikv.redis.command.Argument;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.vertikv.proof.differential.TestCommand;
-import io.vertikv.resp.script.MemoryTx.Touch;
+import io.vertikv.redis.memory.MemoryTx.Touch;
+import io.vertikv.redis.type.RawKeys;
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.redis.type.RedisUnits;
 import io.vertikv.resp.server.TestServer;
 import io.vertikv.resp.server.Wire;
-import io.vertikv.resp.type.RawKeys;
-import io.vertikv.resp.type.RedisKeys;
-import io.vertikv.resp.type.RedisUnits;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -2,13 +2,13 @@ package io.vertikv.resp.admin.cluster;
 
 import static io.vertikv.resp.session.SessionCommand.ofNode;
 
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.KeyHash;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.SessionCommand;
-import io.vertikv.resp.type.KeyHash;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;

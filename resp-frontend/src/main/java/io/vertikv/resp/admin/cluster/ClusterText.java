@@ -1,9 +1,9 @@
 package io.vertikv.resp.admin.cluster;
 
+import io.vertikv.redis.type.KeyHash;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.cluster.ClusterMap.Range;
-import io.vertikv.resp.type.KeyHash;
 import java.util.List;
 
 /** The replies that Redis gives as text. */

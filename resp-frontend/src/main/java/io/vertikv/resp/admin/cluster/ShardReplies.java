@@ -1,9 +1,9 @@
 package io.vertikv.resp.admin.cluster;
 
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.cluster.ClusterMap.Range;
-import io.vertikv.resp.reply.RespReply;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

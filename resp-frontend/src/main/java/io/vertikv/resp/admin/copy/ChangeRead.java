@@ -1,11 +1,11 @@
 package io.vertikv.resp.admin.copy;
 
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.change.ChangeRecord;
 import io.vertikv.resp.change.CommitCursor;
 import io.vertikv.resp.change.RegionTask;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
-import io.vertikv.resp.type.WriteCommand;
 import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
 import java.util.List;

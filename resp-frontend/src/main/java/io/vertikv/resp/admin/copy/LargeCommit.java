@@ -1,13 +1,13 @@
 package io.vertikv.resp.admin.copy;
 
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Slice;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.change.ChangeRecord;
 import io.vertikv.resp.change.CommitCursor;
 import io.vertikv.resp.change.CommitTask;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
-import io.vertikv.resp.type.Slice;
-import io.vertikv.resp.type.WriteCommand;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

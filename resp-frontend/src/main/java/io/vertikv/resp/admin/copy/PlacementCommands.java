@@ -1,12 +1,12 @@
 package io.vertikv.resp.admin.copy;
 
-import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
+import static io.vertikv.redis.command.CommandSpec.Group.SERVER;
 
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.acl.Access;
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.output.ReplyPromise;

@@ -1,10 +1,10 @@
 package io.vertikv.resp.admin.copy;
 
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.change.RegionTask;
-import io.vertikv.resp.command.Errors;
 import io.vertikv.resp.protocol.LongReply;
 import io.vertikv.resp.protocol.RespEncoder;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.PendingReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;

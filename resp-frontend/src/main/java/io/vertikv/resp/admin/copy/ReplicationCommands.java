@@ -1,17 +1,17 @@
 package io.vertikv.resp.admin.copy;
 
-import static io.vertikv.resp.command.CommandSpec.Group.SERVER;
+import static io.vertikv.redis.command.CommandSpec.Group.SERVER;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandSpec.Flag;
-import io.vertikv.resp.command.CommandSpec.Subject;
-import io.vertikv.resp.command.Errors;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec.Flag;
+import io.vertikv.redis.command.CommandSpec.Subject;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.replication.ReplicaConnection;
 import io.vertikv.resp.replication.ReplicationMarker;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.output.ReplyPromise;

@@ -1,12 +1,12 @@
 package io.vertikv.resp.admin.sentinel;
 
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandTable;
+import io.vertikv.redis.command.RedisVersion;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.cluster.ClusterMap;
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.command.RedisVersion;
 import io.vertikv.resp.node.RespConfig;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;

@@ -1,8 +1,8 @@
 package io.vertikv.resp.admin.sentinel;
 
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
-import io.vertikv.resp.reply.RespReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
 package io.vertikv.resp.session.client;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Keys;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Keys;
 import io.vertikv.store.bytes.Bytes;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

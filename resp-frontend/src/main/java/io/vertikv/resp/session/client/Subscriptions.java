@@ -1,6 +1,6 @@
 package io.vertikv.resp.session.client;
 
-import io.vertikv.resp.command.Errors;
+import io.vertikv.redis.command.Errors;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.pubsub.Channels;
 import io.vertikv.resp.pubsub.LoopChannels;
@@ -44,7 +44,7 @@ public final class Subscriptions {
    *
    * @param present null: the connection has none
    * @param total the bytes of the account
-   * @throws io.vertikv.resp.reply.CommandError there is no room for so many bytes more
+   * @throws io.vertikv.redis.reply.CommandError there is no room for so many bytes more
    */
   public static void requireRoom(Subscriptions present, long moreBytes, Channels all, long total) {
     long own = (present == null ? 0 : present.bytes) + moreBytes;

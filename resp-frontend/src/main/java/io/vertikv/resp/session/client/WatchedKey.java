@@ -1,9 +1,9 @@
 package io.vertikv.resp.session.client;
 
-import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.type.Header;
-import io.vertikv.resp.type.Key;
-import io.vertikv.resp.type.KeyEntry;
+import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.type.Header;
+import io.vertikv.redis.type.Key;
+import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 

@@ -1,6 +1,6 @@
 package io.vertikv.resp.session.client;
 
-import io.vertikv.resp.type.Key;
+import io.vertikv.redis.type.Key;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -2,16 +2,13 @@ package io.vertikv.resp.session.dispatch;
 
 import static io.vertikv.resp.session.operation.DataOperation.COMMAND_BYTES;
 
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.cluster.ClusterClients;
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.command.table.BoundCommand;
-import io.vertikv.resp.command.table.BoundCommands;
-import io.vertikv.resp.command.table.MultiBlock;
 import io.vertikv.resp.evict.WriteCredit;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.ClientRegistry;
 import io.vertikv.resp.session.Dispatch;
 import io.vertikv.resp.session.FrontEnd;
@@ -25,6 +22,9 @@ import io.vertikv.resp.session.operation.BlockingOperation;
 import io.vertikv.resp.session.operation.DataOperation;
 import io.vertikv.resp.session.operation.DirectReads;
 import io.vertikv.resp.session.stats.LoopStatistics;
+import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.resp.table.BoundCommands;
+import io.vertikv.resp.table.MultiBlock;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.RegionOperation.Mode;
 

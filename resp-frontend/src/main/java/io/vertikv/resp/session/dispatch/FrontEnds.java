@@ -1,7 +1,7 @@
 package io.vertikv.resp.session.dispatch;
 
-import io.vertikv.resp.command.CommandTable;
-import io.vertikv.resp.command.Databases;
+import io.vertikv.redis.command.CommandTable;
+import io.vertikv.redis.command.Databases;
 import io.vertikv.resp.node.DiskRoom;
 import io.vertikv.resp.node.FrontPorts;
 import io.vertikv.resp.node.RespConfig;

@@ -1,9 +1,9 @@
 package io.vertikv.resp.session.handler;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.ClientInfo;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;

@@ -1,8 +1,8 @@
 package io.vertikv.resp.session.handler;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.reply.CommandError;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.CommandError;
 import io.vertikv.resp.session.Session;
 
 /** The types of clients that CLIENT LIST and KILL know. */

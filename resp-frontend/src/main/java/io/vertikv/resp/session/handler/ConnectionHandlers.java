@@ -1,15 +1,15 @@
 package io.vertikv.resp.session.handler;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.command.RedisVersion;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.command.RedisVersion;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.RawKeys;
+import io.vertikv.redis.type.raw.SqlRange;
 import io.vertikv.resp.session.Login;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
-import io.vertikv.resp.type.RawKeys;
-import io.vertikv.resp.type.raw.SqlRange;
 import io.vertikv.store.bytes.KeyRange;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.vertikv.resp.session.handler;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Errors;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.pubsub.LoopChannels;
 import io.vertikv.resp.pubsub.Publication;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.client.Subscriptions;

@@ -1,13 +1,13 @@
 package io.vertikv.resp.session.handler;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Errors;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Glob;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.pubsub.Channels;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.SessionCommand;
-import io.vertikv.resp.type.Glob;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.version.Feature;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.vertikv.resp.session.handler;
 
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.replication.ReplicationMarker;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.client.BlockedCommand;

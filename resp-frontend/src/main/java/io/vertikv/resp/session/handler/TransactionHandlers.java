@@ -1,11 +1,10 @@
 package io.vertikv.resp.session.handler;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.command.table.BoundCommand;
-import io.vertikv.resp.command.table.MultiBlock;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Key;
 import io.vertikv.resp.session.Savepoints;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
@@ -16,7 +15,8 @@ import io.vertikv.resp.session.operation.ExecOperation;
 import io.vertikv.resp.session.operation.LockOperation;
 import io.vertikv.resp.session.operation.WatchOperation;
 import io.vertikv.resp.session.output.ReplyPromise;
-import io.vertikv.resp.type.Key;
+import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.resp.table.MultiBlock;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.mvcc.HistoryScope;

@@ -1,11 +1,11 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.table.MultiBlock.Queued;
+import io.vertikv.redis.command.Databases;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.session.client.WatchedKey;
 import io.vertikv.resp.session.output.ReplyMemory;
+import io.vertikv.resp.table.MultiBlock.Queued;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;

@@ -1,14 +1,14 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.command.Wait;
-import io.vertikv.resp.command.table.BoundCommand;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.command.Wait;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.client.BlockedCommand;
+import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.loop.Loop;

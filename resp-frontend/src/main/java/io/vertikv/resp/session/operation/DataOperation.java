@@ -1,17 +1,17 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.command.table.BoundCommand;
-import io.vertikv.resp.command.table.MultiBlock.Queued;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.protocol.RespEncoder;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.CachedReads;
 import io.vertikv.resp.session.PendingReply;
 import io.vertikv.resp.session.PostponedReads;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionTracking;
-import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.resp.table.MultiBlock.Queued;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Span;

@@ -1,7 +1,6 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.table.BoundCommand;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.CachedReads;
 import io.vertikv.resp.session.PendingReply;
 import io.vertikv.resp.session.Session;
@@ -10,6 +9,7 @@ import io.vertikv.resp.session.SessionTracking;
 import io.vertikv.resp.session.output.ReplyMemory;
 import io.vertikv.resp.session.stats.Stage;
 import io.vertikv.resp.session.stats.StageTimes;
+import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.resp.trace.CommandTrace;
 import io.vertikv.resp.trace.LoopTracer;
 import io.vertikv.resp.trace.TraceStage;

@@ -1,7 +1,6 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.redis.command.Args;
 import io.vertikv.resp.protocol.RespDecoder;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
@@ -10,6 +9,7 @@ import io.vertikv.resp.session.SessionClock;
 import io.vertikv.resp.session.output.ReplyMemory;
 import io.vertikv.resp.session.stats.Stage;
 import io.vertikv.resp.session.stats.StageTimes;
+import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.resp.trace.CommandTrace;
 import io.vertikv.resp.trace.LoopTracer;
 import io.vertikv.resp.trace.TraceStage;

@@ -1,19 +1,19 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.command.table.BoundCommand;
-import io.vertikv.resp.command.table.MultiBlock;
-import io.vertikv.resp.command.table.MultiBlock.Queued;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.protocol.RespEncoder;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.CachedReads;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.SessionTracking;
 import io.vertikv.resp.session.client.WatchedKey;
-import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.resp.table.MultiBlock;
+import io.vertikv.resp.table.MultiBlock.Queued;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;

@@ -1,11 +1,11 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Key;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.output.ReplyPromise;
-import io.vertikv.resp.type.Key;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.stream.IntStream;
 

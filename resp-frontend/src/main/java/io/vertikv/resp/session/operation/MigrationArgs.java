@@ -1,9 +1,9 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Keys;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.type.Numbers;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Keys;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.type.Numbers;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

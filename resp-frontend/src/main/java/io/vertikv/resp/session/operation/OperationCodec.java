@@ -1,13 +1,13 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Caller;
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.command.table.BoundCommand;
-import io.vertikv.resp.command.table.BoundCommands;
-import io.vertikv.resp.command.table.MultiBlock.Queued;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Caller;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.type.Key;
 import io.vertikv.resp.session.client.WatchedKey;
-import io.vertikv.resp.type.Key;
+import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.resp.table.BoundCommands;
+import io.vertikv.resp.table.MultiBlock.Queued;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;

@@ -1,6 +1,6 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.Databases;
+import io.vertikv.redis.command.Databases;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.store.bytes.ByteWriter;

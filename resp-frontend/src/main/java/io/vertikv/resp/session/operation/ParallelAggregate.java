@@ -1,14 +1,14 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.command.raw.Aggregation;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.command.raw.Aggregation;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.RawKeys;
 import io.vertikv.resp.protocol.RespEncoder;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.output.ReplyMemory;
-import io.vertikv.resp.type.RawKeys;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.ArrayDeque;
 import java.util.Arrays;

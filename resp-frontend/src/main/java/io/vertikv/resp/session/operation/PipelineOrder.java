@@ -1,7 +1,7 @@
 package io.vertikv.resp.session.operation;
 
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.session.PendingReply;
-import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;

@@ -1,12 +1,12 @@
 package io.vertikv.resp.session.operation;
 
-import java.util.function.UnaryOperator;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** Presents an {@link OperationRun} to a region. Subclasses say where the outcome goes. */
 abstract class RunOperation<R extends OperationRun> implements RegionOperation {

@@ -1,10 +1,10 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.generic.KeyspaceCommands.Scan;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.KeyScan;
-import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.generic.KeyspaceCommands.Scan;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.KeyScan;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.store.bytes.KeyRange;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

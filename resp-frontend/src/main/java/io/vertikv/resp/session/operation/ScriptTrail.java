@@ -1,7 +1,7 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.ScriptListener;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.ScriptListener;
 import io.vertikv.resp.session.Monitors;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;

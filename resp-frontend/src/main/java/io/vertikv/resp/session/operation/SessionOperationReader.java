@@ -1,12 +1,12 @@
 package io.vertikv.resp.session.operation;
 
+import io.vertikv.redis.command.Databases;
 import io.vertikv.resp.change.RegionTask;
-import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.table.MultiBlock.Queued;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.client.WatchedKey;
+import io.vertikv.resp.table.MultiBlock.Queued;
 import io.vertikv.resp.trace.CommandTrace;
 import io.vertikv.resp.trace.TraceContext;
 import io.vertikv.store.bytes.ByteReader;

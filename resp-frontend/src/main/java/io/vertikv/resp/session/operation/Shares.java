@@ -1,12 +1,12 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.table.BoundCommand;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.reply.JoinedItems;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Keyspace;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.node.RegionFacts;
-import io.vertikv.resp.reply.JoinedItems;
-import io.vertikv.resp.reply.RespReply;
-import io.vertikv.resp.type.Keyspace;
-import io.vertikv.resp.type.RedisKeys;
+import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.store.bytes.KeyRange;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

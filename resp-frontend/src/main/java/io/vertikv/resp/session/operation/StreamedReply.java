@@ -1,16 +1,16 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.command.PagedRead;
-import io.vertikv.resp.command.table.MultiBlock.Queued;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.command.PagedRead;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.protocol.LongReply;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.session.PendingReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.output.ReplyMemory;
+import io.vertikv.resp.table.MultiBlock.Queued;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.ExpiryTime;

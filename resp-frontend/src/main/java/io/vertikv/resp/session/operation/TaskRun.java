@@ -1,12 +1,12 @@
 package io.vertikv.resp.session.operation;
 
+import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ReplyCodec;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.change.RegionTask;
-import io.vertikv.resp.command.Databases;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
-import io.vertikv.resp.reply.CommandError;
-import io.vertikv.resp.reply.ReplyCodec;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;

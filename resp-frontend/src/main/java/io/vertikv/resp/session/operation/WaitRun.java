@@ -1,12 +1,12 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Databases;
-import io.vertikv.resp.command.Keys;
-import io.vertikv.resp.command.Wait;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.command.Keys;
+import io.vertikv.redis.command.Wait;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;

@@ -1,12 +1,12 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Key;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.client.WatchedKey;
 import io.vertikv.resp.session.output.ReplyPromise;
-import io.vertikv.resp.type.Key;
-import io.vertikv.resp.type.RedisKeys;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;

@@ -1,10 +1,10 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.resp.command.Databases;
+import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.type.Key;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.session.client.WatchedKey;
-import io.vertikv.resp.type.Key;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;

@@ -1,6 +1,6 @@
 package io.vertikv.resp.session.output;
 
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import java.util.function.Consumer;
 
 /** An {@link ReplyPromise} and the one who waits for it; either may come first. */

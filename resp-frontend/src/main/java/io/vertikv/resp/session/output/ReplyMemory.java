@@ -1,7 +1,7 @@
 package io.vertikv.resp.session.output;
 
-import io.vertikv.resp.command.Errors;
-import io.vertikv.resp.reply.CommandError;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.CommandError;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 

@@ -1,6 +1,6 @@
 package io.vertikv.resp.session.output;
 
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 import java.util.List;
 
 /** Which replies a client wants to see: CLIENT REPLY. */

@@ -1,6 +1,6 @@
 package io.vertikv.resp.session.output;
 
-import io.vertikv.resp.reply.RespReply;
+import io.vertikv.redis.reply.RespReply;
 
 /** The promise of a session command to reply later. Give it once, on the session's loop. */
 @FunctionalInterface

@@ -1,6 +1,6 @@
 package io.vertikv.resp.session.stats;
 
-import io.vertikv.resp.type.KeyHash;
+import io.vertikv.redis.type.KeyHash;
 import io.vertikv.store.bytes.Bytes;
 import java.util.Arrays;
 import java.util.Comparator;

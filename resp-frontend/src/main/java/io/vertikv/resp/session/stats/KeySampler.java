@@ -1,10 +1,10 @@
 package io.vertikv.resp.session.stats;
 
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.type.KeyHash;
+import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.txn.region.RegionOperation.Mode;
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.CommandSpec;
-import io.vertikv.resp.command.table.BoundCommand;
-import io.vertikv.resp.type.KeyHash;
 import java.util.List;
 import java.util.function.IntConsumer;
 

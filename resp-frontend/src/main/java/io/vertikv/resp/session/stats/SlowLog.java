@@ -1,7 +1,7 @@
 package io.vertikv.resp.session.stats;
 
-import io.vertikv.resp.command.Args;
-import io.vertikv.resp.command.Secrets;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Secrets;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.vertikv.resp.session.stats;
 
-import io.vertikv.resp.command.table.BoundCommands;
+import io.vertikv.resp.table.BoundCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

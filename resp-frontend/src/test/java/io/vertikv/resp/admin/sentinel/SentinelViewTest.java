@@ -3,6 +3,7 @@ package io.vertikv.resp.admin.sentinel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.cluster.SentinelPorts;
@@ -11,7 +12,6 @@ import io.vertikv.resp.pubsub.Channels;
 import io.vertikv.resp.pubsub.LoopChannels;
 import io.vertikv.resp.pubsub.Message;
 import io.vertikv.resp.pubsub.Subscriber;
-import io.vertikv.resp.reply.RespReply;
 import io.vertikv.resp.server.TaskLoop;
 import io.vertikv.store.bytes.Bytes;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.command.Errors;
+import io.vertikv.redis.command.Errors;
 import org.junit.jupiter.api.Test;
 
 class ReplyMemoryTest {

@@ -1,0 +1,12 @@
+package io.vertikv.redis.command;
+
+/**
+ * The restricted user for whom a script runs. It travels with the script, because the leader may not know the user yet.
+ *
+ * @param client  its line of CLIENT LIST; nodes before cluster version 6 send only the address
+ * @param encoded the user and its rules
+ */
+public record Caller(String client, byte[] encoded) {
+  /** For a command on a range of raw keys, which has a caller only if its user has no right to SQL's keys. */
+  public static final Caller WITHOUT_SQL = new Caller("", new byte[0]);
+}

@@ -1,0 +1,2 @@
+/** Commands on hashes, lists, sets and sorted sets. */
+package io.vertikv.redis.command.collection;

@@ -1,0 +1,2 @@
+/** The commands on raw keys. */
+package io.vertikv.redis.command.raw;

@@ -1,0 +1,2 @@
+/** Commands on streams and their groups. */
+package io.vertikv.redis.command.stream;

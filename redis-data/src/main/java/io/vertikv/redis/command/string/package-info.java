@@ -1,0 +1,2 @@
+/** Commands on strings, counters and bits. */
+package io.vertikv.redis.command.string;

@@ -1,0 +1,82 @@
+package io.vertikv.redis.datatype.all;
+
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.datatype.DataType;
+import io.vertikv.redis.datatype.core.HashType;
+import io.vertikv.redis.datatype.core.ListType;
+import io.vertikv.redis.datatype.core.SetType;
+import io.vertikv.redis.datatype.core.SortedSetType;
+import io.vertikv.redis.datatype.core.StreamType;
+import io.vertikv.redis.datatype.core.StringType;
+import io.vertikv.redis.filter.BloomType;
+import io.vertikv.redis.filter.CuckooType;
+import io.vertikv.redis.json.JsonType;
+import io.vertikv.redis.rdb.BadPayload;
+import io.vertikv.redis.rdb.ModuleForm;
+import io.vertikv.redis.rdb.RdbValue;
+import io.vertikv.redis.type.Header;
+import io.vertikv.redis.type.ValueType;
+import io.vertikv.store.version.Feature;
+import java.util.List;
+
+/** The list of data types, and the ways to find one. */
+public final class DataTypes {
+  public static final List<DataType> ALL = List.of(
+      new StringType(),
+      new HashType(),
+      new ListType(),
+      new SetType(),
+      new SortedSetType(),
+      new StreamType(),
+      new BloomType(),
+      new CuckooType(),
+      new JsonType());
+
+  private static final DataType[] BY_CODE = byCode();
+
+  private DataTypes() {}
+
+  private static DataType[] byCode() {
+    DataType[] types = new DataType[ValueType.CODES];
+    for (DataType type : ALL) {
+      if (types[type.tag().code()] != null) throw new IllegalStateException(type.tag() + " is listed twice");
+      types[type.tag().code()] = type;
+    }
+    return types;
+  }
+
+  public static DataType of(Header header) { return of(header.type()); }
+
+  public static DataType of(ValueType tag) {
+    DataType type = BY_CODE[tag.code()];
+    if (type == null) throw new IllegalStateException(tag + " is from a newer version");
+    return type;
+  }
+
+  /** @throws BadPayload it is of a module that this server does not have */
+  public static DataType of(RdbValue value) {
+    for (DataType type : ALL) if (type.owns(value)) return type;
+    throw BadPayload.unsupported("module types");
+  }
+
+  /** By the answer of TYPE, in any case; null: there is none. */
+  public static DataType named(String name) {
+    for (DataType type : ALL) if (type.name().equalsIgnoreCase(name)) return type;
+    return null;
+  }
+
+  /** A {@link ModuleForm.Lookup}. */
+  public static ModuleForm module(String name) {
+    return named(name) instanceof ModuleForm form && form.name().equals(name) ? form : null;
+  }
+
+  /** The commands of all types. Each needs the feature of its type. */
+  public static List<CommandSpec> commands() {
+    return ALL.stream().flatMap(type -> type.commands().stream().map(command -> gated(command, type.feature())))
+        .toList();
+  }
+
+  private static CommandSpec gated(CommandSpec command, Feature feature) {
+    return feature == null ? command : command.needing(feature, _ -> true);
+  }
+}

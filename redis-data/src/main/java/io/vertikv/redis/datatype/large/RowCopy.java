@@ -1,0 +1,42 @@
+package io.vertikv.redis.datatype.large;
+
+import io.vertikv.redis.datatype.DataType;
+import io.vertikv.redis.type.Header;
+import io.vertikv.redis.type.Key;
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.OverlayCursor;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+
+/** The rows of a value under another key. */
+record RowCopy(DataType type, Key source, Key target) implements DerivedValue {
+  @Override
+  public DerivedValue into(Key other) { return new RowCopy(type, source, other); }
+
+  @Override
+  public List<byte[]> sources() { return List.of(source.header()); }
+
+  @Override
+  public Builder begin(long id, List<byte[]> values, Rows rows) {
+    Header header = Header.decode(values.getFirst());
+    if (header.type() != type.tag() || !header.encoding().hasParts()) return null;
+    Queue<Input> inputs = new ArrayDeque<>();
+    for (KeyRange range : RedisKeys.parts(source, header.generation())) inputs.add(rows.open(range));
+    return () -> {
+      if (inputs.isEmpty())
+        return new StagedValue(header.under(id), WriteCommand.of(source.db(), "COPY", source.name())).encode();
+      OverlayCursor.Entry row = inputs.element().next();
+      if (row == null) {
+        inputs.remove();
+        return null;
+      }
+      byte[] key = RedisKeys.moved(row.key(), source, target, id);
+      rows.put(key, row.value());
+      if (type.dueMillis(row.value()) != 0) rows.remind(key, type.dueMillis(row.value()));
+      return null;
+    };
+  }
+}

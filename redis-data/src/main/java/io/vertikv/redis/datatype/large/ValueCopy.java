@@ -1,0 +1,139 @@
+package io.vertikv.redis.datatype.large;
+
+import io.vertikv.redis.datatype.DataType;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.type.Header;
+import io.vertikv.redis.type.KeyEntry;
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.redis.type.Removals;
+import io.vertikv.redis.type.string.RedisString;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.version.Feature;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.StagedWrite;
+import io.vertikv.txn.Tx;
+import java.util.List;
+import java.util.function.LongConsumer;
+
+/**
+ * A value put under another key, TTL included: COPY, and RENAME and MOVE, which then remove the source. Rows lie under their key, so all are copied:
+ * in this transaction, or in steps before it if they are many.
+ */
+public final class ValueCopy {
+  /** So many rows are read to estimate a value's size. */
+  static final int SAMPLES = 16;
+  private static final CommandError TOO_LARGE = new CommandError("ERR a value of more than "
+      + RedisString.WHOLE_BYTES_MAX
+      + " bytes cannot be copied after BEGIN, after a flush in the same transaction, or while nodes run an older version");
+
+  private final Tx tx;
+  private final DataType type;
+  private final KeyEntry source;
+  private final KeyEntry target;
+  private final Header header;
+  private final List<KeyRange> parts;
+  private long copiedBytes;
+
+  private ValueCopy(Tx tx, DataType type, KeyEntry source, KeyEntry target) {
+    this.tx = tx;
+    this.type = type;
+    this.source = source;
+    this.target = target;
+    header = source.header();
+    parts = RedisKeys.parts(source.key(), header.generation());
+  }
+
+  /** Replaces whatever the target holds by the source's value, which is of this type; the two are not the same key. */
+  public static void run(Tx tx, DataType type, KeyEntry source, KeyEntry target) {
+    if (source.header().encoding().hasParts()) {
+      new ValueCopy(tx, type, source, target).run();
+      if (target.exists()) Removals.afterCopy(tx, target);
+    } else {
+      target.write(source.header());
+    }
+  }
+
+  static boolean mayStage(Tx tx) {
+    return tx.supports(Feature.STAGED_VALUES) && tx.execution().bytesAtOnceMax() != Long.MAX_VALUE;
+  }
+
+  private void run() {
+    if (mayStage(tx) && !isLarge()) {
+      copyAtOnce(_ -> {});
+      return;
+    }
+    StagedWrite.Done staged = mayStage(tx) ? tx.execution().stage(derivation()) : null;
+    if (staged == null) {
+      copyAtOnce(this::limit);
+      return;
+    }
+    for (OverlayCursor.Entry row : ownWrites()) put(row.key(), row.value(), staged.id());
+    target.write(header.under(staged.id()));
+    type.afterStagedCopy(tx, source, target);
+  }
+
+  private void limit(long bytes) {
+    copiedBytes += bytes;
+    if (copiedBytes > RedisString.WHOLE_BYTES_MAX) throw TOO_LARGE;
+  }
+
+  /** Whether its committed rows are. The estimate spares most large values the scan. */
+  private boolean isLarge() {
+    long bytesMax = tx.execution().bytesAtOnceMax();
+    boolean seemsLarge = type.rowBytes(tx, source.key(), header, SAMPLES)
+        + StagedWrite.ROW_BYTES * type.rows(header) > bytesMax;
+    if (!seemsLarge && !exceeds(bytesMax)) return false;
+    long ownBytes = ownWrites().stream().mapToLong(row -> bytes(row.key(), row.value())).sum();
+    return tx.execution().writtenIn(RedisKeys.all(source.key())).isEmpty() || exceeds(bytesMax + ownBytes);
+  }
+
+  private boolean exceeds(long bytesMax) {
+    long bytes = 0;
+    for (KeyRange range : parts) {
+      try (Cursor rows = tx.scan(range, Direction.FORWARD)) {
+        while (bytes <= bytesMax && rows.next()) bytes += bytes(rows.key(), rows.value());
+      }
+      if (bytes > bytesMax) return true;
+    }
+    return false;
+  }
+
+  private static long bytes(byte[] key, byte[] value) {
+    return value == null ? 0 : StagedWrite.ROW_BYTES + key.length + value.length;
+  }
+
+  private List<OverlayCursor.Entry> ownWrites() {
+    return parts.stream().flatMap(range -> tx.execution().writtenIn(range).stream()).toList();
+  }
+
+  /** A source that this transaction has staged itself is not committed, so it is made once more of its own sources. */
+  private DerivedValue derivation() {
+    for (StagedWrite.Done earlier : tx.execution().staged())
+      if (earlier.id() == header.generation()) return ((DerivedValue) earlier.write()).into(target.key());
+    return new RowCopy(type, source.key(), target.key());
+  }
+
+  private void copyAtOnce(LongConsumer weigh) {
+    if (type.copy(tx, source, target, weigh)) return;
+    long generation = tx.uniqueId();
+    for (KeyRange range : parts) {
+      try (Cursor rows = tx.scan(range, Direction.FORWARD)) {
+        while (rows.next()) {
+          weigh.accept(rows.key().length + rows.value().length);
+          put(rows.key(), rows.value(), generation);
+        }
+      }
+    }
+    target.write(header.under(generation));
+  }
+
+  /** @param value null: the row is deleted */
+  private void put(byte[] sourceRow, byte[] value, long generation) {
+    byte[] key = RedisKeys.moved(sourceRow, source.key(), target.key(), generation);
+    if (value == null) tx.delete(key);
+    else tx.put(key, value);
+    if (value != null && type.dueMillis(value) != 0) tx.remind(key, 0, type.dueMillis(value));
+  }
+}

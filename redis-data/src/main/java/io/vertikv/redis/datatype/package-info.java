@@ -1,0 +1,2 @@
+/** What a data type is to the rest of the server. */
+package io.vertikv.redis.datatype;

@@ -1,0 +1,44 @@
+package io.vertikv.redis.rdb;
+
+import io.vertikv.redis.type.ValueType;
+import java.util.function.Consumer;
+
+/**
+ * Converts between the form in which a Redis module saves a value and the parts in which VertiKV moves it. A part has about {@link PartBuilder#BYTES_MAX}
+ * bytes in a format of the type's own, and a value has at least one. Stateless; any thread may call it.
+ */
+public interface ModuleForm {
+  /** Finds a form by its {@link #name}; null: there is none. */
+  @FunctionalInterface
+  interface Lookup {
+    ModuleForm named(String name);
+  }
+
+  /** Writes one value. It is shown all parts twice, in their order, because lengths come first in Redis' form. */
+  interface Joiner {
+    default void measure(byte[] part) {}
+
+    void write(byte[] part, ModuleOutput out);
+
+    default void end(ModuleOutput out) {}
+  }
+
+  ValueType tag();
+
+  /** See {@link ModuleId}. */
+  String name();
+
+  /** The version of the form that {@link #joiner} writes. */
+  int rdbVersion();
+
+  default ModuleId id() { return new ModuleId(name(), rdbVersion()); }
+
+  /**
+   * Reads one value. Equal values give equal parts.
+   *
+   * @throws BadPayload {@code content} if it is damaged; {@code unsupported} if it cannot be stored, which an import reports before it goes on
+   */
+  void cut(int rdbVersion, ModuleInput in, Consumer<byte[]> parts);
+
+  Joiner joiner();
+}

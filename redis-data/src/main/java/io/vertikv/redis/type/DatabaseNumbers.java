@@ -1,0 +1,159 @@
+package io.vertikv.redis.type;
+
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.Tx;
+import java.util.Arrays;
+
+/**
+ * Which stored database stands behind each number that clients use.
+ *
+ * <pre>
+ * version u8 = 2 | count varint | (stored number varint | since varint)*
+ * version u8 = 3, while there are libraries of functions: as 2 | their digest sized
+ * version u8 = 1 | count varint | (stored number varint)*
+ * </pre>
+ *
+ * It is what all regions agree on ({@link SharedSettings}). Since: the number of the settings that have put it there last. Programs of cluster version 1 had version 1
+ * under a key of the keyspace's own, {@code m | databases}, which lies in one region; that counts as long as the regions have agreed on nothing. Before the first
+ * SWAPDB there is neither: then each number stands for itself, as do all numbers behind the map's end.
+ */
+public final class DatabaseNumbers {
+  private static final int OF_RECORD = 1;
+  private static final int SETTLED = 2;
+  private static final int WITH_LIBRARIES = 3;
+  private static final int COUNT_MAX = 65_536;
+  private static final byte[] KEY = RedisKeys.meta("databases");
+
+  private final int[] stored;
+  private final long[] since;
+  private final Bytes libraries;
+
+  private DatabaseNumbers(int[] stored, long[] since, Bytes libraries) {
+    this.stored = stored;
+    this.since = since;
+    this.libraries = libraries;
+  }
+
+  /** What the libraries of functions are known by, which is agreed on together with the databases; empty: there are none. */
+  public Bytes libraries() {
+    return libraries;
+  }
+
+  /** The database that is stored behind the number. */
+  public int stored(int number) {
+    return number < stored.length ? stored[number] : number;
+  }
+
+  /** Tells whether it was another one in between. */
+  public long since(int number) {
+    return number < since.length ? since[number] : 0;
+  }
+
+  /** Element i is what number i stands for. */
+  public int[] toArray() {
+    return stored.clone();
+  }
+
+  // ---- what all regions agree on
+
+  /** Of settings that count: their number is not 0. */
+  public static DatabaseNumbers of(SharedSettings settings) {
+    return decode(settings.content().array());
+  }
+
+  /** True if only the libraries may differ. Settings of number 0 do not show a map that is in the record. */
+  static boolean noSwapBetween(SharedSettings before, SharedSettings after) {
+    return Arrays.equals(swapsIn(before), swapsIn(after));
+  }
+
+  private static long[] swapsIn(SharedSettings settings) {
+    return settings.number() == 0 ? new long[0] : of(settings).since;
+  }
+
+  /** Swaps what is behind two numbers, in all regions. */
+  public static void swap(Tx tx, int first, int second) {
+    SharedSettings before = tx.region().settings();
+    DatabaseNumbers now = (before.number() == 0 ? ofRecord(tx) : of(before)).atLeast(1 + Math.max(first, second));
+    int moved = now.stored[first];
+    now.stored[first] = now.stored[second];
+    now.stored[second] = moved;
+    now.since[first] = before.number() + 1;
+    now.since[second] = before.number() + 1;
+    tx.region().settle(before.changedTo(Bytes.of(now.encode(SETTLED))));
+  }
+
+  /** All regions agree on other libraries of functions. @param digest empty: none */
+  public static void settleLibraries(Tx tx, Bytes digest) {
+    SharedSettings before = tx.region().settings();
+    DatabaseNumbers now = before.number() == 0 ? ofRecord(tx) : of(before);
+    tx.region().settle(before.changedTo(Bytes.of(new DatabaseNumbers(now.stored, now.since, digest).encode(SETTLED))));
+  }
+
+  /** All regions agree on what the record says. */
+  public static void settleRecord(Tx tx) {
+    tx.region().settle(tx.region().settings().changedTo(Bytes.of(ofRecord(tx).encode(SETTLED))));
+  }
+
+  // ---- the record of one region
+
+  /** False for the range of a region that does not have the record. */
+  public static boolean areIn(KeyRange range) {
+    return range.contains(KEY);
+  }
+
+  public static byte[] place() { return KEY; }
+
+  public static DatabaseNumbers ofRecord(Tx tx) {
+    byte[] record = tx.get(KEY);
+    return record == null ? new DatabaseNumbers(new int[0], new long[0], Bytes.EMPTY) : decode(record);
+  }
+
+  /** The same in the record, for a cluster in which an older program may still run. */
+  public static DatabaseNumbers swapInRecord(Tx tx, int first, int second) {
+    DatabaseNumbers now = ofRecord(tx).atLeast(1 + Math.max(first, second));
+    int moved = now.stored[first];
+    now.stored[first] = now.stored[second];
+    now.stored[second] = moved;
+    if (first != second) tx.put(KEY, now.encode(OF_RECORD));
+    return now;
+  }
+
+  private DatabaseNumbers atLeast(int count) {
+    int[] all = Arrays.copyOf(stored, Math.max(count, stored.length));
+    for (int i = stored.length; i < all.length; i++) all[i] = i;
+    return new DatabaseNumbers(all, Arrays.copyOf(since, all.length), libraries);
+  }
+
+  private byte[] encode(int version) {
+    boolean adds = version == SETTLED && libraries.length() > 0;
+    ByteWriter writer = new ByteWriter().u8(adds ? WITH_LIBRARIES : version).varint(stored.length);
+    for (int i = 0; i < stored.length; i++) {
+      writer.varint(stored[i]);
+      if (version == SETTLED) writer.varint(since[i]);
+    }
+    if (adds) writer.sized(libraries.array());
+    return writer.toByteArray();
+  }
+
+  static DatabaseNumbers decode(byte[] record) {
+    ByteReader reader = new ByteReader(record, 0, record.length);
+    int version = reader.u8();
+    if (version < OF_RECORD || version > WITH_LIBRARIES) {
+      throw new MalformedBytes("a map of databases of version " + version);
+    }
+    long count = reader.varint();
+    if (count < 0 || count > COUNT_MAX) throw new MalformedBytes("a map of " + count + " databases");
+    int[] stored = new int[(int) count];
+    long[] since = new long[(int) count];
+    for (int i = 0; i < count; i++) {
+      stored[i] = (int) reader.varint();
+      if (version != OF_RECORD) since[i] = reader.varint();
+    }
+    return new DatabaseNumbers(stored, since, version == WITH_LIBRARIES ? Bytes.of(reader.sized()) : Bytes.EMPTY);
+  }
+}

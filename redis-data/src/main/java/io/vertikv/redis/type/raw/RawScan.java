@@ -1,0 +1,162 @@
+package io.vertikv.redis.type.raw;
+
+import io.vertikv.redis.type.Header;
+import io.vertikv.redis.type.RawKeys;
+import io.vertikv.redis.type.Slice;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.Tx;
+import java.util.Arrays;
+
+/**
+ * Goes through the raw keys of a range, as far as they are in this region. It ends early among many expired keys, and
+ * before a long run of deleted ones, unless that is where it begins. Close it.
+ */
+public final class RawScan implements AutoCloseable {
+  /** A scan ends after so many keys that wait for the sweep. */
+  private static final int EXPIRED_MAX = 2_000;
+
+  private final Tx tx;
+  private final byte[] from;
+  private final byte[] to;
+  private final Direction direction;
+  private KeyRange range;
+  private boolean skipsSql;
+  /** Null: not open. */
+  private Cursor cursor;
+  /** Where the last key is stored that was passed, living or expired; null: none was. */
+  private byte[] place;
+  private Header header;
+  private int expired;
+  /** The cursor steps over any number of deleted keys, so it serves for one key only. */
+  private boolean patient;
+  private boolean endedEarly;
+
+  private RawScan(Tx tx, byte[] from, byte[] to, Direction direction) {
+    this.tx = tx;
+    this.from = from;
+    this.to = to;
+    this.range = RawKeys.range(from, to);
+    this.direction = direction;
+  }
+
+  /** From one key to before another, which is empty for all that is behind; backwards begins at the end. */
+  public static RawScan of(Tx tx, byte[] from, byte[] to, Direction direction) {
+    requireHere(tx, direction == Direction.FORWARD ? RawKeys.place(from) : RawKeys.placeBefore(to));
+    return new RawScan(tx, from, to, direction);
+  }
+
+  /** Before the first step: the scan shows no key of SQL, also not as the place to go on from. */
+  public RawScan withoutSql() {
+    skipsSql = true;
+    return this;
+  }
+
+  /** Removes what is in this region of such a range. Only where the operation runs alone. @return as {@link #beyond} */
+  public static byte[] clear(Tx tx, byte[] from, byte[] to) {
+    requireHere(tx, RawKeys.place(from));
+    KeyRange range = RawKeys.range(from, to);
+    if (!range.isEmpty()) tx.region().deleteRange(range);
+    return beyond(tx, range, Direction.FORWARD);
+  }
+
+  /** Met outside of the region, it sends the operation to where it is. */
+  private static void requireHere(Tx tx, byte[] place) {
+    if (!tx.region().range().contains(place)) tx.get(place);
+  }
+
+  /** To the next living key; false when there is none left here, or the scan has ended early. */
+  public boolean next() {
+    while (step()) {
+      byte[] stored = cursor.key();
+      if (!RawKeys.isValue(stored)) continue;
+      if (skipsSql && SqlRange.STORED.contains(stored)) return skipSql() && next();
+      place = stored;
+      header = Header.decode(cursor.value());
+      if (patient) reopen(false);
+      if (!header.expiredAt(tx.nowMillis())) return true;
+      tx.execution().seesExpiry();
+      endedEarly = ++expired == EXPIRED_MAX;
+    }
+    return false;
+  }
+
+  /** Narrows the range to what follows SQL's keys. False: this region has none of that. */
+  private boolean skipSql() {
+    range = direction == Direction.FORWARD
+        ? new KeyRange(SqlRange.STORED.end(), range.end())
+        : new KeyRange(range.start(), SqlRange.STORED.start());
+    place = null;
+    reopen(false);
+    return range.overlaps(tx.region().range());
+  }
+
+  private boolean step() {
+    if (endedEarly) return false;
+    try {
+      if (cursor == null) cursor = open();
+      return cursor.next();
+    } catch (NotInMemory slow) {
+      if (slow != NotInMemory.TOMBSTONES || place == null && (patient || !tx.execution().hasTime())) throw slow;
+      // The engine cannot say where it gave up, so a scan that has no key to go on from must get through.
+      endedEarly = place != null;
+      reopen(true);
+      return step();
+    }
+  }
+
+  private void reopen(boolean patiently) {
+    close();
+    patient = patiently;
+  }
+
+  private Cursor open() {
+    KeyRange rest = place == null
+        ? range
+        : direction == Direction.FORWARD ? new KeyRange(after(place), range.end()) : new KeyRange(range.start(), place);
+    return patient || direction == Direction.BACKWARD ? tx.scan(rest, direction) : tx.region().scanBounded(rest);
+  }
+
+  private static byte[] after(byte[] key) { return Arrays.copyOf(key, key.length + 1); }
+
+  public byte[] key() { return RawKeys.keyOf(place); }
+
+  /** About the bytes of the key and its value, without decoding either. */
+  public int storedBytes() {
+    return place.length + header.bodyLength();
+  }
+
+  public Slice value() { return RawEntry.valueOf(header); }
+
+  /** Where the range goes on once {@link #next} has said false: its next part begins there, or backwards ends before; null: it does not. */
+  public byte[] beyond() {
+    if (!skipsSql) return nextPart();
+    return direction == Direction.FORWARD
+        ? SqlRange.skipForward(nextPart(), to)
+        : SqlRange.skipBackward(nextPart(), from);
+  }
+
+  private byte[] nextPart() {
+    if (!endedEarly) return beyond(tx, range, direction);
+    if (direction == Direction.FORWARD) return after(key());
+    // The empty key, which is the first, would stand for the end of all keys.
+    return key().length == 0 ? null : key();
+  }
+
+  private static byte[] beyond(Tx tx, KeyRange range, Direction direction) {
+    if (range.isEmpty()) return null;
+    KeyRange here = tx.region().range();
+    boolean more = direction == Direction.FORWARD
+        ? !here.unbounded() && Arrays.compareUnsigned(here.end(), range.end()) < 0
+        : Arrays.compareUnsigned(here.start(), range.start()) > 0;
+    return more ? RawKeys.keyOf(direction == Direction.FORWARD ? here.end() : here.start()) : null;
+  }
+
+  @Override
+  public void close() {
+    if (cursor != null) cursor.close();
+    cursor = null;
+  }
+}

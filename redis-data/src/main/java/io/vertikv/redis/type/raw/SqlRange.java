@@ -1,0 +1,55 @@
+package io.vertikv.redis.type.raw;
+
+import io.vertikv.client.tuple.Tuple;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.type.RawKeys;
+import io.vertikv.store.bytes.KeyRange;
+import java.util.Arrays;
+
+/** The raw keys that hold SQL's tables and catalog: the tuples that begin with {@code "sql"}. Any thread. */
+public final class SqlRange {
+  private static final KeyRange KEYS = new KeyRange(Tuple.of("sql").pack().getBytes(),
+      Tuple.of("sql").packEnd().getBytes());
+  /** Where they are stored. */
+  public static final KeyRange STORED = RawKeys.range(KEYS.start(), KEYS.end());
+  static final CommandError NOT_DELETED = new CommandError("NOPERM the range contains keys of SQL, which need "
+      + "+sql.login. Delete the ranges before \"\\x02sql\\x00\" and from \"\\x02sql\\x00\\xff\" instead");
+  private static final byte[] VERSION = Tuple.of("sql", "version").pack().getBytes();
+  private static final byte[] ID_COUNTER = Tuple.of("sql", "counter", 0L).pack().getBytes();
+  private static final KeyRange CATALOG = KeyRange.prefix(Tuple.of("sql", "catalog").pack().getBytes());
+  private static final KeyRange GARBAGE = KeyRange.prefix(Tuple.of("sql", "garbage").pack().getBytes());
+
+  private SqlRange() {}
+
+  /** True for the keys that DROP and TRUNCATE must set before they can delete rows. */
+  public static boolean isOfSchema(byte[] key) {
+    return Arrays.equals(key, VERSION) || Arrays.equals(key, ID_COUNTER) || CATALOG.contains(key)
+        || GARBAGE.contains(key);
+  }
+
+  public static boolean contains(byte[] key) { return KEYS.contains(key); }
+
+  /** True if the range has no room for other keys. An empty {@code to} is beyond the last key. */
+  public static boolean contains(byte[] from, byte[] to) {
+    return contains(from) && endsWithin(to);
+  }
+
+  /**
+   * Where a scan goes on if it skips these keys.
+   *
+   * @param next where it would go on; null: nowhere
+   * @return null: the range, which ends before {@code to}, has nothing left
+   */
+  static byte[] skipForward(byte[] next, byte[] to) {
+    if (next == null || !contains(next)) return next;
+    return endsWithin(to) ? null : KEYS.end();
+  }
+
+  /** As {@link #skipForward}, for a scan that goes on before {@code next} and ends with {@code from}. */
+  static byte[] skipBackward(byte[] next, byte[] from) {
+    if (next == null || !endsWithin(next)) return next;
+    return Arrays.compareUnsigned(from, KEYS.start()) < 0 ? KEYS.start() : null;
+  }
+
+  private static boolean endsWithin(byte[] to) { return contains(to) || Arrays.equals(to, KEYS.end()); }
+}

@@ -1,0 +1,277 @@
+package io.vertikv.redis.type.stream;
+
+import io.vertikv.redis.type.KeyChange;
+import io.vertikv.redis.type.Packed;
+import io.vertikv.redis.type.Slice;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.Direction;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * The commands for a {@link KeyChange} that leaves a stream. Entries are added first and removed last, since only an entry that is there can become
+ * pending. When a consumer was seen or active is not told, as in Redis.
+ */
+public final class StreamDiff {
+  /** Stands for an entry that is gone before the copy hears of it. */
+  private static final Slice PLACEHOLDER = Slice.of(Packed.of(new byte[0], new byte[0]).toByteArray());
+  private static final StreamId LEAST = new StreamId(0, 1);
+
+  /** What an id takes in a map, beside its value. */
+  private static final int ITEM_BYTES = 96;
+  /** What the commit does to one tree. Its old blocks are read one at a time: a small commit can delete gigabytes. */
+  private final class Touched {
+    /** The items that are new or have another value. */
+    final NavigableMap<StreamId, Slice> put = new TreeMap<>();
+    /** Null: nothing was removed. */
+    private final IdTree old;
+    private final IdTree tree;
+    private final NavigableMap<byte[], byte[]> blocks;
+
+    /** @param old null: the tree is new, and the caller reads its items itself */
+    Touched(IdTree old, IdTree tree, long group) {
+      this.old = old;
+      this.tree = tree;
+      blocks = change.rows(after.keys().blocks(group));
+      if (old == null) return;
+      collectPut(tree.tail());
+      for (byte[] block : blocks.values()) if (block != null) collectPut(IdNodes.decode(block));
+    }
+
+    private void collectPut(IdBlock block) {
+      IdTree.Lookup was = old.lookup();
+      for (IdBlock.Reader item = block.reader(); item.next();)
+        if (!item.value().equals(was.get(item.id()))) keep(put, item.id(), item.value());
+    }
+
+    /** Adds the ids from this one on that the tree has lost. */
+    void addRemoved(StreamId from, KeyChange.Pieces ids) {
+      if (old == null) return;
+      for (byte[] key : blocks.keySet()) {
+        byte[] block = change.was().get(key);
+        if (block != null) addRemoved(IdNodes.decode(block), from, ids);
+      }
+      addRemoved(old.tail(), from, ids);
+    }
+
+    private void addRemoved(IdBlock block, StreamId from, KeyChange.Pieces ids) {
+      IdTree.Lookup was = old.lookup();
+      IdTree.Lookup is = tree.lookup();
+      IdBlock.Reader item = block.reader();
+      // Blocks that were trimmed long ago are deleted in the background, so the old tree may lack their items too.
+      for (boolean more = item.seek(from); more; more = item.next())
+        if (is.get(item.id()) == null && was.get(item.id()) != null) ids.add(item.id());
+    }
+  }
+
+  /**
+   * @param before  null: it is new
+   * @param pending empty for a new group, whose entries are read as they are emitted
+   */
+  private record GroupChange(StreamGroup before, StreamGroup after, Touched pending) {}
+
+  private final KeyChange change;
+  private final byte[] name;
+  private final RedisStream after;
+  /** Null: the copy has none. */
+  private RedisStream before;
+
+  private StreamDiff(KeyChange change) {
+    this.change = change;
+    name = change.key().name();
+    after = RedisStream.find(change.is(), change.key());
+    before = change.before() == null ? null : RedisStream.find(change.was(), change.key());
+  }
+
+  public static void describe(KeyChange change) {
+    change.removeUnlessContinued();
+    new StreamDiff(change).emit();
+    change.emitExpiry();
+  }
+
+  private void emit() {
+    Touched entries = new Touched(before == null ? null : before.entries(), after.entries(), StreamKeys.ENTRIES);
+    NavigableMap<StreamId, Slice> added = entries.put;
+    // XSETID has taken the last id back, and the same ids were given again.
+    if (before != null && !added.isEmpty() && !added.firstKey().isAfter(before.lastId())) {
+      change.remove();
+      before = null;
+      emit();
+      return;
+    }
+    List<GroupChange> groups = groups();
+    List<StreamId> gone = new ArrayList<>();
+    StreamId lastId = before == null ? StreamId.MIN : before.lastId();
+    Consumer<StreamId> needed = id -> {
+      if (!id.isAfter(lastId) || added.containsKey(id) || before == null && after.get(id) != null) return;
+      keep(added, id, PLACEHOLDER);
+      gone.add(id);
+    };
+    for (GroupChange group : groups) {
+      group.pending.put.keySet().forEach(needed);
+      if (group.before == null) eachPending(group.after, entry -> needed.accept(entry.id()));
+    }
+    List<IdempotentAdd> remembered = remembered();
+    for (IdempotentAdd add : remembered) needed.accept(add.entry());
+    if (before == null && added.isEmpty() && after.size() == 0) added.put(LEAST, PLACEHOLDER);
+    if (before == null) emitAllEntries(added);
+    else added.forEach(this::emitEntry);
+    groups.forEach(this::emitMembers);
+    if (producersChanged()) emitLimits();
+    for (IdempotentAdd add : remembered)
+      if (before == null || added.containsKey(add.entry()) || before.get(add.entry()) != null)
+        change.emit("XIDMPRECORD", name, add.producer(), add.idempotentId(), add.entry());
+    emitRemovals(entries, gone);
+    groups.forEach(this::emitPosition);
+  }
+
+  /** A new stream may be larger than memory, so its entries are not collected. */
+  private void emitAllEntries(NavigableMap<StreamId, Slice> placeholders) {
+    ArrayDeque<StreamId> left = new ArrayDeque<>(placeholders.keySet());
+    after.entries().walk(StreamId.MIN, StreamId.MAX, Direction.FORWARD, (id, fields) -> {
+      while (!left.isEmpty() && id.isAfter(left.getFirst())) emitEntry(left.removeFirst(), PLACEHOLDER);
+      emitEntry(id, fields);
+      return true;
+    });
+    left.forEach(id -> emitEntry(id, PLACEHOLDER));
+  }
+
+  private void emitEntry(StreamId id, Slice fields) {
+    change.emit("XADD", name, id, StreamEntry.of(id, fields).fields().slices());
+  }
+
+  private static void eachPending(StreamGroup group, Consumer<PendingEntry> visitor) {
+    group.eachPending(null, StreamId.MIN, StreamId.MAX, entry -> {
+      visitor.accept(entry);
+      return true;
+    });
+  }
+
+  private boolean keep(Map<StreamId, Slice> items, StreamId id, Slice value) {
+    change.is().execution().keep(ITEM_BYTES);
+    items.put(id, value);
+    return true;
+  }
+
+  private boolean producersChanged() {
+    return before == null || !change.rows(KeyRange.prefix(after.keys().producers())).isEmpty();
+  }
+
+  /** The new ones. The copy forgets the old ones by the same limits. */
+  private List<IdempotentAdd> remembered() {
+    if (!producersChanged() || after.producers().group() == 0) return List.of();
+    StreamProducers is = after.producers();
+    IdTree old = before != null && before.producers().group() == is.group() ? before.producers().tree() : null;
+    NavigableMap<StreamId, Slice> put = new Touched(old, is.tree(), is.group()).put;
+    if (old == null) is.tree().walk(StreamId.MIN, StreamId.MAX, Direction.FORWARD, (id, value) -> keep(put, id, value));
+    return put.entrySet().stream().map(item -> IdempotentAdd.of(item.getKey(), item.getValue())).toList();
+  }
+
+  private void emitLimits() {
+    Idempotency is = after.producers().idempotency();
+    if (is.hasLimitsOf(before == null ? Idempotency.UNUSED : before.producers().idempotency())) {
+      long group = before == null ? 0 : before.producers().group();
+      if (group == 0 || group == after.producers().group()) return;
+      // The limits were changed and changed back. Only a change makes the copy forget its ids.
+      change.emit("XCFGSET", name, "IDMP-MAXSIZE", is.idsMax() == 1 ? 2 : 1);
+    }
+    change.emit("XCFGSET", name, "IDMP-DURATION", is.durationSeconds(), "IDMP-MAXSIZE", is.idsMax());
+  }
+
+  /** Those that have changed and are there; the others are destroyed. */
+  private List<GroupChange> groups() {
+    KeyRange range = after.keys().groups();
+    List<byte[]> names = before == null
+        ? after.groups().stream().map(StreamGroup::name).toList()
+        : change.rows(range).keySet().stream().map(key -> StreamKeys.name(range, key)).toList();
+    List<GroupChange> changed = new ArrayList<>();
+    for (byte[] group : names) {
+      StreamGroup was = before == null ? null : before.group(group);
+      StreamGroup is = after.group(group);
+      if (was != null && (is == null || is.number() != was.number())) {
+        change.emit("XGROUP", "DESTROY", name, group);
+        was = null;
+      }
+      if (is != null)
+        changed.add(new GroupChange(was, is,
+            new Touched(was == null ? null : was.pendingTree(), is.pendingTree(), is.number())));
+    }
+    return changed;
+  }
+
+  private void emitMembers(GroupChange group) {
+    byte[] of = group.after.name();
+    List<byte[]> left = new ArrayList<>();
+    if (group.before == null) {
+      change.emit("XGROUP", "CREATE", name, of, StreamId.MIN);
+      group.after.eachConsumer(consumer -> change.emit("XGROUP", "CREATECONSUMER", name, of, consumer.name()));
+    } else {
+      KeyRange consumers = after.keys().consumers(group.after.number());
+      change.rows(consumers).forEach((key, consumer) -> {
+        if (consumer == null) left.add(StreamKeys.name(consumers, key));
+        else if (change.was().get(key) == null)
+          change.emit("XGROUP", "CREATECONSUMER", name, of, StreamKeys.name(consumers, key));
+      });
+    }
+    List<PendingEntry> released = new ArrayList<>();
+    Consumer<PendingEntry> put = entry -> {
+      if (entry.isReleased()) released.add(entry);
+      else emitPending(of, entry);
+    };
+    group.pending.put.forEach((id, stored) -> put.accept(PendingEntry.of(id, stored)));
+    if (group.before == null) eachPending(group.after, put);
+    released.stream().sorted(PendingEntry.BY_TURN).forEach(entry -> emitPending(of, entry));
+    KeyChange.Pieces acknowledged = change.inPieces("XACK", of);
+    group.pending.addRemoved(StreamId.MIN, acknowledged);
+    acknowledged.flush();
+    for (byte[] consumer : left) change.emit("XGROUP", "DELCONSUMER", name, of, consumer);
+  }
+
+  private void emitPending(byte[] group, PendingEntry entry) {
+    if (entry.isReleased())
+      change.emit("XNACK", name, group, "FAIL", "IDS", 1, entry.id(), "RETRYCOUNT", entry.deliveries(), "FORCE");
+    else
+      change.emit("XCLAIM", name, group, entry.consumer(), 0, entry.id(), "TIME", entry.deliveredMillis(), "RETRYCOUNT",
+          entry.deliveries(), "FORCE", "JUSTID");
+  }
+
+  /** An XNACK of {@link #describe} for a server that lacks the command; see {@link StreamValue#forOlderServers}. */
+  public static WriteCommand asClaim(WriteCommand nack) {
+    List<byte[]> words = nack.words();
+    return WriteCommand.of(nack.db(), "XCLAIM", words.subList(1, 3), "", 0, words.subList(6, words.size()), "TIME", 0,
+        "JUSTID");
+  }
+
+  private void emitRemovals(Touched entries, List<StreamId> placeholders) {
+    NavigableMap<StreamId, Slice> added = entries.put;
+    StreamId least = before != null && before.size() > 0 ? before.firstId() : added.isEmpty() ? null : added.firstKey();
+    if (least != null && after.size() == 0) change.emit("XTRIM", name, "MAXLEN", 0);
+    else if (least != null && after.firstId().isAfter(least)) change.emit("XTRIM", name, "MINID", after.firstId());
+    KeyChange.Pieces gone = change.inPieces("XDEL");
+    if (after.size() > 0) {
+      entries.addRemoved(after.firstId(), gone);
+      for (StreamId id : placeholders) if (!after.firstId().isAfter(id)) gone.add(id);
+    }
+    gone.flush();
+    boolean follows = before != null && gone.count() == 0 && after.maxDeletedId().equals(before.maxDeletedId())
+        && after.entriesAdded() == before.entriesAdded() + added.size()
+        && after.lastId().equals(added.isEmpty() ? before.lastId() : added.lastKey());
+    if (!follows)
+      change.emit("XSETID", name, after.lastId(), "ENTRIESADDED", after.entriesAdded(), "MAXDELETEDID",
+          after.maxDeletedId());
+  }
+
+  private void emitPosition(GroupChange group) {
+    StreamGroup is = group.after;
+    if (group.before != null && group.before.lastId().equals(is.lastId())
+        && group.before.entriesRead() == is.entriesRead())
+      return;
+    change.emit("XGROUP", "SETID", name, is.name(), is.lastId(), "ENTRIESREAD", is.entriesRead());
+  }
+}

@@ -1,0 +1,2 @@
+/** Tests of the RDB forms, with bytes that strangers may send. */
+package io.vertikv.redis.rdb;

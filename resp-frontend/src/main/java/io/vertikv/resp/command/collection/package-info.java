@@ -1,2 +1,0 @@
-/** Commands on hashes, lists, sets and sorted sets. */
-package io.vertikv.resp.command.collection;

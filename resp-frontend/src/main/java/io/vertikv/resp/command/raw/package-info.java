@@ -1,2 +1,0 @@
-/** The commands on raw keys. */
-package io.vertikv.resp.command.raw;

@@ -1,2 +1,0 @@
-/** Commands on streams and their groups. */
-package io.vertikv.resp.command.stream;

@@ -1,2 +1,0 @@
-/** Commands on strings, counters and bits. */
-package io.vertikv.resp.command.string;

@@ -1,2 +1,0 @@
-/** What a data type is to the rest of the server. */
-package io.vertikv.resp.datatype;

@@ -1,6 +1,0 @@
-/**
- * JSON values. {@link io.vertikv.resp.json.value.JsonInput} turns a client's text into canonical text, which is what is stored, and
- * {@link io.vertikv.resp.json.value.JsonValue} reads and changes that. {@link io.vertikv.resp.json.value.JsonWork} bounds both.
- * Nothing here knows keys or paths, and no object is thread-safe.
- */
-package io.vertikv.resp.json.value;

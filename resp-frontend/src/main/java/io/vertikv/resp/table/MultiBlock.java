@@ -1,0 +1,67 @@
+package io.vertikv.resp.table;
+
+import io.vertikv.redis.command.Args;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What MULTI has queued so far. */
+public final class MultiBlock {
+  /** Bytes that a queued command takes beside its arguments. */
+  private static final int OVERHEAD = 96;
+
+  public record Queued(BoundCommand route, Args args) {}
+
+  private final List<Queued> commands = new ArrayList<>();
+  private long bytes;
+  private boolean spoiled;
+
+  /** False when it does not fit; spoil the block then. */
+  public boolean add(BoundCommand route, Args args, long bytesMax) {
+    if (spoiled) return true;
+    long more = args.totalBytes() + 8L * args.count() + OVERHEAD;
+    if (bytes + more > bytesMax) return false;
+    bytes += more;
+    // The read that brought it may be much larger and would be held as a whole until EXEC.
+    commands.add(new Queued(route, args.compact()));
+    return true;
+  }
+
+  /** A command could not be queued: EXEC must not run the others without it. Redis: EXECABORT. */
+  public void spoil() {
+    spoiled = true;
+    commands.clear();
+  }
+
+  public boolean spoiled() { return spoiled; }
+
+  public List<Queued> commands() { return commands; }
+
+  public long bytes() { return bytes; }
+
+  public boolean mayGrow() {
+    for (Queued queued : commands) if (queued.route().grows) return true;
+    return false;
+  }
+
+  public boolean mayGrowKeys() { return commands.stream().anyMatch(queued -> queued.route().growsKeys); }
+
+  public boolean mayPublish() {
+    for (Queued queued : commands) if (queued.route().mayPublish(queued.args())) return true;
+    return false;
+  }
+
+  public boolean mayWrite() {
+    for (Queued queued : commands)
+      if (queued.route().handler != null && queued.route().mayWrite(queued.args())) return true;
+    return false;
+  }
+
+  Mode mode() {
+    Mode mode = Mode.READ;
+    for (Queued queued : commands) {
+      if (queued.route().handler != null && queued.route().mode.compareTo(mode) > 0) mode = queued.route().mode;
+    }
+    return mode;
+  }
+}

@@ -1,2 +1,0 @@
-/** Places on the earth as the scores of a sorted set, with Redis' own numbers. */
-package io.vertikv.resp.type.geo;

@@ -1,2 +1,0 @@
-/** Sets and their algebra. Begin with {@code RedisSet}. */
-package io.vertikv.resp.type.set;

@@ -1,2 +1,0 @@
-/** HyperLogLogs, in Redis' own bytes: they are strings, and travel as such. */
-package io.vertikv.resp.type.sketch;

@@ -1,2 +1,0 @@
-/** Walks over keys and elements: a page at a time, or to random positions. */
-package io.vertikv.resp.type.walk;

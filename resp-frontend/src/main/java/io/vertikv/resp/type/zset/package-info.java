@@ -1,2 +1,0 @@
-/** Sorted sets, with a counted tree for ranks. Begin with {@code RedisZset}. */
-package io.vertikv.resp.type.zset;

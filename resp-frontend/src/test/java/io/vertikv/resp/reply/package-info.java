@@ -1,2 +1,0 @@
-/** Tests of replies as they travel between stores. */
-package io.vertikv.resp.reply;
