@@ -31,6 +31,7 @@
     <module>txn-layer</module>
     <module>redis-data</module>
     <module>resp-frontend</module>
+    <module>transfer</module>
     <module>server</module>
     <module>embedded</module>
     <module>tools</module>
@@ -139,6 +140,7 @@
       </dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>region</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>redis-data</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.vertikv</groupId><artifactId>transfer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>embedded</artifactId><version>${project.version}</version></dependency>
       <dependency>
         <groupId>io.vertikv</groupId>

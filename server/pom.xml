@@ -13,7 +13,7 @@
   <dependencies>
     <dependency>
       <groupId>io.vertikv</groupId>
-      <artifactId>resp-frontend</artifactId>
+      <artifactId>transfer</artifactId>
     </dependency>
     <dependency>
       <groupId>io.vertikv</groupId>

@@ -1,7 +1,7 @@
 package io.vertikv.proof.copy;
 
-import io.vertikv.server.copy.ClusterLink;
-import io.vertikv.server.copy.RespLink;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.RespLink;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;

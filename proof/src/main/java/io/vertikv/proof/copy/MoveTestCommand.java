@@ -1,8 +1,8 @@
 package io.vertikv.proof.copy;
 
 import io.vertikv.proof.run.TrialCommand;
-import io.vertikv.server.copy.RedisServer;
-import io.vertikv.server.copy.RespLink;
+import io.vertikv.transfer.copy.RedisServer;
+import io.vertikv.transfer.copy.RespLink;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;

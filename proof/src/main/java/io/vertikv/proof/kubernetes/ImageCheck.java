@@ -4,9 +4,9 @@ import static io.vertikv.proof.kubernetes.Workbench.require;
 
 import io.vertikv.proof.kubernetes.ImageRoot.Container;
 import io.vertikv.proof.kubernetes.ImageRoot.Mount;
-import io.vertikv.server.copy.RedisServer;
-import io.vertikv.server.copy.ReplyParts;
-import io.vertikv.server.copy.RespLink;
+import io.vertikv.transfer.copy.RedisServer;
+import io.vertikv.transfer.copy.ReplyParts;
+import io.vertikv.transfer.copy.RespLink;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.vertikv.proof.kubernetes;
 
 import io.vertikv.proof.run.TrialFailed;
-import io.vertikv.server.copy.RedisServer;
+import io.vertikv.transfer.copy.RedisServer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

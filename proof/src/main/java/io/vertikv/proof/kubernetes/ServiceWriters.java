@@ -2,9 +2,9 @@ package io.vertikv.proof.kubernetes;
 
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.redis.reply.RespReply;
-import io.vertikv.server.copy.RedisServer;
-import io.vertikv.server.copy.ReplyParts;
-import io.vertikv.server.copy.RespLink;
+import io.vertikv.transfer.copy.RedisServer;
+import io.vertikv.transfer.copy.ReplyParts;
+import io.vertikv.transfer.copy.RespLink;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.WireReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.config.Variables;
-import io.vertikv.server.copy.ClusterLink;
+import io.vertikv.transfer.copy.ClusterLink;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.vertikv.proof.roundtrip;
 
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
-import io.vertikv.server.copy.ClusterLink;
-import io.vertikv.server.copy.PastReader;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.PastReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

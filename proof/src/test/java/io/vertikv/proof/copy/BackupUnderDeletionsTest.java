@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.run.Shape;
 import io.vertikv.redis.type.WriteCommand;
-import io.vertikv.server.copy.ClusterLink;
-import io.vertikv.server.copy.Refusal;
 import io.vertikv.tools.backup.BackupCommand;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.Refusal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

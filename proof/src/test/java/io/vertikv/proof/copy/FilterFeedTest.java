@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.redis.reply.RespReply;
-import io.vertikv.server.copy.ReplyParts;
+import io.vertikv.transfer.copy.ReplyParts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

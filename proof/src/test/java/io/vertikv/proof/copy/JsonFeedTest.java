@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
-import io.vertikv.server.copy.ReplyParts;
+import io.vertikv.transfer.copy.ReplyParts;
 import java.io.IOException;
 import java.util.Map;
 import java.util.stream.IntStream;

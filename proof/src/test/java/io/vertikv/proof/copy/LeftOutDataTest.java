@@ -8,14 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.run.ChaosPorts;
-import io.vertikv.proof.run.Installed;
 import io.vertikv.proof.run.Credentials;
+import io.vertikv.proof.run.Installed;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.server.copy.RespLink;
 import io.vertikv.tools.compare.CompareCommand;
+import io.vertikv.transfer.copy.RespLink;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

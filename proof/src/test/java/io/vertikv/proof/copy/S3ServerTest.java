@@ -4,7 +4,7 @@ import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.run.Installed;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.server.copy.ClusterLink;
+import io.vertikv.transfer.copy.ClusterLink;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.copy.BackupRun;
-import io.vertikv.server.copy.ClusterLink;
-import io.vertikv.server.copy.RedisServer;
-import io.vertikv.server.copy.Refusal;
-import io.vertikv.server.copy.ReplyParts;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.RedisServer;
+import io.vertikv.transfer.copy.Refusal;
+import io.vertikv.transfer.copy.ReplyParts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

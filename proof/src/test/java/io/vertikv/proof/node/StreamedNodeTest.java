@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.WireReply;
-import io.vertikv.server.copy.ClusterLink;
+import io.vertikv.transfer.copy.ClusterLink;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

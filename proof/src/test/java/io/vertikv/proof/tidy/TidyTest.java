@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TidyTest {
   private static final List<String> NO_VIOLATIONS = List.of();
-  private static final String[] SHELL = {"/vertikv/server/", "/vertikv/embedded/", "/vertikv/tools/",
+  private static final String[] SHELL = {"/vertikv/transfer/", "/vertikv/server/", "/vertikv/embedded/", "/vertikv/tools/",
       "/vertikv/proof/"};
   private static final int PACKAGE_FILES_MAX = 32;
   private static final int FILE_LINES_LONG = 400;

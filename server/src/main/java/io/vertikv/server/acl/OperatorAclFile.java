@@ -1,7 +1,7 @@
 package io.vertikv.server.acl;
 
 import io.vertikv.resp.acl.AclFile;
-import io.vertikv.server.node.AtomicFiles;
+import io.vertikv.store.file.AtomicFiles;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.FileSystemException;

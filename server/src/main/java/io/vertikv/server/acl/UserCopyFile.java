@@ -2,11 +2,11 @@ package io.vertikv.server.acl;
 
 import io.vertikv.resp.acl.SharedUsers;
 import io.vertikv.resp.shared.SharedRecord;
-import io.vertikv.server.node.AtomicFiles;
 import io.vertikv.server.node.DataFolder;
 import io.vertikv.server.node.StartRefused;
 import io.vertikv.server.store.StoreDisk;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.file.AtomicFiles;
 import io.vertikv.store.version.Feature;
 import io.vertx.core.Vertx;
 import java.io.IOException;

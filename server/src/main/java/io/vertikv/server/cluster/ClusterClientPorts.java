@@ -1,10 +1,10 @@
 package io.vertikv.server.cluster;
 
 import io.vertikv.server.config.NodeConfig;
-import io.vertikv.server.node.AtomicFiles;
 import io.vertikv.server.node.FullDiskStart;
 import io.vertikv.server.node.Ports;
 import io.vertikv.server.node.StartRefused;
+import io.vertikv.store.file.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.vertikv.server.cluster;
 
-import io.vertikv.server.node.AtomicFiles;
+import io.vertikv.store.file.AtomicFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.vertikv.server.cluster;
 
 import io.vertikv.server.config.ClusterConfig;
-import io.vertikv.server.node.AtomicFiles;
+import io.vertikv.store.file.AtomicFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

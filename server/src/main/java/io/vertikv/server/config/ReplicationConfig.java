@@ -5,7 +5,8 @@ import io.vertikv.server.config.setting.Setting;
 import io.vertikv.server.config.setting.SettingType;
 import io.vertikv.server.config.setting.SettingValues;
 import io.vertikv.server.config.setting.TextFormats;
-import io.vertikv.server.replication.ReplicationService;
+import io.vertikv.transfer.copy.ExtraData;
+import io.vertikv.transfer.replication.ReplicationService;
 import java.util.List;
 import java.util.Set;
 

@@ -3,7 +3,7 @@ package io.vertikv.server.console;
 import io.vertikv.redis.rdb.ByteSource;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.server.admin.AdminPage;
-import io.vertikv.server.copy.RespInput;
+import io.vertikv.transfer.copy.RespInput;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;

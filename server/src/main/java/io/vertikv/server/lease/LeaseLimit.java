@@ -1,9 +1,9 @@
 package io.vertikv.server.lease;
 
-import io.vertikv.server.copy.ClusterLink;
-import io.vertikv.server.copy.RespLink;
 import io.vertikv.server.node.Service;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.RespLink;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.InterruptedIOException;

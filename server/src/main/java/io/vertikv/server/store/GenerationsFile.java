@@ -1,8 +1,8 @@
 package io.vertikv.server.store;
 
-import io.vertikv.server.node.AtomicFiles;
 import io.vertikv.server.node.StartRefused;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.file.AtomicFiles;
 import io.vertikv.store.health.Generations;
 import io.vertikv.store.health.RollbackCheck;
 import java.io.IOException;

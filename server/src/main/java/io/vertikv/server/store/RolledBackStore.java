@@ -1,9 +1,9 @@
 package io.vertikv.server.store;
 
 import io.vertikv.raft.invariant.EntriesLost;
-import io.vertikv.server.node.AtomicFiles;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.StartRefused;
+import io.vertikv.store.file.AtomicFiles;
 import io.vertikv.store.health.DataRolledBack;
 import io.vertikv.store.raftlog.writer.SyncMode;
 import java.io.IOException;

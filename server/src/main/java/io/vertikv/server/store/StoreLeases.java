@@ -1,11 +1,11 @@
 package io.vertikv.server.store;
 
 import io.vertikv.server.config.StorageConfig;
-import io.vertikv.server.copy.BackupMarks;
 import io.vertikv.server.lease.LeaseReadings;
 import io.vertikv.server.lease.LeaseSizes;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.transfer.copy.BackupMarks;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.region.replica.RegionHost;

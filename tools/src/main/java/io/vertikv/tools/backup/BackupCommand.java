@@ -1,11 +1,21 @@
 package io.vertikv.tools.backup;
 
-import io.vertikv.server.copy.ClusterLink;
-import io.vertikv.server.copy.RespLink;
 import io.vertikv.tools.ctl.Table;
 import io.vertikv.tools.load.ClusterOptions;
-import io.vertikv.tools.load.Report;
 import io.vertikv.tools.load.Reports;
+import io.vertikv.transfer.backup.BackupChain;
+import io.vertikv.transfer.backup.BackupCheck;
+import io.vertikv.transfer.backup.BackupManifest;
+import io.vertikv.transfer.backup.BackupPrune;
+import io.vertikv.transfer.backup.BackupSet;
+import io.vertikv.transfer.backup.BackupStorage;
+import io.vertikv.transfer.backup.BackupWriter;
+import io.vertikv.transfer.backup.DamagedBackup;
+import io.vertikv.transfer.backup.ReadThrottle;
+import io.vertikv.transfer.backup.RestorePlan;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.RespLink;
+import io.vertikv.transfer.load.Report;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

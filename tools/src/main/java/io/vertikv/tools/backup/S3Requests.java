@@ -1,6 +1,7 @@
 package io.vertikv.tools.backup;
 
-import io.vertikv.server.copy.ClusterLink;
+import io.vertikv.transfer.backup.StorageOutage;
+import io.vertikv.transfer.copy.ClusterLink;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

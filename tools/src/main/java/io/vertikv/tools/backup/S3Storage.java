@@ -1,6 +1,7 @@
 package io.vertikv.tools.backup;
 
 import io.vertikv.store.bytes.Digest;
+import io.vertikv.transfer.backup.BackupStorage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

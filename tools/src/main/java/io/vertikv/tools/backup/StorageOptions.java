@@ -1,6 +1,8 @@
 package io.vertikv.tools.backup;
 
-import io.vertikv.tools.load.Report;
+import io.vertikv.transfer.backup.BackupStorage;
+import io.vertikv.transfer.backup.FolderStorage;
+import io.vertikv.transfer.load.Report;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

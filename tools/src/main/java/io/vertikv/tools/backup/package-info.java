@@ -1,2 +1,2 @@
-/** Backups of a running cluster, and the way back from them. Start at {@link io.vertikv.tools.backup.BackupCommand}. */
+/** The commands {@code backup} and {@code restore}, and S3 as a storage. Start at {@link io.vertikv.tools.backup.BackupCommand}. */
 package io.vertikv.tools.backup;

@@ -1,12 +1,13 @@
 package io.vertikv.tools.compare;
 
-import io.vertikv.server.config.ExtraData;
 import io.vertikv.server.config.Variables;
-import io.vertikv.server.copy.RedisServer;
 import io.vertikv.server.shell.ExitCode;
-import io.vertikv.tools.load.KeySelection;
-import io.vertikv.tools.load.Report;
 import io.vertikv.tools.load.Reports;
+import io.vertikv.transfer.compare.KeyComparison;
+import io.vertikv.transfer.copy.ExtraData;
+import io.vertikv.transfer.copy.RedisServer;
+import io.vertikv.transfer.load.KeySelection;
+import io.vertikv.transfer.load.Report;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;

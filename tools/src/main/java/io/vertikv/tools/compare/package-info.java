@@ -1,2 +1,2 @@
-/** Compares the data of two servers. Start at {@link io.vertikv.tools.compare.KeyComparison}. */
+/** The command {@code compare}. */
 package io.vertikv.tools.compare;

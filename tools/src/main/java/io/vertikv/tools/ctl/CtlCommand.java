@@ -1,8 +1,8 @@
 package io.vertikv.tools.ctl;
 
 import io.vertikv.server.config.Variables;
-import io.vertikv.server.copy.RedisServer;
 import io.vertikv.server.shell.ExitCode;
+import io.vertikv.transfer.copy.RedisServer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,9 +1,9 @@
 package io.vertikv.tools.ctl;
 
 import io.vertikv.server.admin.FollowPage;
-import io.vertikv.server.config.ExtraData;
 import io.vertikv.server.config.Variables;
-import io.vertikv.tools.load.Report;
+import io.vertikv.transfer.copy.ExtraData;
+import io.vertikv.transfer.load.Report;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

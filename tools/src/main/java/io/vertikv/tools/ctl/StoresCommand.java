@@ -1,6 +1,6 @@
 package io.vertikv.tools.ctl;
 
-import io.vertikv.tools.load.Report;
+import io.vertikv.transfer.load.Report;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;

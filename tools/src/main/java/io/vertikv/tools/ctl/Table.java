@@ -1,6 +1,6 @@
 package io.vertikv.tools.ctl;
 
-import io.vertikv.tools.load.Report;
+import io.vertikv.transfer.load.Report;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,10 @@
 package io.vertikv.tools.load;
 
-import io.vertikv.server.copy.RespLink;
+import io.vertikv.transfer.copy.RespLink;
+import io.vertikv.transfer.load.FileImport;
+import io.vertikv.transfer.load.InputFile;
+import io.vertikv.transfer.load.KeySelection;
+import io.vertikv.transfer.load.Report;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package io.vertikv.tools.load;
 
 import io.vertikv.server.shell.ExitCode;
+import io.vertikv.transfer.load.Report;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import picocli.CommandLine;

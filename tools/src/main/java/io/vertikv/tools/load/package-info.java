@@ -1,2 +1,2 @@
-/** Brings files into a running cluster. Start at {@link io.vertikv.tools.load.ImportCommand}. */
+/** The command {@code import}, and the options and exit codes that it shares with those of backups. */
 package io.vertikv.tools.load;

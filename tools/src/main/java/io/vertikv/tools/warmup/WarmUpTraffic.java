@@ -1,9 +1,9 @@
 package io.vertikv.tools.warmup;
 
-import io.vertikv.server.copy.RedisServer;
-import io.vertikv.server.copy.RespLink;
 import io.vertikv.server.node.OpenPort;
 import io.vertikv.server.shell.NodeShell;
+import io.vertikv.transfer.copy.RedisServer;
+import io.vertikv.transfer.copy.RespLink;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Socket;

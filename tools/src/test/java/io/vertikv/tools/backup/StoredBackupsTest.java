@@ -5,8 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.redis.type.WriteCommand;
-import io.vertikv.server.copy.PastReader;
 import io.vertikv.tools.folder.Folders;
+import io.vertikv.transfer.backup.BackupManifest;
+import io.vertikv.transfer.backup.BackupSet;
+import io.vertikv.transfer.backup.ClusterSettings;
+import io.vertikv.transfer.backup.FolderStorage;
+import io.vertikv.transfer.backup.PartFile;
+import io.vertikv.transfer.backup.RestorePlan;
+import io.vertikv.transfer.copy.PastReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

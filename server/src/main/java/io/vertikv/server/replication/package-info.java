@@ -1,2 +1,0 @@
-/** Redis' own replication and files: follows masters, feeds replicas, writes RDB files. Each on a thread of its own. Start at {@link io.vertikv.server.replication.ReplicationService}. */
-package io.vertikv.server.replication;

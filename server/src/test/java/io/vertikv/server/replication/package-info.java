@@ -1,2 +1,0 @@
-/** Tests of replication with Redis that need no node. */
-package io.vertikv.server.replication;

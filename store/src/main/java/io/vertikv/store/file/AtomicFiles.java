@@ -1,0 +1,45 @@
+package io.vertikv.store.file;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/** Small files that are replaced as a whole. */
+public final class AtomicFiles {
+  public static final String DRAFT = ".new";
+
+  private AtomicFiles() {}
+
+  /** Written aside, synced and renamed, so that a crash leaves the old one or the new one. Only its owner may read it. Blocks. */
+  public static void replace(Path file, byte[] content) throws IOException {
+    Path draft = file.resolveSibling(file.getFileName() + DRAFT);
+    try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
+        StandardOpenOption.TRUNCATE_EXISTING)) {
+      keepPrivate(draft);
+      ByteBuffer bytes = ByteBuffer.wrap(content);
+      while (bytes.hasRemaining()) channel.write(bytes);
+      channel.force(true);
+    }
+    publish(draft, file);
+  }
+
+  /** A draft that is on disk takes the file's place. Blocks. */
+  public static void publish(Path draft, Path file) throws IOException {
+    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    try (FileChannel folder = FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
+      folder.force(true);
+    }
+  }
+
+  /** Where the file system knows of such things. */
+  public static void keepPrivate(Path file) throws IOException {
+    PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
+    if (view != null) view.setPermissions(PosixFilePermissions.fromString("rw-------"));
+  }
+}

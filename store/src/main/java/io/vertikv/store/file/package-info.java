@@ -1,0 +1,2 @@
+/** Small files that must survive a crash. */
+package io.vertikv.store.file;

@@ -1,0 +1,122 @@
+package io.vertikv.transfer.backup;
+
+import io.vertikv.store.bytes.Digest;
+import io.vertikv.transfer.copy.PastReader;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a {@link BackupSet} holds.
+ *
+ * @param source of a full backup; {@link Source#UNKNOWN} for a set of changes
+ * @param parts in the order in which they are restored
+ * @param catchUp of a full backup: the commits after its snapshot, up to {@code untilTs}; see {@link SnapshotCatchUp}
+ * @param users lines of ACL LIST
+ */
+public record BackupManifest(String id, long untilTs, Source source, List<Part> parts, List<Part> catchUp, List<String> users,
+    ClusterSettings settings) {
+  /** @param name in the set's folder. @param count keys of a snapshot, else commands */
+  public record Part(String name, long bytes, long count, String sha256) {}
+
+  /**
+   * The cluster that was backed up. A restore does not depend on this, so it is outside of the checksum, and older programs may ignore it.
+   *
+   * @param cluster its id; empty: not known
+   * @param wordBytesMax the longest argument that a restore may send to it; 0: not known
+   */
+  public record Source(String cluster, long wordBytesMax) {
+    public static final Source UNKNOWN = new Source("", 0);
+  }
+
+  /** Has settings or a catch-up. A program that knows only version 1 would leave those out. */
+  private static final int VERSION = 2;
+
+  long count() { return parts.stream().mapToLong(Part::count).sum(); }
+
+  public long bytes() { return files().stream().mapToLong(Part::bytes).sum(); }
+
+  List<Part> files() { return Stream.concat(parts.stream(), catchUp.stream()).toList(); }
+
+  private int version() { return catchUp.isEmpty() && settings.equals(ClusterSettings.NONE) ? 1 : VERSION; }
+
+  public void writeTo(BackupStorage storage) throws IOException {
+    JsonObject json = new JsonObject().put("version", version()).put("id", id).put("until", untilTs)
+        .put("time", BackupSet.time(untilTs).toString())
+        .put("parts", json(parts)).put("users", new JsonArray(users)).put("sha256", checksum());
+    if (version() == VERSION) json.put("catchUp", json(catchUp)).put("settings", settings.toJson());
+    if (!source.cluster.isEmpty()) json.put("cluster", source.cluster);
+    if (source.wordBytesMax > 0) json.put("bulkLength", source.wordBytesMax);
+    storage.put(BackupSet.manifestName(id, untilTs), json.encodePrettily().getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static JsonArray json(List<Part> parts) {
+    JsonArray files = new JsonArray();
+    for (Part part : parts)
+      files.add(JsonObject.of("name", part.name, "bytes", part.bytes, "count", part.count, "sha256", part.sha256));
+    return files;
+  }
+
+  /** Of what it says, not of its text: that may be saved again by an editor. */
+  private String checksum() {
+    List<Object> said = new ArrayList<>(List.of(id, untilTs));
+    files().forEach(part -> Collections.addAll(said, part.name, part.bytes, part.count, part.sha256));
+    said.addAll(users);
+    if (version() == VERSION) Collections.addAll(said, catchUp.size(), settings.toJson().encode());
+    return Digest.SHA_256
+        .hex(said.stream().map(Object::toString).collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** @throws DamagedBackup it is damaged, lacks a part, or is of a later version */
+  public static BackupManifest of(BackupSet set, BackupStorage storage) throws IOException {
+    String name = BackupSet.manifestName(set.id(), set.untilTs());
+    String text = new String(storage.get(name), StandardCharsets.UTF_8).replace("\ufeff", "");
+    try {
+      JsonObject json = new JsonObject(text);
+      if (json.getInteger("version", 0) > VERSION)
+        throw new DamagedBackup(name + " was written by a later version of VertiKV");
+      BackupManifest manifest = new BackupManifest(set.id(), set.untilTs(),
+          new Source(json.getString("cluster", ""), json.getLong("bulkLength", 0L)), parts(json, "parts"),
+          parts(json, "catchUp"), json.getJsonArray("users", new JsonArray()).stream().map(String::valueOf).toList(),
+          ClusterSettings.fromJson(json.getJsonObject("settings", new JsonObject())));
+      if (!manifest.checksum().equals(json.getString("sha256")))
+        throw new DamagedBackup(name + " is damaged: its checksum is wrong");
+      for (Part part : manifest.files())
+        if (!set.files().contains(set.id() + "/" + part.name))
+          throw new DamagedBackup(set.id() + "/" + part.name + " is missing");
+      return manifest;
+    } catch (DecodeException | ClassCastException malformed) {
+      throw new DamagedBackup(name + " is damaged: it is no manifest", malformed);
+    }
+  }
+
+  private static List<Part> parts(JsonObject json, String name) {
+    return json.getJsonArray(name, new JsonArray()).stream().map(JsonObject.class::cast)
+        .map(part -> new Part(part.getString("name", ""), part.getLong("bytes", 0L), part.getLong("count", 0L),
+            part.getString("sha256", "")))
+        .toList();
+  }
+
+  /** Reads and checks each part. */
+  public void read(BackupStorage storage, PastReader.Sink each) throws IOException {
+    read(parts, storage, each);
+  }
+
+  public void readCatchUp(BackupStorage storage, PastReader.Sink each) throws IOException { read(catchUp, storage, each); }
+
+  private void read(List<Part> files, BackupStorage storage, PastReader.Sink each) throws IOException {
+    for (Part part : files) {
+      byte[] content = storage.get(id + "/" + part.name);
+      if (!Digest.SHA_256.hex(content).equals(part.sha256))
+        throw new DamagedBackup(id + "/" + part.name + " is damaged: its checksum is wrong");
+      PartFile.read(content, each);
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package io.vertikv.transfer.backup;
+
+import io.vertikv.transfer.load.Report;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+
+/**
+ * {@code backup prune}. A full backup counts toward {@code --keep} only after it and the changes up to the next one have been read and found intact.
+ * Only what is older than all that count is deleted, so a damaged backup neither displaces a good one nor is deleted in its place.
+ */
+public final class BackupPrune {
+  /** A younger set without a manifest may still be written. */
+  private static final Duration ABANDONED = Duration.ofDays(1);
+
+  private final BackupStorage storage;
+  private final int keep;
+  private final Report report;
+  private int stay;
+  private int faults;
+
+  private BackupPrune(BackupStorage storage, int keep, Report report) {
+    this.storage = storage;
+    this.keep = keep;
+    this.report = report;
+  }
+
+  /** @throws IOException also after pruning, if a backup that stays is damaged; each was named */
+  public static void run(BackupStorage storage, int keep, Report report) throws IOException {
+    new BackupPrune(storage, keep, report).run();
+  }
+
+  private void run() throws IOException {
+    Collection<List<BackupSet>> clusters = BackupOrigins.byCluster(storage, BackupSet.atLeastOneIn(storage));
+    if (clusters.size() > 1)
+      report.warn(storage + " has backups of " + clusters.size() + " clusters; --keep applies to each");
+    List<BackupSet> gone = new ArrayList<>();
+    for (List<BackupSet> sets : clusters) gone.addAll(obsolete(sets));
+    // Reading takes long. A set that has changed meanwhile is being written.
+    gone.retainAll(new HashSet<>(BackupSet.allIn(storage)));
+    // Newest first, and the manifest sorts first: an interrupted prune leaves no gap, and no part that is taken for the whole.
+    for (BackupSet set : gone.reversed()) for (String file : set.files()) storage.delete(file);
+    report.say(gone.size() + " sets deleted, " + Report.size(gone.stream().mapToLong(BackupSet::bytes).sum()) + "; "
+        + stay + " full backups stay");
+    if (faults > 0)
+      throw new IOException("full backups that are damaged or have damaged changes, and did not count: " + faults);
+  }
+
+  /** @param sets of one cluster */
+  private List<BackupSet> obsolete(List<BackupSet> sets) throws IOException {
+    List<BackupSet> full = RestorePlan.fullOnes(sets);
+    long horizonTs = horizon(full, sets);
+    // An older full backup stays if its chain has changes after the horizon that no newer one leads to.
+    List<BackupSet> kept = new ArrayList<>(full.stream().filter(set -> set.untilTs() >= horizonTs).toList());
+    for (BackupSet set : full.reversed())
+      if (kept.stream().noneMatch(other -> other.chain().equals(set.chain()))
+          && RestorePlan.from(set, sets, Long.MAX_VALUE).untilTs() > horizonTs)
+        kept.add(set);
+    stay += kept.size();
+    return sets.stream().filter(set -> !isNeeded(set, kept, horizonTs)).toList();
+  }
+
+  /** The timestamp of the oldest full backup that counts; 0: there are too few. */
+  private long horizon(List<BackupSet> full, List<BackupSet> sets) throws IOException {
+    int intact = 0;
+    long nextTs = Long.MAX_VALUE;
+    for (BackupSet set : full.reversed()) {
+      try {
+        verify(RestorePlan.from(set, sets, nextTs), sets, nextTs);
+        if (++intact == keep) return set.untilTs();
+      } catch (DamagedBackup damage) {
+        faults++;
+        report.warn(set.id() + " does not count: " + damage.getMessage());
+      }
+      nextTs = set.untilTs();
+    }
+    return 0;
+  }
+
+  private void verify(RestorePlan plan, List<BackupSet> sets, long untilTs) throws IOException {
+    String gap = plan.gap(sets, untilTs).orElse(null);
+    if (gap != null) throw new DamagedBackup(gap);
+    BackupCheck.read(plan.full(), storage, report);
+    for (BackupSet set : plan.changes()) BackupCheck.read(set, storage, report);
+  }
+
+  private static boolean isNeeded(BackupSet set, List<BackupSet> kept, long horizonTs) {
+    if (!set.isComplete())
+      return BackupSet.time(set.fromTs()).isAfter(Instant.now().minus(ABANDONED))
+          || !set.full() && follows(set, Long.MAX_VALUE, kept);
+    return set.full() ? kept.contains(set) : set.untilTs() > horizonTs || follows(set, set.untilTs(), kept);
+  }
+
+  private static boolean follows(BackupSet set, long untilTs, List<BackupSet> kept) {
+    return kept.stream().anyMatch(full -> full.chain().equals(set.chain()) && full.untilTs() < untilTs);
+  }
+}

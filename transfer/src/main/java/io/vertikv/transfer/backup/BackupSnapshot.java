@@ -1,0 +1,88 @@
+package io.vertikv.transfer.backup;
+
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.LeaseKeeper;
+import io.vertikv.transfer.copy.PastReader;
+import io.vertikv.transfer.copy.Refusal;
+import io.vertikv.transfer.copy.ReplyParts;
+import io.vertikv.transfer.copy.RespLink;
+import io.vertikv.txn.lease.RetentionLease;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The snapshot that a full backup reads, with its lease. If the lease also keeps the changes, the snapshot outlasts
+ * range deletions, SWAPDB and changes of functions; otherwise they end it with TOOOLD. Any thread may scan.
+ */
+final class BackupSnapshot implements Closeable {
+  /** Each try fails only if the first region loses history between two requests. */
+  private static final int BEGIN_TRIES = 200;
+
+  private final String name = LeaseKeeper.newName("backup-snapshot");
+  private final LeaseKeeper lease;
+  private long ts;
+  /** For SNAPSHOT SCAN-KEPT; null: the lease does not keep the changes. */
+  private List<Long> databases;
+  private volatile boolean partial;
+
+  private BackupSnapshot(RespLink.Opener cluster, RetentionLease.Kind... kinds) throws IOException {
+    lease = LeaseKeeper.create(cluster, name, LeaseKeeper.SHORT, kinds);
+    ts = lease.ts();
+  }
+
+  static BackupSnapshot plain(RespLink.Opener cluster) throws IOException {
+    return new BackupSnapshot(cluster, RetentionLease.Kind.SNAPSHOT);
+  }
+
+  static BackupSnapshot withChanges(RespLink.Opener cluster, ClusterLink link) throws IOException {
+    BackupSnapshot snapshot = new BackupSnapshot(cluster, RetentionLease.Kind.SNAPSHOT, RetentionLease.Kind.CHANGES);
+    try {
+      snapshot.begin(link);
+      return snapshot;
+    } catch (IOException failure) {
+      snapshot.close();
+      throw failure;
+    }
+  }
+
+  private void begin(ClusterLink link) throws IOException {
+    for (int tries = 1; databases == null; tries++) {
+      try {
+        List<Long> order = new ArrayList<>();
+        for (RespReply stored : ReplyParts.items(link.call("SNAPSHOT", "DATABASES", ts)))
+          order.add(ReplyParts.integer(stored));
+        databases = order;
+      } catch (Refusal refusal) {
+        if (!refusal.is("TOOOLD") || tries == BEGIN_TRIES) throw refusal;
+        ts = link.now();
+      }
+    }
+  }
+
+  long ts() { return ts; }
+
+  /** @param first of SNAPSHOT CURSORS */
+  void scan(ClusterLink link, String first, PastReader.Sink each) throws IOException {
+    if (databases == null) {
+      PastReader.snapshot(link, ts, first, each);
+      return;
+    }
+    for (String cursor = first; cursor != null;) {
+      List<RespReply> page = ReplyParts.items(link.call("SNAPSHOT", "SCAN-KEPT", ts, cursor, name, databases));
+      cursor = page.getFirst() instanceof RespReply.Nil ? null : ReplyParts.text(page.getFirst());
+      if (ReplyParts.integer(page.getLast()) != 0) partial = true;
+      each.accept(new PastReader.Commit(ts, ReplyParts.commands(page.get(1))));
+    }
+  }
+
+  /** A page may have lacked a deleted range, so the backup needs a {@link SnapshotCatchUp}. */
+  boolean isPartial() {
+    return partial;
+  }
+
+  @Override
+  public void close() { lease.close(); }
+}

@@ -1,0 +1,224 @@
+package io.vertikv.transfer.backup;
+
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.store.version.Feature;
+import io.vertikv.transfer.copy.BackupMarks;
+import io.vertikv.transfer.copy.BulkLoader;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.LeaseKeeper;
+import io.vertikv.transfer.copy.PastReader;
+import io.vertikv.transfer.copy.Refusal;
+import io.vertikv.transfer.copy.ReplyParts;
+import io.vertikv.transfer.copy.RespLink;
+import io.vertikv.transfer.load.Report;
+import io.vertikv.txn.lease.RetentionLease;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Writes the sets of a storage from a running cluster. A failover costs a pause; whatever else fails leaves a set without a manifest. */
+public final class BackupWriter {
+  private static final int ATTEMPTS = 3;
+
+  /**
+   * Where a chain goes on.
+   *
+   * @param untilTs the end of what the storage has of it
+   */
+  record ChainEnd(String chain, long untilTs) {}
+
+  private final RespLink.Opener cluster;
+  private final BackupStorage storage;
+  private final int threads;
+  private final ReadThrottle throttle;
+  private final Report report;
+  /** An archive names each only once. */
+  private final Set<String> leftOut = new HashSet<>();
+
+  public BackupWriter(RespLink.Opener cluster, BackupStorage storage, int threads, ReadThrottle throttle, Report report) {
+    this.cluster = cluster;
+    this.storage = storage;
+    this.threads = threads;
+    this.throttle = throttle;
+    this.report = report;
+  }
+
+  /** Of the newest chain whose changes this cluster keeps; empty: there is none. */
+  Optional<ChainEnd> livingChain(ClusterLink link, List<BackupSet> all) throws IOException {
+    List<BackupSet> full = RestorePlan.fullOnes(all);
+    for (String chain : full.reversed().stream().map(BackupSet::chain).distinct().toList()) {
+      OptionalLong keptFrom = LeaseKeeper.find(link, BackupSet.lease(chain));
+      if (keptFrom.isEmpty()) continue;
+      // The earliest end that is still kept, so that the moments between two full backups stay whole.
+      OptionalLong end = full.stream().filter(set -> set.chain().equals(chain))
+          .mapToLong(set -> RestorePlan.from(set, all, Long.MAX_VALUE).untilTs())
+          .filter(ts -> ts >= keptFrom.getAsLong()).min();
+      if (end.isPresent()) return Optional.of(new ChainEnd(chain, end.getAsLong()));
+    }
+    return Optional.empty();
+  }
+
+  /** A full backup, from which on the cluster keeps its changes for so long. */
+  ChainEnd beginChain(ClusterLink link, Duration kept) throws IOException {
+    String chain = BackupSet.newChain();
+    LeaseKeeper changes = LeaseKeeper.keep(cluster, BackupSet.lease(chain),
+        LeaseKeeper.create(link, BackupSet.lease(chain), kept, RetentionLease.Kind.CHANGES));
+    try {
+      ChainEnd end = new ChainEnd(chain, full(link, chain));
+      changes.leave();
+      return end;
+    } catch (IOException failure) {
+      changes.close();
+      throw failure;
+    }
+  }
+
+  /** Returns its timestamp. */
+  long full(ClusterLink link, String chain) throws IOException {
+    boolean mayKeepChanges = NodeInfo.of(link).clusterVersion() >= Feature.PARTIAL_SNAPSHOTS.since();
+    boolean keepsChanges = mayKeepChanges;
+    for (int attempt = 1;; attempt++) {
+      try (BackupSnapshot snapshot = keepsChanges
+          ? BackupSnapshot.withChanges(cluster, link)
+          : BackupSnapshot.plain(cluster)) {
+        return full(link, chain, snapshot);
+      } catch (Refusal | SnapshotCatchUp.SourceFlushed ended) {
+        if (ended instanceof Refusal refusal && !refusal.is("TOOOLD") || attempt == ATTEMPTS) throw ended;
+        // A node may have dropped the lease for its size, which is smaller without the changes.
+        if (ended instanceof Refusal) keepsChanges = mayKeepChanges && !keepsChanges;
+        report.warn("the snapshot has ended, and the backup begins again: " + ended.getMessage());
+      }
+    }
+  }
+
+  private long full(ClusterLink link, String chain, BackupSnapshot snapshot) throws IOException {
+    String id = BackupSet.newId(snapshot.ts(), true, chain);
+    BackupManifest.Source source = new BackupManifest.Source(clusterId(link), BulkLoader.wordBytesMax(link));
+    List<RespReply> cursors = ReplyParts.items(link.call("SNAPSHOT", "CURSORS"));
+    List<BackupManifest.Part> parts = scanRegions(id, snapshot, cursors);
+    SnapshotCatchUp catchUp = new SnapshotCatchUp(snapshot.ts());
+    if (snapshot.isPartial()) readChanges(link, snapshot.ts(), link.now(), catchUp::survey);
+    PartFile later = new PartFile(storage, id, cursors.size(), false);
+    readChanges(link, snapshot.ts(), catchUp.untilTs(), commit -> later.add(catchUp.needed(commit)));
+    BackupManifest manifest = new BackupManifest(id, catchUp.untilTs(), source, parts, later.finish(),
+        RestoredUsers.lines(link), settings(link));
+    requireParts(manifest);
+    manifest.writeTo(storage);
+    markBackedUp(link, manifest.untilTs());
+    report.say("full backup " + id + ": " + Report.count(manifest.count()) + " keys"
+        + (manifest.catchUp().isEmpty() ? "" : " and the changes up to the last deletion of a range,") + " as of "
+        + BackupSet.time(manifest.untilTs()) + ", " + Report.size(manifest.bytes()) + ", after " + report.seconds()
+        + " s");
+    return manifest.untilTs();
+  }
+
+  /** A prune takes a backup that has run for more than a day for one that was broken off. */
+  private void requireParts(BackupManifest manifest) throws IOException {
+    Set<String> present = storage.list().keySet();
+    for (BackupManifest.Part part : manifest.files())
+      if (!present.contains(manifest.id() + "/" + part.name()))
+        throw new IOException(manifest.id() + "/" + part.name() + " was deleted while the backup ran");
+  }
+
+  /** A cluster with a full disk refuses this, and needs its backup all the more. */
+  private String clusterId(ClusterLink link) throws IOException {
+    try {
+      return BackupMarks.clusterId(link);
+    } catch (Refusal refusal) {
+      report.warn("the backup will not name its cluster: " + refusal.getMessage());
+      return "";
+    }
+  }
+
+  private void markBackedUp(ClusterLink link, long ts) throws IOException {
+    try {
+      BackupMarks.backedUp(link, ts);
+    } catch (Refusal refusal) {
+      report.warn("the cluster's metrics will not show this backup: " + refusal.getMessage());
+    }
+  }
+
+  private List<BackupManifest.Part> scanRegions(String id, BackupSnapshot snapshot, List<RespReply> cursors)
+      throws IOException {
+    AtomicInteger done = new AtomicInteger();
+    AtomicLong bytes = new AtomicLong();
+    ExecutorService pool = Executors.newFixedThreadPool(threads, Thread.ofPlatform().daemon().name("backup").factory());
+    try {
+      List<Future<List<BackupManifest.Part>>> regions = new ArrayList<>();
+      for (RespReply cursor : cursors) {
+        PartFile file = new PartFile(storage, id, regions.size(), true);
+        regions.add(pool.submit(() -> {
+          try (ClusterLink own = new ClusterLink(cluster)) {
+            snapshot.scan(own, ReplyParts.text(cursor), page -> {
+              int read = file.add(page);
+              bytes.addAndGet(read);
+              throttle.pass(read);
+              report.progress(() -> done + " of " + cursors.size() + " regions, " + Report.size(bytes.get()) + " read");
+            });
+          }
+          done.incrementAndGet();
+          return file.finish();
+        }));
+      }
+      List<BackupManifest.Part> parts = new ArrayList<>();
+      for (Future<List<BackupManifest.Part>> region : regions) parts.addAll(region.get());
+      return parts;
+    } catch (ExecutionException failed) {
+      if (failed.getCause() instanceof IOException failure) throw failure;
+      throw new IllegalStateException(failed);
+    } catch (InterruptedException interrupted) {
+      throw ClusterLink.interrupted();
+    } finally {
+      pool.shutdownNow();
+    }
+  }
+
+  private ClusterSettings settings(ClusterLink link) throws IOException {
+    return ClusterSettings.of(link, what -> { if (leftOut.add(what)) report.lost(what); });
+  }
+
+  /** Stores the parts of all that was committed from the chain's end until now. They count once the manifest is written. */
+  BackupManifest changes(ClusterLink link, ChainEnd from) throws IOException {
+    String id = BackupSet.newId(from.untilTs, false, from.chain);
+    PartFile file = new PartFile(storage, id, 0, false);
+    long reached = readChanges(link, from.untilTs, link.now(), file::add);
+    return new BackupManifest(id, reached, BackupManifest.Source.UNKNOWN, file.finish(), List.of(),
+        RestoredUsers.lines(link), settings(link));
+  }
+
+  /** Reads the commits after one timestamp, at least up to another. Returns the timestamp that it has reached. */
+  private long readChanges(ClusterLink link, long afterTs, long untilTs, PastReader.Sink each) throws IOException {
+    PastReader.Changes changes = PastReader.Changes.upTo(afterTs);
+    while (changes.untilTs() < untilTs || changes.endsWithinCommit()) {
+      changes = PastReader.changes(link, changes.untilTs(), changes.cursor());
+      for (PastReader.Commit commit : changes.commits()) {
+        each.accept(commit);
+        throttle.pass(commit.commands().stream().flatMap(command -> command.words().stream())
+            .mapToLong(word -> word.length).sum());
+      }
+    }
+    return changes.untilTs();
+  }
+
+  /**
+   * Lets the cluster drop the changes that the storage has. False: the lease has ended.
+   *
+   * @param checkedTs nothing was committed between the chain's end and this timestamp
+   */
+  boolean release(ClusterLink link, ChainEnd stored, long checkedTs) throws IOException {
+    boolean renewed = LeaseKeeper.renew(link, BackupSet.lease(stored.chain), stored.untilTs);
+    markBackedUp(link, checkedTs);
+    return renewed;
+  }
+}

@@ -1,0 +1,63 @@
+package io.vertikv.transfer.backup;
+
+import io.vertikv.store.file.AtomicFiles;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Backups in a folder, one level of folders deep. */
+public record FolderStorage(Path root) implements BackupStorage {
+  @Override
+  public void put(String name, byte[] content) throws IOException {
+    Path file = root.resolve(name);
+    if (!Files.isDirectory(file.getParent())) {
+      Files.createDirectories(file.getParent());
+      try (FileChannel folder = FileChannel.open(root, StandardOpenOption.READ)) {
+        folder.force(true);
+      }
+    }
+    AtomicFiles.replace(file, content);
+  }
+
+  @Override
+  public byte[] get(String name) throws IOException { return Files.readAllBytes(root.resolve(name)); }
+
+  /** A folder that is not there is an empty one. */
+  @Override
+  public NavigableMap<String, Long> list() throws IOException {
+    NavigableMap<String, Long> files = new TreeMap<>();
+    if (!Files.exists(root)) return files;
+    for (Path folder : entries(root)) {
+      if (!Files.isDirectory(folder) || !BackupSet.isId(folder.getFileName().toString())) continue;
+      // A length of 0 for a draft that has just been renamed.
+      for (Path file : entries(folder))
+        files.put(folder.getFileName() + "/" + file.getFileName(), file.toFile().length());
+    }
+    return files;
+  }
+
+  private static List<Path> entries(Path folder) throws IOException {
+    try (Stream<Path> all = Files.list(folder)) {
+      return all.toList();
+    }
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    Path file = root.resolve(name);
+    Files.deleteIfExists(file);
+    if (entries(file.getParent()).isEmpty()) Files.delete(file.getParent());
+  }
+
+  @Override
+  public void close() {}
+
+  @Override
+  public String toString() { return root.toString(); }
+}

@@ -1,0 +1,116 @@
+package io.vertikv.transfer.backup;
+
+import io.vertikv.redis.rdb.KeyPart;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Digest;
+import io.vertikv.transfer.copy.PastReader;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * Writes commits, or the pages of a snapshot, as files of some megabytes. They hold commands and not our rows, so any later version and any number of
+ * regions take them. For one thread.
+ *
+ * <pre>
+ * gzip of:  version u8 = 1 | (ts u64 | count varint | {@link WriteCommand}*)*
+ * </pre>
+ *
+ * The version is 2 if a commit in the file continues the one before it. Older programs would skip that as a duplicate.
+ */
+public final class PartFile {
+  private static final int VERSION = 1;
+  private static final int WITH_CONTINUED_COMMIT = 2;
+  private static final int BYTES_TARGET = 16 << 20;
+
+  private final BackupStorage storage;
+  private final String id;
+  private final int series;
+  private final boolean full;
+  private final List<BackupManifest.Part> written = new ArrayList<>();
+  private ByteWriter content = new ByteWriter().u8(VERSION);
+  private long count;
+  private long lastTs;
+
+  /** @param series of several that are written at the same time */
+  public PartFile(BackupStorage storage, String id, int series, boolean full) {
+    this.storage = storage;
+    this.id = id;
+    this.series = series;
+    this.full = full;
+  }
+
+  /** Returns how many bytes that were. */
+  public int add(PastReader.Commit commit) throws IOException {
+    if (commit.commands().isEmpty()) return 0;
+    if (!full && commit.ts() == lastTs) content.buffer()[0] = WITH_CONTINUED_COMMIT;
+    lastTs = commit.ts();
+    int before = content.length();
+    content.u64(commit.ts()).varint(commit.commands().size());
+    for (WriteCommand command : commit.commands()) {
+      command.writeTo(content);
+      if (!full || isKey(command)) count++;
+    }
+    int bytes = content.length() - before;
+    if (content.length() >= BYTES_TARGET) store();
+    return bytes;
+  }
+
+  /** It begins one, in a snapshot. */
+  public static boolean isKey(WriteCommand command) {
+    KeyPart part = KeyPart.of(command);
+    return part == null ? command.name().equals("RAW.SET") : part.isFirst();
+  }
+
+  /** Returns all its files. */
+  public List<BackupManifest.Part> finish() throws IOException {
+    if (content.length() > 1) store();
+    return written;
+  }
+
+  private void store() throws IOException {
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (GZIPOutputStream gzip = new FastGzip(packed)) {
+      gzip.write(content.buffer(), 0, content.length());
+    }
+    byte[] bytes = packed.toByteArray();
+    String name = String.format(Locale.ROOT, "part-%05d-%05d.gz", series, written.size());
+    storage.put(id + "/" + name, bytes);
+    written.add(new BackupManifest.Part(name, bytes.length, count, Digest.SHA_256.hex(bytes)));
+    content = new ByteWriter().u8(VERSION);
+    count = 0;
+  }
+
+  private static final class FastGzip extends GZIPOutputStream {
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    FastGzip(OutputStream out) throws IOException {
+      super(out, BUFFER_BYTES);
+      def.setLevel(Deflater.BEST_SPEED);
+    }
+  }
+
+  static void read(byte[] file, PastReader.Sink each) throws IOException {
+    try (InputStream gzip = new GZIPInputStream(new ByteArrayInputStream(file))) {
+      ByteReader in = new ByteReader(gzip.readAllBytes());
+      int version = in.u8();
+      if (version != VERSION && version != WITH_CONTINUED_COMMIT)
+        throw new DamagedBackup("a part was written by a later version of VertiKV");
+      while (in.remaining() > 0) {
+        PastReader.Commit commit = new PastReader.Commit(in.u64(), new ArrayList<>());
+        for (long left = in.varint(); left > 0; left--) commit.commands().add(WriteCommand.readFrom(in));
+        each.accept(commit);
+      }
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package io.vertikv.transfer.backup;
+
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.resp.acl.User;
+import io.vertikv.resp.acl.UserTable;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.LeaseKeeper;
+import io.vertikv.transfer.copy.Refusal;
+import io.vertikv.transfer.copy.ReplyParts;
+import io.vertikv.transfer.load.Report;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Brings the users of a backup into a cluster. The default user stays as it is, and so does the user who restores:
+ * either change could end the restore, or lock its operator out. For one thread.
+ */
+public final class RestoredUsers {
+  private final ClusterLink link;
+  private final List<String> present;
+  /** Lines of ACL LIST that differ from the cluster's. */
+  private final List<String> changed = new ArrayList<>();
+  private final List<String> kept = new ArrayList<>();
+
+  public RestoredUsers(ClusterLink link, List<String> backedUp) throws IOException {
+    this.link = link;
+    present = lines(link);
+    Set<String> staying = new HashSet<>(List.of(User.DEFAULT, ReplyParts.text(link.call("ACL", "WHOAMI"))));
+    Set<String> same = Set.copyOf(present);
+    for (String line : backedUp) if (!same.contains(line)) (staying.contains(name(line)) ? kept : changed).add(line);
+  }
+
+  static List<String> lines(ClusterLink link) throws IOException {
+    List<String> users = new ArrayList<>();
+    for (RespReply line : ReplyParts.items(link.call("ACL", "LIST"))) users.add(ReplyParts.text(line));
+    return users;
+  }
+
+  private static String name(String line) { return line.split(" ", 3)[1]; }
+
+  private static List<String> rules(String line) { return Stream.of(line.split(" ")).skip(2).toList(); }
+
+  /** Why {@link #apply} would fail. Only the cluster knows which rules it takes, so a disabled user tries them. */
+  List<String> obstacles() throws IOException {
+    if (changed.isEmpty()) return List.of();
+    Map<String, Integer> lengths = new HashMap<>();
+    for (List<String> lines : List.of(present, changed)) lines.forEach(line -> lengths.put(name(line), line.length()));
+    if (lengths.values().stream().mapToLong(Integer::longValue).sum() > UserTable.BYTES_MAX)
+      return List.of("the users of the cluster and of the backup together exceed " + UserTable.BYTES_MAX + " bytes");
+    String trial = LeaseKeeper.newName("restore-check");
+    List<String> obstacles = new ArrayList<>();
+    for (String line : changed) {
+      try {
+        link.call("ACL", "SETUSER", trial, "reset", rules(line), "off");
+      } catch (Refusal refusal) {
+        obstacles.add("the user " + name(line) + ": " + refusal.getMessage());
+      }
+    }
+    if (obstacles.size() < changed.size()) link.call("ACL", "DELUSER", trial);
+    return obstacles;
+  }
+
+  /** What {@link #obstacles} and {@link #apply} send. */
+  List<WriteCommand> samples() {
+    return changed.isEmpty()
+        ? List.of()
+        : List.of(WriteCommand.of(0, "ACL", "SETUSER", "user"), WriteCommand.of(0, "ACL", "DELUSER", "user"));
+  }
+
+  public void apply(Report report) throws IOException {
+    for (String line : changed) {
+      try {
+        link.call("ACL", "SETUSER", name(line), "reset", rules(line));
+      } catch (Refusal refusal) {
+        report.lost("the user " + name(line) + ": " + refusal.getMessage());
+      }
+    }
+    for (String line : kept)
+      report.warn("the user " + name(line) + " stays as it is here; in the backup it is: " + line);
+  }
+}

@@ -1,0 +1,252 @@
+package io.vertikv.transfer.compare;
+
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.ExtraData;
+import io.vertikv.transfer.copy.ExtraDataReader;
+import io.vertikv.transfer.copy.ExtraDataReader.ScanRange;
+import io.vertikv.transfer.copy.RedisServer;
+import io.vertikv.transfer.load.KeySelection;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * Compares two servers key by key, with ordinary reading commands. It scans the source and compares each key, then scans the target for keys that the
+ * source lacks. The source may be live, with the target some way behind it; so a key that differs is only a suspect, and is reported if it still differs
+ * each time that it is checked again. Memory does not grow with the number of keys or the size of values. Blocks; for one thread.
+ */
+public final class KeyComparison {
+  private static final int SUSPECTS_MAX = 10_000;
+  private static final int RAW_SUSPECTS_MAX = 1_000;
+  private static final long SUSPECT_BYTES_MAX = 8 << 20;
+  private static final int SHOWN_MAX = 5;
+  /** In place of a database's number, for raw keys. */
+  private static final int RAW = -1;
+
+  /**
+   * @param toleranceMillis by which expiry times may differ
+   * @param rechecks        how often a suspect is checked again, each time after {@code pauseMillis}
+   * @param differencesMax  it stops when it has found so many
+   * @param leaveOut        is not compared
+   */
+  public record Rules(KeySelection selection, long toleranceMillis, int rechecks, long pauseMillis,
+      long differencesMax, Set<ExtraData> leaveOut) {}
+
+  /** Is told on the comparing thread. */
+  public interface Listener {
+    /** @param difference one line, safe to print */
+    void differs(String difference);
+
+    /** After each page of keys. */
+    default void progressed(long keys) {}
+
+    /** @param what data that one side may hold, and why it is not compared */
+    default void skipped(String what) {}
+  }
+
+  /** @param keys of the source that were compared. @param differences the first few */
+  public record Result(long keys, List<String> differences) {}
+
+  /** @param changing the difference was not the same each time */
+  private record Suspect(byte[] key, String how, boolean changing) {}
+
+  private final ComparedSide source;
+  private final ComparedSide target;
+  private final Rules rules;
+  private final Listener listener;
+  private final RawComparison raw;
+  private List<Suspect> suspects = new ArrayList<>();
+  private long suspectBytes;
+  private long keys;
+  private long differences;
+
+  private KeyComparison(ComparedSide source, ComparedSide target, Rules rules, Listener listener) {
+    this.source = source;
+    this.target = target;
+    this.rules = rules;
+    this.listener = listener;
+    raw = new RawComparison(source, target, rules.toleranceMillis);
+  }
+
+  /** For servers that take no writes: all keys, exactly, at the first look. */
+  public static Result of(RedisServer source, RedisServer target) throws IOException {
+    List<String> found = new ArrayList<>();
+    Rules exactly = new Rules(new KeySelection(List.of(), List.of(), List.of()), 0, 0, 0, SHOWN_MAX, Set.of());
+    return new Result(run(source, target, exactly, found::add), found);
+  }
+
+  /**
+   * Returns how many keys of the source were compared.
+   *
+   * @throws IllegalArgumentException both are the same server
+   * @throws IOException              a server is out of reach, or refuses a command
+   */
+  public static long run(RedisServer source, RedisServer target, Rules rules, Listener listener) throws IOException {
+    try (ComparedSide one = new ComparedSide(source); ComparedSide other = new ComparedSide(target)) {
+      one.connect();
+      other.connect();
+      if (one.sharesServerWith(other))
+        throw new IllegalArgumentException(source + " and " + target + " are the same server or cluster");
+      return new KeyComparison(one, other, rules, listener).run();
+    }
+  }
+
+  private long run() throws IOException {
+    if (rules.selection.takesAll()) {
+      reportLasting(() -> differing("library ", source.libraries(), target.libraries(), "the code differs"));
+      // Users come first, because many differing raw keys would end the comparison before them.
+      for (ExtraData kind : List.of(ExtraData.USERS, ExtraData.SQL, ExtraData.RAW_KEYS)) compare(kind);
+    }
+    Set<Integer> databases = new TreeSet<>(source.databases());
+    databases.addAll(target.databases());
+    for (int db : databases) {
+      if (!rules.selection.takes(db) || !wantsMore()) continue;
+      if (!target.hasDatabase(db)) reportAll(db, source, "only at the source; the target has no such database");
+      else if (!source.hasDatabase(db)) reportAll(db, target, "only at the target; the source has no such database");
+      else compareDatabase(db);
+    }
+    return keys;
+  }
+
+  private boolean wantsMore() { return differences < rules.differencesMax; }
+
+  private void report(String difference) {
+    if (wantsMore()) listener.differs(difference);
+    differences++;
+  }
+
+  private void report(int db, byte[] key, String how) {
+    report((db == RAW ? ExtraDataReader.describe(key) : "db " + db + " " + ReplyValues.name(key)) + ": " + how);
+  }
+
+  private void compare(ExtraData kind) throws IOException {
+    if (!source.isVertikv() && !target.isVertikv()) return;
+    boolean both = source.isVertikv() && target.isVertikv();
+    if (rules.leaveOut.contains(kind)) {
+      listener.skipped(kind + ", because of --leave-out");
+    } else if (kind == ExtraData.USERS) {
+      if (both) reportLasting(() -> differing("user ", users(source), users(target), "the rules or passwords differ"));
+      else listener.skipped("users, because Redis writes the same rules in other words");
+    } else if (both) {
+      for (ScanRange range : ExtraDataReader.ranges(kind)) compareRawKeys(range);
+    } else {
+      (source.isVertikv() ? source : target).ask(link -> ExtraDataReader.find(link, kind))
+          .ifPresent(found -> report(found + ": only at the " + (source.isVertikv() ? "source" : "target")
+              + "; Redis cannot hold them. To accept that, give --leave-out " + kind));
+    }
+  }
+
+  private static Map<String, byte[]> users(ComparedSide side) throws IOException {
+    Map<String, byte[]> users = new TreeMap<>();
+    side.ask(ExtraDataReader::users).forEach((name, line) -> users.put(name, line.getBytes(StandardCharsets.UTF_8)));
+    return users;
+  }
+
+  private void compareRawKeys(ScanRange range) throws IOException {
+    for (byte[] from = range.from(); from != null && wantsMore();) {
+      RawComparison.Step step = raw.step(new ScanRange(from, range.to()));
+      keys += step.sourceKeys();
+      for (RawComparison.Outcome outcome : step.outcomes()) suspect(outcome.key(), outcome.how());
+      endPage(RAW);
+      from = step.next();
+    }
+    recheck(RAW);
+  }
+
+  private List<byte[]> selected(int db, List<byte[]> page) {
+    return page.stream().filter(key -> rules.selection.takes(db, key, null)).toList();
+  }
+
+  private void reportAll(int db, ComparedSide side, String how) throws IOException {
+    side.scan(db, page -> {
+      for (byte[] key : selected(db, page)) report(db, key, how);
+      return wantsMore();
+    });
+  }
+
+  private void compareDatabase(int db) throws IOException {
+    source.scan(db, page -> {
+      List<byte[]> wanted = selected(db, page);
+      keys += wanted.size();
+      return comparePage(db, wanted, KeyCheck::first);
+    });
+    if (wantsMore()) target.scan(db, page -> comparePage(db, selected(db, page), KeyCheck::firstUnlessAtSource));
+    recheck(db);
+  }
+
+  private boolean comparePage(int db, List<byte[]> page, Function<KeyCheck, CheckStep> first) throws IOException {
+    String[] outcomes = check(db, page, first);
+    for (int i = 0; i < outcomes.length; i++) suspect(page.get(i), outcomes[i]);
+    endPage(db);
+    return wantsMore();
+  }
+
+  /** @param how null: the key does not differ */
+  private void suspect(byte[] key, String how) {
+    if (how == null) return;
+    suspects.add(new Suspect(key, how, false));
+    suspectBytes += key.length + how.length();
+  }
+
+  private void endPage(int db) throws IOException {
+    // Each raw key is checked again in round trips of its own, so fewer are collected.
+    int suspectsMax = db == RAW ? RAW_SUSPECTS_MAX : SUSPECTS_MAX;
+    if (suspects.size() >= suspectsMax || suspectBytes >= SUSPECT_BYTES_MAX) recheck(db);
+    listener.progressed(keys);
+  }
+
+  private void recheck(int db) throws IOException {
+    for (int round = 0; round < rules.rechecks && !suspects.isEmpty(); round++) {
+      ClusterLink.pause(rules.pauseMillis);
+      String[] outcomes = check(db, suspects.stream().map(Suspect::key).toList(), KeyCheck::first);
+      List<Suspect> still = new ArrayList<>();
+      for (int i = 0; i < outcomes.length; i++) {
+        Suspect before = suspects.get(i);
+        if (outcomes[i] != null)
+          still.add(new Suspect(before.key, outcomes[i], before.changing || !outcomes[i].equals(before.how)));
+      }
+      suspects = still;
+    }
+    for (Suspect each : suspects) report(db, each.key, each.how + (each.changing ? " (it keeps changing)" : ""));
+    suspects.clear();
+    suspectBytes = 0;
+  }
+
+  private String[] check(int db, List<byte[]> page, Function<KeyCheck, CheckStep> first) throws IOException {
+    if (db == RAW) {
+      String[] outcomes = new String[page.size()];
+      for (int i = 0; i < outcomes.length; i++) outcomes[i] = raw.check(page.get(i));
+      return outcomes;
+    }
+    return new CheckPipeline(source, target, db).run(page,
+        key -> first.apply(new KeyCheck(source, target, key, rules.toleranceMillis)));
+  }
+
+  /** Reports the differences that are still there at the last recheck. */
+  private void reportLasting(ClusterLink.Attempt<List<String>> differing) throws IOException {
+    List<String> found = differing.run();
+    for (int round = 0; round < rules.rechecks && !found.isEmpty(); round++) {
+      ClusterLink.pause(rules.pauseMillis);
+      found = differing.run();
+    }
+    found.forEach(this::report);
+  }
+
+  private static List<String> differing(String kind, Map<String, byte[]> one, Map<String, byte[]> other,
+      String unequal) {
+    Set<String> names = new TreeSet<>(one.keySet());
+    names.addAll(other.keySet());
+    return names.stream().filter(name -> !Arrays.equals(one.get(name), other.get(name)))
+        .map(name -> kind + name + ": " + (!other.containsKey(name)
+            ? "only at the source"
+            : !one.containsKey(name) ? "only at the target" : unequal))
+        .toList();
+  }
+}

@@ -1,0 +1,57 @@
+package io.vertikv.transfer.copy;
+
+import io.vertikv.redis.type.Header;
+import io.vertikv.redis.type.RedisKeys;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * What a cluster remembers of its backups, as two checkpoints of REPLAY. Checkpoints are replicated, survive FLUSHALL, and are not part of a backup,
+ * so a restored cluster has its own. Any thread; blocks.
+ */
+public final class BackupMarks {
+  private static final String CLUSTER = "backup:cluster";
+  private static final String LAST = "backup:last";
+
+  private BackupMarks() {}
+
+  /** Tells this cluster's backups from those of others. The first call chooses it. */
+  public static String clusterId(ClusterLink link) throws IOException {
+    if (read(link, CLUSTER).isEmpty()) move(link, CLUSTER, "", LeaseKeeper.newName("cluster"));
+    return read(link, CLUSTER);
+  }
+
+  /** Records that a storage has everything up to the timestamp. The mark never goes back. */
+  public static void backedUp(ClusterLink link, long ts) throws IOException {
+    for (String last = read(link, LAST); timestamp(last) < ts; last = read(link, LAST))
+      move(link, LAST, last, Long.toString(ts));
+  }
+
+  /** The row that {@link #backedUp} writes. */
+  public static byte[] lastBackupKey() {
+    return RedisKeys.checkpoint(LAST.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** The timestamp in that row; 0 if the row is null. */
+  public static long lastBackupTs(byte[] row) {
+    return row == null ? 0 : timestamp(new String(Header.decode(row).body().sized(), StandardCharsets.UTF_8));
+  }
+
+  /** An administrator can write any text into a checkpoint. */
+  private static long timestamp(String text) {
+    return text.matches("[0-8]?\\d{1,18}") ? Long.parseLong(text) : 0;
+  }
+
+  private static String read(ClusterLink link, String name) throws IOException {
+    return ReplyParts.text(link.call("REPLAY", name));
+  }
+
+  private static void move(ClusterLink link, String name, String from, String to) throws IOException {
+    try {
+      link.call("REPLAY", name, from, to);
+    } catch (Refusal refusal) {
+      // Another backup has moved it first; the caller reads it again.
+      if (!refusal.is("CHECKPOINT")) throw refusal;
+    }
+  }
+}

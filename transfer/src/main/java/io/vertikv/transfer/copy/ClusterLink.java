@@ -1,0 +1,164 @@
+package io.vertikv.transfer.copy;
+
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.ProtocolException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A connection to a cluster that outlasts failovers: what is refused for the moment, or meets a broken connection, is sent again. So it is only for
+ * what may be done twice. For one thread; an interrupt ends its patience.
+ */
+public final class ClusterLink implements Closeable {
+  /** One try. */
+  @FunctionalInterface
+  public interface Attempt<T> {
+    T run() throws IOException;
+  }
+
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  /** The lock may be that of our own first try, which is still copying a large value. */
+  private static final int LOCK_PATIENCE_FACTOR = 30;
+  private static final long PAUSE_MILLIS_MIN = 20;
+  private static final long PAUSE_MILLIS_MAX = 1_000;
+
+  private final RespLink.Opener opener;
+  private final Duration patience;
+  private final Set<Integer> databases = new HashSet<>(Set.of(WriteCommand.NO_DATABASE, 0));
+  private RespLink link;
+  private int db;
+
+  public ClusterLink(RespLink.Opener opener) { this(opener, PATIENCE); }
+
+  public ClusterLink(RespLink.Opener opener, Duration patience) {
+    this.opener = opener;
+    this.patience = patience;
+  }
+
+  /**
+   * @throws Refusal the reply is an error that stays
+   * @see WriteCommand#of
+   */
+  public RespReply call(Object... words) throws IOException {
+    return call(WriteCommand.of(WriteCommand.NO_DATABASE, words));
+  }
+
+  public RespReply call(WriteCommand command) throws IOException {
+    return Refusal.unless(pipeline(List.of(command)).getFirst());
+  }
+
+  /** A fresh timestamp. */
+  public long now() throws IOException {
+    return patiently(() -> ReplyParts
+        .integer(Refusal.unless(once(List.of(WriteCommand.of(WriteCommand.NO_DATABASE, "BEGIN", "READONLY", "AT", "0"),
+            WriteCommand.of(WriteCommand.NO_DATABASE, "ROLLBACK"))).getFirst())));
+  }
+
+  /** RAW.DELRANGE, through all regions. */
+  public void deleteRawKeys(byte[] start, byte[] end) throws IOException {
+    for (RespReply from = RespReply.bulk(start); !(from instanceof RespReply.Nil);)
+      from = call("RAW.DELRANGE", ReplyParts.bytes(from), end);
+  }
+
+  /** Commands on one that the cluster has not must not be sent: they would run in another. */
+  public boolean hasDatabase(int number) throws IOException {
+    if (databases.contains(number)) return true;
+    boolean has = patiently(() -> {
+      RespReply reply = once(List.of(WriteCommand.of(WriteCommand.NO_DATABASE, "SELECT", number))).getFirst();
+      if (reply instanceof RespReply.Failure(String text) && text.startsWith("ERR DB index")) return false;
+      Refusal.unless(reply);
+      db = number;
+      return true;
+    });
+    if (has) databases.add(number);
+    return has;
+  }
+
+  /** A reply for each; errors that stay are among them. From the first that does not stay on, all are sent again, so their order holds. */
+  public List<RespReply> pipeline(List<WriteCommand> commands) throws IOException {
+    List<RespReply> replies = new ArrayList<>(commands.size());
+    return patiently(() -> {
+      for (RespReply reply : once(commands.subList(replies.size(), commands.size())))
+        replies.add(Refusal.isPassing(reply) ? Refusal.unless(reply) : reply);
+      return replies;
+    });
+  }
+
+  /** Sends them once, whatever comes of them. */
+  public List<RespReply> once(List<WriteCommand> commands) throws IOException {
+    if (link == null) {
+      link = opener.open();
+      db = 0;
+    }
+    List<List<byte[]>> sent = new ArrayList<>(commands.size());
+    BitSet selects = new BitSet();
+    for (WriteCommand command : commands) {
+      if (command.db() != WriteCommand.NO_DATABASE && command.db() != db) {
+        selects.set(sent.size());
+        sent.add(WriteCommand.of(0, "SELECT", db = command.db()).words());
+      }
+      sent.add(command.words());
+    }
+    try {
+      link.send(sent);
+      List<RespReply> replies = new ArrayList<>(commands.size());
+      for (int i = 0; i < sent.size(); i++) {
+        if (selects.get(i)) Refusal.unless(link.in().reply());
+        else replies.add(link.in().reply());
+      }
+      return replies;
+    } catch (IOException broken) {
+      close();
+      throw broken;
+    }
+  }
+
+  /** Tries until it succeeds, is refused for good, or has failed for too long. */
+  public <T> T patiently(Attempt<T> attempt) throws IOException {
+    long deadlineNanos = System.nanoTime() + patience.toNanos();
+    long lockDeadlineNanos = System.nanoTime() + LOCK_PATIENCE_FACTOR * patience.toNanos();
+    for (long pauseMillis = PAUSE_MILLIS_MIN;; pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX)) {
+      try {
+        return attempt.run();
+      } catch (IOException failure) {
+        boolean stays = failure instanceof Refusal refusal && !refusal.isPassing()
+            || failure instanceof ProtocolException;
+        if (failure instanceof Refusal && failure.getMessage().startsWith("LOCKTIMEOUT")
+            && System.nanoTime() - lockDeadlineNanos < 0)
+          deadlineNanos = System.nanoTime() + patience.toNanos();
+        if (stays || System.nanoTime() - deadlineNanos > 0) throw failure;
+      }
+      pause(pauseMillis);
+    }
+  }
+
+  /** @throws InterruptedIOException the thread is to end; it stays marked so */
+  public static void pause(long millis) throws InterruptedIOException {
+    try {
+      Thread.sleep(millis);
+    } catch (InterruptedException interrupted) {
+      throw interrupted();
+    }
+  }
+
+  /** For who has caught an {@link InterruptedException}. */
+  public static InterruptedIOException interrupted() {
+    Thread.currentThread().interrupt();
+    return new InterruptedIOException("it was stopped");
+  }
+
+  @Override
+  public void close() throws IOException {
+    RespLink open = link;
+    link = null;
+    if (open != null) open.close();
+  }
+}

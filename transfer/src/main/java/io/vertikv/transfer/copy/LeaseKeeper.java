@@ -1,0 +1,135 @@
+package io.vertikv.transfer.copy;
+
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.txn.lease.RetentionLease;
+import java.io.Closeable;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Holds a retention lease of a cluster, and renews it on a thread of its own. Any thread. */
+public final class LeaseKeeper implements Closeable {
+  /** For work that nobody goes on with when its process has ended. */
+  public static final Duration SHORT = Duration.ofMinutes(3);
+
+  private static final Logger LOG = LoggerFactory.getLogger(LeaseKeeper.class);
+  private static final long RENEWAL_MILLIS = 5_000;
+  private static final Duration FAREWELL = Duration.ofSeconds(3);
+  private static final int NAME_AT = 1;
+  private static final int FROM_AT = 5;
+
+  private final RespLink.Opener cluster;
+  private final String name;
+  private final long ts;
+  private final Thread renewer;
+  private volatile long doneTs;
+  private volatile IOException lost;
+
+  private LeaseKeeper(RespLink.Opener cluster, String name, long ts) {
+    this.cluster = cluster;
+    this.name = name;
+    this.ts = ts;
+    renewer = Thread.ofPlatform().daemon().name("lease " + name).unstarted(this::renew);
+  }
+
+  /** A name that nobody else has: the purpose, and some digits. */
+  public static String newName(String purpose) {
+    return purpose + "-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt());
+  }
+
+  /** In place of one of the name. */
+  public static LeaseKeeper create(RespLink.Opener cluster, String name, Duration lasts, RetentionLease.Kind... kinds)
+      throws IOException {
+    try (ClusterLink link = new ClusterLink(cluster)) {
+      return keep(cluster, name, create(link, name, lasts, kinds));
+    }
+  }
+
+  /** The same without a keeper; returns its timestamp. */
+  public static long create(ClusterLink link, String name, Duration lasts, RetentionLease.Kind... kinds)
+      throws IOException {
+    WriteCommand create = WriteCommand.of(WriteCommand.NO_DATABASE, "RETENTION", "CREATE", name, lasts.toSeconds(),
+        List.of(kinds));
+    boolean[] again = {find(link, name).isPresent()};
+    return link.patiently(() -> {
+      if (again[0]) link.call("RETENTION", "DROP", name);
+      again[0] = true;
+      return ReplyParts.integer(Refusal.unless(link.once(List.of(create)).getFirst()));
+    });
+  }
+
+  /** Of one that there is. */
+  public static LeaseKeeper keep(RespLink.Opener cluster, String name, long ts) {
+    LeaseKeeper keeper = new LeaseKeeper(cluster, name, ts);
+    keeper.renewer.start();
+    return keeper;
+  }
+
+  /** From when the lease of this name keeps; empty: the first region knows of none. */
+  public static OptionalLong find(ClusterLink link, String name) throws IOException {
+    for (RespReply lease : ReplyParts.items(link.call("RETENTION", "LIST"))) {
+      List<RespReply> fields = ReplyParts.items(lease);
+      if (ReplyParts.text(fields.get(NAME_AT)).equals(name))
+        return OptionalLong.of(ReplyParts.integer(fields.get(FROM_AT)));
+    }
+    return OptionalLong.empty();
+  }
+
+  /** False: a region does not have it. @param doneTs 0: it keeps from where it does */
+  public static boolean renew(ClusterLink link, String name, long doneTs) throws IOException {
+    try {
+      link.call("RETENTION", "RENEW", name, doneTs == 0 ? List.of() : doneTs);
+      return true;
+    } catch (Refusal refusal) {
+      if (refusal.is("NOLEASE")) return false;
+      throw refusal;
+    }
+  }
+
+  /** As it was made or taken over with. */
+  public long ts() { return ts; }
+
+  /** What is older is not needed any more. */
+  public void release(long upToTs) { doneTs = upToTs; }
+
+  /** @throws IOException it has lapsed, or was dropped */
+  public void check() throws IOException {
+    if (lost != null) throw lost;
+  }
+
+  private void renew() {
+    while (lost == null && !Thread.currentThread().isInterrupted()) {
+      try (ClusterLink link = new ClusterLink(cluster)) {
+        ClusterLink.pause(RENEWAL_MILLIS);
+        if (!renew(link, name, doneTs))
+          lost = new Refusal(
+              "NOLEASE the retention lease " + name + " has lapsed, was dropped, or exceeded disk.lease-max");
+      } catch (IOException failure) {
+        LOG.debug("the lease {} was not renewed: {}", name, failure.toString());
+      }
+    }
+  }
+
+  /** It stays until it lapses, for somebody who goes on. */
+  public void leave() { renewer.interrupt(); }
+
+  /** Drops it, if the cluster answers soon; else it lapses. */
+  @Override
+  public void close() {
+    leave();
+    boolean interrupted = Thread.interrupted();
+    try (ClusterLink link = new ClusterLink(cluster, FAREWELL)) {
+      link.call("RETENTION", "DROP", name);
+    } catch (IOException failure) {
+      LOG.warn("the retention lease {} is left to lapse: {}", name, failure.getMessage());
+    } finally {
+      if (interrupted) Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package io.vertikv.transfer.copy;
+
+import io.vertikv.redis.rdb.ByteSource;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Numbers;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.store.bytes.ByteWriter;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+
+/** One connection to a server that speaks RESP. Sending and reading may be done by a thread each. */
+public final class RespLink implements Closeable {
+  /** Makes them. */
+  @FunctionalInterface
+  public interface Opener {
+    RespLink open() throws IOException;
+
+    /** Its connections write above {@code maxmemory}, unless the node is too old or the user lacks the right. */
+    default Opener allowingOom() {
+      return () -> {
+        RespLink link = open();
+        try {
+          link.call("ALLOW-OOM");
+        } catch (IOException failure) {
+          if (failure instanceof Refusal refusal && (refusal.isUnknownCommand() || refusal.is("NOPERM"))) return link;
+          link.close();
+          throw failure;
+        }
+        return link;
+      };
+    }
+  }
+
+  private final RespInput in;
+  private final OutputStream out;
+  private final Closeable connection;
+
+  public RespLink(InputStream in, OutputStream out, Closeable connection) {
+    this.in = new RespInput(new ByteSource(in));
+    this.out = out;
+    this.connection = connection;
+  }
+
+  public RespInput in() { return in; }
+
+  public static void encode(List<byte[]> words, ByteWriter out) {
+    out.u8('*').raw(Numbers.text(words.size())).u8('\r').u8('\n');
+    for (byte[] word : words) out.u8('$').raw(Numbers.text(word.length)).u8('\r').u8('\n').raw(word).u8('\r').u8('\n');
+  }
+
+  public synchronized void send(List<List<byte[]>> commands) throws IOException {
+    // No buffer is kept: a following node needs the memory of a large request while it waits for the reply.
+    out.write(ByteWriter.measured(request -> commands.forEach(words -> encode(words, request))));
+    out.flush();
+  }
+
+  /** Without waiting for a reply. @see WriteCommand#of */
+  public void tell(Object... words) throws IOException {
+    send(List.of(WriteCommand.of(0, words).words()));
+  }
+
+  /** @throws Refusal the reply is an error */
+  public RespReply call(Object... words) throws IOException {
+    tell(words);
+    in.skipEmptyLines();
+    return Refusal.unless(in.reply());
+  }
+
+  /** Any thread; who reads or sends is woken. */
+  @Override
+  public void close() throws IOException { connection.close(); }
+}

@@ -1,0 +1,97 @@
+package io.vertikv.transfer.load;
+
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandTable;
+import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.redis.datatype.DataType;
+import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.type.Glob;
+import io.vertikv.redis.type.ValueType;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.transfer.copy.BulkLoader;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Which keys of a file or a server are wanted. Each option that is given must hold; where it is given several times, one of them. */
+public final class KeySelection {
+  private static final CommandTable COMMANDS = new CommandTable(DataCommands.TABLE);
+  /** Each of their keys stands for itself; so many words belong to it. */
+  private static final Map<String, Integer> DIVISIBLE = Map.of("DEL", 1, "UNLINK", 1, "MSET", 2, "MSETNX", 2);
+  /** By the names of their commands. */
+  private static final Map<String, ValueType> TYPES = DataTypes.ALL.stream()
+      .flatMap(type -> type.commands().stream().map(command -> Map.entry(command.name(), type.tag())))
+      .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+
+  private final Set<Integer> databases;
+  private final List<Glob> patterns;
+  private final Set<ValueType> types;
+
+  /** @throws IllegalArgumentException a type is unknown */
+  public KeySelection(List<Integer> databases, List<String> patterns, List<String> types) {
+    this.databases = Set.copyOf(databases);
+    this.patterns = patterns.stream().map(pattern -> Glob.of(pattern.getBytes(StandardCharsets.UTF_8))).toList();
+    this.types = types.stream().map(KeySelection::type).collect(Collectors.toSet());
+  }
+
+  private static ValueType type(String label) {
+    DataType type = DataTypes.named(label);
+    if (type != null) return type.tag();
+    throw new IllegalArgumentException("--type " + label + ": must be one of "
+        + DataTypes.ALL.stream().map(DataType::name).collect(Collectors.joining(", ")));
+  }
+
+  public boolean takesAll() { return databases.isEmpty() && patterns.isEmpty() && types.isEmpty(); }
+
+  /** @param type null: not known */
+  public boolean takes(int db, byte[] key, ValueType type) {
+    return takes(db) && (type == null || types.isEmpty() || types.contains(type))
+        && (patterns.isEmpty() || patterns.stream().anyMatch(pattern -> pattern.matches(key)));
+  }
+
+  public boolean takes(int db) { return databases.isEmpty() || databases.contains(db); }
+
+  /**
+   * What a command of an append only file does to the wanted keys; null: nothing.
+   *
+   * @param lost hears of one that mixes them with others
+   */
+  WriteCommand of(WriteCommand command, Consumer<String> lost) {
+    if (takesAll() || command.name().equals("FLUSHALL")) return command;
+    CommandSpec spec = COMMANDS.find(command.name());
+    boolean betweenDatabases = command.name().matches("SWAPDB|MOVE")
+        || command.name().equals("COPY") && command.words().size() > 4;
+    if (command.name().equals("EVAL") || betweenDatabases && !databases.isEmpty()) return mixed(command, lost);
+    if (command.name().equals("FUNCTION")) return null;
+    if (spec == null || !spec.accepts(command.words().size())) return takes(command.db()) ? command : null;
+    List<Integer> keys = new ArrayList<>();
+    Args args = Args.of(command.db(), command.words().toArray(byte[][]::new));
+    spec.chosenBy(args).keys().each(args, keys::add);
+    List<Integer> wanted = keys.stream()
+        .filter(at -> takes(command.db(), command.words().get(at), TYPES.get(spec.name()))).toList();
+    if (wanted.size() == keys.size()) return takes(command.db()) ? command : null;
+    if (wanted.isEmpty()) return replaced(command, spec, keys);
+    Integer step = DIVISIBLE.get(spec.name());
+    if (step == null) return mixed(command, lost);
+    return WriteCommand.of(command.db(), spec.name(),
+        wanted.stream().map(at -> command.words().subList(at, Math.min(at + step, args.count()))).toList());
+  }
+
+  /** A value of an unwanted type may take the place of a wanted one. */
+  private WriteCommand replaced(WriteCommand command, CommandSpec spec, List<Integer> keys) {
+    boolean replaces = spec.name().matches("P?SET(EX)?|MSET|BITOP|.*STORE");
+    List<byte[]> gone = keys.stream().limit(spec.name().equals("MSET") ? keys.size() : 1).map(command.words()::get)
+        .filter(key -> takes(command.db(), key, null)).toList();
+    return replaces && !gone.isEmpty() ? WriteCommand.of(command.db(), "DEL", gone) : null;
+  }
+
+  private static WriteCommand mixed(WriteCommand command, Consumer<String> lost) {
+    lost.accept(BulkLoader.shown(command) + ": it may concern both keys that are wanted and others");
+    return null;
+  }
+}

@@ -1,0 +1,120 @@
+package io.vertikv.transfer.replication;
+
+import io.vertikv.redis.rdb.RdbDialect;
+import io.vertikv.redis.rdb.RdbWriter;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.redis.type.stream.StreamDiff;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.transfer.copy.ExtraData;
+import io.vertikv.transfer.copy.RespLink;
+import io.vertikv.txn.split.KeyUnits;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Writes the command stream that follows the RDB file. For one thread. */
+final class FeedEncoder {
+  /** A PING takes so many bytes beside an argument whose length has three digits. */
+  private static final int PING_FRAME_BYTES = 22;
+  static final int PADDING_BYTES_MIN = PING_FRAME_BYTES + 100;
+  private static final int PING_BYTES_MAX = PING_FRAME_BYTES + 999;
+  private static final int PADDING_BYTES_MAX = 256 << 10;
+  private static final Set<String> OF_REDIS_88 = Set.of("XNACK", "XIDMPRECORD", "XCFGSET");
+  private static final Logger LOG = LoggerFactory.getLogger(FeedEncoder.class);
+
+  /** Redis refuses to COPY the values of some modules. The arguments are those of the feed's COPY: source target DB db REPLACE. */
+  private static final String COPY_OR_RESTORE = """
+      if type(redis.pcall('COPY', KEYS[1], KEYS[2], unpack(ARGV))) == 'number' then return end
+      local payload, deadline = redis.call('DUMP', KEYS[1]), redis.call('PEXPIRETIME', KEYS[1])
+      redis.call('SELECT', ARGV[2])
+      redis.call('RESTORE', KEYS[2], math.max(deadline, 0), payload, 'REPLACE', 'ABSTTL')""";
+
+  private final RdbDialect dialect;
+  private final boolean copiesAllTypes;
+  private final RdbWriter.DroppedTtls dropped;
+  private final RdbExport.DroppedRawKeys droppedRawKeys;
+  private final Set<ExtraData> leaveOut;
+  private ByteWriter out = new ByteWriter();
+  private int db = WriteCommand.NO_DATABASE;
+  private boolean warned;
+  private boolean inBlock;
+
+  FeedEncoder(RdbDialect dialect, boolean copiesAllTypes, RdbWriter.DroppedTtls dropped,
+      RdbExport.DroppedRawKeys droppedRawKeys, Set<ExtraData> leaveOut) {
+    this.dialect = dialect;
+    this.copiesAllTypes = copiesAllTypes;
+    this.dropped = dropped;
+    this.droppedRawKeys = droppedRawKeys;
+    this.leaveOut = leaveOut;
+  }
+
+  /**
+   * A replica without field TTLs keeps such fields until the HDEL of their expiry arrives.
+   *
+   * @param continues the next call has more of the same commit
+   */
+  void commit(List<WriteCommand> commands, boolean continues) throws IOException {
+    List<WriteCommand> known = new ArrayList<>(commands.size());
+    for (WriteCommand command : commands) {
+      String name = command.name();
+      if (dialect == RdbDialect.REDIS72 && name.equals("HPEXPIREAT")) dropped.of(command.db(), command.words().get(1));
+      else if (!dialect.hasStreamsOfRedis88() && OF_REDIS_88.contains(name)) forOlderReplica(command, known);
+      else if (!copiesAllTypes && name.equals("COPY")) known.add(asScript(command));
+      else if (!name.startsWith("RAW.")) known.add(command);
+      else droppedRawKeys.check(command, leaveOut);
+    }
+    if (!inBlock && (continues || known.size() > 1)) {
+      command("MULTI");
+      inBlock = true;
+    }
+    for (WriteCommand command : known) {
+      if (command.db() != db && command.db() != WriteCommand.NO_DATABASE) command("SELECT", db = command.db());
+      RespLink.encode(command.words(), out);
+    }
+    if (inBlock && !continues) {
+      command("EXEC");
+      inBlock = false;
+    }
+  }
+
+  private static WriteCommand asScript(WriteCommand copy) {
+    return WriteCommand.of(copy.db(), "EVAL", COPY_OR_RESTORE, 2, copy.words().subList(1, copy.words().size()));
+  }
+
+  private void forOlderReplica(WriteCommand command, List<WriteCommand> known) {
+    if (command.name().equals("XNACK")) {
+      known.add(StreamDiff.asClaim(command));
+    } else if (!warned) {
+      warned = true;
+      LOG.warn("a replica gets no idempotent ids, first those of {} of database {}; see replication.rdb-dialect",
+          KeyUnits.printable(command.words().get(1)), command.db());
+    }
+  }
+
+  void command(Object... words) { RespLink.encode(WriteCommand.of(0, words).words(), out); }
+
+  /**
+   * Adds PINGs of exactly so many bytes, or of a part of them if they are very many. Too small a gap is overshot by {@link #PADDING_BYTES_MIN}, which the
+   * other feeds can then match.
+   */
+  void pad(long bytes) {
+    long left = bytes < PADDING_BYTES_MIN ? bytes + PADDING_BYTES_MIN : bytes;
+    while (left > 0 && out.length() < PADDING_BYTES_MAX) {
+      int piece = (int) (left <= PING_BYTES_MAX ? left : Math.min(PING_BYTES_MAX, left - PADDING_BYTES_MIN));
+      command("PING", ".".repeat(piece - PING_FRAME_BYTES));
+      left -= piece;
+    }
+  }
+
+  /** Since the last {@link #take}. */
+  int length() { return out.length(); }
+
+  byte[] take() {
+    byte[] bytes = out.toByteArray();
+    out = new ByteWriter();
+    return bytes;
+  }
+}

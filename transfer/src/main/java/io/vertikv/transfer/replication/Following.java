@@ -1,0 +1,176 @@
+package io.vertikv.transfer.replication;
+
+import io.vertikv.resp.replication.RedisReplication;
+import io.vertikv.resp.replication.RedisReplication.LinkState;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.LeaseKeeper;
+import io.vertikv.transfer.copy.RedisServer;
+import io.vertikv.transfer.copy.Refusal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The masters that this node follows at once: one, or those of a Redis Cluster. They share a {@link FollowClaim}. Blocks. */
+final class Following implements MasterFollower.Source {
+  static final String LEASE = "follow";
+  private static final Logger LOG = LoggerFactory.getLogger(Following.class);
+  private static final Duration FAREWELL = Duration.ofSeconds(2);
+
+  private final ReplicationService.Host node;
+  private final List<MasterShard> shards;
+  private final UnaryOperator<RedisServer> login;
+  private final List<MasterFollower> followers;
+  private final FollowClaim claim;
+  private final OmissionWatch omissions;
+  private final Thread heartbeat = Thread.ofPlatform().daemon().name("follow heartbeat").unstarted(this::beat);
+
+  /** @param login as it is at the time of a connection. @param admitted see {@link FollowGuard#admit} */
+  Following(ReplicationService.Host node, List<MasterShard> shards, UnaryOperator<RedisServer> login,
+      FollowRecord admitted, OmissionWatch omissions) {
+    this.omissions = omissions;
+    this.node = node;
+    this.shards = shards;
+    this.login = login;
+    followers = shards.stream().map(shard -> new MasterFollower(node, this, shard)).toList();
+    claim = new FollowClaim(node.store(),
+        Integer.toHexString(shards.stream().map(MasterShard::name).sorted().toList().hashCode()), admitted);
+  }
+
+  void start() {
+    followers.forEach(MasterFollower::start);
+    heartbeat.start();
+    omissions.start();
+  }
+
+  /** Does not block. */
+  List<RedisReplication.MasterLink> status() {
+    List<RedisReplication.MasterLink> links = new ArrayList<>(followers.stream().map(MasterFollower::status).toList());
+    RedisReplication.MasterLink first = links.getFirst();
+    links.set(0, new RedisReplication.MasterLink(first.host(), first.port(), first.state(), first.offset(),
+        first.readOffset(), first.silentMillis(), first.losses() + omissions.count(), first.lineage(),
+        joined(Stream.of(first.problem(), omissions.summary()))));
+    return links;
+  }
+
+  @Override
+  public long leaseTs(ClusterLink cluster) throws IOException { return claim.leaseTs(cluster); }
+
+  @Override
+  public LeaseKeeper claim(ClusterLink cluster) throws IOException { return claim.take(node, cluster); }
+
+  @Override
+  public void publish(ClusterLink cluster) throws IOException {
+    // Under the claim's lock, so that an older state never replaces a newer one.
+    synchronized (claim) {
+      if (claim.isHeld())
+        claim.renew(cluster, followers.stream().allMatch(MasterFollower::isLinked), followers.getFirst().upstream(),
+            losses());
+    }
+  }
+
+  private String losses() {
+    return joined(Stream.concat(followers.stream().map(MasterFollower::losses), Stream.of(omissions.summary())));
+  }
+
+  private static String joined(Stream<String> texts) {
+    return texts.filter(text -> !text.isEmpty()).collect(Collectors.joining("; "));
+  }
+
+  private void beat() {
+    while (!heartbeat.isInterrupted()) {
+      try (ClusterLink cluster = new ClusterLink(node.cluster())) {
+        while (true) {
+          ClusterLink.pause(FollowGuard.HEARTBEAT_MILLIS);
+          publish(cluster);
+        }
+      } catch (IOException failure) {
+        if (failure instanceof Refusal refusal && refusal.is("CHECKPOINT")) {
+          followers.forEach(follower -> follower.abandon(refusal.getMessage()));
+          return;
+        }
+        LOG.debug("the heartbeat of following was not written: {}", failure.toString());
+      }
+    }
+  }
+
+  @Override
+  public MasterShard locate(MasterShard shard) throws IOException {
+    if (shard.slots() == null) return new MasterShard(login.apply(shard.master()), null);
+    IOException failure = null;
+    for (MasterShard asked : Stream.concat(Stream.of(shard), shards.stream()).toList()) {
+      try {
+        return MasterShard.ofCluster(asked.master()).stream().filter(each -> each.slots().equals(shard.slots()))
+            .findFirst()
+            .orElseThrow(() -> new Refusal(
+                "CHECKPOINT the slots of " + shard.master() + " have moved; start following the cluster again"));
+      } catch (Refusal forGood) {
+        throw forGood;
+      } catch (IOException silent) {
+        failure = silent;
+      }
+    }
+    throw failure;
+  }
+
+  private void stopThreads() throws InterruptedException {
+    omissions.stop();
+    heartbeat.interrupt();
+    followers.forEach(MasterFollower::interrupt);
+    for (MasterFollower follower : followers) follower.join();
+    heartbeat.join();
+  }
+
+  /** Lease and checkpoints stay for the next order, here or at another node. */
+  void pause() throws InterruptedException {
+    stopThreads();
+    try (ClusterLink cluster = new ClusterLink(node.cluster(), FAREWELL)) {
+      claim.release(cluster, losses());
+    } catch (IOException failure) {
+      LOG.info("following has stopped, which could not be recorded: {}", failure.getMessage());
+    }
+  }
+
+  /** Pauses for another order at this node, and returns the record that the new order may replace. */
+  FollowRecord makeWay(ClusterLink cluster, boolean force) throws IOException, InterruptedException {
+    pause();
+    try {
+      return FollowGuard.admit(cluster, node.store(), force);
+    } catch (IOException failure) {
+      followers.forEach(follower -> follower.abandon("the change of master has failed: " + failure.getMessage()));
+      throw failure;
+    }
+  }
+
+  /** Makes the switch. Returns what is missing of the masters' writes; empty: nothing. After a failure it may be called again. */
+  String finish() throws IOException, InterruptedException {
+    List<String> missing = new ArrayList<>();
+    List<MasterFollower.Goal> goals = new ArrayList<>();
+    for (MasterFollower follower : followers) goals.add(follower.catchUp());
+    stopThreads();
+    for (int i = 0; i < goals.size(); i++) missing.addAll(followers.get(i).missing(goals.get(i)));
+    missing.add(claim.inheritedLosses());
+    missing.add(omissions.checkLast());
+    String all = joined(missing.stream()).replaceAll("\\p{Cntrl}", " ");
+    try (ClusterLink cluster = new ClusterLink(node.cluster())) {
+      if (!claim.switchOver(cluster, all)) return all.isEmpty() ? "another node has taken over" : all;
+      for (MasterFollower follower : followers) follower.forget();
+      cluster.call("RETENTION", "DROP", LEASE);
+      return all;
+    } catch (IOException failure) {
+      followers.forEach(follower -> follower.abandon("the switch has failed: " + failure.getMessage()));
+      throw failure;
+    }
+  }
+
+  /** Does not block. */
+  boolean follows(String host, int port) {
+    return status().stream()
+        .anyMatch(link -> link.host().equals(host) && link.port() == port && link.state() != LinkState.FAILED);
+  }
+}

@@ -1,0 +1,69 @@
+package io.vertikv.transfer.replication;
+
+import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.rdb.ByteSource;
+import io.vertikv.redis.rdb.RdbReader;
+import io.vertikv.redis.type.ValueType;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.transfer.copy.BulkLoader;
+import io.vertikv.transfer.copy.CommandStream;
+import io.vertikv.transfer.copy.RespInput;
+import io.vertikv.transfer.copy.RespLink;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ProtocolException;
+
+/** Stores the RDB file with which a master begins. Blocks. */
+record FullCopy(MasterShard shard, BulkLoader loader, CommandStream stream, Losses losses)
+    implements
+      RdbReader.Listener {
+  private static final String END_MARK = "$EOF:";
+  private static final int LOADERS = 2;
+
+  /** Waits until the master begins to send. Returns how many bytes follow the file. */
+  static int awaitFile(ByteSource bytes) throws IOException {
+    RespInput in = new RespInput(bytes);
+    in.skipEmptyLines();
+    String announcement = in.line();
+    if (!announcement.startsWith("$")) throw new ProtocolException("the master sends no data, but: " + announcement);
+    return announcement.startsWith(END_MARK) ? announcement.length() - END_MARK.length() : 0;
+  }
+
+  static void store(ByteSource bytes, RespLink.Opener cluster, MasterShard shard, CommandStream stream, Losses losses)
+      throws IOException {
+    try (BulkLoader loader = new BulkLoader(cluster, LOADERS, BulkLoader.SMALL_BUFFER_BYTES, losses::add)) {
+      RdbReader.read(bytes, DataTypes::module, new FullCopy(shard, loader, stream, losses));
+      loader.finish();
+    }
+  }
+
+  @Override
+  public boolean wants(int db, byte[] key, ValueType type, long expireAtMillis) { return true; }
+
+  @Override
+  public void command(WriteCommand command) {
+    try {
+      if (command.db() != WriteCommand.NO_DATABASE || !stream.learn(command) && shard.bringsFunctions())
+        loader.add(command);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  @Override
+  public void string(int db, byte[] key, byte[] value, long expireAtMillis) {
+    try {
+      loader.addString(db, key, value, expireAtMillis);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  @Override
+  public void lost(String what) { losses.add(what); }
+
+  @Override
+  public void field(String name, String value) {
+    if (name.equals("repl-stream-db") && value.matches("\\d{1,9}")) stream.select(Integer.parseInt(value));
+  }
+}

@@ -1,0 +1,103 @@
+package io.vertikv.transfer.replication;
+
+import io.vertikv.placement.time.Timestamps;
+import io.vertikv.redis.command.RedisVersion;
+import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.rdb.RdbDialect;
+import io.vertikv.redis.rdb.RdbWriter;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.store.file.AtomicFiles;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.ExtraData;
+import io.vertikv.transfer.copy.ExtraDataReader;
+import io.vertikv.transfer.copy.LeaseKeeper;
+import io.vertikv.transfer.copy.PastReader;
+import io.vertikv.transfer.copy.Refusal;
+import io.vertikv.txn.lease.RetentionLease;
+import io.vertikv.txn.split.KeyUnits;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Writes the keys and functions of one moment as an RDB file. Blocks. */
+final class RdbExport {
+  /** A flush ends a snapshot; the next one has little to read. */
+  private static final int ATTEMPTS = 3;
+
+  /** For a file that no deletions follow: its fields would never expire. */
+  static final RdbWriter.DroppedTtls REFUSE_DROPPED_TTLS = (db, key) -> {
+    throw new Refusal("the hash " + KeyUnits.printable(key) + " of database " + db
+        + " has fields with a TTL, which Redis 7.2 cannot hold; see replication.rdb-dialect");
+  };
+
+  /** Is told of the raw keys and SQL objects that a file or a stream leaves out without the operator's consent. */
+  @FunctionalInterface
+  interface DroppedRawKeys {
+    /** @param omission names the data, and the setting that accepts its loss */
+    void of(String omission) throws IOException;
+
+    /** For each command of a snapshot or of the change feed. */
+    default void check(WriteCommand command, Set<ExtraData> accepted) throws IOException {
+      if (!command.name().equals("RAW.SET")) return;
+      byte[] key = command.words().get(1);
+      ExtraData kind = ExtraDataReader.shownBy(key).orElse(null);
+      if (kind != null && !accepted.contains(kind))
+        of("Redis has no place for the " + ExtraDataReader.describe(key) + ". To leave out such data, add " + kind
+            + " to replication.leave-out; `vertikv backup` keeps it");
+    }
+  }
+
+  static final DroppedRawKeys REFUSE_DROPPED_RAW_KEYS = omission -> {
+    throw new Refusal(omission);
+  };
+
+  /** Is told after each page; ends the work by throwing. */
+  @FunctionalInterface
+  interface Progress {
+    void made() throws IOException;
+  }
+
+  private RdbExport() {}
+
+  /** Returns the moment's timestamp. The file is on disk then. */
+  static long write(ReplicationService.Host node, Path file, RdbDialect dialect, RdbWriter.DroppedTtls dropped,
+      DroppedRawKeys droppedRawKeys, Progress progress) throws IOException {
+    for (int attempt = 1;; attempt++) {
+      try {
+        return writeOnce(node, file, dialect, dropped, droppedRawKeys, progress);
+      } catch (Refusal refusal) {
+        if (!refusal.is("TOOOLD") || attempt == ATTEMPTS) throw refusal;
+      }
+    }
+  }
+
+  private static long writeOnce(ReplicationService.Host node, Path file, RdbDialect dialect,
+      RdbWriter.DroppedTtls dropped, DroppedRawKeys droppedRawKeys, Progress progress) throws IOException {
+    String name = LeaseKeeper.newName("rdb");
+    try (
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
+            StandardOpenOption.TRUNCATE_EXISTING);
+        LeaseKeeper lease = LeaseKeeper.create(node.cluster(), name, LeaseKeeper.SHORT, RetentionLease.Kind.SNAPSHOT);
+        ClusterLink link = new ClusterLink(node.cluster());
+        RdbWriter rdb = new RdbWriter(channel, dialect, DataTypes::module, dropped,
+            node.scratch().resolve(name),
+            new TreeMap<>(Map.of("redis-ver", RedisVersion.TEXT, "redis-bits", "64", "ctime",
+                "" + Timestamps.millis(lease.ts()) / 1000, "repl-stream-db", "0")))) {
+      AtomicFiles.keepPrivate(file);
+      PastReader.snapshot(link, lease.ts(), PastReader.ALL, page -> {
+        for (WriteCommand command : page.commands()) {
+          droppedRawKeys.check(command, node.leaveOut());
+          rdb.add(command);
+        }
+        progress.made();
+      });
+      rdb.finish();
+      channel.force(true);
+      return lease.ts();
+    }
+  }
+}

@@ -1,0 +1,337 @@
+package io.vertikv.transfer.replication;
+
+import io.vertikv.redis.rdb.RdbDialect;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.resp.replication.RedisReplication;
+import io.vertikv.resp.replication.ReplicaConnection;
+import io.vertikv.resp.replication.ReplicationMarker;
+import io.vertikv.resp.session.FrontLoop;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.ExtraData;
+import io.vertikv.transfer.copy.RedisServer;
+import io.vertikv.transfer.copy.Refusal;
+import io.vertikv.transfer.copy.RespLink;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A node as a replica of Redis, as a master for it, and as a writer of its files. It is a client of its own front end for that. */
+public final class ReplicationService implements RedisReplication {
+  /** The node's settings of the section {@code replication}. */
+  public interface Settings {
+    String masteruser();
+
+    String masterauth();
+
+    boolean tls();
+
+    String tlsCa();
+
+    String tlsCert();
+
+    String tlsKey();
+
+    String rdbFile();
+
+    RdbDialect rdbDialect();
+
+    Set<ExtraData> leaveOut();
+  }
+
+  /** What its threads need of the node. */
+  interface Host {
+    /** Sessions that may do everything. */
+    RespLink.Opener cluster();
+
+    /** A folder for files that last no longer than the process. */
+    Path scratch();
+
+    /** Where clients reach it. */
+    int port();
+
+    /** The id of its store. */
+    long store();
+
+    /** The cluster's time, since 1970. */
+    long wallMillis();
+
+    /** The setting replication.leave-out. */
+    Set<ExtraData> leaveOut();
+  }
+
+  /**
+   * @param user     and password: empty where there are none
+   * @param force    also after a switch
+   * @param leaveOut in addition to the setting replication.leave-out
+   */
+  public record FollowOrder(String address, String user, String password, boolean tls, boolean cluster, boolean force,
+      Set<ExtraData> leaveOut) {
+    @Override
+    public String toString() { return "FollowOrder[" + address + "]"; }
+  }
+
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicationService.class);
+  private static final String FOLDER = "replication";
+  private static final int REPLICAS_MAX = 8;
+  private static final int ORDERS_WAITING_MAX = 16;
+  private static final Duration FAREWELL = Duration.ofSeconds(4);
+  private static final CommandError TOO_MANY_REPLICAS = new CommandError(
+      "ERR this node feeds " + REPLICAS_MAX + " replicas, which is the limit");
+  private static final CommandError TOO_MANY_ORDERS = new CommandError(
+      "BUSY earlier changes of the master are still in progress");
+  private static final RespReply ALREADY = RespReply.simple("OK Already connected to specified master");
+  private static final Duration GLANCE = Duration.ofSeconds(2);
+
+  private final Vertx vertx;
+  private final Settings config;
+  private final Host node;
+  private final RdbSaver saver;
+  private final List<ReplicaFeed> feeds = new CopyOnWriteArrayList<>();
+  /** Begins and ends following, in the order in which that was asked for. */
+  private final ExecutorService orders = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS,
+      new ArrayBlockingQueue<>(ORDERS_WAITING_MAX),
+      Thread.ofPlatform().daemon().name("follow orders").factory());
+  private final ReplicationOffsets offsets = new ReplicationOffsets(System.currentTimeMillis());
+  private volatile RdbDialect dialect;
+  private volatile MasterLogin login;
+  /** Null: this node follows no master. Written by the thread of {@link #orders}. */
+  private volatile Following following;
+
+  /** @param loops of the front end, once that has started */
+  public ReplicationService(Vertx vertx, Settings config, Path data, long store, Supplier<List<FrontLoop>> loops) {
+    this.vertx = vertx;
+    this.config = config;
+    login = new MasterLogin(config.masteruser(), config.masterauth());
+    node = new Host() {
+      @Override
+      public RespLink.Opener cluster() { return () -> InternalConnection.open(loops.get().getLast()); }
+
+      @Override
+      public Path scratch() { return data.resolve(FOLDER); }
+
+      @Override
+      public int port() { return loops.get().getFirst().frontEnd().config().port(); }
+
+      @Override
+      public long store() { return store; }
+
+      @Override
+      public long wallMillis() { return loops.get().getFirst().loop().wallMillis(); }
+
+      @Override
+      public Set<ExtraData> leaveOut() { return config.leaveOut(); }
+    };
+    dialect = config.rdbDialect();
+    saver = new RdbSaver(node, config.rdbFile());
+  }
+
+  /** Opens sessions of this node that may do everything, once the front end has started. */
+  public RespLink.Opener ownNode() {
+    return node.cluster();
+  }
+
+  public Future<?> start() {
+    return vertx.executeBlocking(() -> {
+      try (Stream<Path> left = Files.list(Files.createDirectories(node.scratch()))) {
+        for (Path file : left.toList()) Files.delete(file);
+      } catch (IOException failure) {
+        // A full disk must not keep the node from serving.
+        LOG.warn("{} cannot be used, which REPLICAOF, PSYNC and SAVE need: {}", node.scratch(), failure.toString());
+      }
+      return null;
+    });
+  }
+
+  public Future<?> stop() {
+    orders.shutdownNow();
+    feeds.forEach(ReplicaFeed::stop);
+    return vertx.executeBlocking(() -> {
+      saver.stop(FAREWELL);
+      if (orders.awaitTermination(FAREWELL.toMillis(), TimeUnit.MILLISECONDS) && following != null) following.pause();
+      for (ReplicaFeed feed : feeds) feed.awaitEnd(FAREWELL);
+      return null;
+    });
+  }
+
+  // ---- as a replica
+
+  @Override
+  public boolean isFollowing() { return following != null; }
+
+  @Override
+  public List<MasterLink> masters() {
+    Following now = following;
+    return now == null ? List.of() : now.status();
+  }
+
+  /** What the cluster has on record as missing, whichever node followed; empty: nothing. Blocks. */
+  public String missing() throws IOException {
+    try (ClusterLink cluster = new ClusterLink(node.cluster(), GLANCE)) {
+      return FollowRecord.read(cluster).missing();
+    }
+  }
+
+  @Override
+  public MasterLogin login() { return login; }
+
+  @Override
+  public void login(MasterLogin next) { login = next; }
+
+  @Override
+  public void follow(String host, int port, boolean force, Consumer<RespReply> done) {
+    order(() -> {
+      if (following != null && following.follows(host, port)) return ALREADY;
+      SSLContext tls = config.tls() ? tls() : null;
+      RedisServer master = new RedisServer(host, port, "", "", null);
+      UnaryOperator<RedisServer> withLogin = server -> new RedisServer(server.host(), server.port(), login.user(),
+          login.password(), tls);
+      begin(List.of(new MasterShard(master, null)), withLogin, force,
+          new OmissionWatch(() -> withLogin.apply(master), node.cluster(), config.leaveOut()), false);
+      return RespReply.OK;
+    }, done);
+  }
+
+  /**
+   * As REPLICAOF, with a login of its own. It is refused if the master cannot be reached, or has data that would be left out.
+   *
+   * @param done hears the reply, on any thread
+   */
+  public void follow(FollowOrder order, Consumer<RespReply> done) {
+    order(() -> {
+      MasterLogin given = order.user().isEmpty() && order.password().isEmpty()
+          ? login
+          : new MasterLogin(order.user(), order.password());
+      RedisServer master = new RedisServer("", 0, given.user(), given.password(),
+          order.tls() || config.tls() ? tls() : null).at(order.address());
+      try (RespLink link = master.open()) {
+        link.call("PING");
+      }
+      List<MasterShard> shards = order.cluster()
+          ? MasterShard.ofCluster(master)
+          : List.of(new MasterShard(master, null));
+      Set<ExtraData> accepted = new HashSet<>(config.leaveOut());
+      accepted.addAll(order.leaveOut());
+      begin(shards, UnaryOperator.identity(), order.force(), new OmissionWatch(() -> master, node.cluster(), accepted),
+          true);
+      return RespReply.OK;
+    }, done);
+  }
+
+  private SSLContext tls() throws IOException {
+    return RedisServer.tls(config.tlsCa(), config.tlsCert(), config.tlsKey());
+  }
+
+  /** A refused order leaves an earlier one running. */
+  private void begin(List<MasterShard> shards, UnaryOperator<RedisServer> withLogin, boolean force,
+      OmissionWatch omissions, boolean refusesOmissions) throws IOException, InterruptedException {
+    try (ClusterLink cluster = new ClusterLink(node.cluster())) {
+      FollowRecord admitted = FollowGuard.admit(cluster, node.store(), force);
+      Lineage.refuseLoop(Lineage.identity(cluster), withLogin.apply(shards.getFirst().master()));
+      String omitted = refusesOmissions ? omissions.check() : "";
+      if (!omitted.isEmpty()) throw new Refusal("INCOMPLETE nothing was changed, because " + omitted);
+      if (following != null) admitted = following.makeWay(cluster, force);
+      following = new Following(node, shards, withLogin, admitted, omissions);
+      following.start();
+    }
+  }
+
+  @Override
+  public void stopFollowing(boolean force, Consumer<RespReply> done) {
+    order(() -> {
+      if (following == null) {
+        try (ClusterLink cluster = new ClusterLink(node.cluster())) {
+          return FollowGuard.stopIdle(cluster, node.store(), force);
+        }
+      }
+      String missing = following.finish();
+      following = null;
+      LOG.info("following has stopped{}", missing.isEmpty() ? "" : ", but " + missing);
+      return FollowGuard.outcome(missing);
+    }, done);
+  }
+
+  private void order(Callable<RespReply> work, Consumer<RespReply> done) {
+    try {
+      orders.execute(() -> done.accept(outcome(work)));
+    } catch (RejectedExecutionException full) {
+      done.accept(RespReply.error(TOO_MANY_ORDERS.text()));
+    }
+  }
+
+  private static RespReply outcome(Callable<RespReply> work) {
+    try {
+      return work.call();
+    } catch (Exception failure) {
+      LOG.warn("the master cannot be changed: {}", failure.getMessage());
+      boolean hasCode = failure instanceof Refusal refusal
+          && Stream.of("ERR", "LOOP", "SWITCHED", "INCOMPLETE").anyMatch(refusal::is);
+      return RespReply.error(((hasCode ? "" : "ERR ") + failure.getMessage()).replaceAll("\\p{Cntrl}", " "));
+    }
+  }
+
+  // ---- as a master
+
+  @Override
+  public List<Replica> replicas() { return feeds.stream().flatMap(feed -> feed.status().stream()).toList(); }
+
+  @Override
+  public synchronized void serve(ReplicaConnection connection, String replicationId, long offset) {
+    RdbDialect reads = connection.dialect(dialect);
+    if (replicationId != null
+        && feeds.stream().anyMatch(feed -> feed.takesBack(connection, reads, replicationId, offset)))
+      return;
+    if (feeds.size() >= REPLICAS_MAX) {
+      ReplicaFeed waiting = feeds.stream().filter(feed -> feed.status().isEmpty()).findFirst()
+          .orElseThrow(() -> TOO_MANY_REPLICAS);
+      feeds.remove(waiting);
+      waiting.stop();
+    }
+    ReplicaFeed feed = new ReplicaFeed(node, offsets, connection, reads, replicationId, feeds::remove);
+    feeds.add(feed);
+    feed.start();
+  }
+
+  @Override
+  public boolean feedsReplicas() { return !feeds.isEmpty(); }
+
+  @Override
+  public ReplicationMarker mark(boolean wantsAcknowledgements, Runnable changed) {
+    return offsets.mark(wantsAcknowledgements, changed);
+  }
+
+  @Override
+  public long fullSyncs() { return offsets.streams(); }
+
+  @Override
+  public RdbDialect dialect() { return dialect; }
+
+  @Override
+  public void dialect(RdbDialect next) { dialect = next; }
+
+  @Override
+  public Saves saves() { return saver.saves(); }
+
+  @Override
+  public void save(Consumer<RespReply> done) { saver.save(dialect, done); }
+}

@@ -1,0 +1,2 @@
+/** Tests of replication with Redis that need no node. */
+package io.vertikv.transfer.replication;
