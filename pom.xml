@@ -35,6 +35,7 @@
     <module>server</module>
     <module>embedded</module>
     <module>tools</module>
+    <module>simulator</module>
     <module>proof</module>
   </modules>
 
@@ -141,6 +142,7 @@
       <dependency><groupId>io.vertikv</groupId><artifactId>region</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>redis-data</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>transfer</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.vertikv</groupId><artifactId>simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>embedded</artifactId><version>${project.version}</version></dependency>
       <dependency>
         <groupId>io.vertikv</groupId>

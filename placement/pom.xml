@@ -24,7 +24,7 @@
 
   <build>
     <plugins>
-      <!-- The simulator's engine and log device serve the tests here too. As sources: proof is built last. -->
+      <!-- The simulator's engine and log device serve the tests here too. As sources: the simulator is built later. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -34,7 +34,7 @@
             <configuration>
               <compileSourceRoots>
                 <root>${project.build.testSourceDirectory}</root>
-                <root>${project.basedir}/../proof/src/main/java/io/vertikv/proof/doubles</root>
+                <root>${project.basedir}/../simulator/src/main/java/io/vertikv/proof/doubles</root>
               </compileSourceRoots>
             </configuration>
           </execution>

@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>proof</artifactId>
-  <name>VertiKV proof: simulator, chaos and crash tests</name>
+  <name>VertiKV proof: trials on real nodes</name>
   <properties>
     <!-- Nodes of tests live for seconds, three to a machine: an optimizing compiler would take more than it gives. -->
     <node.jit>-XX:TieredStopAtLevel=1</node.jit>
@@ -19,6 +19,10 @@
     <dependency>
       <groupId>io.vertikv</groupId>
       <artifactId>tools</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertikv</groupId>
+      <artifactId>simulator</artifactId>
     </dependency>
     <dependency>
       <groupId>io.vertikv</groupId>
@@ -127,27 +131,6 @@
       </properties>
       <build>
         <plugins>
-          <!-- Only the simulator profits from the optimizing compiler. Beside other tests, that compiler took half a processor. -->
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <configuration>
-                  <excludes><exclude>**/sim/**</exclude><exclude>**/*$*</exclude></excludes>
-                </configuration>
-              </execution>
-              <execution>
-                <id>simulator</id>
-                <goals><goal>test</goal></goals>
-                <configuration>
-                  <argLine>${test.jvm}</argLine>
-                  <includes><include>**/sim/**/*Test.java</include></includes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>

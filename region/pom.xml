@@ -38,7 +38,7 @@
             <configuration>
               <compileSourceRoots>
                 <root>${project.build.testSourceDirectory}</root>
-                <root>${project.basedir}/../proof/src/main/java/io/vertikv/proof/doubles</root>
+                <root>${project.basedir}/../simulator/src/main/java/io/vertikv/proof/doubles</root>
               </compileSourceRoots>
             </configuration>
           </execution>

@@ -5,7 +5,7 @@ import io.vertikv.proof.benchmark.BenchmarkTurns.Side;
 import io.vertikv.proof.run.Executables;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import io.vertikv.tools.bench.ProcessUsage;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,6 +1,6 @@
 package io.vertikv.proof.chaos;
 
-import io.vertikv.proof.chaos.load.WorkloadKind;
+import io.vertikv.proof.workload.WorkloadKind;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;

@@ -2,7 +2,7 @@ package io.vertikv.proof.chaos;
 
 import io.vertikv.proof.run.ScratchFolder;
 import io.vertikv.proof.run.ShapeOption;
-import io.vertikv.proof.run.TrialCommand;
+import io.vertikv.proof.trial.TrialCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;

@@ -8,7 +8,7 @@ import io.vertikv.proof.chaos.load.RespSession;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,8 +1,8 @@
 package io.vertikv.proof.chaos;
 
 import io.vertikv.proof.chaos.fault.FaultKind;
-import io.vertikv.proof.chaos.load.WorkloadKind;
 import io.vertikv.proof.chaos.side.SideKind;
+import io.vertikv.proof.workload.WorkloadKind;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package io.vertikv.proof.chaos;
 
 import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.chaos.load.RespSession;
-import io.vertikv.proof.chaos.load.WorkloadKind;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.ShapeOption;
-import io.vertikv.proof.run.TrialCommand;
+import io.vertikv.proof.trial.TrialCommand;
+import io.vertikv.proof.workload.WorkloadKind;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.folder.Folders;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.vertikv.proof.chaos;
 
 import io.vertikv.proof.run.ScratchFolder;
-import io.vertikv.proof.run.TrialCommand;
+import io.vertikv.proof.trial.TrialCommand;
 import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,9 +1,9 @@
 package io.vertikv.proof.chaos;
 
-import io.vertikv.proof.chaos.load.WorkloadKind;
 import io.vertikv.proof.monitoring.MonitoringFiles;
 import io.vertikv.proof.monitoring.TrialCertificates;
 import io.vertikv.proof.run.Executables;
+import io.vertikv.proof.workload.WorkloadKind;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

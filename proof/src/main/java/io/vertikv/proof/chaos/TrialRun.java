@@ -8,7 +8,7 @@ import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.Meter;
 import io.vertikv.proof.chaos.side.SideKind;
 import io.vertikv.proof.chaos.side.SideLoad;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import io.vertikv.store.version.Feature;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package io.vertikv.proof.console;
 
 import io.vertikv.proof.run.ScratchFolder;
-import io.vertikv.proof.run.TrialCommand;
+import io.vertikv.proof.trial.TrialCommand;
 import io.vertikv.redis.type.KeyHash;
 import java.io.IOException;
 import java.io.PrintWriter;

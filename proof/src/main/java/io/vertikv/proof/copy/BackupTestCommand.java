@@ -1,7 +1,7 @@
 package io.vertikv.proof.copy;
 
 import io.vertikv.proof.run.ScratchFolder;
-import io.vertikv.proof.run.TrialCommand;
+import io.vertikv.proof.trial.TrialCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.vertikv.proof.copy;
 
-import io.vertikv.proof.run.TrialCommand;
+import io.vertikv.proof.trial.TrialCommand;
 import io.vertikv.transfer.copy.RedisServer;
 import io.vertikv.transfer.copy.RespLink;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import io.vertikv.proof.run.EvenSplit;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.TrialFailed;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.vertikv.proof.crash;
 
 import io.vertikv.proof.run.ShapeOption;
-import io.vertikv.proof.run.TrialCommand;
+import io.vertikv.proof.trial.TrialCommand;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.folder.Folders;
 import java.io.IOException;

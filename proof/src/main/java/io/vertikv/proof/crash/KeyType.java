@@ -1,7 +1,7 @@
 package io.vertikv.proof.crash;
 
 import io.vertikv.proof.run.TrialFailed;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

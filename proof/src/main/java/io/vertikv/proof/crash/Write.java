@@ -2,7 +2,7 @@ package io.vertikv.proof.crash;
 
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.TrialFailed;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package io.vertikv.proof.differential;
 
+import io.vertikv.proof.generate.TestCommand;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

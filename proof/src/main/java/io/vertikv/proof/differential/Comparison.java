@@ -1,5 +1,7 @@
 package io.vertikv.proof.differential;
 
+import io.vertikv.proof.generate.TestCommand;
+
 /** How the answers of two servers to the same round compare. */
 sealed interface Comparison {
   record Same() implements Comparison {}

@@ -1,5 +1,6 @@
 package io.vertikv.proof.differential;
 
+import io.vertikv.proof.generate.TestCommand;
 import io.vertikv.redis.type.Numbers;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -1,5 +1,7 @@
 package io.vertikv.proof.differential;
 
+import io.vertikv.proof.generate.CommandLines;
+import io.vertikv.proof.generate.TestCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

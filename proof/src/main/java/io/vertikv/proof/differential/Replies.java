@@ -1,6 +1,7 @@
 package io.vertikv.proof.differential;
 
-import io.vertikv.proof.run.RespReader;
+import io.vertikv.proof.generate.CommandWords;
+import io.vertikv.proof.wire.RespReader;
 import java.io.IOException;
 import java.io.InputStream;
 

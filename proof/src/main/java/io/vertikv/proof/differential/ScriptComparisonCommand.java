@@ -3,7 +3,7 @@ package io.vertikv.proof.differential;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;
-import io.vertikv.proof.run.TrialCommand;
+import io.vertikv.proof.trial.TrialCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;

@@ -1,5 +1,6 @@
 package io.vertikv.proof.differential;
 
+import io.vertikv.proof.generate.TestCommand;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,5 +1,6 @@
 package io.vertikv.proof.differential;
 
+import io.vertikv.proof.generate.TestCommand;
 import io.vertikv.proof.run.Credentials;
 import java.io.BufferedInputStream;
 import java.io.EOFException;

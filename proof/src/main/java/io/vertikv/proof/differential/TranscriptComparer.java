@@ -1,5 +1,7 @@
 package io.vertikv.proof.differential;
 
+import io.vertikv.proof.generate.CommandLines;
+import io.vertikv.proof.generate.TestCommand;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

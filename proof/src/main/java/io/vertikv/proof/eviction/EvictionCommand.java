@@ -6,7 +6,7 @@ import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.ScratchFolder;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.ShapeOption;
-import io.vertikv.proof.run.TrialCommand;
+import io.vertikv.proof.trial.TrialCommand;
 import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;

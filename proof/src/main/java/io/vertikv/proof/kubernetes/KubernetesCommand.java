@@ -3,7 +3,7 @@ package io.vertikv.proof.kubernetes;
 import io.vertikv.proof.run.Executables;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.ScratchFolder;
-import io.vertikv.proof.run.TrialCommand;
+import io.vertikv.proof.trial.TrialCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;

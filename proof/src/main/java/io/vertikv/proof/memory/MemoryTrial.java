@@ -4,7 +4,7 @@ import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

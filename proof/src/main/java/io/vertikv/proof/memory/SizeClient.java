@@ -2,9 +2,9 @@ package io.vertikv.proof.memory;
 
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
-import io.vertikv.proof.run.WireReply;
-import io.vertikv.proof.run.WireReply.Failure;
-import io.vertikv.proof.run.WireReply.Items;
+import io.vertikv.proof.wire.WireReply;
+import io.vertikv.proof.wire.WireReply.Failure;
+import io.vertikv.proof.wire.WireReply.Items;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.vertikv.proof.memory;
 
-import io.vertikv.proof.run.WireReply;
-import io.vertikv.proof.run.WireReply.Items;
-import io.vertikv.proof.run.WireReply.Text;
+import io.vertikv.proof.wire.WireReply;
+import io.vertikv.proof.wire.WireReply.Items;
+import io.vertikv.proof.wire.WireReply.Text;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

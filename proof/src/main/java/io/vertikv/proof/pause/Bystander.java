@@ -1,7 +1,7 @@
 package io.vertikv.proof.pause;
 
 import io.vertikv.proof.run.RespWire;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;

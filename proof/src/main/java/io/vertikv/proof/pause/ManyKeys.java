@@ -3,7 +3,7 @@ package io.vertikv.proof.pause;
 import static io.vertikv.proof.run.HeavyClient.check;
 
 import io.vertikv.proof.run.HeavyClient;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.vertikv.proof.run.Median;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.ScratchFolder;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.proof.run.TrialCommand;
+import io.vertikv.proof.trial.TrialCommand;
 import io.vertikv.tools.bench.ProcessUsage;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -6,7 +6,7 @@ import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.config.Variables;
 import io.vertikv.transfer.copy.ClusterLink;

@@ -1,9 +1,9 @@
 package io.vertikv.proof.roundtrip;
 
-import static io.vertikv.proof.run.WireReply.items;
-import static io.vertikv.proof.run.WireReply.text;
+import static io.vertikv.proof.wire.WireReply.items;
+import static io.vertikv.proof.wire.WireReply.text;
 
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package io.vertikv.proof.roundtrip;
 
 import io.vertikv.proof.roundtrip.DataImage.Scope;
 import io.vertikv.proof.roundtrip.SampledWrites.Effect;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

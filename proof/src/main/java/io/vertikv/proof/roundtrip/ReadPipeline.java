@@ -1,6 +1,6 @@
 package io.vertikv.proof.roundtrip;
 
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

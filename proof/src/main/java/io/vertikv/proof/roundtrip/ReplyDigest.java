@@ -1,6 +1,6 @@
 package io.vertikv.proof.roundtrip;
 
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import java.util.zip.CRC32;

@@ -2,7 +2,7 @@ package io.vertikv.proof.roundtrip;
 
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.ScratchFolder;
-import io.vertikv.proof.run.TrialCommand;
+import io.vertikv.proof.trial.TrialCommand;
 import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,10 +1,10 @@
 package io.vertikv.proof.roundtrip;
 
 import io.vertikv.proof.differential.Pipeline;
-import io.vertikv.proof.differential.TestCommand;
 import io.vertikv.proof.differential.generate.RoundGenerator;
+import io.vertikv.proof.generate.TestCommand;
 import io.vertikv.proof.roundtrip.DataImage.Scope;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

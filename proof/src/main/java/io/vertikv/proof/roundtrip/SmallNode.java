@@ -1,14 +1,14 @@
 package io.vertikv.proof.roundtrip;
 
-import static io.vertikv.proof.run.WireReply.items;
-import static io.vertikv.proof.run.WireReply.text;
+import static io.vertikv.proof.wire.WireReply.items;
+import static io.vertikv.proof.wire.WireReply.text;
 
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.RedisServer;
 import java.io.IOException;

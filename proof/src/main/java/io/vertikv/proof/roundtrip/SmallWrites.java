@@ -2,8 +2,8 @@ package io.vertikv.proof.roundtrip;
 
 import io.vertikv.proof.differential.Pipeline;
 import io.vertikv.proof.differential.Round;
-import io.vertikv.proof.differential.TestCommand;
 import io.vertikv.proof.differential.generate.RoundGenerator;
+import io.vertikv.proof.generate.TestCommand;
 import io.vertikv.proof.roundtrip.DataImage.Scope;
 import io.vertikv.proof.run.RespWire;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.vertikv.proof.roundtrip;
 
-import static io.vertikv.proof.run.WireReply.items;
-import static io.vertikv.proof.run.WireReply.text;
+import static io.vertikv.proof.wire.WireReply.items;
+import static io.vertikv.proof.wire.WireReply.text;
 
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import io.vertikv.redis.replay.BatchedKey;
 import io.vertikv.store.bytes.ByteWriter;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.vertikv.proof.roundtrip;
 
-import io.vertikv.proof.differential.CommandLines;
-import io.vertikv.proof.differential.CommandLines.CommandLine;
-import io.vertikv.proof.differential.TestCommand;
+import io.vertikv.proof.generate.CommandLines;
+import io.vertikv.proof.generate.CommandLines.CommandLine;
+import io.vertikv.proof.generate.TestCommand;
 import io.vertikv.redis.command.CommandSpec;
 import java.util.List;
 import java.util.Set;

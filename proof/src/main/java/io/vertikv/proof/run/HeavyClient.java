@@ -1,5 +1,6 @@
 package io.vertikv.proof.run;
 
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

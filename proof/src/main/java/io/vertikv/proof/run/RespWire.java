@@ -1,5 +1,7 @@
 package io.vertikv.proof.run;
 
+import io.vertikv.proof.wire.WireReplies;
+import io.vertikv.proof.wire.WireReply;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

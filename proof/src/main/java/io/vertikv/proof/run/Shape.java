@@ -1,5 +1,6 @@
 package io.vertikv.proof.run;
 
+import io.vertikv.proof.wire.WireReply;
 import io.vertikv.store.version.Feature;
 import java.io.IOException;
 import java.time.Duration;

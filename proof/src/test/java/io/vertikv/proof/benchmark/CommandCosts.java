@@ -4,7 +4,7 @@ import com.sun.management.ThreadMXBean;
 import io.vertikv.proof.run.HeavyClient;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import io.vertikv.server.NodeAssembly;
 import io.vertikv.server.config.ConfigReader;
 import io.vertikv.server.config.ConfigSources;

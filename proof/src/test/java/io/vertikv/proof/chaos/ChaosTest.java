@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.chaos.fault.FaultKind;
 import io.vertikv.proof.chaos.load.LoadPlan;
-import io.vertikv.proof.chaos.load.WorkloadKind;
 import io.vertikv.proof.chaos.side.SideKind;
 import io.vertikv.proof.run.Shape;
+import io.vertikv.proof.workload.WorkloadKind;
 import io.vertikv.tools.Main;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.clients.NodeExtension;
 import io.vertikv.proof.clients.RunningNode;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,7 @@ import io.vertikv.proof.chaos.cluster.TableDamage;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.ctl.CtlCommand;
 import io.vertx.core.json.JsonArray;

@@ -11,7 +11,7 @@ import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import io.vertikv.server.repair.StoreReset;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.ctl.CtlCommand;

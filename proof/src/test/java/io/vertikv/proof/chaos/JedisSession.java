@@ -1,7 +1,7 @@
 package io.vertikv.proof.chaos;
 
 import io.vertikv.proof.chaos.load.LoadSession;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -10,7 +10,7 @@ import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TestFolders;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.backup.BackupCommand;
 import io.vertikv.tools.backup.RestoreCommand;

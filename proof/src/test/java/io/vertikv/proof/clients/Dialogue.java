@@ -3,7 +3,7 @@ package io.vertikv.proof.clients;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.run.RespWire;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.util.List;
 

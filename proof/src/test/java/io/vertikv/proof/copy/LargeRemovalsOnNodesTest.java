@@ -8,7 +8,7 @@ import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

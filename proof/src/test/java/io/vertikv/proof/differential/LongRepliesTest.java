@@ -3,6 +3,7 @@ package io.vertikv.proof.differential;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import io.vertikv.proof.generate.TestCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

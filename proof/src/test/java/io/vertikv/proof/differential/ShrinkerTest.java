@@ -2,6 +2,7 @@ package io.vertikv.proof.differential;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.vertikv.proof.generate.TestCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

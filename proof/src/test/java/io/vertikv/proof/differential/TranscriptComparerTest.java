@@ -3,6 +3,8 @@ package io.vertikv.proof.differential;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.vertikv.proof.generate.CommandLines;
+import io.vertikv.proof.generate.TestCommand;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -10,7 +10,7 @@ import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import io.vertikv.server.store.StoreVolume;
 import io.vertikv.tools.ctl.CtlCommand;
 import io.vertx.core.json.JsonObject;

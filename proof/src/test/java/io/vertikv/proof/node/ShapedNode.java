@@ -6,7 +6,7 @@ import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import io.vertikv.server.store.StoreVolume;
 import java.io.IOException;
 import java.net.URLEncoder;

@@ -57,9 +57,11 @@ class TidyTest {
 
   @Test
   void packagesUseOnlyWhatLiesBelowThem() {
-    Map<String, String> above = new TreeMap<>(Map.of("store", "placement|txn|resp|server|tools|proof", "placement",
-        "txn|resp|server|tools|proof", "txn-layer", "resp|server|tools|proof", "resp-frontend", "server|tools|proof",
-        "server", "embedded|tools|proof", "embedded", "tools|proof", "tools", "embedded|proof"));
+    String shell = "transfer|server|tools|proof";
+    Map<String, String> above = new TreeMap<>(Map.of("store", "placement|txn|redis|resp|" + shell, "placement",
+        "txn|redis|resp|" + shell, "region", "redis|resp|" + shell, "txn-layer", "redis|resp|" + shell, "redis-data",
+        "resp|" + shell, "resp-frontend", shell, "transfer", "server|tools|proof", "server", "embedded|tools|proof",
+        "embedded", "tools|proof", "tools", "embedded|proof"));
     above.forEach((module, packages) -> assertEquals(NO_VIOLATIONS,
         sources.main(module).lines("^import (static )?io\\.vertikv\\.(" + packages + ")\\..*")));
   }

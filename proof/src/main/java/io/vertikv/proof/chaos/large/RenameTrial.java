@@ -10,7 +10,7 @@ import io.vertikv.proof.chaos.merge.PlacementRequests;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.HeavyClient;
 import io.vertikv.proof.run.RespWire;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

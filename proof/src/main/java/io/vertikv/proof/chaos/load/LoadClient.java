@@ -1,6 +1,8 @@
 package io.vertikv.proof.chaos.load;
 
 import io.vertikv.proof.check.HistoryRecorder;
+import io.vertikv.proof.workload.LoadRequest;
+import io.vertikv.proof.workload.RequestOutcome;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

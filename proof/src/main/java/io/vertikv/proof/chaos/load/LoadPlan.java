@@ -1,5 +1,6 @@
 package io.vertikv.proof.chaos.load;
 
+import io.vertikv.proof.workload.WorkloadKind;
 import java.nio.file.Path;
 import java.util.List;
 

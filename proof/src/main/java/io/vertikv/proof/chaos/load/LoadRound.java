@@ -1,6 +1,8 @@
 package io.vertikv.proof.chaos.load;
 
 import io.vertikv.proof.check.HistoryRecorder;
+import io.vertikv.proof.workload.Workload;
+import io.vertikv.proof.workload.WorkloadKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package io.vertikv.proof.chaos.load;
 
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.util.List;
 

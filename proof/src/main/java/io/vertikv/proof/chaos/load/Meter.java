@@ -1,5 +1,7 @@
 package io.vertikv.proof.chaos.load;
 
+import io.vertikv.proof.workload.LoadRequest;
+import io.vertikv.proof.workload.RequestOutcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;

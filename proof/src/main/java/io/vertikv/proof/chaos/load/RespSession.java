@@ -2,7 +2,7 @@ package io.vertikv.proof.chaos.load;
 
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

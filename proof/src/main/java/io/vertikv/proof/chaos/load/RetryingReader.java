@@ -2,6 +2,8 @@ package io.vertikv.proof.chaos.load;
 
 import io.vertikv.proof.check.ClientAnswer;
 import io.vertikv.proof.check.HistoryRecorder;
+import io.vertikv.proof.workload.LoadRequest;
+import io.vertikv.proof.workload.RequestOutcome;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

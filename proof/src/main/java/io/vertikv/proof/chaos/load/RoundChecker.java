@@ -8,6 +8,8 @@ import io.vertikv.proof.check.HistoryRecorder;
 import io.vertikv.proof.check.HistoryRefused;
 import io.vertikv.proof.check.Operation;
 import io.vertikv.proof.check.Verdict;
+import io.vertikv.proof.workload.LoadRequest;
+import io.vertikv.proof.workload.Workload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;

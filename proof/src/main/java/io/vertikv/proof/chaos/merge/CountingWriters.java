@@ -3,7 +3,7 @@ package io.vertikv.proof.chaos.merge;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.vertikv.proof.chaos.merge;
 
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.proof.run.TrialCommand;
 import io.vertikv.proof.run.TrialFailed;
+import io.vertikv.proof.trial.TrialCommand;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.folder.Folders;
 import java.io.IOException;

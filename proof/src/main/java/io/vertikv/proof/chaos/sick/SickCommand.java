@@ -2,7 +2,7 @@ package io.vertikv.proof.chaos.sick;
 
 import io.vertikv.proof.chaos.ClusterTrialCommand;
 import io.vertikv.proof.chaos.TrialPlan;
-import io.vertikv.proof.chaos.load.WorkloadKind;
+import io.vertikv.proof.workload.WorkloadKind;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

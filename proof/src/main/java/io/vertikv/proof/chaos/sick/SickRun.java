@@ -12,7 +12,7 @@ import io.vertikv.proof.chaos.side.SideKind;
 import io.vertikv.proof.chaos.side.SideLoad;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.TrialFailed;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import io.vertikv.store.health.StoreCondition;
 import java.io.IOException;
 import java.time.Duration;

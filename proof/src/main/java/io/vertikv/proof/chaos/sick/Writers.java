@@ -2,7 +2,7 @@ package io.vertikv.proof.chaos.sick;
 
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.run.RespWire;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

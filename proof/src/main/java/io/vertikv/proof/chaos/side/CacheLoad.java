@@ -2,11 +2,11 @@ package io.vertikv.proof.chaos.side;
 
 import io.vertikv.proof.chaos.load.Endpoints;
 import io.vertikv.proof.chaos.load.LoadPlan;
-import io.vertikv.proof.chaos.load.RequestOutcome;
 import io.vertikv.proof.chaos.load.RespSession;
 import io.vertikv.proof.check.tally.HiddenWrites;
 import io.vertikv.proof.run.Credentials;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
+import io.vertikv.proof.workload.RequestOutcome;
 import io.vertikv.resp.tracking.ClusterTracking;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.vertikv.proof.chaos.side;
 
-import io.vertikv.proof.chaos.load.RequestOutcome;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
+import io.vertikv.proof.workload.RequestOutcome;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

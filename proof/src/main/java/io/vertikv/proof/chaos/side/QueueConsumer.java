@@ -1,9 +1,9 @@
 package io.vertikv.proof.chaos.side;
 
-import io.vertikv.proof.chaos.load.RequestOutcome;
-import io.vertikv.proof.run.WireReply;
-import io.vertikv.proof.run.WireReply.Items;
-import io.vertikv.proof.run.WireReply.Text;
+import io.vertikv.proof.wire.WireReply;
+import io.vertikv.proof.wire.WireReply.Items;
+import io.vertikv.proof.wire.WireReply.Text;
+import io.vertikv.proof.workload.RequestOutcome;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

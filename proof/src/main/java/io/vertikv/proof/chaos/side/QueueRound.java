@@ -1,14 +1,14 @@
 package io.vertikv.proof.chaos.side;
 
 import io.vertikv.proof.chaos.load.Endpoints;
-import io.vertikv.proof.chaos.load.ListSteps;
-import io.vertikv.proof.chaos.load.LoadRequest;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RetryingReader;
 import io.vertikv.proof.check.ClientAction;
 import io.vertikv.proof.check.ClientAnswer;
 import io.vertikv.proof.check.HistoryRecorder;
 import io.vertikv.proof.check.tally.QueueLedger;
+import io.vertikv.proof.workload.ListSteps;
+import io.vertikv.proof.workload.LoadRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

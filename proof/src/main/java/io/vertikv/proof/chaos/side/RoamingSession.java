@@ -2,7 +2,7 @@ package io.vertikv.proof.chaos.side;
 
 import io.vertikv.proof.chaos.load.Endpoints;
 import io.vertikv.proof.chaos.load.LoadSession;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.util.List;
 

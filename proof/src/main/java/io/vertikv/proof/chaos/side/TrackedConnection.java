@@ -2,9 +2,9 @@ package io.vertikv.proof.chaos.side;
 
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
-import io.vertikv.proof.run.WireReply;
-import io.vertikv.proof.run.WireReply.Items;
-import io.vertikv.proof.run.WireReply.Text;
+import io.vertikv.proof.wire.WireReply;
+import io.vertikv.proof.wire.WireReply.Items;
+import io.vertikv.proof.wire.WireReply.Text;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,7 +1,8 @@
 package io.vertikv.proof.differential.generate;
 
 import io.vertikv.proof.differential.LongReplies;
-import io.vertikv.proof.differential.TestCommand;
+import io.vertikv.proof.generate.TestCommand;
+import io.vertikv.proof.generate.WordGenerator;
 import java.util.ArrayList;
 import java.util.List;
 

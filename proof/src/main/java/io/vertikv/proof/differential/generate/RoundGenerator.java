@@ -1,13 +1,18 @@
 package io.vertikv.proof.differential.generate;
 
-import io.vertikv.proof.differential.CommandLines;
-import io.vertikv.proof.differential.CommandLines.CommandLine;
 import io.vertikv.proof.differential.Pipeline;
 import io.vertikv.proof.differential.Round;
 import io.vertikv.proof.differential.Rules;
 import io.vertikv.proof.differential.ScriptedCommand;
 import io.vertikv.proof.differential.SeedRange;
-import io.vertikv.proof.differential.TestCommand;
+import io.vertikv.proof.generate.CommandGenerator;
+import io.vertikv.proof.generate.CommandLines;
+import io.vertikv.proof.generate.CommandLines.CommandLine;
+import io.vertikv.proof.generate.FilterWords;
+import io.vertikv.proof.generate.StreamWords;
+import io.vertikv.proof.generate.TestCommand;
+import io.vertikv.proof.generate.UserWords;
+import io.vertikv.proof.generate.WordGenerator;
 import io.vertikv.redis.command.CommandSpec;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,9 @@
 package io.vertikv.proof.differential.generate;
 
-import io.vertikv.proof.differential.CommandLines.CommandLine;
 import io.vertikv.proof.differential.Rules;
+import io.vertikv.proof.generate.CommandLines.CommandLine;
+import io.vertikv.proof.generate.FilterWords;
+import io.vertikv.proof.generate.JsonWords;
 import io.vertikv.redis.command.CommandSpec;
 import java.util.function.Predicate;
 

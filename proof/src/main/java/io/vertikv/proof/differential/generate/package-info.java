@@ -1,2 +1,2 @@
-/** Generates rounds, commands, arguments and scripts from a seed. */
+/** Generates rounds of commands from a seed. */
 package io.vertikv.proof.differential.generate;

@@ -1,6 +1,5 @@
 package io.vertikv.proof.differential.trial;
 
-import io.vertikv.proof.differential.CommandLines;
 import io.vertikv.proof.differential.Match;
 import io.vertikv.proof.differential.Nodes;
 import io.vertikv.proof.differential.Round;
@@ -8,6 +7,7 @@ import io.vertikv.proof.differential.SeedRange;
 import io.vertikv.proof.differential.Server;
 import io.vertikv.proof.differential.Shrinker;
 import io.vertikv.proof.differential.generate.RoundGenerator;
+import io.vertikv.proof.generate.CommandLines;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;

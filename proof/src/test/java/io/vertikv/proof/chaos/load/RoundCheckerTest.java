@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.proof.check.ClientAction;
 import io.vertikv.proof.check.ClientAnswer;
+import io.vertikv.proof.workload.WorkloadKind;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

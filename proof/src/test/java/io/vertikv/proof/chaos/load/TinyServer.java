@@ -1,11 +1,11 @@
 package io.vertikv.proof.chaos.load;
 
-import io.vertikv.proof.run.WireReply;
-import io.vertikv.proof.run.WireReply.Failure;
-import io.vertikv.proof.run.WireReply.Items;
-import io.vertikv.proof.run.WireReply.Nil;
-import io.vertikv.proof.run.WireReply.Number;
-import io.vertikv.proof.run.WireReply.Text;
+import io.vertikv.proof.wire.WireReply;
+import io.vertikv.proof.wire.WireReply.Failure;
+import io.vertikv.proof.wire.WireReply.Items;
+import io.vertikv.proof.wire.WireReply.Nil;
+import io.vertikv.proof.wire.WireReply.Number;
+import io.vertikv.proof.wire.WireReply.Text;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -141,7 +141,7 @@ public final class TinyServer {
     };
   }
 
-  /** Whatever it says: {@link ScriptWorkload#TEXT}. */
+  /** Whatever it says: {@code ScriptWorkload.TEXT}. */
   private WireReply script(List<String> command) {
     List<WireReply> answers = new ArrayList<>();
     for (int i = 3 + Integer.parseInt(command.get(2)); i < command.size(); i += 2) {

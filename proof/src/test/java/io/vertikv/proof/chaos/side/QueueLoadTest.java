@@ -7,7 +7,7 @@ import io.vertikv.proof.chaos.load.Endpoints;
 import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.TinyServer;
-import io.vertikv.proof.run.WireReply;
+import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,12 +2,13 @@ package io.vertikv.proof.differential.generate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.vertikv.proof.differential.CommandLines;
-import io.vertikv.proof.differential.CommandLines.CommandLine;
 import io.vertikv.proof.differential.CommandScope;
 import io.vertikv.proof.differential.Pipeline;
 import io.vertikv.proof.differential.Rules;
-import io.vertikv.proof.differential.TestCommand;
+import io.vertikv.proof.generate.CommandLines;
+import io.vertikv.proof.generate.CommandLines.CommandLine;
+import io.vertikv.proof.generate.TestCommand;
+import io.vertikv.proof.generate.WordGenerator;
 import io.vertikv.redis.command.Argument;
 import java.util.List;
 import java.util.Set;

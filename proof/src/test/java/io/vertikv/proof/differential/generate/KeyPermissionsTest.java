@@ -3,11 +3,13 @@ package io.vertikv.proof.differential.generate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.proof.differential.CommandLines;
-import io.vertikv.proof.differential.CommandLines.CommandLine;
-import io.vertikv.proof.differential.TestCommand;
 import io.vertikv.proof.differential.generate.ObservedServer.Access;
 import io.vertikv.proof.differential.generate.ObservedServer.Outcome;
+import io.vertikv.proof.generate.CommandGenerator;
+import io.vertikv.proof.generate.CommandLines;
+import io.vertikv.proof.generate.CommandLines.CommandLine;
+import io.vertikv.proof.generate.TestCommand;
+import io.vertikv.proof.generate.WordGenerator;
 import io.vertikv.redis.command.Argument;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.Keys;

@@ -3,7 +3,7 @@ package io.vertikv.proof.differential.generate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.vertikv.proof.differential.TestCommand;
+import io.vertikv.proof.generate.TestCommand;
 import io.vertikv.redis.memory.MemoryTx.Touch;
 import io.vertikv.redis.type.RawKeys;
 import io.vertikv.redis.type.RedisKeys;
@@ -23,7 +23,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** A server in memory that holds the keys which {@link WordGenerator} draws, and reports which of them a request touches in storage. */
+/** A server in memory that holds the keys which {@code WordGenerator} draws, and reports which of them a request touches in storage. */
 final class ObservedServer implements AutoCloseable {
   /** What a user may do with one key. Each of these users may run all commands, and do everything with all other keys. */
   enum Access {

@@ -1,0 +1,36 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.vertikv</groupId>
+    <artifactId>vertikv</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>simulator</artifactId>
+  <name>VertiKV simulator: a cluster in one thread</name>
+  <dependencies>
+    <dependency>
+      <groupId>io.vertikv</groupId>
+      <artifactId>server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <!-- bin/vertikv looks for it. -->
+    <finalName>simulator</finalName>
+  </build>
+
+  <profiles>
+    <!-- Only the simulator profits from the optimizing compiler. -->
+    <profile>
+      <id>full</id>
+      <properties><test.jit>-XX:TieredStopAtLevel=4</test.jit></properties>
+    </profile>
+  </profiles>
+</project>

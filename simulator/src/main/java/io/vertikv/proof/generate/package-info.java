@@ -1,0 +1,2 @@
+/** Generates commands, arguments and scripts from a seed. */
+package io.vertikv.proof.generate;

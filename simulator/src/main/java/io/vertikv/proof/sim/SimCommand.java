@@ -1,0 +1,159 @@
+package io.vertikv.proof.sim;
+
+import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.trial.TrialCommand;
+import java.io.PrintWriter;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code vertikv trial sim}: runs seeds, and does one again. */
+@Command(name = "sim", header = "Simulate a cluster in virtual time and check what must hold.",
+    description = "Runs the code that ships on one thread, with a lossy network, disks that forget, drifting clocks and crashes, "
+        + "all drawn from a seed. The same seed does the same again.")
+public final class SimCommand extends TrialCommand {
+  private static final double NANOS_PER_SECOND = 1e9;
+  private static final long FOREVER_DAYS = 3_650;
+  private static final int MUTATION_SEEDS = 2_000;
+
+  @Option(names = "--seed", paramLabel = "N", description = "The first seed. Default: a new one.")
+  private Long seed;
+
+  @Option(names = "--seeds", paramLabel = "COUNT",
+      description = "How many seeds, one after the other. Default: 1; with --minutes as many as there is time for.")
+  private Integer seeds;
+
+  @Option(names = "--minutes", paramLabel = "M", description = "Begin no seed after so many minutes.")
+  private Double minutes;
+
+  @Option(names = "--threads", paramLabel = "N", defaultValue = "1",
+      description = "How many seeds at the same time. Default: ${DEFAULT-VALUE}.")
+  private int threads;
+
+  @Option(names = "--steps", paramLabel = "N", defaultValue = ""
+      + SimPlan.STEPS, description = "Events before everything heals. Default: ${DEFAULT-VALUE}.")
+  private long steps;
+
+  @Option(names = "--trace", description = "Show the last lines of the trace, whatever happens.")
+  private boolean text;
+
+  @Option(names = "--ranges",
+      description = "In every seed, run transactions over ranges while regions split, merge and move.")
+  private boolean ranges;
+
+  @Option(names = "--with", paramLabel = "FEATURE", split = ",",
+      description = "Features that every seed has, by their names in the report.")
+  private List<String> with = List.of();
+
+  @Option(names = "--without", paramLabel = "FEATURE", split = ",", description = "Features that no seed draws.")
+  private List<String> without = List.of();
+
+  @Option(names = "--go-on", description = "Do not stop at a seed that fails; print one line for each.")
+  private boolean keepGoing;
+
+  @Option(names = "--mutation", paramLabel = "NAME",
+      description = "Break the code in a named way and count the seeds until it is noticed; "
+          + "\"all\": each in turn, \"list\": show them.")
+  private String mutation;
+
+  @Override
+  protected boolean run(PrintWriter out) throws InterruptedException {
+    checkAtLeast("--seeds", seeds, 1);
+    check(minutes == null || minutes > 0, "--minutes = " + minutes + ": must be more than 0");
+    checkAtLeast("--threads", threads, 1);
+    checkAtLeast("--steps", steps, 1);
+    features("--with", with);
+    features("--without", without);
+    long first = seedOrNew(seed);
+    return mutation == null ? explore(first, out) : sabotage(first, out);
+  }
+
+  private boolean explore(long first, PrintWriter out) throws InterruptedException {
+    long count = seeds != null ? seeds : minutes == null ? 1 : Integer.MAX_VALUE;
+    if (count == 1) return once(first, out);
+    out.printf("from seed %d on%n", first);
+    out.flush();
+    SeedSearch search = search(Mutation.NONE, first, count);
+    if (keepGoing) search.keepGoing(broken -> {
+      out.printf("seed %d: VIOLATION: %s%n", broken.plan().seed(), broken.result().violation());
+      out.flush();
+    });
+    Optional<SeedSearch.Failure> failure = search.run(threads);
+    if (!keepGoing) failure.ifPresent(broken -> report(broken.plan(), broken.result(), out));
+    out.println(search.totals().text());
+    return failure.isEmpty();
+  }
+
+  private boolean once(long seed, PrintWriter out) {
+    SimPlan plan = plan(seed, Mutation.NONE);
+    SimResult result = SimRun.run(plan);
+    report(plan, result, out);
+    return result.held();
+  }
+
+  private SeedSearch search(Mutation broken, long first, long count) {
+    long nanos = minutes == null ? TimeUnit.DAYS.toNanos(FOREVER_DAYS) : (long) (minutes * 60 * NANOS_PER_SECOND);
+    return new SeedSearch(LongStream.range(first, first + count).mapToObj(seed -> plan(seed, broken)).iterator(),
+        System.nanoTime() + nanos);
+  }
+
+  private SimPlan plan(long seed, Mutation broken) {
+    return new SimPlan(seed, steps, broken, text, ranges, features("--with", with), features("--without", without));
+  }
+
+  private Set<SimFeature> features(String option, List<String> names) {
+    Set<SimFeature> all = EnumSet.allOf(SimFeature.class);
+    Set<SimFeature> named = all.stream().filter(each -> names.contains(each.option())).collect(Collectors.toSet());
+    check(named.size() == Set.copyOf(names).size(),
+        option + " = " + String.join(",", names) + ": must be among " + SimFeature.options(all));
+    return named;
+  }
+
+  private void report(SimPlan plan, SimResult result, PrintWriter out) {
+    result.trace().forEach(out::println);
+    out.printf(Locale.ROOT, "seed %d: %s; trace %016x, %d steps, %.2f virtual seconds, %d commits, %d acknowledged%n",
+        plan.seed(), result.held() ? "everything held" : "VIOLATION: " + result.violation(), result.traceHash(),
+        result.steps(), result.virtualNanos() / NANOS_PER_SECOND, result.committed(), result.acknowledged());
+    out.println("features: " + SimFeature.options(plan.profile().swarm().present()));
+    if (!result.held()) out.println("again: " + plan.command());
+  }
+
+  private boolean sabotage(long first, PrintWriter out) throws InterruptedException {
+    if (mutation.equals("list")) {
+      for (Mutation each : Mutation.values()) out.println(each.option());
+      return true;
+    }
+    boolean all = mutation.equals("all");
+    boolean known = all || Arrays.stream(Mutation.values()).anyMatch(each -> each.option().equals(mutation));
+    check(known, "--mutation = " + mutation + ": not one of those that --mutation list shows");
+    boolean caught = true;
+    for (Mutation each : Mutation.values()) {
+      if (each != Mutation.NONE && (all || each.option().equals(mutation))) caught &= catches(each, first, out);
+    }
+    return caught;
+  }
+
+  private boolean catches(Mutation each, long first, PrintWriter out) throws InterruptedException {
+    int most = seeds == null ? MUTATION_SEEDS : seeds;
+    Optional<SeedSearch.Failure> noticed = search(each, first, most).run(threads);
+    if (noticed.isPresent()) {
+      SimResult result = noticed.get().result();
+      if (text) result.trace().forEach(out::println);
+      out.printf("%s: noticed after %d seeds: %s%n", each.option(), noticed.get().plan().seed() - first + 1,
+          result.violation().lines().findFirst().orElse(""));
+    } else {
+      out.printf("%s: NOT noticed in %d seeds%n", each.option(), most);
+    }
+    out.flush();
+    return noticed.isPresent();
+  }
+}

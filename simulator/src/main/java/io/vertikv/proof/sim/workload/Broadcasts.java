@@ -1,0 +1,210 @@
+package io.vertikv.proof.sim.workload;
+
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.proof.sim.node.SimConnection;
+import io.vertikv.proof.sim.node.SimStore;
+import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.wire.WireReply;
+import io.vertikv.store.version.Feature;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/**
+ * Clients that publish and clients that listen, each at any store. Whatever is lost: what one connection has published is heard at most once and in
+ * its order, and never before the subscription is confirmed; and when all is well again, everybody hears everybody, and PUBLISH counts them all.
+ */
+final class Broadcasts implements SimTraffic {
+  private static final int SPEAKERS = 2;
+  private static final int LISTENERS = 3;
+  /** Messages then overtake each other, but take most steps of the run. */
+  private static final int BRIEF_REST_MICROS_MAX = 4_000;
+  private static final int REST_MICROS_MAX = 40_000;
+  private static final List<List<List<String>>> SUBSCRIPTIONS = List.of(
+      List.of(List.of("SUBSCRIBE", "c0"), List.of("SUBSCRIBE", "c1")),
+      List.of(List.of("PSUBSCRIBE", "c?")),
+      List.of(List.of("SSUBSCRIBE", "c0", "c1")));
+
+  /** Of PUBLISH and of SPUBLISH, by those subscriptions. */
+  private static final long[] RECEIVERS = {2, 1};
+
+  private final SimCluster cluster;
+  private final RandomGenerator random;
+  private final List<Listener> listeners = new ArrayList<>();
+  private final List<Speaker> speakers = new ArrayList<>();
+  private final int restMicros;
+  private boolean calm;
+
+  Broadcasts(SimCluster cluster, RandomGenerator random) {
+    this.cluster = cluster;
+    this.random = random;
+    restMicros = random.nextInt(4) == 0 ? BRIEF_REST_MICROS_MAX : REST_MICROS_MAX;
+    for (int i = 0; i < LISTENERS; i++) listeners.add(new Listener(SUBSCRIPTIONS.get(i)));
+    listeners.forEach(Client::later);
+    for (int i = 0; i < SPEAKERS; i++) speakers.add(new Speaker(i));
+    speakers.forEach(Client::later);
+  }
+
+  /** From here on nothing may keep anybody from hearing the others. */
+  @Override
+  public void heal() { calm = true; }
+
+  /** The speakers go on, since the last checks need them. */
+  @Override
+  public void stop() {}
+
+  @Override
+  public boolean idle() { return allHeard() && allCounted(); }
+
+  @Override
+  public String complaint() {
+    return allHeard()
+        ? "PUBLISH does not count the subscribers of all stores"
+        : "a subscriber does not receive what is published";
+  }
+
+  /** Everybody has, since then. Where a store is lost, the cluster's version may never rise to that of messages between stores. */
+  private boolean allHeard() {
+    return !cluster.programs().supported(Feature.PUBSUB)
+        || listeners.stream().allMatch(listener -> listener.heardInCalm.size() == SPEAKERS);
+  }
+
+  /** The last replies to PUBLISH and SPUBLISH have counted the subscribers of all stores, and none that has left. */
+  private boolean allCounted() {
+    return !cluster.programs().supported(Feature.SUBSCRIBER_COUNTS)
+        || speakers.stream().allMatch(speaker -> Arrays.equals(speaker.counted, RECEIVERS));
+  }
+
+  /** Somebody with a connection, who makes another one when it breaks. */
+  private abstract class Client implements SimConnection.Peer {
+    private ReplyParser parser;
+    private SimConnection connection;
+    private boolean rests;
+    int era;
+
+    abstract void begin(SimConnection connection);
+
+    abstract void heard(WireReply answer);
+
+    final void later() {
+      if (rests) return;
+      rests = true;
+      cluster.time().after(random.nextLong(calm ? REST_MICROS_MAX : restMicros) * SimScheduler.MICRO, this::go);
+    }
+
+    private void go() {
+      rests = false;
+      if (connection == null && !connect()) {
+        later();
+        return;
+      }
+      begin(connection);
+    }
+
+    private boolean connect() {
+      SimStore store = cluster.store(1 + random.nextInt(cluster.nodes().size()));
+      if (store == null) return false;
+      parser = new ReplyParser();
+      era++;
+      connection = store.front().connect(new Line(this, era));
+      return true;
+    }
+
+    @Override
+    public final void received(byte[] bytes) {
+      parser.append(bytes);
+      for (WireReply answer = parser.next(); answer != null; answer = parser.next()) heard(answer);
+    }
+
+    @Override
+    public final void ended() { broken(); }
+
+    @Override
+    public final void broken() {
+      connection = null;
+      later();
+    }
+  }
+
+  /** One connection of a client; what comes of an earlier one is not heard. */
+  private record Line(Client client, int era) implements SimConnection.Peer {
+    @Override
+    public void received(byte[] bytes) { if (era == client.era && client.connection != null) client.received(bytes); }
+
+    @Override
+    public void ended() { if (era == client.era && client.connection != null) client.ended(); }
+
+    @Override
+    public void broken() { if (era == client.era && client.connection != null) client.broken(); }
+  }
+
+  private final class Speaker extends Client {
+    private final int number;
+    private int said;
+    /** Has the first of two answers. */
+    private boolean halfAnswered;
+    final long[] counted = new long[RECEIVERS.length];
+
+    Speaker(int number) { this.number = number; }
+
+    /** To those who listen to a channel, and to those who listen to a shard. */
+    @Override
+    void begin(SimConnection connection) {
+      halfAnswered = false;
+      String channel = "c" + random.nextInt(2);
+      String text = number + " " + era + " " + ++said;
+      connection.ask(RespClients.encode(
+          List.of(List.of("PUBLISH", channel, text), List.of("SPUBLISH", channel, text))));
+    }
+
+    @Override
+    void heard(WireReply answer) {
+      SimViolation.check(answer instanceof WireReply.Number, "PUBLISH was answered %s", answer);
+      if (calm) counted[halfAnswered ? 1 : 0] = ((WireReply.Number) answer).value();
+      if (halfAnswered) later();
+      halfAnswered = !halfAnswered;
+    }
+  }
+
+  private final class Listener extends Client {
+    private final List<List<String>> subscriptions;
+    private final Map<String, Integer> last = new HashMap<>();
+    private final Set<WireReply> confirmed = new HashSet<>();
+    final Set<String> heardInCalm = new HashSet<>();
+
+    Listener(List<List<String>> subscriptions) { this.subscriptions = subscriptions; }
+
+    @Override
+    void begin(SimConnection connection) {
+      last.clear();
+      confirmed.clear();
+      connection.ask(RespClients.encode(subscriptions));
+    }
+
+    @Override
+    void heard(WireReply answer) {
+      List<WireReply> items = ((WireReply.Items) answer).values();
+      String kind = ((WireReply.Text) items.getFirst()).value();
+      if (kind.endsWith("subscribe")) {
+        confirmed.add(items.get(1));
+        return;
+      }
+      SimViolation.check(confirmed.contains(items.get(1)), "a subscriber heard %s before its confirmation", items);
+      String[] words = ((WireReply.Text) items.getLast()).value().split(" ");
+      int number = Integer.parseInt(words[2]);
+      Integer before = last.put(words[0] + " " + words[1], number);
+      SimViolation.check(before == null || before < number, "a subscriber heard %s of speaker %s after %s", number,
+          words[0], before);
+      cluster.trace().note(0, "a subscriber hears a message", number, era);
+      cluster.acts(SimFeature.BROADCASTS);
+      if (calm) heardInCalm.add(words[0]);
+    }
+  }
+}

@@ -1,0 +1,228 @@
+package io.vertikv.proof.sim.workload;
+
+import io.vertikv.proof.check.tally.HiddenWrites;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.node.PlacementLoop;
+import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.proof.sim.node.SimConnection;
+import io.vertikv.proof.sim.node.SimStore;
+import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.wire.WireReply;
+import io.vertikv.resp.tracking.ClusterTracking;
+import io.vertikv.store.version.Feature;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+/**
+ * Clients that cache what they read, and others that count up what they have cached, at any nodes, mostly once: the next count would tell what got lost of the last one. What a client has cached may hide a count that was acknowledged for
+ * {@link ClusterTracking#HIDDEN_MILLIS_MAX} at most, in the time of {@link PlacementLoop}, while the node that he is connected to does not stand still.
+ */
+final class Caches implements SimTraffic {
+  private static final int READERS = 3;
+  private static final int WRITERS = 2;
+  private static final int REST_MILLIS_MAX = 8;
+  private static final long HIDDEN_NANOS_MAX = ClusterTracking.HIDDEN_MILLIS_MAX * SimScheduler.MILLI
+      / PlacementLoop.SPEED;
+
+  private final SimCluster cluster;
+  private final RandomGenerator random;
+  private final HiddenWrites writes = new HiddenWrites(HIDDEN_NANOS_MAX);
+  /** Keys that somebody has cached and that are to be counted up. */
+  private final List<String> cached = new ArrayList<>();
+  private int keys;
+  private boolean stopped;
+
+  Caches(SimCluster cluster, RandomGenerator random) {
+    this.cluster = cluster;
+    this.random = random;
+    for (int i = 0; i < READERS; i++) new Reader(i).later();
+    for (int i = 0; i < WRITERS; i++) new Writer().later();
+  }
+
+  @Override
+  public void stop() { stopped = true; }
+
+  @Override
+  public boolean idle() { return true; }
+
+  /** One that somebody has cached; else a new one. */
+  private String key(boolean known) {
+    return known && !cached.isEmpty() ? cached.get(random.nextInt(cached.size())) : "cached:" + ++keys;
+  }
+
+  /** It asks one thing after the other, and makes another connection when one breaks. */
+  private abstract class Client implements ClientConnection.Client {
+    final ArrayDeque<List<String>> asked = new ArrayDeque<>();
+    private SimConnection connection;
+    SimStore store;
+    int era;
+
+    abstract void begins();
+
+    abstract void goesOn();
+
+    abstract void answered(List<String> command, WireReply reply);
+
+    final void later() {
+      if (!stopped)
+        cluster.time().after((1 + random.nextLong(REST_MILLIS_MAX)) * SimScheduler.MILLI, this::go);
+    }
+
+    private void go() {
+      if (connection == null) {
+        store = cluster.store(1 + random.nextInt(cluster.nodes().size()));
+        if (store == null) {
+          later();
+          return;
+        }
+        connection = store.front().connect(new ClientConnection(cluster, this, ++era));
+        begins();
+      } else {
+        goesOn();
+      }
+    }
+
+    final void ask(List<List<String>> commands) {
+      asked.addAll(commands);
+      connection.ask(RespClients.encode(commands));
+    }
+
+    final void hangUp() {
+      connection.hangUp();
+      lost();
+    }
+
+    @Override
+    public final boolean uses(int era) { return era == this.era && connection != null; }
+
+    @Override
+    public final void ended() { lost(); }
+
+    @Override
+    public void lost() {
+      connection = null;
+      asked.clear();
+      later();
+    }
+
+    @Override
+    public void heard(WireReply reply) {
+      answered(asked.remove(), reply);
+      if (asked.isEmpty() && connection != null) later();
+    }
+  }
+
+  private final class Writer extends Client {
+    private List<String> both;
+
+    @Override
+    void begins() { goesOn(); }
+
+    /** Two keys at once may lie in two regions. */
+    @Override
+    void goesOn() {
+      both = List.of(key(true), key(true));
+      if (random.nextInt(3) != 0) cached.removeAll(both);
+      if (random.nextInt(3) == 0)
+        ask(List.of(List.of("MULTI"), List.of("INCR", both.get(0)), List.of("INCR", both.get(1)), List.of("EXEC")));
+      else ask(List.of(List.of("INCR", both.getFirst())));
+    }
+
+    @Override
+    void answered(List<String> command, WireReply reply) {
+      if (reply instanceof WireReply.Number(long count)) acknowledge(command.getLast(), count);
+      if (!command.getFirst().equals("EXEC") || !(reply instanceof WireReply.Items(List<WireReply> counts))) return;
+      for (int i = 0; i < counts.size(); i++) acknowledge(both.get(i), ((WireReply.Number) counts.get(i)).value());
+    }
+
+    private void acknowledge(String key, long count) {
+      writes.acknowledged(key, count, cluster.time().nowNanos());
+    }
+  }
+
+  private final class Reader extends Client {
+    private final int number;
+    private final Map<String, Long> cache = new HashMap<>();
+    private boolean tracks;
+
+    Reader(int number) { this.number = number; }
+
+    @Override
+    void begins() {
+      tracks = false;
+      cache.clear();
+      ask(List.of(List.of("HELLO", "3"), tracking()));
+    }
+
+    private List<String> tracking() {
+      return number == 0
+          ? List.of("CLIENT", "TRACKING", "ON", "BCAST", "PREFIX", "cached:")
+          : List.of("CLIENT", "TRACKING", "ON");
+    }
+
+    @Override
+    void goesOn() {
+      String key = key(random.nextBoolean());
+      if (!tracks) hangUp();
+      else if (cache.containsKey(key)) ask(List.of(List.of("PING")));
+      else ask(List.of(reading(key), List.of("PING")));
+    }
+
+    /** One reader asks a script that does not name its key. */
+    private List<String> reading(String key) {
+      return number == READERS - 1
+          && cluster.programs().supported(Feature.TRACKED_SCRIPTS)
+              ? List.of("EVAL", "return redis.call('GET', ARGV[1])", "0", key)
+              : List.of("GET", key);
+    }
+
+    @Override
+    public void heard(WireReply reply) {
+      if (reply instanceof WireReply.Items(List<WireReply> push)
+          && push.getFirst().equals(new WireReply.Text("invalidate")))
+        forget(push.getLast());
+      else super.heard(reply);
+    }
+
+    private void forget(WireReply keys) {
+      if (!cache.isEmpty()) cluster.acts(SimFeature.CLIENT_CACHES);
+      cluster.trace().note(number, keys instanceof WireReply.Nil ? "forgets all that it has cached" : "forgets a key",
+          0,
+          0);
+      if (keys instanceof WireReply.Items(List<WireReply> some))
+        some.forEach(each -> cache.remove(((WireReply.Text) each).value()));
+      else cache.clear();
+    }
+
+    @Override
+    void answered(List<String> command, WireReply reply) {
+      switch (command.getFirst()) {
+        case "CLIENT" -> tracks = reply instanceof WireReply.Text;
+        case "GET", "EVAL" -> {
+          if (reply instanceof WireReply.Failure) return;
+          cache.put(command.getLast(), reply instanceof WireReply.Text(String count) ? Long.parseLong(count) : 0);
+          cached.add(command.getLast());
+        }
+        case "PING" -> look();
+        default -> {}
+      }
+    }
+
+    /** All that was told before has come before this answer. */
+    private void look() {
+      long now = cluster.time().nowNanos();
+      cache.forEach((key, count) -> {
+        long hidden = writes.hiddenNanos(key, count, store.runsSinceNanos(), now);
+        SimViolation.check(hidden <= HIDDEN_NANOS_MAX,
+            "client %s has cached %s = %s, and for %s ms a later count has been acknowledged", number, key, count,
+            hidden / SimScheduler.MILLI);
+        if (hidden > 0) cluster.trace().note(number, "has cached what is no longer so", hidden, 0);
+      });
+    }
+  }
+}

@@ -1,0 +1,138 @@
+package io.vertikv.proof.sim.workload;
+
+import io.vertikv.proof.check.Verdict;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.proof.sim.node.SimConnection;
+import io.vertikv.proof.sim.node.SimStore;
+import io.vertikv.proof.sim.node.TrueTime;
+import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.wire.WireReply;
+import io.vertikv.store.engine.EngineReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * Clients that set keys with a TTL and read them at any node, alone and two at a time. In true time, no key is gone before its deadline and none
+ * is there after it, for as long as {@link TrueTime} says that expiry must be right.
+ */
+final class ExpiringKeys implements SimTraffic {
+  private static final int CLIENTS = 3;
+  private static final int KEYS_WATCHED = 6;
+  private static final int SHORT_TTL_MILLIS_MAX = 200;
+  /** Less than any step of a clock. */
+  private static final int LONG_TTL_MILLIS = 50_000;
+
+  /** The TTL began between the two times. */
+  private record Key(String name, long ttlNanos, long sentNanos, long answeredNanos) {}
+
+  private final SimCluster cluster;
+  private final RandomGenerator random;
+  private final List<Key> watched = new ArrayList<>();
+  private int names;
+  private boolean stopped;
+
+  ExpiringKeys(SimCluster cluster, RandomGenerator random) {
+    this.cluster = cluster;
+    this.random = random;
+    for (int i = 0; i < CLIENTS; i++) new Client().later();
+  }
+
+  @Override
+  public void stop() { stopped = true; }
+
+  @Override
+  public boolean idle() { return true; }
+
+  @Override
+  public Verdict judge(EngineReader replica) { return new Verdict.Holds(); }
+
+  private long now() { return cluster.time().nowNanos(); }
+
+  private void check(Key key, long askedNanos, boolean present) {
+    TrueTime truth = cluster.trueTime();
+    if (!truth.isRightSince(key.sentNanos)) return;
+    long earlyNanos = key.sentNanos + key.ttlNanos - now();
+    long lateNanos = askedNanos - key.answeredNanos - key.ttlNanos;
+    SimViolation.check(present || earlyNanos <= truth.toleranceNanos() || cluster.has(SimFeature.EVICTION),
+        "%s is gone %s ms before its deadline", key.name, earlyNanos / SimScheduler.MILLI);
+    SimViolation.check(!present || lateNanos <= truth.toleranceNanos(), "%s is there %s ms after its deadline",
+        key.name, lateNanos / SimScheduler.MILLI);
+    cluster.trace().note(0, present ? "finds a key before its deadline" : "finds a key expired", 0, 0);
+  }
+
+  private final class Client implements ClientConnection.Client {
+    private SimConnection connection;
+    private int era;
+    private int repliesAwaited;
+    private long sentNanos;
+    private boolean writes;
+    private List<Key> keys = List.of();
+
+    void later() {
+      cluster.time().after(random.nextLong(cluster.profile().restMillis * SimScheduler.MILLI), this::begin);
+    }
+
+    private void begin() {
+      if (stopped) return;
+      SimStore store = connection == null ? cluster.store(1 + random.nextInt(cluster.nodes().size())) : null;
+      if (store != null) {
+        repliesAwaited = 0;
+        connection = store.front().connect(new ClientConnection(cluster, this, ++era));
+      }
+      if (connection != null && repliesAwaited == 0) send();
+      later();
+    }
+
+    private void send() {
+      sentNanos = now();
+      writes = watched.isEmpty() || random.nextInt(5) == 0;
+      keys = random.nextBoolean() ? List.of(next()) : List.of(next(), next());
+      List<List<String>> commands = new ArrayList<>(List.of(List.of("MULTI")));
+      for (Key key : keys) {
+        String ttl = Long.toString(key.ttlNanos / SimScheduler.MILLI);
+        commands.add(writes ? List.of("SET", key.name, "1", "PX", ttl) : List.of("GET", key.name));
+      }
+      commands.add(List.of("EXEC"));
+      if (keys.size() == 1) commands = commands.subList(1, 2);
+      repliesAwaited = commands.size();
+      connection.ask(RespClients.encode(commands));
+    }
+
+    private Key next() {
+      if (!writes) return watched.get(random.nextInt(watched.size()));
+      long ttlMillis = random.nextInt(3) == 0 ? LONG_TTL_MILLIS : 1 + random.nextInt(SHORT_TTL_MILLIS_MAX);
+      return new Key("expiring-" + names++, ttlMillis * SimScheduler.MILLI, sentNanos, 0);
+    }
+
+    @Override
+    public void heard(WireReply reply) {
+      if (repliesAwaited == 0 || --repliesAwaited > 0) return;
+      if (keys.size() == 1) heard(keys.getFirst(), reply);
+      else if (reply instanceof WireReply.Items(List<WireReply> each) && each.size() == keys.size())
+        for (int i = 0; i < keys.size(); i++) heard(keys.get(i), each.get(i));
+    }
+
+    private void heard(Key key, WireReply reply) {
+      if (reply instanceof WireReply.Failure) return;
+      cluster.acts(SimFeature.EXPIRY);
+      if (writes) {
+        if (watched.size() == KEYS_WATCHED) watched.remove(random.nextInt(KEYS_WATCHED));
+        watched.add(new Key(key.name, key.ttlNanos, key.sentNanos, now()));
+      } else {
+        check(key, sentNanos, reply instanceof WireReply.Text);
+      }
+    }
+
+    @Override
+    public boolean uses(int era) { return era == this.era && connection != null; }
+
+    @Override
+    public void ended() { lost(); }
+
+    @Override
+    public void lost() { connection = null; }
+  }
+}

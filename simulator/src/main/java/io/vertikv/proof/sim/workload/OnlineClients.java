@@ -1,0 +1,129 @@
+package io.vertikv.proof.sim.workload;
+
+import io.vertikv.proof.check.online.OnlineWorkload;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.proof.sim.node.SimConnection;
+import io.vertikv.proof.sim.node.SimStore;
+import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.wire.WireReply;
+import io.vertikv.proof.workload.RequestOutcome;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+
+/** Carries the questions of an {@link OnlineWorkload} to any nodes. */
+final class OnlineClients implements SimTraffic {
+  /** Of so many questions one goes to another node. */
+  private static final int QUESTIONS_PER_NODE = 5;
+  private static final int LOOK_MILLIS = 10;
+
+  private final SimCluster cluster;
+  private final RandomGenerator random;
+  private final OnlineWorkload workload;
+  private final SimFeature feature;
+  private final Pattern acts;
+  private int asking;
+  private boolean stopped;
+
+  OnlineClients(SimCluster cluster, RandomGenerator random, OnlineWorkload workload, SimFeature feature, String acts) {
+    this.cluster = cluster;
+    this.random = random;
+    this.workload = workload;
+    this.feature = feature;
+    this.acts = Pattern.compile(acts);
+    for (int i = 0; i < workload.clients(); i++) new Client(i).later();
+  }
+
+  @Override
+  public void stop() {
+    stopped = true;
+    workload.stop();
+  }
+
+  @Override
+  public boolean idle() { return asking == 0 && workload.isOver(); }
+
+  @Override
+  public String complaint() { return asking + " clients wait; " + workload.summary(); }
+
+  private final class Client implements ClientConnection.Client {
+    private final int number;
+    private SimConnection connection;
+    private int node;
+    private int era;
+    /** Null: nothing is. */
+    private OnlineWorkload.Question asked;
+
+    Client(int number) { this.number = number; }
+
+    void later() { later(stopped ? LOOK_MILLIS : cluster.profile().restMillis); }
+
+    private void later(int restMillis) {
+      cluster.time().after(random.nextLong(2 * restMillis * SimScheduler.MILLI), this::begin);
+    }
+
+    private void begin() {
+      if (idle()) return;
+      if (connection != null && !workload.isInTransaction(number) && random.nextInt(QUESTIONS_PER_NODE) == 0) hangUp();
+      if (connection != null || connect()) asked = workload.next(number, node, random);
+      if (asked == null) {
+        later();
+        return;
+      }
+      asking++;
+      connection.ask(RespClients.encode(List.of(asked.command())));
+      OnlineWorkload.Question mine = asked;
+      if (random.nextDouble() < cluster.profile().reset())
+        cluster.time().after(random.nextLong(20 * SimScheduler.MILLI), () -> {
+          if (asked == mine) hangUp();
+        });
+    }
+
+    private boolean connect() {
+      node = 1 + random.nextInt(cluster.nodes().size());
+      SimStore store = cluster.store(node);
+      if (store != null) connection = store.front().connect(new ClientConnection(cluster, this, ++era));
+      return store != null;
+    }
+
+    private void hangUp() {
+      connection.hangUp();
+      lost();
+    }
+
+    @Override
+    public boolean uses(int era) { return era == this.era && connection != null; }
+
+    @Override
+    public void ended() { lost(); }
+
+    @Override
+    public void lost() {
+      connection = null;
+      era++;
+      if (asked != null) end().failed().accept(true);
+      else workload.disconnected(number);
+    }
+
+    @Override
+    public void heard(WireReply reply) {
+      SimViolation.check(asked != null, "a client was answered what it had not asked: %s", reply);
+      List<String> begin = asked.command().subList(0, Math.min(2, asked.command().size()));
+      if (!(reply instanceof WireReply.Failure) && acts.matcher(String.join(" ", begin)).lookingAt())
+        cluster.acts(feature);
+      RequestOutcome.tell(end(), reply);
+    }
+
+    private OnlineWorkload.Question end() {
+      OnlineWorkload.Question question = asked;
+      asked = null;
+      asking--;
+      cluster.trace().note(number, "has asked " + question.command().getFirst(), node, 0);
+      // A snapshot takes a question for each region, and placement may have made hundreds: the rests would outlast the time to heal.
+      later(stopped || workload.isInTransaction(number) ? 1 : cluster.profile().restMillis);
+      return question;
+    }
+  }
+}

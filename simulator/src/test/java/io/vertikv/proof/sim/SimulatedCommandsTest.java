@@ -1,0 +1,61 @@
+package io.vertikv.proof.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.vertikv.proof.generate.CommandLines;
+import io.vertikv.proof.generate.IsolatedCommands;
+import io.vertikv.proof.generate.TestCommand;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** Holds the simulator against the command table: a new command is simulated, or is named here with a reason. */
+class SimulatedCommandsTest {
+  private static final int DRAWS_MAX = 100_000;
+  /** Sent by other workloads than that of generated commands. {@code SimRunTest} checks that they succeed in its seeds. */
+  static final List<String> OF_OTHER_WORKLOADS = names(
+      """
+          ACL AUTH BEGIN CHANGES COMMIT CONFIG DBSIZE FCALL FLUSHDB FUNCTION HELLO PSUBSCRIBE PUBLISH RAW.LOCK RELEASE RETENTION
+          ROLLBACK SAVEPOINT SNAPSHOT SPUBLISH SSUBSCRIBE SUBSCRIBE SWAPDB WAITAOF WATCH""");
+  private static final Map<String, List<String>> NOT_SIMULATED = Map.of(
+      "they report or change the process, its sockets or its files, which a simulated store lacks", names("""
+          ASKING BGSAVE CLUSTER COMMAND DEBUG INFO LASTSAVE LATENCY LOLWUT MEMORY MODULE PLACEMENT RAW.LEADS ROLE SAVE
+          SENTINEL SHUTDOWN SLOWLOG TIME WAIT"""),
+      "they need a connection to a Redis", names("MIGRATE PSYNC REPLCONF REPLICAOF SLAVEOF SYNC"),
+      "it would delete the keys of all workloads; FLUSHDB takes the same path", names("FLUSHALL"),
+      "only the copy of WholeCopy gets them, which has no faults", names("REPLAY RESTORE-PART"),
+      "no workload has a check for them yet", names("""
+          ALLOW-LONG-ARGUMENTS ALLOW-OOM EVALSHA EVALSHA_RO FCALL_RO LOCK MONITOR PUBSUB PUNSUBSCRIBE QUIT RESET
+          RESTORE-KEYS SCRIPT SQL.LOGIN SUNSUBSCRIBE UNSUBSCRIBE"""));
+
+  private final CommandLines table = new CommandLines();
+
+  private static List<String> names(String text) { return List.of(text.split("\\s+")); }
+
+  static String container(String name) { return name.split("\\|", -1)[0]; }
+
+  @Test
+  void everyCommandIsSimulatedOrNamedWithAReason() {
+    List<String> named = new ArrayList<>(OF_OTHER_WORKLOADS);
+    IsolatedCommands.names().stream().map(SimulatedCommandsTest::container).distinct().forEach(named::add);
+    Collections.addAll(named, "MULTI", "EXEC", "DISCARD");
+    List<String> all = table.all().stream().map(line -> container(line.name())).distinct().sorted().toList();
+    System.out.printf("the simulator sends %d of %d commands%n", named.size(), all.size());
+    NOT_SIMULATED.values().forEach(named::addAll);
+    assertEquals(List.of(), all.stream().filter(name -> !named.remove(name)).toList(), "neither simulated nor named");
+    assertEquals(List.of(), named, "named twice, or not in the table");
+  }
+
+  @Test
+  void theGeneratorDrawsAllThatItNames() {
+    Set<String> missing = new TreeSet<>(IsolatedCommands.names());
+    IsolatedCommands commands = new IsolatedCommands(1, List.of(0, 1, 2), true);
+    for (int i = 0; i < DRAWS_MAX && !missing.isEmpty(); i++)
+      for (TestCommand command : commands.next()) missing.remove(table.nameOf(command));
+    assertEquals(Set.of(), missing);
+  }
+}
