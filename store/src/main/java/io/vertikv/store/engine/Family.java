@@ -1,7 +1,7 @@
 package io.vertikv.store.engine;
 
 /**
- * The column families of a store (docs/internals.md, "Storage"). Ids are on disk, and between stores: one that was given is never given again, also
+ * The column families of a store (store/README.md, "Storage"). Ids are on disk, and between stores: one that was given is never given again, also
  * when its family is no more.
  */
 public enum Family {
