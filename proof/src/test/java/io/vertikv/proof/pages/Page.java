@@ -36,6 +36,10 @@ record Page(String name, String text) {
       for (Path file : files.sorted().toList())
         if (file.toString().endsWith(".md")) pages.add(of("docs/" + file.getFileName()));
     }
+    try (Stream<Path> modules = Files.list(ROOT)) {
+      for (Path module : modules.sorted().toList())
+        if (Files.exists(module.resolve("README.md"))) pages.add(of(module.getFileName() + "/README.md"));
+    }
     return pages;
   }
 
