@@ -15,10 +15,6 @@
       <groupId>io.vertikv</groupId>
       <artifactId>txn-layer</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.vertikv</groupId>
-      <artifactId>client</artifactId>
-    </dependency>
     <!-- For JSON: the parser, and regular expressions in linear time. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -15,6 +15,11 @@
       <groupId>io.vertikv</groupId>
       <artifactId>region</artifactId>
     </dependency>
+    <!-- For tuples, filters and aggregates, which clients and nodes must read alike. -->
+    <dependency>
+      <groupId>io.vertikv</groupId>
+      <artifactId>client</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.vertikv</groupId>
       <artifactId>region</artifactId>

@@ -1,5 +1,2 @@
-/**
- * Redis on top of the transactions. The packages form layers, which the module's README lists.
- * Commands know neither the bytes of keys nor those of the protocol; types do not know RESP.
- */
+/** The Redis protocol and its sessions. The packages form layers, which the module's README lists. */
 package io.vertikv.resp;

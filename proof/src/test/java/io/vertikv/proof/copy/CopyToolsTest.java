@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.run.Shape;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.shell.ExitCode;
 import io.vertikv.store.bytes.ByteWriter;
@@ -143,7 +144,7 @@ class CopyToolsTest {
       expect(0, "full backup", run(new BackupCommand(), "create", folder, "--incremental", "-p", one.port()));
       for (int i = 0; i < 2; i++) {
         ReplicationTest.write(one, writes, 300);
-        raw.deleteRawKeys(new byte[]{'b'}, new byte[]{'c'});
+        raw.deleteRange(KeySpaces.RAW, new byte[]{'b'}, new byte[]{'c'});
         expect(0, "changes", run(new BackupCommand(), "create", folder, "--incremental", "-p", one.port()));
       }
       expect(0, "3 sets are whole", run(new BackupCommand(), "verify", folder));

@@ -6,7 +6,7 @@ import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.Keys;
 import io.vertikv.redis.command.Parse;
-import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.redis.keyspace.DataCommands;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.ReplyCodec;
 import io.vertikv.redis.reply.RespReply;

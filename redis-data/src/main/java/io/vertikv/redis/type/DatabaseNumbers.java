@@ -67,7 +67,7 @@ public final class DatabaseNumbers {
   }
 
   /** True if only the libraries may differ. Settings of number 0 do not show a map that is in the record. */
-  static boolean noSwapBetween(SharedSettings before, SharedSettings after) {
+  public static boolean noSwapBetween(SharedSettings before, SharedSettings after) {
     return Arrays.equals(swapsIn(before), swapsIn(after));
   }
 

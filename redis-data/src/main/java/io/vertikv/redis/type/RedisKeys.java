@@ -45,7 +45,6 @@ public final class RedisKeys {
   private static final byte SCORES = 2;
   private static final byte RANKS = 3;
   private static final byte GARBAGE = 4;
-  private static final byte TRANSACTION = 5;
   private static final byte STAGE = 6;
   private static final byte REMOVAL = 7;
   /** Tag, db, slot, position. */
@@ -248,14 +247,6 @@ public final class RedisKeys {
     int prefix = OrderedBytes.endOf(part, FIXED);
     byte[] bytes = Arrays.copyOf(part, prefix + 1 + GENERATION);
     bytes[prefix] = GARBAGE;
-    return bytes;
-  }
-
-  /** Where a region remembers a transaction that touches the header's key. */
-  static byte[] transaction(byte[] header, byte[] name) {
-    byte[] bytes = Arrays.copyOf(header, header.length + name.length);
-    bytes[header.length - 1] = TRANSACTION;
-    System.arraycopy(name, 0, bytes, header.length, name.length);
     return bytes;
   }
 

@@ -4,6 +4,8 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.StageRecord;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.ordered.OrderedKeys;
+import io.vertikv.txn.ordered.RawValue;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
@@ -37,7 +39,7 @@ public record Reminder(byte[] key, long dueMillis) {
 
   /** Also true of a stage record. */
   public boolean isOfField() {
-    return !RawKeys.isRaw(key) && !RedisKeys.isHeader(key);
+    return RedisUnits.INSTANCE.contains(key) && !RedisKeys.isHeader(key);
   }
 
   /** Of the Redis key or raw key that it belongs to. */
@@ -62,6 +64,7 @@ public record Reminder(byte[] key, long dueMillis) {
     if (isOfField() && isStaged(tx)) return tx.nowMillis() + STAGED_FIELD_MILLIS;
     byte[] stored = tx.get(header());
     if (stored == null) return 0;
+    if (OrderedKeys.RAW.contains(key)) return RawValue.decode(stored).expireAtMillis() == dueMillis ? dueMillis : 0;
     Header header = Header.decode(stored);
     // Also between the two: a transaction over several regions may extend the TTL again after the sweep has moved the reminder.
     if (!isOfField())

@@ -2,7 +2,7 @@ package io.vertikv.redis.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.redis.keyspace.DataCommands;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.vertikv.redis.memory;
 
 import io.vertikv.redis.command.CommandTable;
-import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.redis.keyspace.DataCommands;
 
 /** The commands on data, for tests without a server. */
 public final class DataTable {

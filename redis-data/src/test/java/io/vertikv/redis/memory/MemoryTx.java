@@ -1,9 +1,9 @@
 package io.vertikv.redis.memory;
 
 import io.vertikv.redis.command.Wait;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.RedisKeys;
-import io.vertikv.redis.type.RedisUnits;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -194,7 +194,7 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
         // Records of transactions lie between the keys, and no range read sees them.
         return versions.subMap(watched.range().start(), watched.range().end()).entrySet().stream()
             .allMatch(row -> row.getValue() <= watched.position()
-                || !Arrays.equals(RedisUnits.INSTANCE.startOf(row.getKey()), row.getKey()));
+                || !Arrays.equals(KeySpaces.UNITS.startOf(row.getKey()), row.getKey()));
       }
 
       @Override

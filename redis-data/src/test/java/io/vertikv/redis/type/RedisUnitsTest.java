@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.ordered.OrderedKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -19,10 +21,10 @@ class RedisUnitsTest {
   void everyPartOfAKeyBelongsToItsHeader() {
     Key key = new Key(3, utf8("ha\0sh"));
     byte[] header = RedisKeys.header(3, utf8("ha\0sh"));
-    assertArrayEquals(header, RedisUnits.INSTANCE.startOf(header));
-    assertArrayEquals(header, RedisUnits.INSTANCE.startOf(RedisKeys.element(key, 9, utf8("field"))));
-    assertArrayEquals(header, RedisUnits.INSTANCE.startOf(RedisKeys.garbage(key, 9)));
-    assertArrayEquals(RedisKeys.meta("databases"), RedisUnits.INSTANCE.startOf(RedisKeys.meta("databases")));
+    assertArrayEquals(header, KeySpaces.UNITS.startOf(header));
+    assertArrayEquals(header, KeySpaces.UNITS.startOf(RedisKeys.element(key, 9, utf8("field"))));
+    assertArrayEquals(header, KeySpaces.UNITS.startOf(RedisKeys.garbage(key, 9)));
+    assertArrayEquals(RedisKeys.meta("databases"), KeySpaces.UNITS.startOf(RedisKeys.meta("databases")));
   }
 
   /** Commands on a slot or on all keys read these, also in a transaction. */
@@ -30,7 +32,7 @@ class RedisUnitsTest {
   void theKeysThatMarkASlotOrAllDatabasesAreUnits() {
     KeyRange slot = RedisKeys.slot(2, KeyHash.slot(utf8("a")));
     for (byte[] mark : List.of(slot.start(), RedisKeys.lastOf(slot), RedisKeys.first(), RedisKeys.last()))
-      assertArrayEquals(mark, RedisUnits.INSTANCE.startOf(mark));
+      assertArrayEquals(mark, KeySpaces.UNITS.startOf(mark));
     assertTrue(slot.contains(RedisKeys.lastOf(slot)));
     assertTrue(Arrays.compareUnsigned(RedisKeys.header(2, utf8("a")), RedisKeys.lastOf(slot)) < 0);
   }
@@ -40,13 +42,13 @@ class RedisUnitsTest {
     byte[] one = RedisKeys.header(0, utf8("{a}1"));
     byte[] two = RedisKeys.header(0, utf8("{a}2"));
     byte[] other = RedisKeys.header(0, utf8("{b}1"));
-    assertNull(RedisUnits.INSTANCE.borderBetween(one, two));
+    assertNull(KeySpaces.UNITS.borderBetween(one, two));
     assertArrayEquals(RedisKeys.slot(0, KeyHash.slot(utf8("b"))).start(),
-        RedisUnits.INSTANCE.borderBetween(one, other));
+        KeySpaces.UNITS.borderBetween(one, other));
   }
 
   private static void possible(byte[] expected, byte[] from, byte[] until) {
-    assertArrayEquals(expected, RedisUnits.INSTANCE.possibleIn(new KeyRange(from, until)));
+    assertArrayEquals(expected, KeySpaces.UNITS.possibleIn(new KeyRange(from, until)));
   }
 
   @Test
@@ -62,15 +64,15 @@ class RedisUnitsTest {
     byte[] next = Arrays.copyOf(header, header.length + 2);
     System.arraycopy(HexFormat.of().parseHex("00ff000100"), 0, next, header.length - 3, 5);
     possible(next, RedisKeys.element(new Key(0, utf8("a")), 9, utf8("field")), end);
-    possible(RawKeys.place(end), RedisKeys.meta("databases"), end);
-    possible(RawKeys.place(utf8("x")), RawKeys.place(utf8("x")), end);
+    possible(OrderedKeys.RAW.place(end), RedisKeys.meta("databases"), end);
+    possible(OrderedKeys.RAW.place(utf8("x")), OrderedKeys.RAW.place(utf8("x")), end);
     possible(null, end, RedisKeys.slot(0, 0).start());
   }
 
   @Test
   void whoGoesThroughKeysSeesWhatKindTheyAreAndWhenTheyEnd() {
     Header header = Header.of(ValueType.STRING, Encoding.PLAIN, 7, utf8("long"));
-    Header outline = Header.decode(RedisUnits.INSTANCE.outline(header.bytes()));
+    Header outline = Header.decode(KeySpaces.UNITS.outline(header.bytes()));
     assertEquals(List.of(ValueType.STRING, 7L, 0),
         List.of(outline.type(), outline.expireAtMillis(), outline.bodyLength()));
   }

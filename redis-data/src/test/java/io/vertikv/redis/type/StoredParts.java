@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.txn.ordered.OrderedKeys;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,7 +33,7 @@ public final class StoredParts {
   public static void assertOwned(MemoryTx tx) {
     collectGarbage(tx);
     for (byte[] stored : tx.data().keySet()) {
-      if (RawKeys.isRaw(stored) || RedisKeys.isHeader(stored)) continue;
+      if (OrderedKeys.RAW.contains(stored) || RedisKeys.isHeader(stored)) continue;
       Key key = RedisKeys.keyOf(stored);
       byte[] bytes = tx.data().get(key.header());
       assertTrue(bytes != null && Header.decode(bytes).encoding().hasParts(), "a part of " + key + " without an owner");

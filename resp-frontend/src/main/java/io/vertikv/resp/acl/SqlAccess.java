@@ -4,8 +4,8 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Subject;
 import io.vertikv.redis.replay.ReplayCommand;
-import io.vertikv.redis.type.raw.SqlRange;
 import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.txn.ordered.SqlRange;
 
 /**
  * Refuses the commands that name SQL's raw keys to a user without the right to SQL. A range that only overlaps those

@@ -2,17 +2,15 @@ package io.vertikv.resp.change;
 
 import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.datatype.large.StagedValue;
+import io.vertikv.redis.keyspace.KeySpace;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.type.DatabaseNumbers;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.KeyChange;
-import io.vertikv.redis.type.RawKeys;
 import io.vertikv.redis.type.RedisKeys;
-import io.vertikv.redis.type.RedisUnits;
-import io.vertikv.redis.type.Slice;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.eval.LibraryRecord;
-import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
@@ -53,7 +51,6 @@ public final class RedisChanges {
 
   private static final int RECORD_BYTES = 256 << 10;
   private static final byte[] LIBRARIES = RedisKeys.libraries();
-  private static final byte[] NOTHING = new byte[0];
 
   private final CommittedWrite write;
   private final Limits limits;
@@ -80,7 +77,7 @@ public final class RedisChanges {
 
       @Override
       public boolean haveSameLayout(SharedSettings before, SharedSettings after) {
-        return RedisUnits.INSTANCE.haveSameLayout(before, after);
+        return KeySpaces.UNITS.haveSameLayout(before, after);
       }
     };
   }
@@ -102,8 +99,7 @@ public final class RedisChanges {
     CommitView is = CommitView.behind(write, limits.work);
     write.rows().forEach((key, value) -> {
       if (RedisKeys.isOfKey(key)) changed(RedisKeys.keyOf(key), value == null ? null : Header.decode(value), was, is);
-      else if (RawKeys.isRaw(key) && RawKeys.isValue(key)) emit(raw(key, value));
-      else if (Arrays.equals(key, LIBRARIES)) emit(LibraryRecord.command(value));
+      else emit(commandFor(key, value));
       was.dropKept();
       is.dropKept();
     });
@@ -111,7 +107,9 @@ public final class RedisChanges {
     if (!staged.isEmpty()) records.accept(ChangeRecord.of(staged));
   }
 
+  /** @param command null: there is nothing to emit */
   private void emit(WriteCommand command) {
+    if (command == null) return;
     if (out == null) out = new ByteWriter().u8(ChangeRecord.PLAIN);
     command.writeTo(out);
     if (out.length() >= limits.record) endRecord();
@@ -137,25 +135,12 @@ public final class RedisChanges {
   }
 
   private void deleted(KeyRange range) {
-    byte[] start = range.start();
-    if (range.isEmpty()) return;
-    if (RawKeys.isRaw(start)) {
-      byte[] end = RawKeys.isRaw(range.end()) ? RawKeys.keyOf(range.end()) : NOTHING;
-      emit(WriteCommand.of(WriteCommand.NO_DATABASE, "RAW.DELRANGE", RawKeys.keyOf(start), end));
-    } else if (Arrays.equals(start, RedisKeys.first())) {
-      emit(WriteCommand.of(WriteCommand.NO_DATABASE, "FLUSHALL"));
-    } else if (start.length == RedisKeys.database(0).start().length) {
-      emit(WriteCommand.of(numberOf(new ByteReader(start, 1, Short.BYTES).u16(), stored), "FLUSHDB"));
-    }
+    if (!range.isEmpty()) emit(KeySpaces.of(range.start()).deletionOf(range, database -> numberOf(database, stored)));
   }
 
-  /** @param value null: it is deleted */
-  static WriteCommand raw(byte[] key, byte[] value) {
-    if (value == null) return WriteCommand.of(WriteCommand.NO_DATABASE, "RAW.DEL", RawKeys.keyOf(key));
-    Header header = Header.decode(value);
-    return WriteCommand.of(WriteCommand.NO_DATABASE, "RAW.SET", RawKeys.keyOf(key),
-        new Slice(value, header.bodyOffset(), header.bodyLength()),
-        header.expires() ? List.of("PXAT", header.expireAtMillis()) : List.of());
+  /** For a row that is not the header of a Redis key; see {@link KeySpace#commandFor}. */
+  static WriteCommand commandFor(byte[] row, byte[] value) {
+    return Arrays.equals(row, LIBRARIES) ? LibraryRecord.command(value) : KeySpaces.of(row).commandFor(row, value);
   }
 
   /** @param after null: the key is deleted */

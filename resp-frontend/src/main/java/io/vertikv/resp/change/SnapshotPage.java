@@ -9,11 +9,9 @@ import io.vertikv.redis.replay.FixedExpiry;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Key;
-import io.vertikv.redis.type.RawKeys;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.RedisUnits;
 import io.vertikv.redis.type.WriteCommand;
-import io.vertikv.resp.eval.LibraryRecord;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
@@ -29,7 +27,6 @@ import java.util.List;
 final class SnapshotPage {
   private static final int ROWS_MAX = 4_000;
   private static final int BYTES_MAX = 1 << 20;
-  private static final byte[] LIBRARIES = RedisKeys.libraries();
 
   private final Tx tx;
   private final SnapshotCursor start;
@@ -66,28 +63,24 @@ final class SnapshotPage {
     try (Cursor cursor = tx.scan(new KeyRange(from, range.end()), Direction.FORWARD)) {
       while (cursor.next()) {
         byte[] key = cursor.key();
-        byte[] unit = RedisUnits.INSTANCE.startOf(key);
         if (isFull()) {
           next = SnapshotCursor.at(from(key));
           return null;
         }
         rows++;
-        boolean single = Arrays.equals(unit, key) && unit(key, cursor.value());
-        if (!single) return next == null ? RedisUnits.INSTANCE.endOf(unit) : null;
+        if (RedisKeys.isOfKey(key)) {
+          Header header = Header.decode(cursor.value());
+          parts(RedisKeys.keyOf(key), header);
+          if (header.encoding().hasParts()) return next == null ? RedisKeys.after(key) : null;
+        } else if (RedisUnits.INSTANCE.contains(key) && !RedisKeys.isHeader(key)) {
+          // Rows that no header names.
+          return RedisKeys.behind(key);
+        } else if (RedisChanges.commandFor(key, cursor.value()) instanceof WriteCommand command) {
+          add(command);
+        }
       }
     }
     return null;
-  }
-
-  /** False: it has further rows. */
-  private boolean unit(byte[] first, byte[] value) {
-    if (RawKeys.isRaw(first)) add(RedisChanges.raw(first, value));
-    else if (Arrays.equals(first, LIBRARIES)) add(LibraryRecord.command(value));
-    if (!RedisKeys.isOfKey(first)) return true;
-    Key key = RedisKeys.keyOf(first);
-    Header header = Header.decode(value);
-    parts(key, header);
-    return !header.encoding().hasParts();
   }
 
   private void parts(Key key, Header header) {

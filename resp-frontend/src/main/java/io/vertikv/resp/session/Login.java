@@ -2,10 +2,10 @@ package io.vertikv.resp.session;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Caller;
+import io.vertikv.redis.keyspace.KeySpace;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
-import io.vertikv.redis.type.RawKeys;
-import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.acl.Denial;
 import io.vertikv.resp.acl.RuleText;
@@ -137,8 +137,9 @@ public final class Login {
   /** Whether a transaction may lock the stored key: only one that the user may write. */
   public boolean mayLock(byte[] unit) {
     if (user.isUnrestricted()) return true;
-    if (RawKeys.isRaw(unit)) return user.mayLock(RawKeys.keyOf(unit)) && user.mayUseRawKey(RawKeys.keyOf(unit));
-    return RedisKeys.isOfKey(unit) && user.mayLock(RedisKeys.keyOf(unit).name());
+    KeySpace space = KeySpaces.of(unit);
+    byte[] name = space.nameOf(unit);
+    return name != null && user.mayLock(name) && (!space.isOfSql(name) || user.mayUseRawKey(name));
   }
 
   /** The arguments, with the user's rules where the command calls others or finds its keys itself. */

@@ -1,11 +1,12 @@
 package io.vertikv.resp.tracking;
 
-import io.vertikv.redis.type.RawKeys;
+import io.vertikv.redis.keyspace.KeySpace;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.type.RedisKeys;
-import io.vertikv.redis.type.raw.SqlRange;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.ordered.SqlRange;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Origin;
 import java.util.LinkedHashSet;
@@ -20,7 +21,8 @@ import java.util.function.LongSupplier;
  * there are none, regions are not listened to. Any thread.
  */
 public final class Tracking {
-  private static final List<KeyRange> ANNOUNCED_RAW = RawKeys.ALL.without(List.of(SqlRange.STORED));
+  private static final List<KeyRange> ANNOUNCED_RANGES = KeySpaces.ORDERED.stream()
+      .flatMap(space -> space.units().all().without(List.of(SqlRange.STORED)).stream()).toList();
 
   private final TrackingFigures figures;
   private final List<TrackingLoop> loops = new CopyOnWriteArrayList<>();
@@ -97,11 +99,12 @@ public final class Tracking {
       }
       Set<Bytes> names = new LinkedHashSet<>();
       for (byte[] each : keys) {
-        if (RedisKeys.isOfKey(each)) names.add(Bytes.of(RedisKeys.keyOf(each).name()));
-        else if (RawKeys.isRaw(each) && !SqlRange.STORED.contains(each)) names.add(Bytes.of(RawKeys.keyOf(each)));
+        KeySpace space = KeySpaces.of(each);
+        byte[] name = space.nameOf(each);
+        if (name != null && !space.isOfSql(name)) names.add(Bytes.of(name));
       }
       if (!names.isEmpty()) tell(new ChangedKeys(origin, List.copyOf(names)));
-      if (!ranges.isEmpty() && ranges.stream().anyMatch(each -> ANNOUNCED_RAW.stream().anyMatch(each::overlaps)))
+      if (!ranges.isEmpty() && ranges.stream().anyMatch(each -> ANNOUNCED_RANGES.stream().anyMatch(each::overlaps)))
         tell(ChangedKeys.PERHAPS);
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.memory.DataTable;
 import io.vertikv.redis.memory.MemoryTx;
 import io.vertikv.redis.type.generic.ExpirySweep;
@@ -129,7 +130,7 @@ class ExpiredHashTest {
     int[] reads = {0};
     assertEquals(exists, KeyEntry.of(new CountingTx(tx, reads), KEY).exists());
     assertEquals(1, reads[0]);
-    Header outline = Header.decode(RedisUnits.INSTANCE.outline(tx.get(KEY.header())));
+    Header outline = Header.decode(KeySpaces.UNITS.outline(tx.get(KEY.header())));
     assertEquals(exists, KeyEntry.isAlive(tx, KEY.header(), outline));
   }
 

@@ -8,7 +8,7 @@ import io.netty.buffer.Unpooled;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.command.Databases;
-import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.redis.keyspace.DataCommands;
 import io.vertikv.redis.type.EventKind;
 import io.vertikv.resp.admin.AdminCommands;
 import io.vertikv.resp.admin.ServerCommands;

@@ -3,7 +3,7 @@ package io.vertikv.resp.server;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.command.Databases;
-import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.redis.keyspace.DataCommands;
 import io.vertikv.redis.memory.MemoryTx;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;

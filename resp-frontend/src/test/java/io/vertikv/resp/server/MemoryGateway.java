@@ -1,8 +1,8 @@
 package io.vertikv.resp.server;
 
 import io.vertikv.placement.time.Timestamps;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.memory.MemoryTx;
-import io.vertikv.redis.type.RedisUnits;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.SharedSettings;
@@ -140,7 +140,7 @@ public final class MemoryGateway {
     /** The real one. Nothing is held here while it commits, so it gets a door that does everything at once. */
     @Override
     public OpenTransaction begin() {
-      return new Coordinator(new Coordinator.Environment(loop, new Door(loop, 0), new RouteCache(), RedisUnits.INSTANCE,
+      return new Coordinator(new Coordinator.Environment(loop, new Door(loop, 0), new RouteCache(), KeySpaces.UNITS,
           told -> told.accept(Timestamps.of(loop.wallMillis(), 0)), new ReadTimestamps(), ClusterVersion.newest()),
           random,
           PATIENCE_NANOS,

@@ -5,7 +5,7 @@ import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.command.Keys;
-import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.redis.keyspace.DataCommands;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Encoding;

@@ -1,11 +1,11 @@
 package io.vertikv.server.admin;
 
 import io.vertikv.redis.type.KeyHash;
-import io.vertikv.redis.type.RawKeys;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.ordered.OrderedKeys;
 import io.vertikv.txn.split.KeyUnits;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +44,7 @@ record RuleRange(Bytes start, Bytes end) {
 
   /** No key lies behind the raw ones, so no region needs to begin there. */
   private static RuleRange raw(byte[] from, byte[] to) {
-    return new RuleRange(Bytes.of(RawKeys.place(from)), to.length == 0 ? Bytes.EMPTY : Bytes.of(RawKeys.place(to)));
+    return new RuleRange(Bytes.of(OrderedKeys.RAW.place(from)), to.length == 0 ? Bytes.EMPTY : Bytes.of(OrderedKeys.RAW.place(to)));
   }
 
   private static RuleRange slots(String text) {
@@ -83,13 +83,13 @@ record RuleRange(Bytes start, Bytes end) {
   /** For a range that {@link #of} has made. */
   String text() {
     if (isAll()) return "all";
-    if (!RawKeys.isRaw(start.array())) {
+    if (!OrderedKeys.RAW.contains(start.array())) {
       int first = RedisKeys.firstSlotFrom(start.array());
       int last = RedisKeys.firstSlotFrom(end.array()) - 1;
       return first == last ? "slot " + first : "slots " + first + "-" + last;
     }
-    byte[] from = RawKeys.keyOf(start.array());
-    byte[] to = end.length() == 0 ? new byte[0] : RawKeys.keyOf(end.array());
+    byte[] from = OrderedKeys.RAW.keyOf(start.array());
+    byte[] to = end.length() == 0 ? new byte[0] : OrderedKeys.RAW.keyOf(end.array());
     if (Arrays.equals(KeyRange.prefix(from).end(), to)) return "raw prefix " + shown(from);
     return "raw from " + shown(from) + (to.length == 0 ? "" : " to " + shown(to));
   }
@@ -97,14 +97,14 @@ record RuleRange(Bytes start, Bytes end) {
   /** The parameters from which {@link #of} makes this range again. */
   JsonObject parameters() {
     if (isAll()) return JsonObject.of("all", "true");
-    if (!RawKeys.isRaw(start.array()))
+    if (!OrderedKeys.RAW.contains(start.array()))
       return JsonObject.of("slots",
           RedisKeys.firstSlotFrom(start.array()) + "-" + (RedisKeys.firstSlotFrom(end.array()) - 1));
     return JsonObject.of("from", escaped(start), "to", end.length() == 0 ? "" : escaped(end));
   }
 
   private static String escaped(Bytes place) {
-    return HexFormat.of().withPrefix("\\x").formatHex(RawKeys.keyOf(place.array()));
+    return HexFormat.of().withPrefix("\\x").formatHex(OrderedKeys.RAW.keyOf(place.array()));
   }
 
   private static String shown(byte[] key) { return KeyUnits.printable(key, SHOWN_BYTES_MAX); }

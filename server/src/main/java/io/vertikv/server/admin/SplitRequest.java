@@ -5,9 +5,9 @@ import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.SplitBy;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.redis.type.KeyHash;
-import io.vertikv.redis.type.RawKeys;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.ordered.OrderedKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,7 +41,7 @@ record SplitRequest(Map<Long, OperatorGoal.SplitRegion> regions, boolean known) 
   static List<Bytes> cuts(PlacementQuestion question) {
     if (question.parameter("id").isPresent()) return List.of();
     if (question.parameter("raw").isPresent())
-      return List.of(Bytes.of(RawKeys.place(question.parameter("raw").get().getBytes(StandardCharsets.UTF_8))));
+      return List.of(Bytes.of(OrderedKeys.RAW.place(question.parameter("raw").get().getBytes(StandardCharsets.UTF_8))));
     if (question.parameter("key").isPresent()) {
       byte[] key = question.parameter("key").get().getBytes(StandardCharsets.UTF_8);
       return List.of(Bytes.of(RedisKeys.header(0, key)));

@@ -33,7 +33,7 @@ public record ReplicationConfig(String masteruser, String masterauth, boolean tl
       "Format of TTLs of hash fields, and of the state of IDMP and XNACK. auto: Redis 8.8 where a value needs it; "
           + "a replica gets what its handshake shows that it can read.");
   static final Setting<List<ExtraData>> LEAVE_OUT = Setting.of("replication.leave-out",
-      SettingType.list(SettingType.choice(ExtraData.class), ExtraData.values().length), "",
+      SettingType.list(SettingType.choice(ExtraData.ALL, ExtraData::toString), ExtraData.ALL.size()), "",
       "Data that RDB files, replicas and following may leave out. Otherwise such data makes SAVE and following fail.");
 
   static final List<Setting<?>> SETTINGS = List.of(MASTERUSER, MASTERAUTH, TLS, TLS_CA, TLS_CERT, TLS_KEY, RDB_FILE,

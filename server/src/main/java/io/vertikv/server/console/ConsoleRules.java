@@ -3,6 +3,8 @@ package io.vertikv.server.console;
 import static java.util.Map.entry;
 
 import io.vertikv.redis.command.Args;
+import io.vertikv.redis.keyspace.KeySpaces;
+import io.vertikv.redis.keyspace.OrderedKeySpace;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.resp.acl.CommandCatalog;
 import io.vertikv.resp.table.BoundCommand;
@@ -31,7 +33,6 @@ record ConsoleRules(CommandCatalog catalog, long limitMillis) {
       entry("flushall", "deletes all keys of all databases, on all nodes"),
       entry("flushdb", "deletes all keys of the database, on all nodes"),
       entry("swapdb", "swaps two databases for all clients"),
-      entry("raw.delrange", "deletes all raw keys of a range"),
       entry("migrate", "sends keys to another server, and deletes them here unless COPY is given"),
       entry("replay", "applies another server's writes"),
       entry("replicaof", FOLLOWS),
@@ -98,9 +99,15 @@ record ConsoleRules(CommandCatalog catalog, long limitMillis) {
   /** What the destructive ones among the commands do; empty: there are none. */
   Optional<String> question(List<Args> commands) {
     return commands.stream().map(catalog::find).filter(Objects::nonNull)
-        .filter(command -> CONSEQUENCES.containsKey(command.name)).distinct()
-        .map(command -> title(command) + " " + CONSEQUENCES.get(command.name) + ".")
+        .filter(command -> consequence(command) != null).distinct()
+        .map(command -> title(command) + " " + consequence(command) + ".")
         .reduce((first, second) -> first + " " + second);
+  }
+
+  private static String consequence(BoundCommand command) {
+    for (OrderedKeySpace space : KeySpaces.ORDERED)
+      if (title(command).equals(space.command("DELRANGE"))) return "deletes all " + space.title() + " of a range";
+    return CONSEQUENCES.get(command.name);
   }
 
   private static IllegalArgumentException refusal(BoundCommand command, String why) {

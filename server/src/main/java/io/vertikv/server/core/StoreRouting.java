@@ -1,7 +1,7 @@
 package io.vertikv.server.core;
 
 import io.vertikv.placement.tso.TimestampRequest;
-import io.vertikv.redis.type.RedisUnits;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.resp.node.DiskRoom;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestKind;
@@ -95,7 +95,7 @@ public final class StoreRouting {
 
   private Coordinator coordinator(Loop at, RegionRouter router) {
     Coordinator coordinator = new Coordinator(
-        new Coordinator.Environment(at, router.steps(), routes, RedisUnits.INSTANCE,
+        new Coordinator.Environment(at, router.steps(), routes, KeySpaces.UNITS,
             told -> timestamp(at, told), reads, ports.version()),
         ports.secureRandom().get(), config.leaderWaitNanos(), counters);
     coordinator.runLongOperationsOn(ports.storage().wideScriptWorkers(), store.host().work());
@@ -129,7 +129,7 @@ public final class StoreRouting {
     for (StoreLoop each : loops.all()) {
       Loop at = each.loop();
       dispatchers.add(new OperationDispatcher(at, ports.links().transport(at), replicas, () -> readers.apply(at),
-          RedisUnits.INSTANCE, config.limits(), ofLoops.get(each.index()).coordinator));
+          KeySpaces.UNITS, config.limits(), ofLoops.get(each.index()).coordinator));
       each.handle(RequestKind.OPERATIONS, dispatchers.getLast());
     }
     replicas.onLeaving(replica -> dispatchers.get(loops.of(replica).index()).forget(replica.id()));

@@ -1,5 +1,7 @@
 package io.vertikv.server.insight;
 
+import io.vertikv.redis.keyspace.KeySpace;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.server.admin.NodeQuestions;
 import io.vertikv.server.admin.PageQuery;
@@ -84,7 +86,9 @@ record RegionRow(long id, KeyRange range, long leader, long bytes, long keys, lo
         .map(each -> JsonObject.of("store", each.store, "role", each.role, "health", each.health)).toList();
     return JsonObject.of("region", id, "slots", slots, "leaderStore", leader, "bytes", known(bytes), "keys",
         known(keys),
-        "load", known(load), "health", PageQuery.word(health()), "peers", new JsonArray(peers));
+        "load", known(load), "health", PageQuery.word(health()), "peers", new JsonArray(peers))
+        .put("keySpaces", new JsonArray(KeySpaces.ALL.stream().filter(space -> space.units().possibleIn(range) != null)
+            .map(KeySpace::title).toList()));
   }
 
   private static Long known(long figure) { return figure == UNKNOWN ? null : figure; }

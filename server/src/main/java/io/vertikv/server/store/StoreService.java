@@ -5,7 +5,7 @@ import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.ids.IdOutcome;
 import io.vertikv.placement.ids.RequestKey;
 import io.vertikv.raft.RaftConfig;
-import io.vertikv.redis.type.RedisUnits;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.resp.admin.ServerFacts;
 import io.vertikv.resp.change.RedisChanges;
 import io.vertikv.resp.session.stats.MemoryAccount;
@@ -172,7 +172,7 @@ public final class StoreService implements Service {
     // A single node cannot lose an outcome on its way, so it needs no request ids.
     RouteConfig route = ModuleConfigs.route(config).withRequestIds(!member.isAlone());
     return new CoreConfig(ProductVersion.number(), TICK_MILLIS, RaftConfig.defaults(), GroupLimits.defaults(),
-        ModuleConfigs.region(config), StoreGroups::peerOn, RedisUnits.INSTANCE,
+        ModuleConfigs.region(config), StoreGroups::peerOn, KeySpaces.UNITS,
         RedisChanges.format(RedisChanges.Limits.of(ModuleConfigs.region(config))),
         new ClusterCommand.PutStore(member.store(), addresses(config), config.store().storeLabels(),
             config.cluster().gateway()),

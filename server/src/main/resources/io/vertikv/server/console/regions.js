@@ -57,7 +57,7 @@ function columns(session, regions) {
   const largest = Math.max(1, ...regions.map(region => region.bytes ?? 0));
   return [
     { title: 'Region', sort: 'id', cell: region => html`<strong>${region.region}</strong>` },
-    { title: 'Slots', sort: 'slot', class: 'mono', cell: region => region.slots || '–' },
+    { title: 'Slots', sort: 'slot', class: 'mono', cell: region => region.slots || region.keySpaces.join(', ') || '–' },
     { title: 'Health', cell: region => html`<${Badge} tone=${TONES[region.health]}>${region.health}<//>` },
     { title: 'Leader', sort: 'leader', cell: region => (region.leaderStore ? `store ${region.leaderStore}` : 'none') },
     { title: 'Replicas on stores', cell: region => html`<${Peers} region=${region} />` },

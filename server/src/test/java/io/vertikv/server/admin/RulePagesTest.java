@@ -8,8 +8,8 @@ import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.rule.StoreLabels;
-import io.vertikv.redis.type.RawKeys;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.ordered.OrderedKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -68,7 +68,7 @@ class RulePagesTest {
     RuleRange range = RuleRange.of(question("prefix=b"));
     KeyRange keys = new KeyRange(range.start().array(), range.end().array());
     for (String key : List.of("a", "az", "b", "b\0", "bz", "c"))
-      assertEquals(key.startsWith("b"), keys.contains(RawKeys.place(key.getBytes(StandardCharsets.UTF_8))), key);
+      assertEquals(key.startsWith("b"), keys.contains(OrderedKeys.RAW.place(key.getBytes(StandardCharsets.UTF_8))), key);
   }
 
   @ParameterizedTest

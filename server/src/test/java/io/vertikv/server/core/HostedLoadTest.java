@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.report.LoadBucket;
 import io.vertikv.placement.report.RegionFlow;
-import io.vertikv.redis.type.RawKeys;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.type.RedisKeys;
-import io.vertikv.redis.type.RedisUnits;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.ordered.OrderedKeys;
 import io.vertikv.txn.region.RegionTraffic;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ class HostedLoadTest {
   private static byte[] key(String name) { return RedisKeys.header(0, name.getBytes(StandardCharsets.UTF_8)); }
 
   private static List<LoadBucket> buckets(List<byte[]> keys) {
-    return HostedLoad.buckets(single(keys), KeyRange.ALL, RedisUnits.INSTANCE);
+    return HostedLoad.buckets(single(keys), KeyRange.ALL, KeySpaces.UNITS);
   }
 
   private static List<RegionTraffic.Sample> single(List<byte[]> keys) {
@@ -36,9 +36,9 @@ class HostedLoadTest {
     List<byte[]> keys = IntStream.range(0, 200).mapToObj(i -> key("key:" + i)).sorted(Arrays::compareUnsigned).toList();
     List<RegionTraffic.Sample> samples = new ArrayList<>(single(keys.subList(0, 100)));
     for (int i = 0; i < 5; i++) samples.add(new RegionTraffic.Sample(keys.getFirst(), keys.getLast()));
-    assertTrue(HostedLoad.buckets(samples, KeyRange.ALL, RedisUnits.INSTANCE).size() > 1, "few span a border");
+    assertTrue(HostedLoad.buckets(samples, KeyRange.ALL, KeySpaces.UNITS).size() > 1, "few span a border");
     for (int i = 0; i < 5; i++) samples.add(new RegionTraffic.Sample(keys.getFirst(), keys.getLast()));
-    assertEquals(1, HostedLoad.buckets(samples, KeyRange.ALL, RedisUnits.INSTANCE).size());
+    assertEquals(1, HostedLoad.buckets(samples, KeyRange.ALL, KeySpaces.UNITS).size());
   }
 
   @Test
@@ -65,7 +65,7 @@ class HostedLoadTest {
 
   @Test
   void positionsBetweenKeysAreLeftOut() {
-    byte[] raw = RawKeys.place(new byte[]{'a', 0});
+    byte[] raw = OrderedKeys.RAW.place(new byte[]{'a', 0});
     byte[] cutName = Arrays.copyOf(key("name"), key("name").length - 3);
     List<LoadBucket> buckets = buckets(
         List.of(new byte[]{'r', 'a'}, new byte[]{'r', 'a', 0}, new byte[]{'r', 'a', 0, 0, -1, -1}, cutName, raw));
@@ -80,6 +80,6 @@ class HostedLoadTest {
     keys.add(key("{hot}:2"));
     assertEquals(List.of(100L, 1L), buckets(keys).stream().map(LoadBucket::load).toList());
     KeyRange other = RedisKeys.slot(0, slotOf(key("hot")) + 1);
-    assertEquals(List.of(), HostedLoad.buckets(single(keys), other, RedisUnits.INSTANCE));
+    assertEquals(List.of(), HostedLoad.buckets(single(keys), other, KeySpaces.UNITS));
   }
 }

@@ -2,7 +2,7 @@ package io.vertikv.proof.generate;
 
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.Databases;
-import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.redis.keyspace.DataCommands;
 import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.table.ConnectionCommands;

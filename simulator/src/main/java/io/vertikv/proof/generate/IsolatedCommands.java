@@ -2,7 +2,7 @@ package io.vertikv.proof.generate;
 
 import io.vertikv.proof.generate.CommandLines.CommandLine;
 import io.vertikv.redis.command.CommandSpec;
-import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.redis.keyspace.DataCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

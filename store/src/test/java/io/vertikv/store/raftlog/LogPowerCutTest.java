@@ -33,7 +33,7 @@ class LogPowerCutTest {
       try {
         run.play();
       } catch (RuntimeException | AssertionError failure) {
-        throw new AssertionError("seed " + seed + " failed; replay: mvn -pl store -am test -Dtest=RaftLogPowerCutTest"
+        throw new AssertionError("seed " + seed + " failed; replay: mvn -pl store -am test -Dtest=LogPowerCutTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Draftlog.seed=" + seed, failure);
       }
       total.add(run);

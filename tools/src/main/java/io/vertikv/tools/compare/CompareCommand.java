@@ -2,6 +2,7 @@ package io.vertikv.tools.compare;
 
 import io.vertikv.server.config.Variables;
 import io.vertikv.server.shell.ExitCode;
+import io.vertikv.tools.ctl.ExtraDataWords;
 import io.vertikv.tools.load.Reports;
 import io.vertikv.transfer.compare.KeyComparison;
 import io.vertikv.transfer.copy.ExtraData;
@@ -41,7 +42,8 @@ public final class CompareCommand implements Callable<Integer> {
       description = "Only keys that match, as with SCAN. May be given several times.")
   private List<String> patterns = List.of();
 
-  @Option(names = "--leave-out", split = ",", paramLabel = "KIND",
+  @Option(names = "--leave-out", split = ",", paramLabel = "KIND", converter = ExtraDataWords.class,
+      completionCandidates = ExtraDataWords.class,
       description = "Do not compare this data of a VertiKV: ${COMPLETION-CANDIDATES}.")
   private List<ExtraData> leaveOut = List.of();
 

@@ -41,7 +41,8 @@ final class FollowCommand implements Callable<Integer> {
   @Option(names = "--cluster", description = "Follow all masters of the Redis Cluster that the master belongs to.")
   private boolean cluster;
 
-  @Option(names = "--leave-out", split = ",", paramLabel = "KIND",
+  @Option(names = "--leave-out", split = ",", paramLabel = "KIND", converter = ExtraDataWords.class,
+      completionCandidates = ExtraDataWords.class,
       description = "Accept that this data of another VertiKV is not copied: ${COMPLETION-CANDIDATES}.")
   private List<ExtraData> leaveOut = List.of();
 

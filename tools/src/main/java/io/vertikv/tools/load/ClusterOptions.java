@@ -1,11 +1,8 @@
 package io.vertikv.tools.load;
 
-import io.vertikv.redis.reply.RespReply;
-import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.config.Variables;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.RedisServer;
-import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.RespLink;
 import java.io.IOException;
@@ -88,14 +85,7 @@ public final class ClusterOptions {
   /** No database has a key. */
   public static boolean isEmpty(RespLink.Opener cluster) throws IOException {
     try (ClusterLink link = new ClusterLink(cluster)) {
-      // Outside a block, most nodes show no keys on their port for cluster clients.
-      RespReply info = link.patiently(() -> {
-        List<RespReply> replies = link.once(
-            List.of(WriteCommand.of(0, "MULTI"), WriteCommand.of(0, "INFO", "keyspace"), WriteCommand.of(0, "EXEC")));
-        for (RespReply reply : replies) Refusal.unless(reply);
-        return Refusal.unless(ReplyParts.items(replies.getLast()).getFirst());
-      });
-      return !ReplyParts.text(info).contains("keys=");
+      return !link.hasRedisKeys();
     }
   }
 }

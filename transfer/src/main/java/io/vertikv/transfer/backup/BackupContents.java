@@ -3,8 +3,8 @@ package io.vertikv.transfer.backup;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandTable;
-import io.vertikv.redis.command.all.DataCommands;
 import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.keyspace.DataCommands;
 import io.vertikv.redis.rdb.BadPayload;
 import io.vertikv.redis.rdb.KeyPart;
 import io.vertikv.redis.rdb.RdbFunctions;
@@ -30,7 +30,7 @@ import java.util.function.LongPredicate;
  * Reads the files of backups as a restore does, and sums up what they need of a cluster. It throws {@link DamagedBackup}
  * for what no cluster would take. For one thread.
  */
-public final class BackupContents {
+final class BackupContents {
   /** The greatest demand of its kind so far. @param by the command that makes it, for people */
   record Need(long amount, String by) {
     private static final Need NONE = new Need(0, "");
@@ -59,13 +59,13 @@ public final class BackupContents {
   private int batchCommands;
   private long batchWords;
 
-  public BackupContents(BackupStorage storage, Report report) {
+  BackupContents(BackupStorage storage, Report report) {
     this.storage = storage;
     this.report = report;
   }
 
   /** @param restored by timestamp: whether the commit is looked at */
-  public void read(BackupSet set, BackupManifest manifest, LongPredicate restored) throws IOException {
+  void read(BackupSet set, BackupManifest manifest, LongPredicate restored) throws IOException {
     lastPart = null;
     manifest.read(storage, commit -> take(set, commit, restored, set.full()));
     manifest.readCatchUp(storage, commit -> take(set, commit, restored, false));
@@ -174,5 +174,5 @@ public final class BackupContents {
   }
 
   /** The last FUNCTION RESTORE. */
-  public Optional<WriteCommand> functions() { return Optional.ofNullable(functions); }
+  Optional<WriteCommand> functions() { return Optional.ofNullable(functions); }
 }

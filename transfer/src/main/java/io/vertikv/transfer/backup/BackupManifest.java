@@ -109,7 +109,7 @@ public record BackupManifest(String id, long untilTs, Source source, List<Part> 
     read(parts, storage, each);
   }
 
-  public void readCatchUp(BackupStorage storage, PastReader.Sink each) throws IOException { read(catchUp, storage, each); }
+  void readCatchUp(BackupStorage storage, PastReader.Sink each) throws IOException { read(catchUp, storage, each); }
 
   private void read(List<Part> files, BackupStorage storage, PastReader.Sink each) throws IOException {
     for (Part part : files) {

@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Tells apart the clusters that have written into one storage, by mistake or because one has replaced the other. */
-public final class BackupOrigins {
+final class BackupOrigins {
   private BackupOrigins() {}
 
   /**
    * The sets of each cluster, oldest first. A chain that names no cluster, such as one from before an upgrade, belongs to the next that does, or else
    * to the last.
    */
-  public static Collection<List<BackupSet>> byCluster(BackupStorage storage, List<BackupSet> all) throws IOException {
+  static Collection<List<BackupSet>> byCluster(BackupStorage storage, List<BackupSet> all) throws IOException {
     Map<String, String> ofChain = new HashMap<>();
     String next = "";
     for (BackupSet full : RestorePlan.fullOnes(all)) {

@@ -1,5 +1,6 @@
 package io.vertikv.transfer.backup;
 
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.rdb.KeyPart;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.bytes.ByteReader;
@@ -67,9 +68,9 @@ public final class PartFile {
   }
 
   /** It begins one, in a snapshot. */
-  public static boolean isKey(WriteCommand command) {
+  static boolean isKey(WriteCommand command) {
     KeyPart part = KeyPart.of(command);
-    return part == null ? command.name().equals("RAW.SET") : part.isFirst();
+    return part == null ? KeySpaces.ofCommand(command, "SET") != null : part.isFirst();
   }
 
   /** Returns all its files. */

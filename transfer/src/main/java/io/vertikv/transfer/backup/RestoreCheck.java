@@ -1,8 +1,8 @@
 package io.vertikv.transfer.backup;
 
-import io.vertikv.client.tuple.Tuple;
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.copy.BulkLoader;
@@ -28,13 +28,16 @@ import java.util.stream.Stream;
 public final class RestoreCheck {
   /** The lease that a cluster has while it follows another server. Only one of its nodes refuses writes then. */
   private static final String FOLLOWING = "follow";
-  private static final Tuple SQL = Tuple.of("sql");
   /** What a restore and its loaders send for any backup. */
   private static final List<WriteCommand> ALWAYS_SENT = List.of(WriteCommand.of(0, "FLUSHALL"),
-      WriteCommand.of(0, "FUNCTION", "FLUSH"), WriteCommand.of(0, "RAW.DELRANGE", "", ""),
-      WriteCommand.of(0, "RAW.DELRANGE", SQL.pack().getBytes(), SQL.packEnd().getBytes()),
+      WriteCommand.of(0, "FUNCTION", "FLUSH"),
       WriteCommand.of(0, "REPLAY", "name"), WriteCommand.of(0, "RETENTION", "RENEW", "name"),
       WriteCommand.of(0, "RETENTION", "DROP", "name"));
+  /** Each section may need a permission of its own. */
+  private static final List<WriteCommand> DELETIONS = KeySpaces.ORDERED.stream().flatMap(space -> space.sections().stream())
+      .flatMap(keys -> keys.ranges().stream()
+          .map(range -> WriteCommand.of(0, keys.space().command("DELRANGE"), range.start(), range.end())))
+      .toList();
   private static final WriteCommand ALLOW_OOM = WriteCommand.of(0, "ALLOW-OOM");
   /** The command has passed all checks of rights and state before it gets this reply. */
   private static final String NOT_QUEUED = Errors.IN_BLOCK.text();
@@ -55,7 +58,7 @@ public final class RestoreCheck {
    *
    * @param storedBytes of the full backup's files
    */
-  public static List<String> obstacles(RespLink.Opener cluster, ClusterLink link, BackupContents contents, long storedBytes,
+  static List<String> obstacles(RespLink.Opener cluster, ClusterLink link, BackupContents contents, long storedBytes,
       RestoredUsers users, RestoredSettings settings) throws IOException {
     RestoreCheck check = new RestoreCheck(cluster, link);
     check.limits(contents);
@@ -63,7 +66,7 @@ public final class RestoreCheck {
     // A sample that exceeds a limit would end its connection.
     if (check.obstacles.isEmpty())
       check.obstacles.addAll(
-          check.refusals(Stream.of(ALWAYS_SENT, contents.samples(), users.samples()).flatMap(List::stream).toList()));
+          check.refusals(Stream.of(ALWAYS_SENT, DELETIONS, contents.samples(), users.samples()).flatMap(List::stream).toList()));
     if (check.obstacles.isEmpty()) {
       List<String> refusals = check.refusals(settings.samples());
       for (String obstacle : refusals.isEmpty() ? settings.obstacles(check.node) : refusals)
@@ -74,7 +77,7 @@ public final class RestoreCheck {
   }
 
   /** @throws IOException the cluster follows another server, which would write to it during and after a restore */
-  public static void requireNotFollowing(ClusterLink link) throws IOException {
+  static void requireNotFollowing(ClusterLink link) throws IOException {
     if (LeaseKeeper.find(link, FOLLOWING).isPresent())
       throw new IOException("the cluster follows another server. Nothing was done; see ctl follow");
   }

@@ -23,7 +23,7 @@ public record RestorePlan(BackupSet full, List<BackupSet> changes) {
     return new RestorePlan(full, changes);
   }
 
-  public static List<BackupSet> fullOnes(List<BackupSet> all) {
+  static List<BackupSet> fullOnes(List<BackupSet> all) {
     return all.stream().filter(set -> set.full() && set.isComplete()).toList();
   }
 

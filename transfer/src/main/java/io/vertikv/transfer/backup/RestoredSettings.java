@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * Brings the settings of a backup into a cluster, after its data. Settings that the backup lacks stay as they are. For
  * one thread.
  */
-public final class RestoredSettings {
+final class RestoredSettings {
   private static final String LIMIT = "maxmemory";
   private static final String CLIENTS = "maxclients";
   private static final String REPLICAS = PlacementSetting.REPLICAS.label();
@@ -37,7 +37,7 @@ public final class RestoredSettings {
   private final List<String> notApplied = new ArrayList<>();
 
   /** @param keepsAll nothing is applied, and every difference is printed */
-  public RestoredSettings(ClusterLink link, ClusterSettings backedUp, boolean keepsAll) throws IOException {
+  RestoredSettings(ClusterLink link, ClusterSettings backedUp, boolean keepsAll) throws IOException {
     this.link = link;
     // Settings that this user may not read count as different, so storing them is tried and reported.
     ClusterSettings present = ClusterSettings.of(link, _ -> {});
@@ -99,7 +99,7 @@ public final class RestoredSettings {
     return samples;
   }
 
-  public void apply(Report report) throws IOException {
+  void apply(Report report) throws IOException {
     // In one change, because some must stay below others.
     if (!placement.isEmpty()) store(report, "the placement setting ", placement, "PLACEMENT", "SET", "CONFIG");
     for (Map.Entry<String, SortedMap<String, String>> rule : rules.entrySet()) putRule(report, rule);

@@ -22,14 +22,14 @@ import java.util.stream.Stream;
  * Brings the users of a backup into a cluster. The default user stays as it is, and so does the user who restores:
  * either change could end the restore, or lock its operator out. For one thread.
  */
-public final class RestoredUsers {
+final class RestoredUsers {
   private final ClusterLink link;
   private final List<String> present;
   /** Lines of ACL LIST that differ from the cluster's. */
   private final List<String> changed = new ArrayList<>();
   private final List<String> kept = new ArrayList<>();
 
-  public RestoredUsers(ClusterLink link, List<String> backedUp) throws IOException {
+  RestoredUsers(ClusterLink link, List<String> backedUp) throws IOException {
     this.link = link;
     present = lines(link);
     Set<String> staying = new HashSet<>(List.of(User.DEFAULT, ReplyParts.text(link.call("ACL", "WHOAMI"))));
@@ -74,7 +74,7 @@ public final class RestoredUsers {
         : List.of(WriteCommand.of(0, "ACL", "SETUSER", "user"), WriteCommand.of(0, "ACL", "DELUSER", "user"));
   }
 
-  public void apply(Report report) throws IOException {
+  void apply(Report report) throws IOException {
     for (String line : changed) {
       try {
         link.call("ACL", "SETUSER", name(line), "reset", rules(line));

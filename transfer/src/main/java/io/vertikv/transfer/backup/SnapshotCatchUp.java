@@ -1,5 +1,6 @@
 package io.vertikv.transfer.backup;
 
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.copy.BulkLoader;
 import io.vertikv.transfer.copy.PastReader;
@@ -15,7 +16,7 @@ import java.util.Map;
  * rest of the snapshot and the commits up to the last deletion give the exact state of that moment.
  *
  * <p>Commands on a database that is flushed later are left out, because they may build on keys that the snapshot lacks.
- * Changes of raw keys build on nothing. So the commits are read twice: {@link #survey} finds the flushes, and
+ * Changes of other key spaces build on nothing. So the commits are read twice: {@link #survey} finds the flushes, and
  * {@link #needed} filters. For one thread.
  */
 public final class SnapshotCatchUp {
@@ -66,7 +67,7 @@ public final class SnapshotCatchUp {
   public void survey(PastReader.Commit commit) {
     for (WriteCommand command : commit.commands()) {
       boolean isFlush = first.pass(command);
-      if (isFlush || command.name().equals("RAW.DELRANGE")) untilTs = commit.ts();
+      if (isFlush || KeySpaces.ofCommand(command, "DELRANGE") != null) untilTs = commit.ts();
       if (isFlush && command.name().equals("FLUSHALL")) lastFlushOfAll = first.flushes;
       else if (isFlush) lastFlushes.put(first.origin(command.db()), first.flushes);
     }

@@ -1,9 +1,10 @@
 package io.vertikv.transfer.compare;
 
+import io.vertikv.redis.keyspace.OrderedKeySpace;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.ExtraData;
 import io.vertikv.transfer.copy.ExtraDataReader;
-import io.vertikv.transfer.copy.ExtraDataReader.ScanRange;
 import io.vertikv.transfer.copy.RedisServer;
 import io.vertikv.transfer.load.KeySelection;
 import java.io.IOException;
@@ -24,11 +25,9 @@ import java.util.function.Function;
  */
 public final class KeyComparison {
   private static final int SUSPECTS_MAX = 10_000;
-  private static final int RAW_SUSPECTS_MAX = 1_000;
+  private static final int ORDERED_SUSPECTS_MAX = 1_000;
   private static final long SUSPECT_BYTES_MAX = 8 << 20;
   private static final int SHOWN_MAX = 5;
-  /** In place of a database's number, for raw keys. */
-  private static final int RAW = -1;
 
   /**
    * @param toleranceMillis by which expiry times may differ
@@ -57,11 +56,18 @@ public final class KeyComparison {
   /** @param changing the difference was not the same each time */
   private record Suspect(byte[] key, String how, boolean changing) {}
 
+  /** A database, or another key space. */
+  interface Part {
+    String describe(byte[] key);
+
+    /** How each key differs; null where it does not. */
+    String[] check(List<byte[]> page) throws IOException;
+  }
+
   private final ComparedSide source;
   private final ComparedSide target;
   private final Rules rules;
   private final Listener listener;
-  private final RawComparison raw;
   private List<Suspect> suspects = new ArrayList<>();
   private long suspectBytes;
   private long keys;
@@ -72,7 +78,6 @@ public final class KeyComparison {
     this.target = target;
     this.rules = rules;
     this.listener = listener;
-    raw = new RawComparison(source, target, rules.toleranceMillis);
   }
 
   /** For servers that take no writes: all keys, exactly, at the first look. */
@@ -102,7 +107,7 @@ public final class KeyComparison {
     if (rules.selection.takesAll()) {
       reportLasting(() -> differing("library ", source.libraries(), target.libraries(), "the code differs"));
       // Users come first, because many differing raw keys would end the comparison before them.
-      for (ExtraData kind : List.of(ExtraData.USERS, ExtraData.SQL, ExtraData.RAW_KEYS)) compare(kind);
+      for (ExtraData kind : ExtraData.ALL.reversed()) compare(kind);
     }
     Set<Integer> databases = new TreeSet<>(source.databases());
     databases.addAll(target.databases());
@@ -122,9 +127,7 @@ public final class KeyComparison {
     differences++;
   }
 
-  private void report(int db, byte[] key, String how) {
-    report((db == RAW ? ExtraDataReader.describe(key) : "db " + db + " " + ReplyValues.name(key)) + ": " + how);
-  }
+  private void report(Part part, byte[] key, String how) { report(part.describe(key) + ": " + how); }
 
   private void compare(ExtraData kind) throws IOException {
     if (!source.isVertikv() && !target.isVertikv()) return;
@@ -135,9 +138,9 @@ public final class KeyComparison {
       if (both) reportLasting(() -> differing("user ", users(source), users(target), "the rules or passwords differ"));
       else listener.skipped("users, because Redis writes the same rules in other words");
     } else if (both) {
-      for (ScanRange range : ExtraDataReader.ranges(kind)) compareRawKeys(range);
+      for (KeyRange range : kind.keys().ranges()) compareRange(kind.keys().space(), range);
     } else {
-      (source.isVertikv() ? source : target).ask(link -> ExtraDataReader.find(link, kind))
+      (source.isVertikv() ? source : target).ask(link -> ExtraDataReader.find(link, kind.keys()))
           .ifPresent(found -> report(found + ": only at the " + (source.isVertikv() ? "source" : "target")
               + "; Redis cannot hold them. To accept that, give --leave-out " + kind));
     }
@@ -149,15 +152,17 @@ public final class KeyComparison {
     return users;
   }
 
-  private void compareRawKeys(ScanRange range) throws IOException {
-    for (byte[] from = range.from(); from != null && wantsMore();) {
-      RawComparison.Step step = raw.step(new ScanRange(from, range.to()));
+  private void compareRange(OrderedKeySpace space, KeyRange range) throws IOException {
+    RangeComparison part = new RangeComparison(source, target, space, rules.toleranceMillis);
+    for (byte[] from = range.start(); from != null && wantsMore();) {
+      RangeComparison.Step step = part.step(new KeyRange(from, range.end()));
       keys += step.sourceKeys();
-      for (RawComparison.Outcome outcome : step.outcomes()) suspect(outcome.key(), outcome.how());
-      endPage(RAW);
+      for (RangeComparison.Outcome outcome : step.outcomes()) suspect(outcome.key(), outcome.how());
+      // Each of these keys is checked again in round trips of its own, so fewer are collected.
+      endPage(part, ORDERED_SUSPECTS_MAX);
       from = step.next();
     }
-    recheck(RAW);
+    recheck(part);
   }
 
   private List<byte[]> selected(int db, List<byte[]> page) {
@@ -166,7 +171,7 @@ public final class KeyComparison {
 
   private void reportAll(int db, ComparedSide side, String how) throws IOException {
     side.scan(db, page -> {
-      for (byte[] key : selected(db, page)) report(db, key, how);
+      for (byte[] key : selected(db, page)) report(new Database(db), key, how);
       return wantsMore();
     });
   }
@@ -178,13 +183,13 @@ public final class KeyComparison {
       return comparePage(db, wanted, KeyCheck::first);
     });
     if (wantsMore()) target.scan(db, page -> comparePage(db, selected(db, page), KeyCheck::firstUnlessAtSource));
-    recheck(db);
+    recheck(new Database(db));
   }
 
   private boolean comparePage(int db, List<byte[]> page, Function<KeyCheck, CheckStep> first) throws IOException {
     String[] outcomes = check(db, page, first);
     for (int i = 0; i < outcomes.length; i++) suspect(page.get(i), outcomes[i]);
-    endPage(db);
+    endPage(new Database(db), SUSPECTS_MAX);
     return wantsMore();
   }
 
@@ -195,17 +200,15 @@ public final class KeyComparison {
     suspectBytes += key.length + how.length();
   }
 
-  private void endPage(int db) throws IOException {
-    // Each raw key is checked again in round trips of its own, so fewer are collected.
-    int suspectsMax = db == RAW ? RAW_SUSPECTS_MAX : SUSPECTS_MAX;
-    if (suspects.size() >= suspectsMax || suspectBytes >= SUSPECT_BYTES_MAX) recheck(db);
+  private void endPage(Part part, int suspectsMax) throws IOException {
+    if (suspects.size() >= suspectsMax || suspectBytes >= SUSPECT_BYTES_MAX) recheck(part);
     listener.progressed(keys);
   }
 
-  private void recheck(int db) throws IOException {
+  private void recheck(Part part) throws IOException {
     for (int round = 0; round < rules.rechecks && !suspects.isEmpty(); round++) {
       ClusterLink.pause(rules.pauseMillis);
-      String[] outcomes = check(db, suspects.stream().map(Suspect::key).toList(), KeyCheck::first);
+      String[] outcomes = part.check(suspects.stream().map(Suspect::key).toList());
       List<Suspect> still = new ArrayList<>();
       for (int i = 0; i < outcomes.length; i++) {
         Suspect before = suspects.get(i);
@@ -214,19 +217,26 @@ public final class KeyComparison {
       }
       suspects = still;
     }
-    for (Suspect each : suspects) report(db, each.key, each.how + (each.changing ? " (it keeps changing)" : ""));
+    for (Suspect each : suspects) report(part, each.key, each.how + (each.changing ? " (it keeps changing)" : ""));
     suspects.clear();
     suspectBytes = 0;
   }
 
   private String[] check(int db, List<byte[]> page, Function<KeyCheck, CheckStep> first) throws IOException {
-    if (db == RAW) {
-      String[] outcomes = new String[page.size()];
-      for (int i = 0; i < outcomes.length; i++) outcomes[i] = raw.check(page.get(i));
-      return outcomes;
-    }
     return new CheckPipeline(source, target, db).run(page,
         key -> first.apply(new KeyCheck(source, target, key, rules.toleranceMillis)));
+  }
+
+  private final class Database implements Part {
+    private final int db;
+
+    Database(int db) { this.db = db; }
+
+    @Override
+    public String describe(byte[] key) { return "db " + db + " " + ReplyValues.name(key); }
+
+    @Override
+    public String[] check(List<byte[]> page) throws IOException { return KeyComparison.this.check(db, page, KeyCheck::first); }
   }
 
   /** Reports the differences that are still there at the last recheck. */

@@ -1,5 +1,6 @@
 package io.vertikv.transfer.copy;
 
+import io.vertikv.redis.keyspace.OrderedKeySpace;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import java.io.Closeable;
@@ -62,10 +63,21 @@ public final class ClusterLink implements Closeable {
             WriteCommand.of(WriteCommand.NO_DATABASE, "ROLLBACK"))).getFirst())));
   }
 
-  /** RAW.DELRANGE, through all regions. */
-  public void deleteRawKeys(byte[] start, byte[] end) throws IOException {
+  /** Through all regions. An empty {@code end} is beyond the last key. */
+  public void deleteRange(OrderedKeySpace space, byte[] start, byte[] end) throws IOException {
     for (RespReply from = RespReply.bulk(start); !(from instanceof RespReply.Nil);)
-      from = call("RAW.DELRANGE", ReplyParts.bytes(from), end);
+      from = call(space.command("DELRANGE"), ReplyParts.bytes(from), end);
+  }
+
+  public boolean hasRedisKeys() throws IOException {
+    // Outside a block, most nodes show no keys on their port for cluster clients.
+    RespReply info = patiently(() -> {
+      List<RespReply> replies = once(
+          List.of(WriteCommand.of(0, "MULTI"), WriteCommand.of(0, "INFO", "keyspace"), WriteCommand.of(0, "EXEC")));
+      for (RespReply reply : replies) Refusal.unless(reply);
+      return Refusal.unless(ReplyParts.items(replies.getLast()).getFirst());
+    });
+    return ReplyParts.text(info).contains("keys=");
   }
 
   /** Commands on one that the cluster has not must not be sent: they would run in another. */

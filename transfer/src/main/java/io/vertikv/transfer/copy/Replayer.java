@@ -5,7 +5,9 @@ import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.command.Errors;
-import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.redis.keyspace.DataCommands;
+import io.vertikv.redis.keyspace.KeySpaces;
+import io.vertikv.redis.keyspace.OrderedKeySpace;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.admin.ServerCommands;
@@ -238,8 +240,8 @@ public final class Replayer implements Closeable {
 
   /** In a block with the checkpoint, which tells after a failure whether it was done. */
   private void runAlone(WriteCommand command) throws IOException {
-    if (command.name().equals("RAW.DELRANGE")) {
-      link.deleteRawKeys(command.words().get(1), command.words().get(2));
+    if (KeySpaces.ofCommand(command, "DELRANGE") instanceof OrderedKeySpace space) {
+      link.deleteRange(space, command.words().get(1), command.words().get(2));
       return;
     }
     String checkpoint = next + observer.note();

@@ -1,5 +1,7 @@
 package io.vertikv.transfer.replication;
 
+import io.vertikv.redis.keyspace.KeySpaces;
+import io.vertikv.redis.keyspace.OrderedKeySpace;
 import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.redis.rdb.RdbWriter;
 import io.vertikv.redis.type.WriteCommand;
@@ -35,7 +37,7 @@ final class FeedEncoder {
   private final RdbDialect dialect;
   private final boolean copiesAllTypes;
   private final RdbWriter.DroppedTtls dropped;
-  private final RdbExport.DroppedRawKeys droppedRawKeys;
+  private final RdbExport.DroppedKeys droppedKeys;
   private final Set<ExtraData> leaveOut;
   private ByteWriter out = new ByteWriter();
   private int db = WriteCommand.NO_DATABASE;
@@ -43,11 +45,11 @@ final class FeedEncoder {
   private boolean inBlock;
 
   FeedEncoder(RdbDialect dialect, boolean copiesAllTypes, RdbWriter.DroppedTtls dropped,
-      RdbExport.DroppedRawKeys droppedRawKeys, Set<ExtraData> leaveOut) {
+      RdbExport.DroppedKeys droppedKeys, Set<ExtraData> leaveOut) {
     this.dialect = dialect;
     this.copiesAllTypes = copiesAllTypes;
     this.dropped = dropped;
-    this.droppedRawKeys = droppedRawKeys;
+    this.droppedKeys = droppedKeys;
     this.leaveOut = leaveOut;
   }
 
@@ -63,8 +65,8 @@ final class FeedEncoder {
       if (dialect == RdbDialect.REDIS72 && name.equals("HPEXPIREAT")) dropped.of(command.db(), command.words().get(1));
       else if (!dialect.hasStreamsOfRedis88() && OF_REDIS_88.contains(name)) forOlderReplica(command, known);
       else if (!copiesAllTypes && name.equals("COPY")) known.add(asScript(command));
-      else if (!name.startsWith("RAW.")) known.add(command);
-      else droppedRawKeys.check(command, leaveOut);
+      else if (!(KeySpaces.ofCommand(name) instanceof OrderedKeySpace)) known.add(command);
+      else droppedKeys.check(command, leaveOut);
     }
     if (!inBlock && (continues || known.size() > 1)) {
       command("MULTI");

@@ -79,7 +79,7 @@ final class OmissionWatch {
     if (product != Product.VERTIKV) return "";
     List<Omission> all = new ArrayList<>();
     try (ClusterLink source = new ClusterLink(this::connect, RETRY_FOR)) {
-      for (ExtraData kind : ExtraData.values())
+      for (ExtraData kind : ExtraData.ALL)
         if (!accepted.contains(kind)) find(kind, source).ifPresent(text -> all.add(new Omission(kind, text)));
     }
     if (!all.isEmpty() && !all.equals(found)) LOG.warn("master {}: {}", master.get(), summary(all));
@@ -92,7 +92,7 @@ final class OmissionWatch {
     try {
       return check();
     } catch (IOException failure) {
-      if (accepted.size() == ExtraData.values().length) return "";
+      if (accepted.size() == ExtraData.ALL.size()) return "";
       return found.isEmpty()
           ? "the master's raw keys and users could not be checked: " + failure.getMessage()
           : summary();
@@ -123,7 +123,7 @@ final class OmissionWatch {
 
   private Optional<String> find(ExtraData kind, ClusterLink source) throws IOException {
     try {
-      return kind == ExtraData.USERS ? missingUsers(source) : ExtraDataReader.find(source, kind);
+      return kind == ExtraData.USERS ? missingUsers(source) : ExtraDataReader.find(source, kind.keys());
     } catch (Refusal refusal) {
       if (refusal.isPassing()) throw refusal;
       return Optional.of(kind + ", if it has any (" + refusal.getMessage() + ")");

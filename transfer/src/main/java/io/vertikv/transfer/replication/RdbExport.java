@@ -3,6 +3,8 @@ package io.vertikv.transfer.replication;
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.redis.command.RedisVersion;
 import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.keyspace.KeySpaces;
+import io.vertikv.redis.keyspace.OrderedKeySpace;
 import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.redis.rdb.RdbWriter;
 import io.vertikv.redis.type.WriteCommand;
@@ -34,24 +36,25 @@ final class RdbExport {
         + " has fields with a TTL, which Redis 7.2 cannot hold; see replication.rdb-dialect");
   };
 
-  /** Is told of the raw keys and SQL objects that a file or a stream leaves out without the operator's consent. */
+  /** Is told of the keys of other key spaces that a file or a stream leaves out without the operator's consent. */
   @FunctionalInterface
-  interface DroppedRawKeys {
+  interface DroppedKeys {
     /** @param omission names the data, and the setting that accepts its loss */
     void of(String omission) throws IOException;
 
     /** For each command of a snapshot or of the change feed. */
     default void check(WriteCommand command, Set<ExtraData> accepted) throws IOException {
-      if (!command.name().equals("RAW.SET")) return;
+      OrderedKeySpace space = KeySpaces.ofCommand(command, "SET");
+      if (space == null) return;
       byte[] key = command.words().get(1);
-      ExtraData kind = ExtraDataReader.shownBy(key).orElse(null);
+      ExtraData kind = ExtraData.shownBy(space, key).orElse(null);
       if (kind != null && !accepted.contains(kind))
-        of("Redis has no place for the " + ExtraDataReader.describe(key) + ". To leave out such data, add " + kind
+        of("Redis has no place for the " + ExtraDataReader.describe(space, key) + ". To leave out such data, add " + kind
             + " to replication.leave-out; `vertikv backup` keeps it");
     }
   }
 
-  static final DroppedRawKeys REFUSE_DROPPED_RAW_KEYS = omission -> {
+  static final DroppedKeys REFUSE_DROPPED_KEYS = omission -> {
     throw new Refusal(omission);
   };
 
@@ -65,10 +68,10 @@ final class RdbExport {
 
   /** Returns the moment's timestamp. The file is on disk then. */
   static long write(ReplicationService.Host node, Path file, RdbDialect dialect, RdbWriter.DroppedTtls dropped,
-      DroppedRawKeys droppedRawKeys, Progress progress) throws IOException {
+      DroppedKeys droppedKeys, Progress progress) throws IOException {
     for (int attempt = 1;; attempt++) {
       try {
-        return writeOnce(node, file, dialect, dropped, droppedRawKeys, progress);
+        return writeOnce(node, file, dialect, dropped, droppedKeys, progress);
       } catch (Refusal refusal) {
         if (!refusal.is("TOOOLD") || attempt == ATTEMPTS) throw refusal;
       }
@@ -76,7 +79,7 @@ final class RdbExport {
   }
 
   private static long writeOnce(ReplicationService.Host node, Path file, RdbDialect dialect,
-      RdbWriter.DroppedTtls dropped, DroppedRawKeys droppedRawKeys, Progress progress) throws IOException {
+      RdbWriter.DroppedTtls dropped, DroppedKeys droppedKeys, Progress progress) throws IOException {
     String name = LeaseKeeper.newName("rdb");
     try (
         FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
@@ -90,7 +93,7 @@ final class RdbExport {
       AtomicFiles.keepPrivate(file);
       PastReader.snapshot(link, lease.ts(), PastReader.ALL, page -> {
         for (WriteCommand command : page.commands()) {
-          droppedRawKeys.check(command, node.leaveOut());
+          droppedKeys.check(command, node.leaveOut());
           rdb.add(command);
         }
         progress.made();

@@ -210,7 +210,7 @@ final class ReplicaFeed {
     boolean isTool = replica.wantsOnlyFile() || replica.port() == 0;
     try {
       sentTs = RdbExport.write(node, file, dialect, isTool ? RdbExport.REFUSE_DROPPED_TTLS : this::noteDroppedTtls,
-          isTool ? RdbExport.REFUSE_DROPPED_RAW_KEYS : this::noteOmission, () -> {
+          isTool ? RdbExport.REFUSE_DROPPED_KEYS : this::noteOmission, () -> {
             if (System.nanoTime() - spokeNanos > KEEPALIVE_NANOS) say("\n");
           });
     } catch (Refusal refusal) {

@@ -4,7 +4,7 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.command.KeySpec;
-import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.redis.keyspace.DataCommands;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.WriteCommand;
 import java.util.ArrayList;

@@ -68,7 +68,7 @@ class ReplicationOffsetsTest {
   @Test
   void paddingClosesAGapExactlyOrLeavesOneThatCanBeClosed() {
     FeedEncoder out = new FeedEncoder(RdbDialect.AUTO, true, RdbExport.REFUSE_DROPPED_TTLS,
-        RdbExport.REFUSE_DROPPED_RAW_KEYS, Set.of());
+        RdbExport.REFUSE_DROPPED_KEYS, Set.of());
     for (int gap = 1; gap < 3_000; gap++) {
       out.pad(gap);
       assertEquals(gap < FeedEncoder.PADDING_BYTES_MIN ? gap + FeedEncoder.PADDING_BYTES_MIN : gap, out.take().length);

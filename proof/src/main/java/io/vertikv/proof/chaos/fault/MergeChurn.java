@@ -4,7 +4,7 @@ import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.check.range.RoundKeys;
-import io.vertikv.redis.type.RawKeys;
+import io.vertikv.txn.ordered.OrderedKeys;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -76,7 +76,7 @@ final class MergeChurn {
     merges++;
     byte[] start = HexFormat.of().parseHex(right.getString("start"));
     String slots = right.getString("slots");
-    if (RawKeys.isRaw(start)) reach("regions/split?raw=" + encoded(RawKeys.keyOf(start)));
+    if (OrderedKeys.RAW.contains(start)) reach("regions/split?raw=" + encoded(OrderedKeys.RAW.keyOf(start)));
     else if (!slots.isEmpty() && !slots.startsWith("0-")) reach("regions/split?slot=" + slots.split("-", 2)[0]);
   }
 

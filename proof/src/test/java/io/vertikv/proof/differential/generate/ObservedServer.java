@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.vertikv.proof.generate.TestCommand;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.memory.MemoryTx.Touch;
-import io.vertikv.redis.type.RawKeys;
 import io.vertikv.redis.type.RedisKeys;
-import io.vertikv.redis.type.RedisUnits;
 import io.vertikv.resp.server.TestServer;
 import io.vertikv.resp.server.Wire;
+import io.vertikv.txn.ordered.OrderedKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -99,11 +99,11 @@ final class ObservedServer implements AutoCloseable {
   }
 
   private void note(byte[] stored, Touch touch) {
-    byte[] unit = RedisUnits.INSTANCE.startOf(stored);
-    boolean raw = RawKeys.isRaw(unit);
+    byte[] unit = KeySpaces.UNITS.startOf(stored);
+    boolean raw = OrderedKeys.RAW.contains(unit);
     if (!raw && !RedisKeys.isOfKey(unit) || stored.length >= unit.length && stored[unit.length - 1] == COMMIT_RECORD)
       return;
-    String key = new String(raw ? RawKeys.keyOf(unit) : RedisKeys.keyOf(unit).name(), StandardCharsets.ISO_8859_1);
+    String key = new String(raw ? OrderedKeys.RAW.keyOf(unit) : RedisKeys.keyOf(unit).name(), StandardCharsets.ISO_8859_1);
     if (keys.contains(key)) touched.computeIfAbsent(key, _ -> EnumSet.noneOf(Touch.class)).add(touch);
   }
 
@@ -125,7 +125,7 @@ final class ObservedServer implements AutoCloseable {
   /** Whether the last request has copied the secret of the key into another one. */
   boolean hasCopied(String key) {
     return whenIdle(() -> server.region().tx().data().entrySet().stream().anyMatch(row -> {
-      String name = new String(RedisUnits.INSTANCE.startOf(row.getKey()), StandardCharsets.ISO_8859_1);
+      String name = new String(KeySpaces.UNITS.startOf(row.getKey()), StandardCharsets.ISO_8859_1);
       return !name.contains(key) && (new String(row.getKey(), StandardCharsets.ISO_8859_1)
           + new String(row.getValue(), StandardCharsets.ISO_8859_1)).contains(secret(key));
     }));

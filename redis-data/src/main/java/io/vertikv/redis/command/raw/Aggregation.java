@@ -7,20 +7,16 @@ import io.vertikv.client.query.QueryWords;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
-import io.vertikv.redis.type.raw.RawScan;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.ordered.RawScan;
+import io.vertikv.txn.ordered.RowQuery;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The aggregates of one RAW.AGGREGATE: a region feeds them rows, and the node that was asked feeds them the regions' replies. */
 public final class Aggregation {
-  /** The {@linkplain RowQuery#work work} of a slice at a region's leader: about ten milliseconds of a worker. */
-  private static final int SLICE_WORK_MAX = 1 << 15;
-  /** A slice that is not done after so much goes to a worker. It starts again there, so this much is wasted. */
-  private static final int LOOP_WORK_MAX = 256;
-
   private final Accumulator[] accumulators;
   private final Filter filter;
 
@@ -37,7 +33,7 @@ public final class Aggregation {
       while (!words.atEnd()) {
         String keyword = words.keyword();
         if (keyword.equals("WHERE") && !accumulators.isEmpty()) {
-          return new Aggregation(accumulators, RowQuery.filterToEnd(words));
+          return new Aggregation(accumulators, ScanOptions.filterToEnd(words));
         }
         if (accumulators.size() == Aggregate.PER_COMMAND_MAX) {
           throw new CommandError("ERR a command has at most " + Aggregate.PER_COMMAND_MAX + " aggregates");
@@ -45,7 +41,7 @@ public final class Aggregation {
         accumulators.add(Aggregate.parse(keyword, words).start());
       }
     } catch (IllegalArgumentException wrong) {
-      throw RowQuery.refusal(wrong);
+      throw ScanOptions.refusal(wrong);
     }
     return new Aggregation(accumulators, null);
   }
@@ -53,17 +49,8 @@ public final class Aggregation {
   /** The first slice of the range, which ends with the region at the latest. */
   static RespReply slice(Tx tx, Args args) {
     Aggregation aggregation = of(args);
-    boolean atLeader = tx.region().leader().isPresent();
-    boolean onLoop = atLeader && !tx.execution().hasTime();
-    long workMax = atLeader ? SLICE_WORK_MAX : RawRangeCommands.PAGE_WORK_MAX;
     try (RawScan scan = RawRangeCommands.open(tx, args, Direction.FORWARD)) {
-      RowQuery row = new RowQuery(tx, scan, aggregation.filter, aggregation.accumulators.length);
-      while (scan.next()) {
-        if (row.work() >= workMax) return aggregation.reply(scan.key());
-        if (onLoop && row.work() >= LOOP_WORK_MAX) tx.execution().takeTime();
-        if (row.accept()) for (Accumulator each : aggregation.accumulators) each.add(row);
-      }
-      return aggregation.reply(scan.beyond());
+      return aggregation.reply(RowQuery.aggregate(tx, scan, aggregation.filter, aggregation.accumulators));
     }
   }
 

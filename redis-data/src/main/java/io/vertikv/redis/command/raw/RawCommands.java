@@ -12,12 +12,13 @@ import io.vertikv.redis.command.Tip;
 import io.vertikv.redis.command.ValueReplies;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
-import io.vertikv.redis.type.RawKeys;
-import io.vertikv.redis.type.Slice;
-import io.vertikv.redis.type.raw.RawEntry;
-import io.vertikv.redis.type.raw.SqlRange;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.ordered.OrderedKeys;
+import io.vertikv.txn.ordered.RawEntry;
+import io.vertikv.txn.ordered.RawValue;
+import io.vertikv.txn.ordered.SqlRange;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
 
@@ -32,7 +33,7 @@ public final class RawCommands {
   private static final String EXPIRY = "[EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds]";
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.read("RAW.GET", 2, raw(Keys.at(1)), (tx, args) -> value(RawEntry.of(tx, args.bytes(1)))).syntax("key")
+      CommandSpec.read("RAW.GET", 2, raw(Keys.at(1)), (tx, args) -> reply(RawEntry.of(tx, args.bytes(1)).value())).syntax("key")
           .fast().doc(RAW, SINCE, "O(1)", "Returns the value of a raw key."),
       CommandSpec.read("RAW.MGET", -2, raw(Keys.range(1, -1, 1)), RawCommands::getMany).syntax("key...").fast()
           .doc(RAW, SINCE, "O(N) with N keys", "Returns the values of many raw keys, nulls where there is none."),
@@ -70,7 +71,7 @@ public final class RawCommands {
       public void each(Args args, IntConsumer position) { keys.each(args, position); }
 
       @Override
-      public byte[] place(Args args, int position) { return RawKeys.place(args.bytes(position)); }
+      public byte[] place(Args args, int position) { return OrderedKeys.RAW.place(args.bytes(position)); }
 
       @Override
       public int first() { return keys.first(); }
@@ -87,30 +88,31 @@ public final class RawCommands {
     return args.totalBytes() <= SCHEMA_CHANGE_BYTES_MAX && SqlRange.isOfSchema(args.bytes(1));
   }
 
-  private static RespReply value(RawEntry entry) {
-    return entry.value() == null ? RespReply.NIL : ValueReplies.bulk(entry.value());
+  /** @param value null: the key is absent */
+  static RespReply reply(RawValue value) {
+    return value == null ? RespReply.NIL : new RespReply.Bulk(value.array(), value.offset(), value.length());
   }
 
   private static RespReply getMany(Tx tx, Args args) {
     List<RespReply> values = new ArrayList<>(args.count() - 1);
     long bytes = 0;
     for (int i = 1; i < args.count(); i++) {
-      RawEntry entry = RawEntry.of(tx, args.bytes(i));
-      bytes += entry.value() == null ? 0 : entry.value().length();
+      RawValue value = RawEntry.of(tx, args.bytes(i)).value();
+      bytes += value == null ? 0 : value.length();
       if (bytes > ValueReplies.REPLY_BYTES_MAX) throw ValueReplies.REPLY_TOO_LONG;
-      values.add(value(entry));
+      values.add(reply(value));
     }
     return RespReply.array(values);
   }
 
   private static RespReply set(Tx tx, Args args) {
-    put(tx, RawEntry.of(tx, args.bytes(1)), args, 2, expireAtMillis(tx, args, 3, "raw.set"));
+    RawEntry.of(tx, args.bytes(1)).put(value(args, 2, expireAtMillis(tx, args, 3, "raw.set")));
     return RespReply.OK;
   }
 
   private static RespReply setMany(Tx tx, Args args) {
     if (args.count() % 2 == 0) throw Parse.wrongArity(args);
-    for (int i = 1; i < args.count(); i += 2) put(tx, RawEntry.of(tx, args.bytes(i)), args, i + 1, 0);
+    for (int i = 1; i < args.count(); i += 2) RawEntry.of(tx, args.bytes(i)).put(value(args, i + 1, 0));
     return RespReply.OK;
   }
 
@@ -120,10 +122,10 @@ public final class RawCommands {
     if (!absent && !args.is(2, "IS") || valueAt >= args.count()) throw CommandError.SYNTAX;
     long expireAt = expireAtMillis(tx, args, valueAt + 1, "raw.cas");
     RawEntry entry = RawEntry.of(tx, args.bytes(1));
-    Slice before = entry.value();
-    boolean as = absent ? before == null : before != null && before.equals(slice(args, 3));
-    if (as) put(tx, entry, args, valueAt, expireAt);
-    return RespReply.array(RespReply.integer(as ? 1 : 0), before == null ? RespReply.NIL : ValueReplies.bulk(before));
+    RawValue before = entry.value();
+    boolean as = absent ? before == null : before != null && isAt(before, args, 3);
+    if (as) entry.put(value(args, valueAt, expireAt));
+    return RespReply.array(RespReply.integer(as ? 1 : 0), reply(before));
   }
 
   private static RespReply delete(Tx tx, Args args) {
@@ -133,18 +135,19 @@ public final class RawCommands {
   }
 
   private static RespReply timeLeft(Tx tx, Args args) {
-    RawEntry entry = RawEntry.of(tx, args.bytes(1));
-    if (entry.value() == null) return RespReply.integer(-2);
-    return RespReply.integer(entry.expireAtMillis() == 0 ? -1 : entry.expireAtMillis() - tx.nowMillis());
+    RawValue value = RawEntry.of(tx, args.bytes(1)).value();
+    if (value == null) return RespReply.integer(-2);
+    return RespReply.integer(value.expireAtMillis() == 0 ? -1 : value.expireAtMillis() - tx.nowMillis());
   }
 
-  /** A value that would be dead at once is not stored. */
-  private static void put(Tx tx, RawEntry entry, Args args, int valueAt, long expireAtMillis) {
-    if (expireAtMillis != 0 && expireAtMillis < tx.expiryMillis()) entry.remove();
-    else entry.put(slice(args, valueAt), expireAtMillis);
+  private static RawValue value(Args args, int at, long expireAtMillis) {
+    return new RawValue(args.buffer(), args.offset(at), args.length(at), expireAtMillis);
   }
 
-  private static Slice slice(Args args, int at) { return new Slice(args.buffer(), args.offset(at), args.length(at)); }
+  private static boolean isAt(RawValue value, Args args, int at) {
+    return Arrays.equals(value.array(), value.offset(), value.offset() + value.length(), args.buffer(), args.offset(at),
+        args.offset(at) + args.length(at));
+  }
 
   /** What stands there to the end of the arguments; 0: nothing. */
   private static long expireAtMillis(Tx tx, Args args, int at, String command) {

@@ -6,18 +6,18 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.Keys;
 import io.vertikv.redis.command.Scope;
-import io.vertikv.redis.command.ValueReplies;
 import io.vertikv.redis.rdb.Crc64;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
-import io.vertikv.redis.type.RawKeys;
-import io.vertikv.redis.type.Slice;
-import io.vertikv.redis.type.raw.RawRemoval;
-import io.vertikv.redis.type.raw.RawScan;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.ordered.OrderedKeys;
+import io.vertikv.txn.ordered.RawRemoval;
+import io.vertikv.txn.ordered.RawScan;
+import io.vertikv.txn.ordered.RawValue;
+import io.vertikv.txn.ordered.RowQuery;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,10 +30,8 @@ import java.util.function.IntConsumer;
  * next {@code to}, null when that was all. So one command never stands in the way of others for long, however much there is.
  */
 public final class RawRangeCommands {
-  /** The {@linkplain RowQuery#work work} after which a page ends, however few of its rows were wanted. */
-  static final int PAGE_WORK_MAX = 16_000;
-  /** Bytes of keys and values after which a reply ends. */
-  private static final int BYTES_MAX = 1 << 20;
+  private static final CommandError NOT_DELETED = new CommandError("NOPERM the range contains keys of SQL, which need "
+      + "+sql.login. Delete the ranges before \"\\x02sql\\x00\" and from \"\\x02sql\\x00\\xff\" instead");
 
   public static final List<CommandSpec> TABLE = List.of(
       CommandSpec.read("RAW.SCAN", -3, new RangeKeys(), RawRangeCommands::scan).over(Scope.RANGE)
@@ -43,7 +41,7 @@ public final class RawRangeCommands {
               "Returns the next start key, and keys with their values, in ascending or descending order."),
       CommandSpec.read("RAW.AGGREGATE", -4, new RangeKeys(), Aggregation::slice).over(Scope.RANGE)
           .with(CommandSpec.Trait.AGGREGATES).needing(Feature.PUSH_DOWN, args -> true)
-          .expectingRows(args -> PAGE_WORK_MAX + 1)
+          .expectingRows(args -> RowQuery.PAGE_WORK_MAX + 1)
           .syntax("from to <COUNT | SUM operand | MIN operand | MAX operand>... [WHERE filter]")
           .doc(RAW, RawCommands.SINCE, "O(N) with N keys examined",
               "Returns the next start key, and the count, sums, minima and maxima of the keys that match a filter."),
@@ -66,7 +64,7 @@ public final class RawRangeCommands {
     @Override
     public byte[] place(Args args, int position) {
       byte[] key = args.bytes(position);
-      return position == 1 ? RawKeys.place(key) : RawKeys.placeBefore(key);
+      return position == 1 ? OrderedKeys.RAW.place(key) : OrderedKeys.RAW.placeBefore(key);
     }
   }
 
@@ -75,7 +73,7 @@ public final class RawRangeCommands {
   /** One more than a page has, because the reply names the next key. */
   private static int rowsOfScan(Args args) {
     try {
-      return 1 + (ScanOptions.has(args, "WHERE") ? PAGE_WORK_MAX : ScanOptions.of(args).count());
+      return 1 + (ScanOptions.has(args, "WHERE") ? RowQuery.PAGE_WORK_MAX : ScanOptions.of(args).count());
     } catch (CommandError wrong) {
       // The command answers with this error when it runs, and reads nothing.
       return 0;
@@ -93,26 +91,12 @@ public final class RawRangeCommands {
   private static RespReply scan(Tx tx, Args args) {
     ScanOptions options = ScanOptions.of(args);
     List<RespReply> found = new ArrayList<>();
-    int keys = 0;
-    long bytes = 0;
-    byte[] last = null;
     try (RawScan scan = open(tx, args, options.backwards() ? Direction.BACKWARD : Direction.FORWARD)) {
-      RowQuery row = new RowQuery(tx, scan, options.filter(), 0);
-      while (scan.next()) {
-        if (keys == options.count() || bytes > BYTES_MAX || row.work() >= PAGE_WORK_MAX) {
-          return page(options.backwards() ? last : scan.key(), RespReply.array(found));
-        }
-        boolean wanted = row.accept();
-        last = row.key();
-        if (!wanted) continue;
-        keys++;
-        found.add(RespReply.bulk(last));
-        bytes += last.length;
-        if (options.keysOnly()) continue;
-        found.add(ValueReplies.bulk(scan.value()));
-        bytes += scan.value().length();
-      }
-      return page(scan.beyond(), RespReply.array(found));
+      byte[] next = RowQuery.page(tx, scan, options.filter(), options.count(), options.keysOnly(), (key, value) -> {
+        found.add(RespReply.bulk(key));
+        if (value != null) found.add(RawCommands.reply(value));
+      });
+      return page(next, RespReply.array(found));
     }
   }
 
@@ -142,8 +126,8 @@ public final class RawRangeCommands {
     try (RawScan scan = open(tx, args, Direction.FORWARD)) {
       while (scan.next()) {
         byte[] key = scan.key();
-        if (keys >= ScanOptions.COUNT_MAX || bytes > BYTES_MAX) return sums(key, sum, keys, bytes);
-        Slice value = scan.value();
+        if (keys >= ScanOptions.COUNT_MAX || bytes > RowQuery.PAGE_BYTES_MAX) return sums(key, sum, keys, bytes);
+        RawValue value = scan.value();
         byte[] both = new ByteWriter(4 + key.length + value.length()).u32(key.length).raw(key)
             .raw(value.array(), value.offset(), value.length()).toByteArray();
         sum ^= Crc64.of(both, 0, both.length);
@@ -161,7 +145,7 @@ public final class RawRangeCommands {
   private static RespReply delete(Tx tx, Args args) {
     byte[] from = args.bytes(1);
     byte[] to = args.bytes(2);
-    if (!mayUseSql(args)) RawRemoval.requireNoSqlKeys(tx, from, to);
+    if (!mayUseSql(args) && RawRemoval.hasSqlKeys(tx, from, to)) throw NOT_DELETED;
     boolean atLeader = tx.region().leader().isPresent();
     return RespReply.bulk(atLeader ? RawScan.clear(tx, from, to) : RawRemoval.removeFirst(tx, from, to));
   }

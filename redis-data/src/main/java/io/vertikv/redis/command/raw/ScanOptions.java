@@ -26,9 +26,22 @@ record ScanOptions(int count, boolean backwards, boolean keysOnly, Filter filter
       if (!args.is(at, "COUNT") || ++at == args.count()) throw CommandError.SYNTAX;
       count = (int) Math.min(COUNT_MAX, Parse.atLeastOne(args, at, Parse.MUST_BE_POSITIVE));
     }
-    Filter filter = at == args.count() ? null : RowQuery.filterToEnd(new QueryWords(args::bytes, at + 1, args.count()));
+    Filter filter = at == args.count() ? null : filterToEnd(new QueryWords(args::bytes, at + 1, args.count()));
     return new ScanOptions(count, has(args, "REV"), has(args, "KEYSONLY"), filter);
   }
+
+  /** Reads a filter that is the last thing in its command. */
+  static Filter filterToEnd(QueryWords words) {
+    try {
+      Filter filter = Filter.parse(words);
+      if (!words.atEnd()) throw CommandError.SYNTAX;
+      return filter;
+    } catch (IllegalArgumentException wrong) {
+      throw refusal(wrong);
+    }
+  }
+
+  static CommandError refusal(IllegalArgumentException wrong) { return new CommandError("ERR " + wrong.getMessage()); }
 
   /** Never throws. The constants of a filter are no options. */
   static boolean has(Args args, String option) {

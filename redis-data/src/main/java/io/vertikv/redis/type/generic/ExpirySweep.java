@@ -3,16 +3,16 @@ package io.vertikv.redis.type.generic;
 import io.vertikv.redis.type.GarbageCollection;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.KeyEntry;
-import io.vertikv.redis.type.RawKeys;
 import io.vertikv.redis.type.RedisHash;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.Reminder;
 import io.vertikv.redis.type.SweepBatch;
-import io.vertikv.redis.type.raw.RawEntry;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.lease.RetentionLease;
+import io.vertikv.txn.ordered.RawEntry;
+import io.vertikv.txn.ordered.OrderedKeys;
 
 /**
  * Removes keys and fields of hashes whose time has come and that nobody asked for since, in the background: one operation finds reminders that
@@ -84,7 +84,7 @@ public final class ExpirySweep {
   }
 
   private static void remove(Tx tx, byte[] headerKey) {
-    if (RawKeys.isRaw(headerKey)) RawEntry.at(tx, headerKey).remove();
+    if (OrderedKeys.RAW.contains(headerKey)) RawEntry.at(tx, headerKey).remove();
     else KeyEntry.of(tx, RedisKeys.keyOf(headerKey)).remove();
   }
 

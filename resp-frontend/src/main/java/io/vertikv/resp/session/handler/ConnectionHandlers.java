@@ -5,12 +5,12 @@ import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.RedisVersion;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
-import io.vertikv.redis.type.RawKeys;
-import io.vertikv.redis.type.raw.SqlRange;
 import io.vertikv.resp.session.Login;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.ordered.OrderedKeys;
+import io.vertikv.txn.ordered.SqlRange;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -52,11 +52,11 @@ public final class ConnectionHandlers {
 
   /** A bound among SQL's keys is a key that the user may not see. */
   private static RespReply leads(Session session, Args args) {
-    KeyRange range = session.frontLoop().ledHere(RawKeys.place(args.bytes(1)));
+    KeyRange range = session.frontLoop().ledHere(OrderedKeys.RAW.place(args.bytes(1)));
     if (range == null || SqlRange.STORED.contains(range.start()) || SqlRange.STORED.contains(range.end()))
       return RespReply.NIL_ARRAY;
     return RespReply.array(Stream.of(range.start(), range.end())
-        .map(bound -> RespReply.bulk(RawKeys.isRaw(bound) ? RawKeys.keyOf(bound) : new byte[0])).toList());
+        .map(bound -> RespReply.bulk(OrderedKeys.RAW.keyAt(bound))).toList());
   }
 
   /** The user's rules have allowed the command by now, which is all that a SQL server asks. */

@@ -5,10 +5,10 @@ import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.raw.Aggregation;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
-import io.vertikv.redis.type.RawKeys;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.output.ReplyMemory;
+import io.vertikv.txn.ordered.OrderedKeys;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -89,15 +89,15 @@ final class ParallelAggregate {
     }
 
     void ask() {
-      byte[] place = RawKeys.place(from);
+      byte[] place = OrderedKeys.RAW.place(from);
       cutAt(session.frontLoop().regions().endOf(place));
       walkFrom(place);
     }
 
     /** What lies beyond the end of a region becomes a piece of its own. */
     private void cutAt(byte[] regionEnd) {
-      if (!RawKeys.isRaw(regionEnd)) return;
-      byte[] cut = RawKeys.keyOf(regionEnd);
+      if (!OrderedKeys.RAW.contains(regionEnd)) return;
+      byte[] cut = OrderedKeys.RAW.keyOf(regionEnd);
       if (Arrays.compareUnsigned(cut, from) <= 0 || KeyspaceWalk.reaches(cut, to)) return;
       waiting.add(new Piece(cut, to));
       to = cut;

@@ -7,7 +7,7 @@ import io.netty.buffer.Unpooled;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.command.Databases;
-import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.redis.keyspace.DataCommands;
 import io.vertikv.redis.memory.MemoryTx;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.server.Wire;

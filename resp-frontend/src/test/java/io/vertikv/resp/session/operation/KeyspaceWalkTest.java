@@ -8,11 +8,10 @@ import io.netty.buffer.Unpooled;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.command.Databases;
-import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.redis.keyspace.DataCommands;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.type.KeyHash;
-import io.vertikv.redis.type.RawKeys;
 import io.vertikv.redis.type.RedisKeys;
-import io.vertikv.redis.type.RedisUnits;
 import io.vertikv.resp.admin.AdminCommands;
 import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.database.SwapMigration;
@@ -38,6 +37,7 @@ import io.vertikv.store.version.NodeVersion;
 import io.vertikv.txn.coordinate.Coordinator;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.coordinate.TransactionCounters;
+import io.vertikv.txn.ordered.OrderedKeys;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.nio.charset.StandardCharsets;
@@ -239,7 +239,7 @@ class KeyspaceWalkTest {
 
   private void coordinate(ClusterVersion version) {
     settles = version.supports(Feature.SETTINGS);
-    regions.runWide(new Coordinator(new Coordinator.Environment(loop, regions, regions.routes(), RedisUnits.INSTANCE,
+    regions.runWide(new Coordinator(new Coordinator.Environment(loop, regions, regions.routes(), KeySpaces.UNITS,
         told -> told.accept(1), new ReadTimestamps(), version), coordinatorSeeds, 5_000_000_000L,
         new TransactionCounters()));
   }
@@ -602,7 +602,7 @@ class KeyspaceWalkTest {
   @Test
   void theWholeIsOneRegionUntilItSplits() { assertEquals(KeyRange.ALL, regions.ranges().getFirst()); }
 
-  private static byte[] place(String raw) { return RawKeys.place(raw.getBytes(StandardCharsets.UTF_8)); }
+  private static byte[] place(String raw) { return OrderedKeys.RAW.place(raw.getBytes(StandardCharsets.UTF_8)); }
 
   /** Goes on as the replies say, while regions split. */
   private List<String> rawKeys(String order, Random random, List<String> places) {

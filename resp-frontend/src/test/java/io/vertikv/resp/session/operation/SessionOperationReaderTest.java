@@ -11,7 +11,7 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.command.Databases;
-import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.redis.keyspace.DataCommands;
 import io.vertikv.redis.memory.MemoryTx;
 import io.vertikv.redis.replay.FixedExpiry;
 import io.vertikv.redis.reply.RespReply;

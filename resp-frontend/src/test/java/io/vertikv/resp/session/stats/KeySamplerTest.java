@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandTable;
-import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.redis.keyspace.DataCommands;
 import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.redis.type.KeyHash;
 import io.vertikv.resp.table.BoundCommand;

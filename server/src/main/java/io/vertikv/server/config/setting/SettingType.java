@@ -86,11 +86,13 @@ public final class SettingType<T> {
 
   /** One word of an enum, read in any letter case and written in lower case. */
   public static <E extends Enum<E>> SettingType<E> choice(Class<E> type) {
-    List<E> all = Arrays.asList(type.getEnumConstants());
-    String words = all.stream().map(SettingType::word).collect(Collectors.joining(", "));
-    return new SettingType<>("one of " + words,
-        (text, machine) -> all.stream().filter(each -> means(text, word(each))).findFirst().orElse(null),
-        SettingType::word);
+    return choice(Arrays.asList(type.getEnumConstants()), SettingType::word);
+  }
+
+  /** The same for a list that is no enum. */
+  public static <T> SettingType<T> choice(List<T> all, Function<T, String> word) {
+    return new SettingType<>(all.stream().map(word).collect(Collectors.joining(", ", "one of ", "")),
+        (text, machine) -> all.stream().filter(each -> means(text, word.apply(each))).findFirst().orElse(null), word);
   }
 
   /** Yes and no are Redis' words for true and false, and whoever has written one means the other. */

@@ -15,12 +15,12 @@ import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.redis.type.KeyHash;
-import io.vertikv.redis.type.RawKeys;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.group.GroupMembers;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.txn.ordered.OrderedKeys;
 import io.vertikv.txn.region.split.SplitChild;
 import io.vertikv.txn.region.split.SplitListener;
 import java.nio.charset.StandardCharsets;
@@ -216,7 +216,7 @@ public final class SimNemesis {
   /** What is asked for in one command lies on one side of it. */
   private byte[] cut() {
     if (profile.has(SimFeature.RANGES) && random.nextInt(3) > 0)
-      return RawKeys.placeBefore(RoundKeys.anyCut(random).getBytes(StandardCharsets.US_ASCII));
+      return OrderedKeys.RAW.placeBefore(RoundKeys.anyCut(random).getBytes(StandardCharsets.US_ASCII));
     boolean flushed = profile.has(SimFeature.FLUSHES) && random.nextBoolean();
     int db = flushed ? FlushedDatabases.any(random) : cluster.database(random);
     if (profile.front()) return RedisKeys.slot(db, random.nextInt(KeyHash.SLOTS)).start();

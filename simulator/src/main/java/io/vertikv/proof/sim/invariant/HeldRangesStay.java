@@ -3,7 +3,7 @@ package io.vertikv.proof.sim.invariant;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.profile.SimFeature;
-import io.vertikv.redis.type.RedisUnits;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.ReadTier;
@@ -31,11 +31,11 @@ public final class HeldRangesStay implements Check {
     entries = cluster.ledger().reference().appliedEntries();
     Map<Bytes, Bytes> rows = new HashMap<>();
     Map<Bytes, List<KeyRange>> records = new HashMap<>();
-    try (Cursor keys = new MvccCursor(cluster.ledger().reference().engine(), RedisUnits.INSTANCE.ordered(),
+    try (Cursor keys = new MvccCursor(cluster.ledger().reference().engine(), KeySpaces.UNITS.ordered(),
         Direction.FORWARD, ReadTier.DISK)) {
       while (keys.next()) {
         byte[] key = keys.key();
-        if (Arrays.equals(RedisUnits.INSTANCE.startOf(key), key)) rows.put(Bytes.of(key), Bytes.of(keys.value()));
+        if (Arrays.equals(KeySpaces.UNITS.startOf(key), key)) rows.put(Bytes.of(key), Bytes.of(keys.value()));
         else records.put(Bytes.of(key), TransactionRecord.decode(keys.value()).ranges());
       }
     }

@@ -1,6 +1,6 @@
 package io.vertikv.proof.sim.mutation;
 
-import io.vertikv.redis.type.RedisUnits;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.LeaderDuties;
@@ -63,7 +63,7 @@ final class BatchSabotage extends ForwardingOperation {
     operation.keys(key -> named.add(Bytes.of(key)));
     return InterceptedTx.of(tx, "get", arguments -> {
       byte[] key = (byte[]) arguments[0];
-      boolean guessed = !named.contains(Bytes.of(RedisUnits.INSTANCE.startOf(key)))
+      boolean guessed = !named.contains(Bytes.of(KeySpaces.UNITS.startOf(key)))
           && tx.execution().writtenIn(KeyRange.prefix(key)).isEmpty();
       return guessed ? null : tx.get(key);
     });

@@ -1,6 +1,6 @@
 package io.vertikv.proof.sim.mutation;
 
-import io.vertikv.redis.type.RedisUnits;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -88,7 +88,7 @@ final class RangeSabotage extends ForwardingOperation {
 
   /** Of a transaction; a raw key has no other rows than its first. */
   private static boolean isRecord(byte[] key) {
-    return RedisUnits.INSTANCE.ordered().contains(key) && !Arrays.equals(RedisUnits.INSTANCE.startOf(key), key);
+    return KeySpaces.UNITS.ordered().contains(key) && !Arrays.equals(KeySpaces.UNITS.startOf(key), key);
   }
 
   /** A row as the engine stores it. If it is the record of a transaction, the ranges at its end are left out. */
@@ -138,7 +138,7 @@ final class RangeSabotage extends ForwardingOperation {
     if (!is(operation, Prewrite.class) && !is(operation, ReadUnits.class)) return operation;
     return new RangeSabotage(operation, tx -> InterceptedTx.of(tx, "version", arguments -> {
       byte[] key = (byte[]) arguments[0];
-      return RedisUnits.INSTANCE.ordered().contains(key) && !isRecord(key) ? (Version) () -> 1 : tx.version(key);
+      return KeySpaces.UNITS.ordered().contains(key) && !isRecord(key) ? (Version) () -> 1 : tx.version(key);
     }));
   }
 

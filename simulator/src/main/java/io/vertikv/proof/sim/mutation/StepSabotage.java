@@ -1,6 +1,6 @@
 package io.vertikv.proof.sim.mutation;
 
-import io.vertikv.redis.type.RedisUnits;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.action.Decision;
@@ -72,7 +72,7 @@ final class StepSabotage implements RegionOperation {
     Version[] last = new Version[1];
     return InterceptedTx.of(tx, fault.dropped, arguments -> {
       byte[] key = (byte[]) arguments[0];
-      boolean isRecord = !Arrays.equals(RedisUnits.INSTANCE.startOf(key), key);
+      boolean isRecord = !Arrays.equals(KeySpaces.UNITS.startOf(key), key);
       if (!isRecord || TransactionRecord.decode(tx.get(key)).state() != TransactionRecord.State.COMMITTED)
         last[0] = tx.version(key);
       return last[0];

@@ -9,7 +9,7 @@ import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.sim.work.WorkUnits;
-import io.vertikv.redis.type.RedisUnits;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.server.core.CoreConfig;
 import io.vertikv.server.core.NodeCore;
@@ -124,7 +124,7 @@ public final class SimStore {
     RespConfig resp = profile.resp();
     return new CoreConfig("simulated", TICK_MILLIS, mutation.raft(profile.raft()), profile.limits(),
         mutation.region(profile.region()),
-        (group, store) -> store, profile.front() ? RedisUnits.INSTANCE : new WorkUnits(),
+        (group, store) -> store, profile.front() ? KeySpaces.UNITS : new WorkUnits(),
         mutation.format(SimCluster.changeFormat(profile)),
         new ClusterCommand.PutStore(id(), new StoreAddresses(node.name(), "", ""),
             profile.placement().labels(id()), cluster.isGateway(id())),

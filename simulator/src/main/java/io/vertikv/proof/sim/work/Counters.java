@@ -7,9 +7,9 @@ import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.check.tally.CounterChecker;
 import io.vertikv.redis.type.Encoding;
 import io.vertikv.redis.type.Header;
-import io.vertikv.redis.type.RawKeys;
 import io.vertikv.redis.type.ValueType;
 import io.vertikv.store.engine.EngineReader;
+import io.vertikv.txn.ordered.OrderedKeys;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -46,7 +46,7 @@ public final class Counters extends SimWorkload {
   }
 
   private String key(int number) {
-    return raw ? Work.text(RawKeys.place(Work.bytes("direct:" + number))) : "c" + number;
+    return raw ? Work.text(OrderedKeys.RAW.place(Work.bytes("direct:" + number))) : "c" + number;
   }
 
   private String text(byte[] value) { return Work.text(raw ? Header.decode(value).body().rest() : value); }

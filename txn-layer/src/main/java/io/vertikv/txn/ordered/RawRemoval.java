@@ -1,7 +1,5 @@
-package io.vertikv.redis.type.raw;
+package io.vertikv.txn.ordered;
 
-import io.vertikv.redis.reply.CommandError;
-import io.vertikv.redis.type.RawKeys;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
@@ -17,13 +15,14 @@ public final class RawRemoval {
 
   private RawRemoval() {}
 
-  /** @throws CommandError the part of the range that the transaction can reach contains a key of SQL */
-  public static void requireNoSqlKeys(Tx tx, byte[] from, byte[] to) {
-    KeyRange shared = RawKeys.range(from, to).intersect(SqlRange.STORED).intersect(tx.region().range());
-    if (shared.isEmpty()) return;
+  /** Whether the part of the range that the transaction can reach contains a key of SQL. */
+  public static boolean hasSqlKeys(Tx tx, byte[] from, byte[] to) {
+    KeyRange shared = OrderedKeys.RAW.range(from, to).intersect(SqlRange.STORED).intersect(tx.region().range());
+    if (shared.isEmpty()) return false;
     try (Cursor rows = tx.scan(shared, Direction.FORWARD)) {
-      while (rows.next()) if (RawKeys.isValue(rows.key())) throw SqlRange.NOT_DELETED;
+      while (rows.next()) if (OrderedKeys.RAW.isValue(rows.key())) return true;
     }
+    return false;
   }
 
   /** Removes the first keys of a range. @return where the range goes on; null: that was all */
@@ -34,7 +33,7 @@ public final class RawRemoval {
     try (RawScan scan = RawScan.of(tx, from, to, Direction.FORWARD)) {
       boolean more;
       while ((more = scan.next()) && places.size() < KEYS_MAX && bytes < BYTES_MAX) {
-        places.add(RawKeys.place(scan.key()));
+        places.add(OrderedKeys.RAW.place(scan.key()));
         bytes += places.getLast().length + scan.value().length();
       }
       next = more ? scan.key() : scan.beyond();

@@ -1,14 +1,17 @@
 package io.vertikv.transfer.compare;
 
+import io.vertikv.redis.keyspace.OrderedKeySpace;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.transfer.copy.ClusterLink;
-import io.vertikv.transfer.copy.ExtraDataReader.ScanRange;
+import io.vertikv.transfer.copy.ExtraDataReader;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.ReplyParts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -16,8 +19,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
-/** Compares raw keys of two VertiKV clusters, a page of about 1 MiB at a time. Blocks; for one thread. */
-final class RawComparison {
+/** Compares the keys of an ordered key space in two VertiKV clusters, a page of about 1 MiB at a time. Blocks; for one thread. */
+final class RangeComparison implements KeyComparison.Part {
   /** @param how null if the key is the same on both sides */
   record Outcome(byte[] key, String how) {}
 
@@ -30,16 +33,18 @@ final class RawComparison {
 
   private final ComparedSide source;
   private final ComparedSide target;
+  private final OrderedKeySpace space;
   private final long toleranceMillis;
 
-  RawComparison(ComparedSide source, ComparedSide target, long toleranceMillis) {
+  RangeComparison(ComparedSide source, ComparedSide target, OrderedKeySpace space, long toleranceMillis) {
     this.source = source;
     this.target = target;
+    this.space = space;
     this.toleranceMillis = toleranceMillis;
   }
 
   /** Compares the beginning of the range, up to where the shorter of the two pages ends. */
-  Step step(ScanRange range) throws IOException {
+  Step step(KeyRange range) throws IOException {
     Page one = page(source, range);
     Page other = page(target, range);
     boolean otherIsShorter = one.next == null || other.next != null && Arrays.compareUnsigned(other.next, one.next) < 0;
@@ -50,10 +55,19 @@ final class RawComparison {
     return new Step(outcomes(List.copyOf(keys), one, other), one.values.size(), next);
   }
 
-  /** Returns how one key differs; null if it does not. */
-  String check(byte[] key) throws IOException {
+  @Override
+  public String describe(byte[] key) { return ExtraDataReader.describe(space, key); }
+
+  @Override
+  public String[] check(List<byte[]> keys) throws IOException {
+    String[] outcomes = new String[keys.size()];
+    for (int i = 0; i < outcomes.length; i++) outcomes[i] = check(keys.get(i));
+    return outcomes;
+  }
+
+  private String check(byte[] key) throws IOException {
     // No key lies between a key and the same key with a zero byte appended.
-    ScanRange range = new ScanRange(key, Arrays.copyOf(key, key.length + 1));
+    KeyRange range = new KeyRange(key, Arrays.copyOf(key, key.length + 1));
     return outcomes(List.of(key), page(source, range), page(target, range)).getFirst().how;
   }
 
@@ -88,23 +102,23 @@ final class RawComparison {
     return "it expires later at the " + (one < other ? "target" : "source");
   }
 
-  private static Page page(ComparedSide side, ScanRange range) throws IOException {
+  private Page page(ComparedSide side, KeyRange range) throws IOException {
     List<RespReply> reply = ReplyParts
-        .items(side.ask(link -> link.call("RAW.SCAN", range.from(), range.to(), "COUNT", PAGE_KEYS)));
+        .items(side.ask(link -> link.call(space.command("SCAN"), range.start(), range.end(), "COUNT", PAGE_KEYS)));
     List<RespReply> items = ReplyParts.items(reply.getLast());
     NavigableMap<byte[], RespReply> values = new TreeMap<>(Arrays::compareUnsigned);
     for (int i = 0; i + 1 < items.size(); i += 2) values.put(ReplyParts.bytes(items.get(i)), items.get(i + 1));
     return new Page(values, reply.getFirst() instanceof RespReply.Nil ? null : ReplyParts.bytes(reply.getFirst()));
   }
 
-  private static List<Long> ttls(ComparedSide side, List<byte[]> keys) throws IOException {
-    return side.ask(link -> ttls(link, keys));
+  private List<Long> ttls(ComparedSide side, List<byte[]> keys) throws IOException {
+    return space.has("PTTL") ? side.ask(link -> ttls(link, keys)) : Collections.nCopies(keys.size(), -1L);
   }
 
-  private static List<Long> ttls(ClusterLink link, List<byte[]> keys) throws IOException {
+  private List<Long> ttls(ClusterLink link, List<byte[]> keys) throws IOException {
     List<Long> ttls = new ArrayList<>();
     for (RespReply reply : link
-        .pipeline(keys.stream().map(key -> WriteCommand.of(WriteCommand.NO_DATABASE, "RAW.PTTL", key)).toList()))
+        .pipeline(keys.stream().map(key -> WriteCommand.of(WriteCommand.NO_DATABASE, space.command("PTTL"), key)).toList()))
       ttls.add(ReplyParts.integer(Refusal.unless(reply)));
     return ttls;
   }

@@ -1,8 +1,5 @@
-package io.vertikv.redis.type.raw;
+package io.vertikv.txn.ordered;
 
-import io.vertikv.redis.type.Header;
-import io.vertikv.redis.type.RawKeys;
-import io.vertikv.redis.type.Slice;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.txn.Cursor;
@@ -28,7 +25,7 @@ public final class RawScan implements AutoCloseable {
   private Cursor cursor;
   /** Where the last key is stored that was passed, living or expired; null: none was. */
   private byte[] place;
-  private Header header;
+  private RawValue value;
   private int expired;
   /** The cursor steps over any number of deleted keys, so it serves for one key only. */
   private boolean patient;
@@ -38,13 +35,13 @@ public final class RawScan implements AutoCloseable {
     this.tx = tx;
     this.from = from;
     this.to = to;
-    this.range = RawKeys.range(from, to);
+    this.range = OrderedKeys.RAW.range(from, to);
     this.direction = direction;
   }
 
   /** From one key to before another, which is empty for all that is behind; backwards begins at the end. */
   public static RawScan of(Tx tx, byte[] from, byte[] to, Direction direction) {
-    requireHere(tx, direction == Direction.FORWARD ? RawKeys.place(from) : RawKeys.placeBefore(to));
+    requireHere(tx, direction == Direction.FORWARD ? OrderedKeys.RAW.place(from) : OrderedKeys.RAW.placeBefore(to));
     return new RawScan(tx, from, to, direction);
   }
 
@@ -56,8 +53,8 @@ public final class RawScan implements AutoCloseable {
 
   /** Removes what is in this region of such a range. Only where the operation runs alone. @return as {@link #beyond} */
   public static byte[] clear(Tx tx, byte[] from, byte[] to) {
-    requireHere(tx, RawKeys.place(from));
-    KeyRange range = RawKeys.range(from, to);
+    requireHere(tx, OrderedKeys.RAW.place(from));
+    KeyRange range = OrderedKeys.RAW.range(from, to);
     if (!range.isEmpty()) tx.region().deleteRange(range);
     return beyond(tx, range, Direction.FORWARD);
   }
@@ -71,12 +68,12 @@ public final class RawScan implements AutoCloseable {
   public boolean next() {
     while (step()) {
       byte[] stored = cursor.key();
-      if (!RawKeys.isValue(stored)) continue;
+      if (!OrderedKeys.RAW.isValue(stored)) continue;
       if (skipsSql && SqlRange.STORED.contains(stored)) return skipSql() && next();
       place = stored;
-      header = Header.decode(cursor.value());
+      value = RawValue.decode(cursor.value());
       if (patient) reopen(false);
-      if (!header.expiredAt(tx.nowMillis())) return true;
+      if (!value.expiredAt(tx.nowMillis())) return true;
       tx.execution().seesExpiry();
       endedEarly = ++expired == EXPIRED_MAX;
     }
@@ -121,14 +118,16 @@ public final class RawScan implements AutoCloseable {
 
   private static byte[] after(byte[] key) { return Arrays.copyOf(key, key.length + 1); }
 
-  public byte[] key() { return RawKeys.keyOf(place); }
+  public byte[] key() { return OrderedKeys.RAW.keyOf(place); }
 
   /** About the bytes of the key and its value, without decoding either. */
   public int storedBytes() {
-    return place.length + header.bodyLength();
+    return place.length + value.length();
   }
 
-  public Slice value() { return RawEntry.valueOf(header); }
+  public RawValue value() { return value; }
+
+  Direction direction() { return direction; }
 
   /** Where the range goes on once {@link #next} has said false: its next part begins there, or backwards ends before; null: it does not. */
   public byte[] beyond() {
@@ -151,7 +150,7 @@ public final class RawScan implements AutoCloseable {
     boolean more = direction == Direction.FORWARD
         ? !here.unbounded() && Arrays.compareUnsigned(here.end(), range.end()) < 0
         : Arrays.compareUnsigned(here.start(), range.start()) > 0;
-    return more ? RawKeys.keyOf(direction == Direction.FORWARD ? here.end() : here.start()) : null;
+    return more ? OrderedKeys.RAW.keyOf(direction == Direction.FORWARD ? here.end() : here.start()) : null;
   }
 
   @Override

@@ -1,19 +1,15 @@
-package io.vertikv.redis.type.raw;
+package io.vertikv.txn.ordered;
 
 import io.vertikv.client.tuple.Tuple;
-import io.vertikv.redis.reply.CommandError;
-import io.vertikv.redis.type.RawKeys;
 import io.vertikv.store.bytes.KeyRange;
 import java.util.Arrays;
 
 /** The raw keys that hold SQL's tables and catalog: the tuples that begin with {@code "sql"}. Any thread. */
 public final class SqlRange {
-  private static final KeyRange KEYS = new KeyRange(Tuple.of("sql").pack().getBytes(),
+  public static final KeyRange KEYS = new KeyRange(Tuple.of("sql").pack().getBytes(),
       Tuple.of("sql").packEnd().getBytes());
   /** Where they are stored. */
-  public static final KeyRange STORED = RawKeys.range(KEYS.start(), KEYS.end());
-  static final CommandError NOT_DELETED = new CommandError("NOPERM the range contains keys of SQL, which need "
-      + "+sql.login. Delete the ranges before \"\\x02sql\\x00\" and from \"\\x02sql\\x00\\xff\" instead");
+  public static final KeyRange STORED = OrderedKeys.RAW.range(KEYS.start(), KEYS.end());
   private static final byte[] VERSION = Tuple.of("sql", "version").pack().getBytes();
   private static final byte[] ID_COUNTER = Tuple.of("sql", "counter", 0L).pack().getBytes();
   private static final KeyRange CATALOG = KeyRange.prefix(Tuple.of("sql", "catalog").pack().getBytes());

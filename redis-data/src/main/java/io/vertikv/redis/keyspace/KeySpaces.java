@@ -1,0 +1,138 @@
+package io.vertikv.redis.keyspace;
+
+import io.vertikv.redis.type.DatabaseNumbers;
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.redis.type.RedisUnits;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.split.KeyUnits;
+import io.vertikv.txn.split.UnitLayout;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.ServiceLoader;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The list of key spaces, and the ways to find one. A module that this one cannot name adds its own as a service of the type
+ * {@link OrderedKeySpace}.
+ */
+public final class KeySpaces {
+  public static final KeySpace REDIS = new RedisKeySpace();
+  public static final OrderedKeySpace RAW = new RawKeySpace();
+  /** All but Redis'. */
+  public static final List<OrderedKeySpace> ORDERED = Stream.concat(Stream.of(RAW),
+      ServiceLoader.load(OrderedKeySpace.class, KeySpaces.class.getClassLoader()).stream().map(ServiceLoader.Provider::get))
+      .toList();
+  public static final List<KeySpace> ALL = Stream.concat(Stream.of(REDIS), ORDERED.stream()).toList();
+  public static final KeyUnits UNITS = new Units();
+
+  private static final KeySpace[] BY_TAG = byTag(ORDERED);
+  private static final Map<String, KeySpace> BY_COMMAND = ALL.stream()
+      .flatMap(space -> space.commands().stream().map(command -> Map.entry(command.name(), space)))
+      .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+
+  private KeySpaces() {}
+
+  /** @throws IllegalStateException two of them overlap, or one lacks a command without which tools would leave it out */
+  static KeySpace[] byTag(List<OrderedKeySpace> ordered) {
+    KeySpace[] spaces = new KeySpace[1 << Byte.SIZE];
+    Arrays.fill(spaces, REDIS);
+    List<KeyRange> taken = new ArrayList<>(List.of(RedisKeys.databases(), KeyRange.prefix(RedisKeys.meta(""))));
+    for (OrderedKeySpace space : ordered) {
+      if (taken.stream().anyMatch(space.units().all()::overlaps))
+        throw new IllegalStateException("the " + space.title() + " overlap another key space");
+      for (String verb : List.of("SET", "SCAN", "DELRANGE"))
+        if (!space.has(verb)) throw new IllegalStateException("the " + space.title() + " lack " + space.command(verb));
+      taken.add(space.units().all());
+      spaces[space.units().tag() & 0xFF] = space;
+    }
+    return spaces;
+  }
+
+  /** Of a stored key, or of a position between keys. What is of no other is of Redis'. */
+  public static KeySpace of(byte[] key) {
+    return key.length == 0 ? REDIS : BY_TAG[key[0] & 0xFF];
+  }
+
+  /** @param name in upper case @return null: the command belongs to none */
+  public static KeySpace ofCommand(String name) {
+    return BY_COMMAND.get(name);
+  }
+
+  /** The key space whose command of this verb it is, such as {@code SET} for {@code RAW.SET}; null: it is no such command. */
+  public static OrderedKeySpace ofCommand(WriteCommand command, String verb) {
+    String name = command.name();
+    return ofCommand(name) instanceof OrderedKeySpace space && name.equals(space.command(verb)) ? space : null;
+  }
+
+  /** Asks the key space of each key. */
+  private static final class Units implements KeyUnits {
+    private static UnitLayout at(byte[] key) { return of(key).units(); }
+
+    @Override
+    public KeyRange walkable() { return RedisKeys.databases(); }
+
+    @Override
+    public KeyRange ordered() { return RAW.units().all(); }
+
+    @Override
+    public byte[] outline(byte[] value) { return RedisUnits.outline(value); }
+
+    @Override
+    public boolean haveSameLayout(SharedSettings before, SharedSettings after) {
+      return DatabaseNumbers.noSwapBetween(before, after);
+    }
+
+    @Override
+    public byte[] possibleIn(KeyRange region) {
+      return ALL.stream().map(space -> space.units().possibleIn(region)).filter(Objects::nonNull).findFirst().orElse(null);
+    }
+
+    @Override
+    public byte[] startOf(byte[] key) { return at(key).startOf(key); }
+
+    @Override
+    public boolean isInUnit(byte[] key) { return at(key).isInUnit(key); }
+
+    @Override
+    public byte[] endOf(byte[] start) { return at(start).endOf(start); }
+
+    @Override
+    public byte[] record(byte[] start, byte[] name) { return at(start).record(start, name); }
+
+    @Override
+    public byte[] borderBetween(byte[] before, byte[] start) { return at(start).borderBetween(before, start); }
+
+    @Override
+    public boolean isReadMostly(byte[] start) { return at(start).isReadMostly(start); }
+
+    @Override
+    public boolean isPlain(byte[] start, byte[] value) { return at(start).isPlain(start, value); }
+
+    @Override
+    public int counterOf(byte[] start) { return at(start).counterOf(start); }
+
+    @Override
+    public boolean isUnexpired(byte[] start, byte[] value, long nowMillis) { return at(start).isUnexpired(start, value, nowMillis); }
+
+    @Override
+    public boolean hasRows(byte[] start, byte[] value) { return at(start).hasRows(start, value); }
+
+    @Override
+    public boolean changesOnlyWithVersion(byte[] start, byte[] value) { return at(start).changesOnlyWithVersion(start, value); }
+
+    @Override
+    public long uniqueIdOf(byte[] start, byte[] key) { return at(start).uniqueIdOf(start, key); }
+
+    @Override
+    public KeyRange rowsOfSameId(byte[] start, byte[] key) { return at(start).rowsOfSameId(start, key); }
+
+    @Override
+    public String nameOf(byte[] start) { return at(start).nameOf(start); }
+  }
+}
