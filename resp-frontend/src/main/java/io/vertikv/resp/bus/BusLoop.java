@@ -14,7 +14,7 @@ final class BusLoop {
   private final FrontLoop loop;
   private final String address;
   private final boolean local;
-  private final Map<Long, BusConnection> conversations = new HashMap<>();
+  private final Map<Long, BusConversation> conversations = new HashMap<>();
 
   BusLoop(FrontLoop loop, String address, boolean local) {
     this.local = local;
@@ -26,13 +26,13 @@ final class BusLoop {
   void execute(Runnable task) { loop.loop().execute(task); }
 
   void received(long name, Request request, BusCaller asker) {
-    BusConnection conversation = conversations.get(name);
+    BusConversation conversation = conversations.get(name);
     if (conversation == null && request.conversation() == Request.NEW) {
       if (!local && loop.frontEnd().access().turnsStrangersAway()) {
         asker.refuse(Login.PROTECTED);
         return;
       }
-      conversation = new BusConnection(this, name);
+      conversation = new BusConversation(this, name);
       if (!conversation.open()) {
         asker.refuse("BUSY The server accepts no more clients now. Nothing was done.");
         return;

@@ -67,7 +67,7 @@ public final class CommandPage implements AdminBackend.Responder {
     Optional<String> question = request.confirmed() ? Optional.empty() : rules.question(request.commands());
     if (question.isPresent())
       return Future.succeededFuture(AdminPage.json(409, new JsonObject().put("question", question.get())));
-    return new ConsoleConnection(loop, client, request).run(config.console().commandMillis())
+    return new ConsoleSession(loop, client, request).run(config.console().commandMillis())
         .compose(outcome -> vertx.executeBlocking(() -> ReplyJson.page(outcome), false));
   }
 

@@ -21,7 +21,7 @@ final class ReplyJson {
   private ReplyJson() {}
 
   /** Not on an event loop. */
-  static AdminPage page(ConsoleConnection.Outcome outcome) {
+  static AdminPage page(ConsoleSession.Outcome outcome) {
     RespInput input = new RespInput(new ByteSource(new ByteArrayInputStream(outcome.replies())));
     JsonArray replies = new JsonArray();
     String stopped = outcome.stopped();

@@ -125,7 +125,7 @@ public final class ReplicationService implements RedisReplication {
     login = new MasterLogin(config.masteruser(), config.masterauth());
     node = new Host() {
       @Override
-      public RespLink.Opener cluster() { return () -> InternalConnection.open(loops.get().getLast()); }
+      public RespLink.Opener cluster() { return () -> InternalLink.open(loops.get().getLast()); }
 
       @Override
       public Path scratch() { return data.resolve(FOLDER); }

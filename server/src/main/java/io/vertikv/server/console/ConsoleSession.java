@@ -1,16 +1,15 @@
 package io.vertikv.server.console;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.protocol.RespEncoder;
+import io.vertikv.resp.server.InProcessConnection;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.client.CloseReason;
-import io.vertikv.resp.session.client.Connection;
 import io.vertikv.server.admin.AdminCaller;
 import io.vertikv.store.loop.Loop;
 import io.vertx.core.Future;
@@ -19,8 +18,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The connection of a session that logs in, selects a database, runs the commands of one request, and ends. On the session's loop. */
-final class ConsoleConnection implements Connection {
+/** A session that logs in, selects a database, runs the commands of one request, and ends. On the session's loop. */
+final class ConsoleSession implements InProcessConnection.Owner {
   private static final int REPLY_BYTES_MAX = 1 << 20;
   private static final String NOT_RUN = "Nothing was run.";
   private static final String UNKNOWN = " Commands without a reply may or may not have taken effect.";
@@ -36,15 +35,17 @@ final class ConsoleConnection implements Connection {
   private final AdminCaller client;
   private final CommandRequest request;
   private final Promise<Outcome> outcome = Promise.promise();
-  private final ByteBuf replies = Unpooled.buffer();
+  private final InProcessConnection connection;
   private Loop.Cancellable timer = () -> {};
   private Session session;
   private boolean commandsSent;
 
-  ConsoleConnection(FrontLoop frontLoop, AdminCaller client, CommandRequest request) {
+  ConsoleSession(FrontLoop frontLoop, AdminCaller client, CommandRequest request) {
     this.frontLoop = frontLoop;
     this.client = client;
     this.request = request;
+    connection = new InProcessConnection(InProcessConnection.Kind.CONSOLE, client.address(), client.isLocal(),
+        REPLY_BYTES_MAX, this);
   }
 
   /** Any thread; call it once. */
@@ -54,7 +55,7 @@ final class ConsoleConnection implements Connection {
   }
 
   private void begin(long limitMillis) {
-    session = frontLoop.open(this);
+    session = connection.open(frontLoop);
     // A session that is turned away, as in protected mode, sends the reason and closes.
     if (session == null || session.isClosing()) return;
     timer = frontLoop.loop().schedule(limitMillis,
@@ -73,7 +74,7 @@ final class ConsoleConnection implements Connection {
 
   private void sendCommands() {
     commandsSent = true;
-    replies.clear();
+    connection.discard();
     submit(request.commands());
   }
 
@@ -98,60 +99,33 @@ final class ConsoleConnection implements Connection {
   private boolean isOver() { return outcome.future().isComplete(); }
 
   private void stop(String why, CloseReason reason) {
-    frontLoop.closeLog().closed(peerAddress(), reason);
+    frontLoop.closeLog().closed(client.address(), reason);
     finish(why + UNKNOWN);
   }
 
   private void finish(String stopped) {
     if (isOver()) return;
     timer.cancel();
-    outcome.complete(new Outcome(ByteBufUtil.getBytes(replies), commandsSent ? session.db() : request.db(), stopped));
+    outcome.complete(new Outcome(connection.take(), commandsSent ? session.db() : request.db(), stopped));
     if (session != null) session.close();
   }
 
-  // What the session asks of its connection.
-
   @Override
-  public ByteBuf buffer() { return Unpooled.buffer(); }
-
-  @Override
-  public void send(ByteBuf bytes) {
-    int room = REPLY_BYTES_MAX - replies.readableBytes();
-    boolean fits = bytes.readableBytes() <= room;
-    replies.writeBytes(bytes, Math.min(room, bytes.readableBytes()));
-    bytes.release();
-    if (!fits && !isOver())
+  public void received(boolean overflowed) {
+    if (overflowed && !isOver())
       stop("The replies exceed " + REPLY_BYTES_MAX + " bytes: ask for less, or use redis-cli.",
           CloseReason.CONSOLE_REPLIES);
   }
 
   /** The session also flushes between two commands, so the check waits for the end of its task. */
   @Override
-  public void flush() {
-    if (session != null) frontLoop.loop().execute(this::proceed);
+  public void flushed() { frontLoop.loop().execute(this::proceed); }
+
+  @Override
+  public void closed(boolean complete) {
+    finish(commandsSent ? "The server has closed the session." + UNKNOWN : NOT_RUN);
   }
 
   @Override
-  public void reading(boolean on) {}
-
-  @Override
-  public long unsentBytes() { return 0; }
-
-  @Override
-  public void closeAfterSending() { close(); }
-
-  @Override
-  public void close() { finish(commandsSent ? "The server has closed the session." + UNKNOWN : NOT_RUN); }
-
-  @Override
   public boolean hearsMessages() { return false; }
-
-  @Override
-  public boolean isLocal() { return client.isLocal(); }
-
-  @Override
-  public String peerAddress() { return client.address(); }
-
-  @Override
-  public String localAddress() { return "console:0"; }
 }

@@ -1,11 +1,10 @@
 package io.vertikv.transfer.replication;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.vertikv.resp.server.InProcessConnection;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.Session;
-import io.vertikv.resp.session.client.Connection;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.RespLink;
 import java.io.IOException;
@@ -18,21 +17,22 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
 /** A session of this node without a socket, for one of its threads. Whoever uses it reads all replies before it sends more, so they need no limit. */
-final class InternalConnection implements Connection {
-  private static final String ADDRESS = "internal:0";
+final class InternalLink implements InProcessConnection.Owner {
   private static final byte[] ENDED = new byte[0];
 
   private final FrontLoop home;
+  private final InProcessConnection connection = new InProcessConnection(InProcessConnection.Kind.INTERNAL, null, true,
+      Integer.MAX_VALUE, this);
   private final BlockingQueue<byte[]> replies = new LinkedBlockingQueue<>();
   /** Of the loop; null: it was refused. */
   private Session session;
 
-  private InternalConnection(FrontLoop home) { this.home = home; }
+  private InternalLink(FrontLoop home) { this.home = home; }
 
   static RespLink open(FrontLoop home) throws IOException {
-    InternalConnection connection = new InternalConnection(home);
-    connection.onLoop(() -> connection.session = home.open(connection));
-    return new RespLink(connection.new Input(), connection.new Output(), () -> connection.withSession(Session::close));
+    InternalLink link = new InternalLink(home);
+    link.onLoop(() -> link.session = link.connection.open(home));
+    return new RespLink(link.new Input(), link.new Output(), () -> link.withSession(Session::close));
   }
 
   private void onLoop(Runnable task) throws IOException {
@@ -85,38 +85,8 @@ final class InternalConnection implements Connection {
   }
 
   @Override
-  public ByteBuf buffer() { return Unpooled.buffer(); }
+  public void received(boolean overflowed) { if (connection.hasReplies()) replies.add(connection.take()); }
 
   @Override
-  public void send(ByteBuf bytes) {
-    if (bytes.isReadable()) replies.add(ByteBufUtil.getBytes(bytes));
-    bytes.release();
-  }
-
-  @Override
-  public void flush() {}
-
-  @Override
-  public void reading(boolean on) {}
-
-  @Override
-  public long unsentBytes() { return 0; }
-
-  @Override
-  public void closeAfterSending() {
-    if (session == null) close();
-    else session.close();
-  }
-
-  @Override
-  public void close() { replies.add(ENDED); }
-
-  @Override
-  public boolean isInternal() { return true; }
-
-  @Override
-  public String peerAddress() { return ADDRESS; }
-
-  @Override
-  public String localAddress() { return ADDRESS; }
+  public void closed(boolean complete) { replies.add(ENDED); }
 }

@@ -1,53 +1,51 @@
 package io.vertikv.resp.bus;
 
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertikv.client.bus.Answer;
 import io.vertikv.client.bus.BusMessage;
 import io.vertikv.client.bus.Request;
+import io.vertikv.resp.server.InProcessConnection;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.client.CloseReason;
-import io.vertikv.resp.session.client.Connection;
 import io.vertikv.store.loop.Loop;
 import io.vertx.core.buffer.Buffer;
 
 /**
- * A session's connection on the event bus: what one request brings is answered by one message, when the last of its commands
+ * A session's client on the event bus: what one request brings is answered by one message, when the last of its commands
  * has its reply. One without commands listens: it is answered when there are messages of channels, or after a while without. A bus tells nobody who
  * has gone, so a conversation ends when nothing was heard for too long.
  */
-final class BusConnection implements Connection {
+final class BusConversation implements InProcessConnection.Owner {
   /** Between an answer and the next request. */
   private static final long SILENCE_MILLIS_MAX = 30_000;
   /** So long a request listens. */
   private static final long LISTENING_MILLIS_MAX = 10_000;
   /** So long nobody waits for an answer. */
   private static final long REQUEST_MILLIS_MAX = 600_000;
-  private static final int FIRST_BUFFER_BYTES = 256;
-  private static final String NO_SOCKET = "event-bus:0";
 
   private final BusLoop home;
   private final long name;
+  private final InProcessConnection connection;
   private Session session;
   /** Null: nobody waits for an answer. */
   private BusCaller asker;
   private boolean last;
   /** Who asks waits for messages, and not for replies. */
   private boolean listens;
-  /** Null: empty. */
-  private ByteBuf replies;
+  private boolean overflowed;
   private Loop.Cancellable timer = () -> {};
 
-  BusConnection(BusLoop home, long name) {
+  BusConversation(BusLoop home, long name) {
     this.home = home;
     this.name = name;
+    connection = new InProcessConnection(InProcessConnection.Kind.EVENT_BUS, null, home.isLocal(), BusMessage.BYTES_MAX,
+        this);
   }
 
   /** False: no session is to be had. */
   boolean open() {
-    session = home.loop().open(this);
-    if (session == null) release();
-    else session.speak(3);
+    session = connection.open(home.loop());
+    if (session != null) session.speak(3);
     return session != null;
   }
 
@@ -63,7 +61,7 @@ final class BusConnection implements Connection {
     listens = !last && request.commands().length() == 0;
     if (listens) {
       in(LISTENING_MILLIS_MAX, this::answer);
-      flush();
+      flushed();
       return;
     }
     in(REQUEST_MILLIS_MAX, this::timeOut);
@@ -92,91 +90,41 @@ final class BusConnection implements Connection {
     asker = null;
   }
 
-  private Buffer collected() {
-    byte[] bytes = new byte[replies == null ? 0 : replies.readableBytes()];
-    if (replies != null) replies.readBytes(bytes);
-    release();
-    return Buffer.buffer(bytes);
-  }
-
-  private void release() {
-    if (replies != null) replies.release();
-    replies = null;
-  }
-
-  // What the session asks of its connection.
+  private Buffer collected() { return Buffer.buffer(connection.take()); }
 
   @Override
-  public ByteBuf buffer() { return Unpooled.buffer(FIRST_BUFFER_BYTES); }
-
-  @Override
-  public void send(ByteBuf bytes) {
-    if (replies == null) {
-      replies = bytes;
-    } else {
-      replies.writeBytes(bytes);
-      bytes.release();
-    }
-    if (isTooMuch()) session.outputExceeded(CloseReason.BUS_REPLIES);
-  }
-
-  private boolean isTooMuch() { return replies != null && replies.readableBytes() > BusMessage.BYTES_MAX; }
-
-  @Override
-  public void flush() {
-    if (asker == null || last || session == null) return;
-    if (listens ? replies != null : session.hasAnsweredAll()) answer();
-  }
-
-  /** There is no socket: requests come one by one. */
-  @Override
-  public void reading(boolean on) {}
-
-  /**
-   * What is collected for one answer keeps nobody from going on, up to what a message may hold. Messages that nobody has asked for yet are a slow
-   * subscriber's.
-   */
-  @Override
-  public long unsentBytes() {
-    return asker == null && replies != null ? replies.readableBytes() : 0;
+  public void received(boolean exceedsLimit) {
+    if (!exceedsLimit) return;
+    overflowed = true;
+    session.outputExceeded(CloseReason.BUS_REPLIES);
   }
 
   @Override
-  public void closeAfterSending() {
-    if (session == null) return;
-    if (asker != null) answer(Answer.last(collected()));
-    session.close();
+  public void flushed() {
+    if (asker == null || last) return;
+    if (listens ? connection.hasReplies() : session.hasAnsweredAll()) answer();
   }
 
+  /** Replies that are collected for one answer cause no backpressure. Messages without a request are those of a slow subscriber. */
   @Override
-  public void close() {
+  public boolean awaitsReplies() { return asker != null; }
+
+  @Override
+  public void closed(boolean complete) {
     if (session == null) return;
     timer.cancel();
     home.ended(name);
+    if (asker != null && complete) answer(Answer.last(collected()));
     if (asker != null)
-      asker.refuse(!isTooMuch()
+      asker.refuse(!overflowed
           ? "UNKNOWN The session was closed before all was answered: the commands may or may not have taken effect."
           : "UNKNOWN The replies would take more than " + BusMessage.BYTES_MAX
               + " bytes; ask for less at once. What was written stays.");
     asker = null;
-    release();
+    connection.discard();
   }
 
-  /** With the last request nobody is there any more to hear them. */
+  /** After its last request the client listens no more. */
   @Override
-  public boolean hearsMessages() {
-    return !last;
-  }
-
-  @Override
-  public boolean isLocal() { return home.isLocal(); }
-
-  @Override
-  public boolean logsInBlindly() { return true; }
-
-  @Override
-  public String peerAddress() { return NO_SOCKET; }
-
-  @Override
-  public String localAddress() { return NO_SOCKET; }
+  public boolean hearsMessages() { return !last; }
 }
