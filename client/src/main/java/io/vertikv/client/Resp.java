@@ -1,13 +1,18 @@
 package io.vertikv.client;
 
+import io.vertikv.client.resp.ReplyDecoder;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The bytes of Redis' protocol, version 3: commands are written, replies are read. What is no reply is refused. */
-final class Resp {
+final class Resp implements ReplyDecoder.Builder<Reply, IllegalArgumentException> {
   private static final int DEPTH_MAX = 64;
+  /** The size of a message limits its lines and strings. */
+  private static final ReplyDecoder.Limits LIMITS = new ReplyDecoder.Limits(ReplyDecoder.RESP3, Integer.MAX_VALUE,
+      Integer.MAX_VALUE, DEPTH_MAX);
+  private static final String TOO_SHORT = "a reply that ends too early";
   private static final byte[] CRLF = {'\r', '\n'};
 
   private final Buffer in;
@@ -35,49 +40,55 @@ final class Resp {
   /** @param pushes is given what the server tells unasked, which belongs to no command */
   static List<Reply> readAll(Buffer replies, List<Reply> pushes) {
     Resp resp = new Resp(replies);
+    ReplyDecoder<Reply, IllegalArgumentException> decoder = new ReplyDecoder<>(LIMITS, resp);
     List<Reply> all = new ArrayList<>();
     while (resp.at < replies.length()) {
-      boolean push = replies.getByte(resp.at) == '>';
-      Reply reply = resp.read(DEPTH_MAX);
-      (push ? pushes : all).add(reply);
+      for (boolean complete = false; !complete;) complete = decoder.accept(resp.next());
+      (decoder.isPush() ? pushes : all).add(decoder.take());
     }
     return all;
   }
 
-  private Reply read(int depth) {
-    if (depth == 0) throw new IllegalArgumentException("a reply nests deeper than " + DEPTH_MAX);
-    String line = line();
-    char kind = line.charAt(0);
-    String rest = line.substring(1);
-    switch (kind) {
-      case '+', '(' :
-        return new Reply.Text(Buffer.buffer(rest));
-      case '-' :
-        return new Reply.Failure(VertikvException.of(rest));
-      case ':' :
-        return new Reply.Int(Long.parseLong(rest));
-      case ',' :
-        return new Reply.Decimal(decimal(rest));
-      case '#' :
-        return new Reply.Bool(rest.equals("t"));
-      case '_' :
-        return Reply.NIL;
-      case '$' :
-        return rest.equals("-1") ? Reply.NIL : new Reply.Text(bytes(length(rest)));
-      case '=' :
-        return verbatim(bytes(length(rest)));
-      case '!' :
-        return new Reply.Failure(VertikvException.of(bytes(length(rest)).toString()));
-      case '*', '~', '>' :
-        return rest.equals("-1") ? Reply.NIL : items(length(rest), depth);
-      case '%' :
-        return items(2L * length(rest), depth);
-      case '|' :
-        items(2L * length(rest), depth);
-        return read(depth - 1);
-      default :
-        throw new IllegalArgumentException("no reply begins with " + kind);
-    }
+  private int next() {
+    if (at == in.length()) throw new IllegalArgumentException(TOO_SHORT);
+    return in.getUnsignedByte(at++);
+  }
+
+  @Override
+  public Reply line(char kind, byte[] bytes, int length) {
+    String text = new String(bytes, 0, length, StandardCharsets.UTF_8);
+    return switch (kind) {
+      case '-' -> new Reply.Failure(VertikvException.of(text));
+      case ',' -> new Reply.Decimal(decimal(text));
+      case '#' -> new Reply.Bool(text.equals("t"));
+      case '_' -> Reply.NIL;
+      default -> new Reply.Text(Buffer.buffer(text));
+    };
+  }
+
+  @Override
+  public Reply number(char kind, long number) { return kind == ':' ? new Reply.Int(number) : Reply.NIL; }
+
+  @Override
+  public Reply string(char kind, long length) {
+    if (length > in.length() - at) throw new IllegalArgumentException(TOO_SHORT);
+    Buffer bytes = in.slice(at, at + (int) length);
+    at += bytes.length();
+    if (kind == '!') return new Reply.Failure(VertikvException.of(bytes.toString()));
+    return kind == '=' ? verbatim(bytes) : new Reply.Text(bytes);
+  }
+
+  @Override
+  public Reply aggregate(char kind, List<Reply> items) { return new Reply.Items(List.copyOf(items)); }
+
+  @Override
+  public IllegalArgumentException malformed(ReplyDecoder.Fault fault, long detail) {
+    return new IllegalArgumentException(switch (fault) {
+      case KIND -> "no reply begins with " + (char) detail;
+      case LENGTH -> "a length of " + detail;
+      case TOO_DEEP -> "a reply nests deeper than " + DEPTH_MAX;
+      case LINE_TOO_LONG, NUMBER, STRING_END -> "a number or a string that does not end with CR LF";
+    });
   }
 
   private static double decimal(String text) {
@@ -93,36 +104,5 @@ final class Resp {
   private static Reply verbatim(Buffer bytes) {
     if (bytes.length() < 4) throw new IllegalArgumentException("a text without a format");
     return new Reply.Text(bytes.slice(4, bytes.length()));
-  }
-
-  /** Each takes three bytes at least. */
-  private Reply items(long count, int depth) {
-    if (count > (in.length() - at) / 3) throw new IllegalArgumentException(count + " replies in too few bytes");
-    List<Reply> items = new ArrayList<>((int) count);
-    for (long i = 0; i < count; i++) items.add(read(depth - 1));
-    return new Reply.Items(List.copyOf(items));
-  }
-
-  private String line() {
-    for (int end = at + 1; end + 1 < in.length(); end++) {
-      if (in.getByte(end) != '\r') continue;
-      String line = in.getString(at, end, StandardCharsets.UTF_8.name());
-      at = end + 2;
-      return line;
-    }
-    throw new IllegalArgumentException("a reply that ends too early");
-  }
-
-  private static int length(String text) {
-    int length = Integer.parseInt(text);
-    if (length < 0) throw new IllegalArgumentException("a length of " + length);
-    return length;
-  }
-
-  private Buffer bytes(int length) {
-    if (length > in.length() - at - CRLF.length) throw new IllegalArgumentException("a reply that ends too early");
-    Buffer bytes = in.slice(at, at + length);
-    at += length + CRLF.length;
-    return bytes;
   }
 }

@@ -22,11 +22,11 @@ final class ReplyJson {
 
   /** Not on an event loop. */
   static AdminPage page(ConsoleSession.Outcome outcome) {
-    RespInput input = new RespInput(new ByteSource(new ByteArrayInputStream(outcome.replies())));
+    RespInput input = new RespInput(new ByteSource(new ByteArrayInputStream(outcome.replies())), DEPTH_MAX);
     JsonArray replies = new JsonArray();
     String stopped = outcome.stopped();
     try {
-      while (input.source().peek() >= 0) replies.add(json(input.reply(DEPTH_MAX)));
+      while (input.source().peek() >= 0) replies.add(json(input.reply()));
     } catch (IOException unreadable) {
       if (stopped == null || !(unreadable instanceof EOFException))
         stopped = "The commands have run, but a reply cannot be shown: " + unreadable.getMessage() + ".";

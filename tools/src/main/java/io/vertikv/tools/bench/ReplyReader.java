@@ -1,32 +1,27 @@
 package io.vertikv.tools.bench;
 
+import io.vertikv.client.resp.ReplyDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /**
  * Counts whole replies in a stream of RESP2 or RESP3, whatever the pieces it comes in, and keeps nothing of them but the
- * first error. A reply is done when no value is missing any more: an aggregate of n adds n to the number of missing
- * values, an attribute stands before a value and replaces none. Pushes come between replies and do not count.
+ * first error. Pushes come between replies and do not count.
  */
-final class ReplyReader implements BenchProtocol.Replies {
-  private static final int LINE_MAX = 64 << 10;
+final class ReplyReader implements BenchProtocol.Replies, ReplyDecoder.Builder<Void, ReplyReader.ReplyBroken> {
+  private static final ReplyDecoder.Limits LIMITS = new ReplyDecoder.Limits(ReplyDecoder.RESP3, 64 << 10, 1L << 40,
+      64 << 10);
   private static final int ERROR_CHARS_MAX = 200;
-  private static final long LENGTH_MAX = 1L << 40;
 
-  private final StringBuilder errorText = new StringBuilder();
+  private final ReplyDecoder<Void, ReplyBroken> decoder = new ReplyDecoder<>(LIMITS, this);
   private String firstError = "";
   private final int repliesEach;
   private int each = 1;
   private int whole;
   private long replies;
   private long errors;
-  /** Values that the reply begun still misses; 0 between replies. */
-  private long missing;
-  private boolean push;
+  /** Bytes of a string that are still to come. */
   private long skip;
-  private int lineBytes;
-  private byte type;
-  private long number;
-  private boolean negative;
 
   /** A request that consists of several commands gets so many replies, which count as one. */
   ReplyReader(int repliesEach) {
@@ -53,84 +48,44 @@ final class ReplyReader implements BenchProtocol.Replies {
         int step = (int) Math.min(skip, length - at);
         skip -= step;
         at += step;
-        if (skip == 0) valueDone();
-      } else {
-        lineByte(bytes[at++]);
+      } else if (decoder.accept(bytes[at++] & 0xff) && !decoder.isPush() && ++whole == each) {
+        whole = 0;
+        replies++;
       }
     }
   }
 
-  private void lineByte(byte next) {
-    if (next == '\n') {
-      if (lineBytes == 0) throw new ReplyBroken("an empty line where a reply must begin");
-      lineBytes = 0;
-      lineDone();
-      return;
-    }
-    if (lineBytes++ == 0) {
-      begin(next);
-    } else if (next >= '0' && next <= '9') {
-      number = Math.min(number * 10 + next - '0', LENGTH_MAX + 1);
-    } else if (next == '-') {
-      negative = true;
-    }
-    if (type == '-' && lineBytes > 1 && next != '\r' && firstError.isEmpty() && errorText.length() < ERROR_CHARS_MAX)
-      errorText.append((char) (next & 0xff));
-    if (lineBytes > LINE_MAX) throw new ReplyBroken("a line of over " + LINE_MAX + " bytes");
+  @Override
+  public Void line(char kind, byte[] text, int length) {
+    if (kind == '-' && errors++ == 0)
+      firstError = new String(text, 0, Math.min(length, ERROR_CHARS_MAX), StandardCharsets.ISO_8859_1);
+    return null;
   }
 
-  private void begin(byte first) {
-    type = first;
-    number = 0;
-    negative = false;
-    if (missing == 0) {
-      missing = 1;
-      push = first == '>';
-    }
+  @Override
+  public Void number(char kind, long number) { return null; }
+
+  @Override
+  public Void string(char kind, long length) {
+    if (kind == '!' && errors++ == 0) firstError = "bulk error";
+    skip = length;
+    return null;
   }
 
-  private void lineDone() {
-    switch (type) {
-      case '+', ':', '_', ',', '#', '(' -> valueDone();
-      case '-' -> errorDone();
-      case '$', '=', '!' -> {
-        if (type == '!') noteError("bulk error");
-        if (negative) valueDone();
-        else skip = length() + 2;
-      }
-      case '*', '~', '>' -> aggregate(negative ? 0 : length());
-      case '%' -> aggregate(2 * length());
-      case '|' -> missing += 2 * length();
-      default -> throw new ReplyBroken("no reply begins with byte " + type + " ("
-          + new String(new byte[]{type}, StandardCharsets.ISO_8859_1) + ")");
-    }
-  }
+  @Override
+  public Void aggregate(char kind, List<Void> items) { return null; }
 
-  private long length() {
-    if (negative || number > LENGTH_MAX) throw new ReplyBroken("a length of " + (negative ? "-" : "") + number);
-    return number;
-  }
-
-  private void errorDone() {
-    noteError(errorText.toString());
-    errorText.setLength(0);
-    valueDone();
-  }
-
-  private void noteError(String text) {
-    errors++;
-    if (firstError.isEmpty()) firstError = text;
-  }
-
-  private void aggregate(long values) {
-    missing += values;
-    valueDone();
-  }
-
-  private void valueDone() {
-    if (--missing > 0 || push || ++whole < each) return;
-    whole = 0;
-    replies++;
+  @Override
+  public ReplyBroken malformed(ReplyDecoder.Fault fault, long detail) {
+    return new ReplyBroken(switch (fault) {
+      case KIND -> detail == '\n'
+          ? "an empty line where a reply must begin"
+          : "no reply begins with byte " + (byte) detail + " (" + (char) detail + ")";
+      case LINE_TOO_LONG -> "a line of over " + LIMITS.lineBytesMax() + " bytes";
+      case LENGTH -> "a length of " + detail;
+      case TOO_DEEP -> "a reply nests deeper than " + LIMITS.depthMax();
+      case NUMBER, STRING_END -> "a number or a string that does not end with CR LF";
+    });
   }
 
   /** What came is not RESP. */

@@ -1,9 +1,9 @@
 package io.vertikv.transfer.copy;
 
+import io.vertikv.client.resp.ReplyDecoder;
 import io.vertikv.redis.rdb.ByteSource;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.string.RedisString;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StreamCorruptedException;
 import java.nio.charset.StandardCharsets;
@@ -16,85 +16,81 @@ public final class RespInput {
   private static final int DEPTH_MAX = 8;
 
   private final ByteSource source;
+  private final ReplyDecoder<RespReply, IOException> decoder;
 
-  public RespInput(ByteSource source) { this.source = source; }
+  public RespInput(ByteSource source) { this(source, DEPTH_MAX); }
+
+  /** @param depthMax how deeply arrays may nest */
+  public RespInput(ByteSource source, int depthMax) {
+    this.source = source;
+    decoder = new ReplyDecoder<>(
+        new ReplyDecoder.Limits(ReplyDecoder.RESP2, LINE_BYTES_MAX, RedisString.BYTES_MAX, depthMax), new Values());
+  }
 
   public ByteSource source() { return source; }
 
   /** Up to a line feed, without it and a carriage return before it. */
-  public String line() throws IOException {
-    ByteArrayOutputStream line = new ByteArrayOutputStream();
-    for (int next = source.next(); next != '\n'; next = source.next()) {
-      if (line.size() == LINE_BYTES_MAX) throw malformed("a line without an end");
-      if (next != '\r') line.write(next);
-    }
-    return line.toString(StandardCharsets.UTF_8);
-  }
+  public String line() throws IOException { return ReplyParts.text(readAs('+')); }
 
   /** A master that prepares its data sends empty lines meanwhile. */
   public void skipEmptyLines() throws IOException {
     while (source.peek() == '\n' || source.peek() == '\r') source.next();
   }
 
-  public RespReply reply() throws IOException { return reply(DEPTH_MAX); }
-
-  /** @param depth how deeply arrays may nest */
-  public RespReply reply(int depth) throws IOException {
-    int kind = source.next();
-    return switch (kind) {
-      case '+' -> RespReply.simple(line());
-      case '-' -> RespReply.error(line());
-      case ':' -> RespReply.integer(number());
-      case '$' -> RespReply.bulk(bulk());
-      case '*' -> array(depth);
-      default -> throw malformed("a reply of kind " + kind);
-    };
-  }
-
-  private RespReply array(int depth) throws IOException {
-    long count = number();
-    if (count < 0) return RespReply.NIL_ARRAY;
-    if (depth == 0) throw malformed("arrays that nest too deeply");
-    List<RespReply> items = new ArrayList<>();
-    while (items.size() < count) items.add(reply(depth - 1));
-    return RespReply.array(items);
-  }
+  public RespReply reply() throws IOException { return readAs(source.next()); }
 
   /** The words of one command; at least one. */
   public List<byte[]> command() throws IOException {
-    long count = source.next() == '*' ? number() : 0;
-    if (count < 1) throw malformed("no command");
+    long count = source.next() == '*' ? ReplyParts.integer(readAs(':')) : 0;
+    if (count < 1) throw corrupt("no command");
     List<byte[]> words = new ArrayList<>();
     while (words.size() < count) {
-      byte[] word = source.next() == '$' ? bulk() : null;
-      if (word == null) throw malformed("no word of a command");
-      words.add(word);
+      if (source.next() == '$' && readAs('$') instanceof RespReply.Bulk word) words.add(word.array());
+      else throw corrupt("no word of a command");
     }
     return words;
   }
 
-  private byte[] bulk() throws IOException {
-    long length = number();
-    if (length < 0) return null;
-    if (length > RedisString.BYTES_MAX) throw malformed("a string of " + length + " bytes");
-    byte[] bytes = source.next((int) length);
-    if (source.next() != '\r' || source.next() != '\n')
-      throw malformed("a string that is longer than its declared length");
-    return bytes;
+  /** Reads what follows the first byte of a value of this kind. */
+  private RespReply readAs(int kind) throws IOException {
+    for (int next = kind; !decoder.accept(next);) next = source.next();
+    return decoder.take();
   }
 
-  private long number() throws IOException {
-    boolean negative = source.peek() == '-' && source.next() == '-';
-    long number = 0;
-    for (int next = source.next(); next != '\r'; next = source.next()) {
-      if (next < '0' || next > '9' || number > Long.MAX_VALUE / 10) throw malformed("no number that ends with CR LF");
-      number = 10 * number + next - '0';
-    }
-    if (source.next() != '\n') throw malformed("no number that ends with CR LF");
-    return negative ? -number : number;
-  }
-
-  private IOException malformed(String what) {
+  private IOException corrupt(String what) {
     return new StreamCorruptedException("at byte " + source.position() + " there is " + what);
+  }
+
+  private final class Values implements ReplyDecoder.Builder<RespReply, IOException> {
+    @Override
+    public RespReply line(char kind, byte[] bytes, int length) {
+      String text = new String(bytes, 0, length, StandardCharsets.UTF_8);
+      return kind == '-' ? RespReply.error(text) : RespReply.simple(text);
+    }
+
+    @Override
+    public RespReply number(char kind, long number) {
+      return kind == ':' ? RespReply.integer(number) : kind == '*' ? RespReply.NIL_ARRAY : RespReply.NIL;
+    }
+
+    @Override
+    public RespReply string(char kind, long length) throws IOException {
+      return RespReply.bulk(source.next((int) length));
+    }
+
+    @Override
+    public RespReply aggregate(char kind, List<RespReply> items) { return RespReply.array(items); }
+
+    @Override
+    public IOException malformed(ReplyDecoder.Fault fault, long detail) {
+      return corrupt(switch (fault) {
+        case KIND -> "a reply of kind " + detail;
+        case LINE_TOO_LONG -> "a line without an end";
+        case NUMBER -> "no number that ends with CR LF";
+        case LENGTH -> detail < 0 ? "a length of " + detail : "a string of " + detail + " bytes";
+        case STRING_END -> "a string that is longer than its declared length";
+        case TOO_DEEP -> "arrays that nest too deeply";
+      });
+    }
   }
 }

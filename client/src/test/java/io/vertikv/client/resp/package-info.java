@@ -1,0 +1,2 @@
+/** Tests of the parser of replies. */
+package io.vertikv.client.resp;

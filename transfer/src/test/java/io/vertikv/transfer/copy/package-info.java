@@ -1,0 +1,2 @@
+/** Tests of the connections to servers. */
+package io.vertikv.transfer.copy;
