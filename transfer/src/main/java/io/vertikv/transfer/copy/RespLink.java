@@ -52,10 +52,20 @@ public final class RespLink implements Closeable {
   }
 
   public synchronized void send(List<List<byte[]>> commands) throws IOException {
-    // No buffer is kept: a following node needs the memory of a large request while it waits for the reply.
-    out.write(ByteWriter.measured(request -> commands.forEach(words -> encode(words, request))));
+    long bytes = 0;
+    for (List<byte[]> words : commands) {
+      bytes += headBytes(words.size());
+      for (byte[] word : words) bytes += headBytes(word.length) + word.length + 2;
+    }
+    // No buffer is kept or grown: a following node needs the memory of a large request while it waits for the reply.
+    ByteWriter request = new ByteWriter(Math.toIntExact(bytes));
+    for (List<byte[]> words : commands) encode(words, request);
+    out.write(request.finish());
     out.flush();
   }
+
+  /** The kind, the digits, CR and LF. */
+  private static int headBytes(int number) { return number < 10 ? 4 : 1 + headBytes(number / 10); }
 
   /** Without waiting for a reply. @see WriteCommand#of */
   public void tell(Object... words) throws IOException {
