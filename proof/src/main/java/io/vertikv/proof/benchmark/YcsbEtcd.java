@@ -1,5 +1,7 @@
 package io.vertikv.proof.benchmark;
 
+import io.vertikv.tools.bench.etcd.EtcdRpc;
+import io.vertikv.tools.bench.etcd.ProtoMessage;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
@@ -15,7 +17,6 @@ record YcsbEtcd(EtcdCalls calls, boolean transactional) implements YcsbStore {
   private static final int RANGE_RECORDS = 2;
   private static final int RECORD_REVISION = 3;
   private static final int RECORD_VALUE = 5;
-  private static final int PUT_VALUE = 2;
   private static final int COMPARE_TARGET = 2;
   private static final int COMPARE_KEY = 3;
   private static final int COMPARE_REVISION = 6;
@@ -37,7 +38,7 @@ record YcsbEtcd(EtcdCalls calls, boolean transactional) implements YcsbStore {
 
   @Override
   public Future<Void> write(Buffer key, Buffer value) {
-    return transactional ? readModifyWrite(key, value) : calls.call("KV/Put", put(key, value)).mapEmpty();
+    return transactional ? readModifyWrite(key, value) : calls.call("KV/Put", EtcdRpc.put(key, value)).mapEmpty();
   }
 
   @Override
@@ -50,7 +51,7 @@ record YcsbEtcd(EtcdCalls calls, boolean transactional) implements YcsbStore {
   private Future<Boolean> putIfUnchanged(Buffer key, Buffer value, List<ProtoMessage> found) {
     ProtoMessage unchanged = new ProtoMessage().add(COMPARE_TARGET, TARGET_IS_REVISION).add(COMPARE_KEY, key)
         .add(COMPARE_REVISION, found.isEmpty() ? 0 : found.getFirst().number(RECORD_REVISION));
-    ProtoMessage operation = new ProtoMessage().add(OPERATION_PUT, put(key, value).bytes());
+    ProtoMessage operation = new ProtoMessage().add(OPERATION_PUT, EtcdRpc.put(key, value).bytes());
     return calls
         .call("KV/Txn", new ProtoMessage().add(TXN_COMPARE, unchanged.bytes()).add(TXN_SUCCESS, operation.bytes()))
         .map(reply -> reply.number(TXN_SUCCEEDED) == 1);
@@ -60,9 +61,5 @@ record YcsbEtcd(EtcdCalls calls, boolean transactional) implements YcsbStore {
 
   private Future<List<ProtoMessage>> range(ProtoMessage request) {
     return calls.call("KV/Range", request).map(reply -> reply.all(RANGE_RECORDS));
-  }
-
-  private static ProtoMessage put(Buffer key, Buffer value) {
-    return new ProtoMessage().add(KEY, key).add(PUT_VALUE, value);
   }
 }

@@ -4,74 +4,44 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
-/**
- * One client of the server: sends batches, counts replies. Lives on one event loop, whose {@link LoopCounts} it shares with its
- * neighbours. How it decides when to send is what {@link ClosedLoop} and {@link OpenLoop} differ in.
- */
-abstract class BenchConnection extends ChannelInboundHandlerAdapter {
-  private final RunEvents events;
-  private final BenchProtocol.Dialogue talk;
-  private final BenchProtocol.Requests batch;
-  private final BenchProtocol.Replies reader;
-  private LoopCounts tally;
+/** The RESP connection of a {@link BenchClient}: greets the server, writes batches, and reports the replies. */
+final class BenchConnection extends ChannelInboundHandlerAdapter {
+  private final BenchClient client;
+  private final byte[] greeting;
+  private final RequestBatch batch;
+  private final ReplyReader reader;
   private ChannelHandlerContext channel;
   private int greetingsLeft;
-  private boolean running;
-  private boolean ended;
-  private long sent;
-  private long answered;
 
-  BenchConnection(RunEvents events, BenchProtocol.Dialogue talk) {
-    this.events = events;
-    this.talk = talk;
-    this.batch = talk.requests();
-    this.reader = talk.replies();
+  /** @param greetingReplies so many replies must come to the greeting, each without error */
+  BenchConnection(BenchClient client, byte[] greeting, int greetingReplies, RequestBatch batch, int repliesEach) {
+    this.client = client;
+    this.greeting = greeting;
+    this.greetingsLeft = greetingReplies;
+    this.batch = batch;
+    this.reader = new ReplyReader(repliesEach);
   }
 
-  /** More replies came: {@code count} of them, at one time. */
-  abstract void onReplies(long count, long nowNanos);
-
-  /** The first requests, if it is time for them. */
-  abstract void onStart(RunWindow window);
-
-  /** From now on it sends. On its event loop. */
-  final void start(LoopCounts loopTally, RunWindow window) {
-    tally = loopTally;
-    running = true;
-    onStart(window);
+  /** A connection that sends nothing after its greeting. */
+  static BenchConnection idle(RunEvents events, byte[] greeting, int greetingReplies) {
+    return new BenchConnection(new BenchClient(events), greeting, greetingReplies, null, 1);
   }
 
-  final void send(int requests) {
+  private void send(int requests) {
     batch.fill(requests);
-    sent += requests;
-    ByteBuf out = channel.alloc().directBuffer(batch.length());
-    out.writeBytes(batch.bytes(), 0, batch.length());
-    channel.writeAndFlush(out, channel.voidPromise());
+    write(batch.bytes(), batch.length());
   }
-
-  /** It will send no more, and every reply has come. */
-  final void end() {
-    if (ended) return;
-    ended = true;
-    events.ended();
-  }
-
-  final long sent() { return sent; }
-
-  final long answered() { return answered; }
-
-  final LoopCounts tally() { return tally; }
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
     channel = context;
-    greetingsLeft = talk.greetingReplies();
-    write(talk.greeting());
+    write(greeting, greeting.length);
   }
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     ByteBuf in = (ByteBuf) message;
+    LoopCounts tally = client.tally();
     long repliesBefore = reader.replies();
     long errorsBefore = reader.errors();
     try {
@@ -84,23 +54,14 @@ abstract class BenchConnection extends ChannelInboundHandlerAdapter {
     } finally {
       in.release();
     }
-    byte[] owed = reader.takeAnswers();
-    if (owed.length > 0) write(owed);
     long count = reader.replies() - repliesBefore;
-    if (running) {
-      tally.counted(count, reader.errors() - errorsBefore);
-      if (errorsBefore == 0 && reader.errors() > 0) events.errorReply(reader.firstError());
-      answered += count;
-      if (answered > sent) events.failed(new BenchFailed("the server sent more replies than there were requests"));
-      else if (count > 0) onReplies(count, System.nanoTime());
-    } else {
-      greeted(count);
-    }
+    if (tally == null) greeted(count);
+    else client.replied(count, reader.errors() - errorsBefore, reader.firstError());
   }
 
   private void greeted(long count) {
     if (reader.errors() > 0) {
-      events.failed(new BenchFailed("the server refuses a connection: " + reader.firstError()));
+      client.failed("the server refuses a connection: " + reader.firstError(), null);
       return;
     }
     // Once greeted, a server may go on about its own affairs.
@@ -108,24 +69,19 @@ abstract class BenchConnection extends ChannelInboundHandlerAdapter {
     greetingsLeft -= (int) count;
     if (greetingsLeft > 0) return;
     reader.requestsBegin();
-    events.ready();
+    client.ready(channel.channel().eventLoop(), this::send);
   }
 
-  private void write(byte[] bytes) {
-    channel.writeAndFlush(channel.alloc().directBuffer(bytes.length).writeBytes(bytes), channel.voidPromise());
+  private void write(byte[] bytes, int length) {
+    channel.writeAndFlush(channel.alloc().directBuffer(length).writeBytes(bytes, 0, length), channel.voidPromise());
   }
 
   @Override
-  public void channelInactive(ChannelHandlerContext context) {
-    if (!ended)
-      events.failed(new BenchFailed("the server closed a connection" + (reader.errors() > 0
-          ? ": " + reader.firstError()
-          : "")));
-  }
+  public void channelInactive(ChannelHandlerContext context) { client.closed(reader.firstError()); }
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    events.failed(new BenchFailed(String.valueOf(cause.getMessage()), cause));
+    client.failed(String.valueOf(cause.getMessage()), cause);
     context.close();
   }
 }

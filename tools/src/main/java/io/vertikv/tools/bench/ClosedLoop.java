@@ -1,15 +1,15 @@
 package io.vertikv.tools.bench;
 
 /** Sends a batch, waits for all its replies, sends the next: as fast as the server lets it. */
-final class ClosedLoop extends BenchConnection {
+final class ClosedLoop extends BenchClient {
   private final int pipeline;
   private RunWindow window;
   private long requestsLeft;
   private long sentAtNanos;
 
   /** The count of requests begins after the warm-up, which time alone ends. */
-  ClosedLoop(RunEvents events, BenchProtocol.Dialogue talk, int pipeline, long requests) {
-    super(events, talk);
+  ClosedLoop(RunEvents events, int pipeline, long requests) {
+    super(events);
     this.pipeline = pipeline;
     this.requestsLeft = requests;
   }

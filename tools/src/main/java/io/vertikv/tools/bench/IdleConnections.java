@@ -75,7 +75,7 @@ final class IdleConnections {
   private void open(Loops loops, RequestTemplate first) throws InterruptedException {
     List<ChannelFuture> connecting = new ArrayList<>();
     for (int i = 0; i < plan.connections; i++) {
-      connecting.add(loops.connect(target, new Idle(greeting(first, i))));
+      connecting.add(loops.connect(target, BenchConnection.idle(events, greeting(first, i), target.greeting().size())));
       if (connecting.size() == AT_A_TIME) awaitAll(connecting); // the server's backlog is short
     }
     awaitAll(connecting);
@@ -100,18 +100,5 @@ final class IdleConnections {
             each.cause());
     }
     connecting.clear();
-  }
-
-  private final class Idle extends BenchConnection {
-    /** It never sends a request. */
-    Idle(byte[] greeting) {
-      super(events, new BenchProtocol.Dialogue(greeting, target.greeting().size(), null, new ReplyReader(1)));
-    }
-
-    @Override
-    void onStart(RunWindow window) {}
-
-    @Override
-    void onReplies(long count, long nowNanos) {}
   }
 }

@@ -1,7 +1,5 @@
 package io.vertikv.tools.bench;
 
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.vertikv.tools.bench.keys.KeyGenerator;
 import java.util.ArrayList;
@@ -31,8 +29,7 @@ final class LoadRun {
   private final Supplier<ProcessUsage> server;
   private final ProgressLine progress;
   private final RunEvents events;
-  private final List<BenchConnection> connections = new ArrayList<>();
-  private final List<Channel> channels = new ArrayList<>();
+  private final List<BenchClient> clients = new ArrayList<>();
   private final Map<EventLoop, LoopCounts> tallies = new IdentityHashMap<>();
 
   private LoadRun(Target target, BenchPlan plan, BenchProtocol speech, Supplier<ProcessUsage> server,
@@ -58,39 +55,26 @@ final class LoadRun {
   }
 
   private void connect(Loops loops) throws InterruptedException {
-    List<ChannelFuture> connecting = new ArrayList<>();
     List<SplittableRandom> chances = KeyGenerator.chances(plan.seed(), plan.clients());
     for (int lane = 0; lane < plan.clients(); lane++) {
-      BenchConnection connection = connection(lane, chances.get(lane));
-      connections.add(connection);
-      connecting.add(loops.connect(target, connection));
-    }
-    for (ChannelFuture future : connecting) {
-      if (!future.await(READY_NANOS, TimeUnit.NANOSECONDS) || !future.isSuccess())
-        throw new BenchFailed("cannot connect to " + target.host() + ":" + target.port() + ": "
-            + (future.cause() == null ? "no answer" : future.cause().getMessage()), future.cause());
-      channels.add(future.channel());
+      SplittableRandom random = chances.get(lane);
+      KeyGenerator keys = KeyGenerator.of(plan.distribution(), plan.space(), random, lane, plan.clients());
+      clients.add(plan.open()
+          ? new OpenLoop(events, plan.ratePerSecond(), lane, plan.clients())
+          : new ClosedLoop(events, plan.pipeline(), plan.requestsOf(lane)));
+      speech.connect(loops, target, clients.getLast(), keys, random, plan.open() ? 1 : plan.pipeline());
     }
     if (!events.awaitReady(READY_NANOS)) throw new BenchFailed("the server accepts connections but does not answer");
   }
 
-  private BenchConnection connection(int lane, SplittableRandom random) {
-    KeyGenerator keys = KeyGenerator.of(plan.distribution(), plan.space(), random, lane, plan.clients());
-    BenchProtocol.Dialogue talk = speech.talk(target, keys, random, plan.open() ? 1 : plan.pipeline());
-    if (plan.open()) return new OpenLoop(events, talk, plan.ratePerSecond(), lane, plan.clients());
-    return new ClosedLoop(events, talk, plan.pipeline(), plan.requestsOf(lane));
-  }
-
   private BenchResult measure() throws InterruptedException {
     RunWindow window = RunWindow.of(plan, System.nanoTime());
-    for (Channel channel : channels)
-      tallies.computeIfAbsent(channel.eventLoop(), loop -> new LoopCounts(window.fromNanos(), window.toNanos()));
+    for (BenchClient client : clients)
+      tallies.computeIfAbsent(client.loop(), loop -> new LoopCounts(window.fromNanos(), window.toNanos()));
     Sample atStart = plan.warmUpNanos() == 0 ? sample() : null;
-    for (int i = 0; i < channels.size(); i++) {
-      BenchConnection connection = connections.get(i);
-      EventLoop loop = channels.get(i).eventLoop();
-      LoopCounts tally = tallies.get(loop);
-      loop.execute(() -> connection.start(tally, window));
+    for (BenchClient client : clients) {
+      LoopCounts tally = tallies.get(client.loop());
+      client.loop().execute(() -> client.start(tally, window));
     }
     if (plan.open()) pumpAll();
     boolean over = follow(window.fromNanos());
@@ -105,8 +89,8 @@ final class LoadRun {
 
   private void pumpAll() {
     Map<EventLoop, List<OpenLoop>> byLoop = new IdentityHashMap<>();
-    for (int i = 0; i < channels.size(); i++)
-      byLoop.computeIfAbsent(channels.get(i).eventLoop(), loop -> new ArrayList<>()).add((OpenLoop) connections.get(i));
+    for (BenchClient client : clients)
+      byLoop.computeIfAbsent(client.loop(), loop -> new ArrayList<>()).add((OpenLoop) client);
     byLoop.forEach((loop, ofLoop) -> loop.scheduleWithFixedDelay(() -> {
       for (OpenLoop connection : ofLoop) connection.pump(System.nanoTime());
     }, 0, OpenLoop.TICK_NANOS, TimeUnit.NANOSECONDS).addListener(over -> {

@@ -5,7 +5,7 @@ package io.vertikv.tools.bench;
  * due. Requests that are due but not sent, since too many are on their way, keep their due times: nothing is left out.
  * The event loop calls {@link #pump} every {@link #TICK_NANOS}; that wait is part of the latency, as it would be a client's.
  */
-final class OpenLoop extends BenchConnection {
+final class OpenLoop extends BenchClient {
   static final long TICK_NANOS = 200_000;
   private static final int ON_THEIR_WAY_MAX = 10_000;
   private static final int BATCH_MAX = 1000;
@@ -16,8 +16,8 @@ final class OpenLoop extends BenchConnection {
   private OpenSchedule schedule;
   private long toNanos;
 
-  OpenLoop(RunEvents events, BenchProtocol.Dialogue talk, long perSecond, int lane, int lanes) {
-    super(events, talk);
+  OpenLoop(RunEvents events, long perSecond, int lane, int lanes) {
+    super(events);
     this.perSecond = perSecond;
     this.lane = lane;
     this.lanes = lanes;

@@ -8,7 +8,7 @@ import java.util.List;
  * Counts whole replies in a stream of RESP2 or RESP3, whatever the pieces it comes in, and keeps nothing of them but the
  * first error. Pushes come between replies and do not count.
  */
-final class ReplyReader implements BenchProtocol.Replies, ReplyDecoder.Builder<Void, ReplyReader.ReplyBroken> {
+final class ReplyReader implements ReplyDecoder.Builder<Void, ReplyReader.ReplyBroken> {
   private static final ReplyDecoder.Limits LIMITS = new ReplyDecoder.Limits(ReplyDecoder.RESP3, 64 << 10, 1L << 40,
       64 << 10);
   private static final int ERROR_CHARS_MAX = 200;
@@ -28,20 +28,17 @@ final class ReplyReader implements BenchProtocol.Replies, ReplyDecoder.Builder<V
     this.repliesEach = repliesEach;
   }
 
-  @Override
-  public long replies() { return replies; }
+  long replies() { return replies; }
 
-  @Override
-  public long errors() { return errors; }
+  long errors() { return errors; }
 
-  @Override
-  public String firstError() { return firstError; }
+  /** Empty: there was none. */
+  String firstError() { return firstError; }
 
-  @Override
-  public void requestsBegin() { each = repliesEach; }
+  /** The greeting has been answered; what comes now are replies to requests. */
+  void requestsBegin() { each = repliesEach; }
 
-  @Override
-  public void read(byte[] bytes, int length) {
+  void read(byte[] bytes, int length) {
     int at = 0;
     while (at < length) {
       if (skip > 0) {

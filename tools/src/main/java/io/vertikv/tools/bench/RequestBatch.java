@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /** The bytes of the next requests of one connection, in an array that is used again for every batch. */
-final class RequestBatch implements BenchProtocol.Requests {
+final class RequestBatch {
   private final RequestMix mix;
   private final KeyGenerator keys;
   private final RandomGenerator random;
@@ -21,8 +21,7 @@ final class RequestBatch implements BenchProtocol.Requests {
   }
 
   /** A single kind of request is copied once, later only its digits and values change. */
-  @Override
-  public void fill(int requests) {
+  void fill(int requests) {
     int needed = Math.multiplyExact(mix.requestBytesMax(), requests);
     if (bytes.length < needed) bytes = Arrays.copyOf(bytes, needed);
     length = 0;
@@ -57,9 +56,7 @@ final class RequestBatch implements BenchProtocol.Requests {
     while (at > offset) bytes[--at] = '0';
   }
 
-  @Override
-  public byte[] bytes() { return bytes; }
+  byte[] bytes() { return bytes; }
 
-  @Override
-  public int length() { return length; }
+  int length() { return length; }
 }

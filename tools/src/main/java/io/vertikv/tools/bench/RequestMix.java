@@ -18,9 +18,13 @@ record RequestMix(String name, List<Part> parts, int weights) implements BenchPr
   static RequestMix only(String name, RequestTemplate request) { return of(name, List.of(new Part(request, 1))); }
 
   @Override
-  public Dialogue talk(Target target, KeyGenerator keys, RandomGenerator random, int requestsUsual) {
-    return new Dialogue(Target.encode(target.greeting()), target.greeting().size(),
-        new RequestBatch(this, keys, random, requestsUsual), new ReplyReader(commandsEach()));
+  public void connect(Loops loops, Target target, BenchClient client, KeyGenerator keys, RandomGenerator random,
+      int requestsUsual) {
+    BenchConnection connection = new BenchConnection(client, Target.encode(target.greeting()), target.greeting().size(),
+        new RequestBatch(this, keys, random, requestsUsual), commandsEach());
+    loops.connect(target, connection).addListener(outcome -> {
+      if (!outcome.isSuccess()) client.unreachable(target, outcome.cause());
+    });
   }
 
   /** How many commands a request consists of; the same for all. */

@@ -18,7 +18,11 @@ final class Subscribers implements AutoCloseable {
   static Subscribers open(Target target, int count) throws InterruptedException {
     Subscribers all = new Subscribers(count);
     List<ChannelFuture> connecting = new ArrayList<>();
-    for (int i = 0; i < count; i++) connecting.add(all.loops.connect(target, new Subscriber(target, all.events)));
+    List<List<String>> greeting = new ArrayList<>(target.greeting());
+    greeting.add(List.of("SUBSCRIBE", CHANNEL));
+    byte[] bytes = Target.encode(greeting);
+    for (int i = 0; i < count; i++)
+      connecting.add(all.loops.connect(target, BenchConnection.idle(all.events, bytes, greeting.size())));
     for (ChannelFuture each : connecting)
       if (!each.await(ANSWER_NANOS, TimeUnit.NANOSECONDS) || !each.isSuccess()) {
         all.close();
@@ -39,23 +43,4 @@ final class Subscribers implements AutoCloseable {
 
   @Override
   public void close() { loops.close(); }
-
-  private static final class Subscriber extends BenchConnection {
-    Subscriber(Target target, RunEvents events) {
-      super(events,
-          new BenchProtocol.Dialogue(greeting(target), target.greeting().size() + 1, null, new ReplyReader(1)));
-    }
-
-    private static byte[] greeting(Target target) {
-      List<List<String>> commands = new ArrayList<>(target.greeting());
-      commands.add(List.of("SUBSCRIBE", CHANNEL));
-      return Target.encode(commands);
-    }
-
-    @Override
-    void onStart(RunWindow window) {}
-
-    @Override
-    void onReplies(long count, long nowNanos) {}
-  }
 }

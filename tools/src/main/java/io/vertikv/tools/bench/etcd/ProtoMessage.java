@@ -1,12 +1,11 @@
-package io.vertikv.proof.benchmark;
+package io.vertikv.tools.bench.etcd;
 
-import io.vertikv.proof.run.TrialFailed;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A message of Protocol Buffers with the two wire types that etcd uses. Trials run on the shipped jars, which have no such library. */
-record ProtoMessage(Buffer bytes) {
+/** A message of Protocol Buffers with the two wire types that etcd uses. The distribution has no such library. For one thread. */
+public record ProtoMessage(Buffer bytes) {
   private static final int NUMBER = 0;
   private static final int BYTES = 2;
   private static final int TYPE_BITS = 3;
@@ -14,15 +13,15 @@ record ProtoMessage(Buffer bytes) {
   /** @param content null for a number */
   private record Field(long number, Buffer content) {}
 
-  ProtoMessage() { this(Buffer.buffer()); }
+  public ProtoMessage() { this(Buffer.buffer()); }
 
-  ProtoMessage add(int field, long number) {
+  public ProtoMessage add(int field, long number) {
     append(field << TYPE_BITS | NUMBER);
     append(number);
     return this;
   }
 
-  ProtoMessage add(int field, Buffer content) {
+  public ProtoMessage add(int field, Buffer content) {
     append(field << TYPE_BITS | BYTES);
     append(content.length());
     bytes.appendBuffer(content);
@@ -36,11 +35,11 @@ record ProtoMessage(Buffer bytes) {
   }
 
   /** 0 if the field is absent. */
-  long number(int field) {
+  public long number(int field) {
     return find(field).stream().mapToLong(Field::number).findFirst().orElse(0);
   }
 
-  List<ProtoMessage> all(int field) {
+  public List<ProtoMessage> all(int field) {
     return find(field).stream().map(each -> new ProtoMessage(each.content())).toList();
   }
 
@@ -49,7 +48,8 @@ record ProtoMessage(Buffer bytes) {
     for (int[] at = {0}; at[0] < bytes.length();) {
       long tag = read(at);
       long type = tag & (1 << TYPE_BITS) - 1;
-      if (type != NUMBER && type != BYTES) throw new TrialFailed("a reply has the unexpected wire type " + type);
+      if (type != NUMBER && type != BYTES)
+        throw new IllegalStateException("a reply has the unexpected wire type " + type);
       long number = read(at);
       int start = at[0];
       if (type == BYTES) at[0] += Math.toIntExact(number);
