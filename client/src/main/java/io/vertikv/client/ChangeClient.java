@@ -1,5 +1,6 @@
 package io.vertikv.client;
 
+import io.vertikv.client.tcp.FailureKind;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ public final class ChangeClient {
   /** Waits up to a second where there is nothing. Fails with {@link FailureCode#TOO_OLD} where some are not kept any more. */
   public Future<ChangePage> read(long afterTimestamp) {
     return ask("CHANGES", Long.toString(afterTimestamp), "BLOCK", BLOCK_MILLIS).map(ChangePage::of)
-        .recover(failure -> String.valueOf(failure.getMessage()).startsWith("LARGECOMMIT ")
+        .recover(failure -> failure instanceof VertikvException known && known.kind() == FailureKind.LARGE_COMMIT
             ? readInPages(afterTimestamp, NO_CURSOR, new ArrayList<>())
             : Future.failedFuture(failure));
   }

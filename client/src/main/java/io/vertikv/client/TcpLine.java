@@ -154,7 +154,7 @@ final class TcpLine implements Line {
 
   private static VertikvException translate(Throwable failure) {
     return failure instanceof TcpFailure
-        ? new VertikvException(FailureCode.of(failure.getMessage()), failure.getMessage(), failure.getCause())
+        ? VertikvException.of(failure.getMessage(), failure.getCause())
         : new VertikvException(FailureCode.UNKNOWN, "UNKNOWN The reply cannot be decoded: " + failure.getMessage(),
             failure);
   }

@@ -173,8 +173,7 @@ public final class KnownNodes {
   }
 
   private static boolean isLoginRefused(Throwable failure) {
-    return failure instanceof Response
-        && (failure.getMessage().startsWith("NOAUTH") || failure.getMessage().startsWith("WRONGPASS"));
+    return failure instanceof Response && FailureKind.of(failure.getMessage()) == FailureKind.LOGIN_REFUSED;
   }
 
   void forget(NodeConnection connection) { open.remove(connection); }

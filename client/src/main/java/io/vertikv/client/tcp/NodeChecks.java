@@ -117,9 +117,9 @@ final class NodeChecks {
 
   private Answer judge(Throwable failure) {
     boolean refused = failure instanceof TcpFailure known && known.fate() == TcpFailure.Fate.REFUSED;
-    if (!refused || NodeConnection.UNAVAILABLE.matcher(failure.getMessage()).find()) return Answer.FAILED;
+    if (!refused || TcpFailure.is(failure, FailureKind.UNAVAILABLE)) return Answer.FAILED;
     // Each refusal is an entry of ACL LOG.
-    if (failure.getMessage().startsWith("NOPERM")) forbiddenUntil = nodes.after(FORBIDDEN_MILLIS);
+    if (TcpFailure.is(failure, FailureKind.NO_PERMISSION)) forbiddenUntil = nodes.after(FORBIDDEN_MILLIS);
     return Answer.INCONCLUSIVE;
   }
 

@@ -42,8 +42,6 @@ final class NodeConnection {
   private static final long LEAVING_MILLIS = 6_000;
   /** How vertx-redis-client lists the errors of a batch. It drops a leading "ERR " of each. */
   private static final Pattern BATCH_ERROR = Pattern.compile("^ERR \\[(\\d+)] (.*)$", Pattern.MULTILINE);
-  /** Finds an error, also in such a list, that says that the node has reached no leader. */
-  static final Pattern UNAVAILABLE = Pattern.compile("^(ERR \\[\\d+] )?(TRYAGAIN|UNKNOWN) ", Pattern.MULTILINE);
   private static final Pattern CODED = Pattern.compile("^[A-Z]+( |$)");
 
   private static final class Call<T> {
@@ -167,7 +165,7 @@ final class NodeConnection {
     boolean reply = failure instanceof Response response && response.type() == ResponseType.ERROR;
     // Any other failure on an open connection is the library's refusal to send, for a wrong number of arguments.
     String text = reply ? textOf(failure.getMessage()) : "ERR wrong number of arguments for this command";
-    if (reply && !forChecks && UNAVAILABLE.matcher(text).find()) nodes.checks().failed(node);
+    if (reply && !forChecks && isUnavailable(text)) nodes.checks().failed(node);
     if (call.onError == null) {
       sent.remove(call);
       call.promise.fail(TcpFailure.refused(text));
@@ -177,6 +175,12 @@ final class NodeConnection {
     T result = reply ? call.onError.apply(text) : null;
     if (result == null) lose(failure);
     else complete(call, result);
+  }
+
+  /** @param text an error, or the errors of a batch */
+  private static boolean isUnavailable(String text) {
+    return BATCH_ERROR.matcher(text).replaceAll("$2").lines().map(FailureKind::of)
+        .anyMatch(FailureKind.UNAVAILABLE::equals);
   }
 
   /** The library reads a line as Latin-1. */

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import java.util.regex.Pattern;
 
 /**
  * Which nodes lead the ranges of raw keys that a client scans often, so that pages need not pass through a second node. These are only hints: any node
@@ -17,7 +16,6 @@ import java.util.regex.Pattern;
  */
 final class RangeLeaders {
   private static final Buffer COMMAND = Buffer.buffer("RAW.LEADS");
-  private static final Pattern REFUSAL = Pattern.compile("NOPERM|ERR unknown command");
   /** After so many scans without a hint, the nodes are asked about the next one. */
   private static final int MISSES_PER_QUESTION = 16;
   private static final long KEPT_MILLIS = 5_000;
@@ -73,7 +71,8 @@ final class RangeLeaders {
       else add(range.get(0).toBytes(), range.get(1).toBytes(), node);
     }, failure -> {
       asking = false;
-      if (REFUSAL.matcher(failure.getMessage()).lookingAt()) refusedUntil = nodes.after(REFUSED_MILLIS);
+      if (TcpFailure.is(failure, FailureKind.NO_PERMISSION) || TcpFailure.is(failure, FailureKind.UNKNOWN_COMMAND))
+        refusedUntil = nodes.after(REFUSED_MILLIS);
     });
   }
 

@@ -84,7 +84,7 @@ public final class SessionPool {
   /** Ends whatever transaction the connection may have, and keeps the connection if it certainly has none afterwards. */
   void rollBackAndRelease(NodeConnection connection) {
     connection.send(ROLLBACK).onComplete(done -> {
-      if (done.succeeded() || done.cause().getMessage().startsWith("ERR no transaction"))
+      if (done.succeeded() || TcpFailure.is(done.cause(), FailureKind.NO_TRANSACTION))
         release(new Lease(connection, false));
       else connection.close();
     });

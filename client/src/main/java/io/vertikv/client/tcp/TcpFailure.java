@@ -14,10 +14,12 @@ public final class TcpFailure extends RuntimeException {
   }
 
   private final Fate fate;
+  private final FailureKind kind;
 
   private TcpFailure(Fate fate, String text, Throwable cause) {
     super(text, cause, false, false);
     this.fate = fate;
+    kind = FailureKind.of(text);
   }
 
   static TcpFailure refused(String text) { return new TcpFailure(Fate.REFUSED, text, null); }
@@ -40,4 +42,8 @@ public final class TcpFailure extends RuntimeException {
   }
 
   Fate fate() { return fate; }
+
+  static boolean is(Throwable failure, FailureKind kind) {
+    return failure instanceof TcpFailure known && known.kind == kind;
+  }
 }

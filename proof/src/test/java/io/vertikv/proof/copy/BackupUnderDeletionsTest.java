@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.run.Shape;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.tools.backup.BackupCommand;
 import io.vertikv.transfer.copy.ClusterLink;
@@ -111,7 +112,7 @@ class BackupUnderDeletionsTest {
       node.run("RETENTION CREATE late 60 SNAPSHOT CHANGES", "RETENTION DROP both");
       for (String refused : List.of("SNAPSHOT SCAN " + ts + " 0", "SNAPSHOT DATABASES " + ts, scan + "plain",
           scan + "late", scan + "both"))
-        assertTrue(assertThrows(Refusal.class, () -> node.run(refused)).is("TOOOLD"), refused);
+        assertTrue(assertThrows(Refusal.class, () -> node.run(refused)).is(ErrorKind.TOO_OLD), refused);
     }
   }
 
@@ -123,7 +124,7 @@ class BackupUnderDeletionsTest {
       String ts = node.run("RETENTION CREATE both 60 SNAPSHOT CHANGES");
       assertEquals("[]", node.run("SNAPSHOT DATABASES " + ts));
       node.run("SWAPDB 0 1");
-      assertTrue(assertThrows(Refusal.class, () -> node.run("SNAPSHOT DATABASES " + ts)).is("TOOOLD"));
+      assertTrue(assertThrows(Refusal.class, () -> node.run("SNAPSHOT DATABASES " + ts)).is(ErrorKind.TOO_OLD));
     }
   }
 }

@@ -14,6 +14,7 @@ import io.vertikv.redis.rdb.KeyPart;
 import io.vertikv.redis.rdb.RdbPayload;
 import io.vertikv.redis.rdb.RdbValue;
 import io.vertikv.redis.replay.RestoreKeysCommand;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.node.DataFolder;
@@ -105,7 +106,7 @@ class BulkLoaderTest {
       RedisServer limited = new RedisServer(LocalServer.HOST, node.port(), "loader", "secret", null);
       load(limited, 16 << 10, strings());
       assertTrue(assertThrows(Refusal.class, () -> load(limited, 16 << 10, List.of(string(0, "other", "v", 0))))
-          .is("NOPERM"));
+          .is(ErrorKind.NO_PERMISSION));
       assertStrings(server);
     } finally {
       server.call("ACL", "DELUSER", "loader");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.run.Shape;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.compare.KeyComparison;
@@ -149,7 +150,7 @@ class ReplicationTest {
       for (int twice = 0; twice < 2; twice++)
         link.call("REPLAY", "r", "1", "2", 0, 2, "PERSIST", "session", 0, 2, "INCR", "session");
       assertEquals("2", ReplyParts.text(link.call("GET", "session")));
-      assertTrue(assertThrows(Refusal.class, () -> link.call("REPLAY", "r", "1", "3")).is("CHECKPOINT"));
+      assertTrue(assertThrows(Refusal.class, () -> link.call("REPLAY", "r", "1", "3")).is(ErrorKind.CHECKPOINT));
     }
   }
 
@@ -160,7 +161,8 @@ class ReplicationTest {
       node.split(4);
       long start = ReplyParts.integer(link.call("RETENTION", "CREATE", "feed", 60, "CHANGES"));
       assertTrue(
-          assertThrows(Refusal.class, () -> link.call("RETENTION", "CREATE", "feed", 60, "CHANGES")).is("BUSYLEASE"));
+          assertThrows(Refusal.class, () -> link.call("RETENTION", "CREATE", "feed", 60, "CHANGES")).getMessage()
+              .startsWith("BUSYLEASE "));
       link.call("MSET", "a", 1, "b", 2, "c", 3);
       link.call("FLUSHALL");
       link.call("RAW.SET", "k", "v");
@@ -171,9 +173,9 @@ class ReplicationTest {
       long first = changes.commits().getFirst().ts();
       link.call("RETENTION", "RENEW", "feed", first);
       assertEquals(2, PastReader.changes(link, first, "0").commits().size());
-      assertTrue(assertThrows(Refusal.class, () -> PastReader.changes(link, start, "0")).is("TOOOLD"));
+      assertTrue(assertThrows(Refusal.class, () -> PastReader.changes(link, start, "0")).is(ErrorKind.TOO_OLD));
       assertEquals(RespReply.integer(1), link.call("RETENTION", "DROP", "feed"));
-      assertTrue(assertThrows(Refusal.class, () -> PastReader.changes(link, changes.untilTs(), "0")).is("TOOOLD"));
+      assertTrue(assertThrows(Refusal.class, () -> PastReader.changes(link, changes.untilTs(), "0")).is(ErrorKind.TOO_OLD));
     }
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.run.Shape;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.server.node.DataFolder;
@@ -99,11 +100,11 @@ class RestoreTest {
     try (BackedUpNode node = new BackedUpNode(SMALL, Map.of())) {
       node.run("SET big " + VALUE.repeat(100), "CONFIG SET maxmemory 70kb");
       awaitInfo(node, "used_memory_dataset", bytes -> bytes > 0);
-      assertTrue(assertThrows(Refusal.class, () -> node.run("SET a b")).is("OOM"));
+      assertTrue(assertThrows(Refusal.class, () -> node.run("SET a b")).is(ErrorKind.OOM));
       assertFalse(node.backUp(folder).output().contains("OOM"));
       assertEquals("OK", node.run("ALLOW-OOM", "SET a b"));
       node.run("RESET", "AUTH " + BackedUpNode.OPERATOR + " any");
-      assertTrue(assertThrows(Refusal.class, () -> node.run("SET a b")).is("OOM"));
+      assertTrue(assertThrows(Refusal.class, () -> node.run("SET a b")).is(ErrorKind.OOM));
     }
   }
 
@@ -218,7 +219,7 @@ class RestoreTest {
       assertEquals(rules, ranges(target));
       target.run("ACL SETUSER " + BackedUpNode.OPERATOR + " -config|set");
       for (String change : List.of("PLACEMENT SET CONFIG replicas 2", "CONFIG STORE timeout 1"))
-        assertTrue(assertThrows(Refusal.class, () -> target.run(change)).is("NOPERM"));
+        assertTrue(assertThrows(Refusal.class, () -> target.run(change)).is(ErrorKind.NO_PERMISSION));
     }
   }
 

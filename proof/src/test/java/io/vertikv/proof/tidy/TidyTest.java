@@ -19,6 +19,16 @@ class TidyTest {
   private static final List<String> NO_VIOLATIONS = List.of();
   private static final String[] SHELL = {"/vertikv/transfer/", "/vertikv/server/", "/vertikv/embedded/", "/vertikv/tools/",
       "/vertikv/proof/"};
+  /**
+   * The first two know our own texts. The others know those of a library that has no type for them: Vert.x,
+   * vertx-redis-client, Jackson, RocksDB, the JDK's connections, ports and files, and the libraries' log lines.
+   */
+  private static final String[] ERROR_CLASSIFIERS = {"/reply/ErrorKind.java", "/tcp/FailureKind.java", "/BusLine.java",
+      "/NodeConnection.java", "/JsonSyntaxErrors.java", "/RocksFailures.java", "/RespChannel.java", "/Ports.java",
+      "/FullDiskStart.java", "/StopNoise.java"};
+  /** These hold an error as text, or get it from a wire, and give it its kind. */
+  private static final String[] ERROR_WIRES = {"/RespReply.java", "/CommandError.java", "/Errors.java", "/Refusal.java",
+      "/Migration.java", "/AdminClient.java", "/VertikvException.java", "/TcpFailure.java", "/KnownNodes.java"};
   private static final int PACKAGE_FILES_MAX = 32;
   private static final int FILE_LINES_LONG = 400;
   private static final int LONG_FILES_MAX = 25;
@@ -125,6 +135,24 @@ class TidyTest {
   void nobodyCatchesEverything() {
     assertEquals(NO_VIOLATIONS, sources.main().except(SHELL)
         .code("catch \\((Exception|Throwable)\\b"));
+  }
+
+  @Test
+  void onlyTheClassifiersReadTheTextOfAnError() {
+    Sources code = sources.main().except("/vertikv/proof/").except(ERROR_CLASSIFIERS);
+    String advice = "give the error a type: see ErrorKind, and FailureKind in the client";
+    String tests = "\\.(startsWith|endsWith|contains|matches|equals|equalsIgnoreCase|indexOf)\\(";
+    String message = "(get\\w*Message\\(\\)|\\b(error|failure|refusal|cause|[A-Z_]{4,})\\.(text|toString)\\(\\))";
+    String codes = "ERR|TRYAGAIN|UNKNOWN|BUSY|LOADING|LOCKTIMEOUT|CONFLICT|TOOOLD|OOM|MISCONF|WRONGTYPE|WRONGPASS|DENIED"
+        + "|NO(AUTH|PERM|GROUP|LEASE|SCRIPT)|CHECKPOINT|MOVED|EXECABORT";
+    for (String pattern : List.of(message + "\\)?" + tests,
+        "(" + tests + "|\\.matcher\\(|switch \\()[\\w.]*" + message,
+        "\\b(error|failure|refusal|reason|message)\\.(startsWith|endsWith|contains|matches)\\(",
+        "Failure\\(String (\\w+)\\).*(\\b\\1" + tests + "|(" + tests + "|\\.matcher\\()\\1\\))",
+        "(" + tests + "|Pattern\\.compile\\()\"[-^(]*(" + codes + ")\\b"))
+      assertEquals(NO_VIOLATIONS, code.code(pattern), advice);
+    assertEquals(NO_VIOLATIONS, code.except(ERROR_WIRES).code("\\b(ErrorKind|FailureKind|FailureCode)(\\.of\\(|::of)"),
+        "ask the error for its kind");
   }
 
   @Test

@@ -15,7 +15,6 @@ import io.vertikv.txn.Tx;
  * everybody looks at. While an older program may still take part, it is a record of one region, and SWAPDB needs all data there.
  */
 public final class DatabaseMap {
-  private static final CommandError NO_DATABASE = new CommandError("ERR DB index is out of range");
   private static final CommandError BAD_FIRST = new CommandError("ERR invalid first DB index");
   private static final CommandError BAD_SECOND = new CommandError("ERR invalid second DB index");
 
@@ -35,7 +34,7 @@ public final class DatabaseMap {
     int count = databases.count();
     int first = index(args, 1, BAD_FIRST);
     int second = index(args, 2, BAD_SECOND);
-    if (first < 0 || first >= count || second < 0 || second >= count) throw NO_DATABASE;
+    if (first < 0 || first >= count || second < 0 || second >= count) throw CommandError.NO_DATABASE;
     // This node may be the last one to hear that all programs know of settings.
     boolean settles = databases.settles() || tx.region().settings().number() != 0;
     if (!settles) databases.restore(DatabaseNumbers.swapInRecord(tx, first, second).toArray());

@@ -1,13 +1,14 @@
 package io.vertikv.redis.command;
 
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.Locale;
 
 /** The error texts of the front end, Redis' own wherever it has one (server.c, multi.c). */
 public final class Errors {
-  public static final CommandError OOM = new CommandError("OOM command not allowed when used memory > 'maxmemory'.");
+  public static final CommandError OOM = new CommandError(ErrorKind.OOM, "command not allowed when used memory > 'maxmemory'.");
   public static final CommandError NO_AUTH = new CommandError("NOAUTH Authentication required.");
   public static final CommandError NOT_OPEN = new CommandError("ERR no transaction is open: BEGIN one first");
   public static final CommandError IN_TRANSACTION = new CommandError(
@@ -18,21 +19,18 @@ public final class Errors {
       "ERR this transaction was begun with RAW, so only RAW.* commands can use keys in it");
   public static final CommandError TRANSACTION_TOO_LARGE = new CommandError(
       "ERR the transaction has read and written too much: ROLLBACK, and do it in parts");
-  public static final CommandError UNKNOWN_TO_SOME = new CommandError(
-      "ERR some nodes of the cluster run an older program, which does not know this command");
+  public static final CommandError UNKNOWN_TO_SOME = new CommandError(ErrorKind.UNKNOWN_TO_SOME);
   public static final CommandError ONLY_MONITORS = new CommandError("ERR Replica can't interact with the keyspace");
-  public static final CommandError IN_BLOCK = new CommandError("ERR Command not allowed inside a transaction");
+  public static final CommandError IN_BLOCK = new CommandError(ErrorKind.IN_BLOCK);
   public static final CommandError EXEC_ABORTED = new CommandError(
       "EXECABORT Transaction discarded because of previous errors.");
   public static final CommandError BLOCK_TOO_LARGE = new CommandError(
       "ERR the commands queued by MULTI exceed the limit of the server");
-  public static final CommandError REPLY_TOO_LARGE = new CommandError(
-      "ERR the reply would be too long (limits.output-buffer, and 64 MiB from another node): "
-          + "nothing was done, ask for less at once");
-  public static final CommandError REPLY_EXCEEDS_MEMORY = new CommandError(
-      "ERR the reply would be too long (limits.total-output-buffer): nothing was done, ask for less at once");
-  public static final CommandError REPLIES_OVERLOAD = new CommandError(text(new RegionFailure.Busy(
-      "Long replies that clients have not read fill their memory limit (limits.total-output-buffer).")));
+  public static final CommandError REPLY_TOO_LARGE = new CommandError(ErrorKind.REPLY_TOO_LONG,
+      "limits.output-buffer, and 64 MiB from another node");
+  public static final CommandError REPLY_EXCEEDS_MEMORY = new CommandError(ErrorKind.REPLY_TOO_LONG,
+      "limits.total-output-buffer");
+  public static final CommandError REPLIES_OVERLOAD = new CommandError(ErrorKind.REPLIES_OVERLOAD);
   public static final CommandError TOO_MUCH_WATCHED = new CommandError(
       "ERR the keys watched exceed the limit of the server");
   public static final CommandError TOO_MUCH_SUBSCRIBED = new CommandError(
@@ -48,30 +46,30 @@ public final class Errors {
   private Errors() {}
 
   public static CommandError unknownCommand(Args args) {
-    StringBuilder text = new StringBuilder("ERR unknown command '").append(shown(args, 0, ECHO_MAX))
+    StringBuilder text = new StringBuilder(" '").append(shown(args, 0, ECHO_MAX))
         .append("', with args beginning with: ");
     int start = text.length();
     for (int i = 1; i < args.count() && text.length() - start < ECHO_MAX; i++) {
       int room = ECHO_MAX - (text.length() - start);
       text.append('\'').append(shown(args, i, room)).append("' ");
     }
-    return new CommandError(text.toString());
+    return new CommandError(ErrorKind.UNKNOWN_COMMAND, text.toString());
   }
 
   public static CommandError unknownSubcommand(Args args) {
-    return new CommandError("ERR unknown subcommand '" + shown(args, 1, ECHO_MAX) + "'. Try "
+    return new CommandError(ErrorKind.UNKNOWN_SUBCOMMAND, " '" + shown(args, 1, ECHO_MAX) + "'. Try "
         + shown(args, 0, ECHO_MAX).toUpperCase(Locale.ROOT) + " HELP.");
   }
 
   /** Of a subcommand that there is. */
   public static CommandError subcommandSyntax(Args args) {
-    return new CommandError(
-        "ERR unknown subcommand or wrong number of arguments for '" + shown(args, 1, ECHO_MAX) + "'. Try "
+    return new CommandError(ErrorKind.UNKNOWN_SUBCOMMAND,
+        " or wrong number of arguments for '" + shown(args, 1, ECHO_MAX) + "'. Try "
             + shown(args, 0, ECHO_MAX).toUpperCase(Locale.ROOT) + " HELP.");
   }
 
   public static CommandError arity(String name) {
-    return new CommandError("ERR wrong number of arguments for '" + name.toLowerCase(Locale.ROOT) + "' command");
+    return new CommandError(ErrorKind.ARITY, name.toLowerCase(Locale.ROOT));
   }
 
   public static CommandError onlyListens(String name) {
@@ -86,14 +84,13 @@ public final class Errors {
   }
 
   public static CommandError noRoom(String lacking) {
-    return new CommandError(
-        "MISCONF There is no room on disk for writes. Commands that may add data are disabled. " + lacking);
+    return new CommandError(ErrorKind.NO_ROOM,
+        "There is no room on disk for writes. Commands that may add data are disabled. " + lacking);
   }
 
   /** What EXEC answers when it is itself refused. */
   public static CommandError execAborted(CommandError because) {
-    String reason = because.text().startsWith("ERR ") ? because.text().substring(4) : because.text();
-    return new CommandError("EXECABORT Transaction discarded because of: " + reason);
+    return new CommandError("EXECABORT Transaction discarded because of: " + because.reason());
   }
 
   /** Up to so many bytes of an argument, to the first NUL as C prints it, and in one line. */
@@ -107,16 +104,16 @@ public final class Errors {
   /** The reply when an operation has no outcome (docs/internals.md, "Failures as the client sees them"). */
   public static String text(RegionFailure failure) {
     return switch (failure) {
-      case RegionFailure.NotLeader _ -> "TRYAGAIN The leader of the data has moved. Nothing was done.";
-      case RegionFailure.EpochNotMatch _ -> "TRYAGAIN The data has moved between regions. Nothing was done.";
-      case RegionFailure.OtherSettings _ -> "TRYAGAIN Databases are being swapped. Nothing was done.";
+      case RegionFailure.NotLeader _ -> ErrorKind.TRY_AGAIN.text("The leader of the data has moved. Nothing was done.");
+      case RegionFailure.EpochNotMatch _ -> ErrorKind.TRY_AGAIN.text("The data has moved between regions. Nothing was done.");
+      case RegionFailure.OtherSettings _ -> ErrorKind.TRY_AGAIN.text("Databases are being swapped. Nothing was done.");
       case RegionFailure.SeveralRegions _ ->
         "CROSSREGION This needs the whole key space at once, which lies in several regions. Nothing was done.";
       case RegionFailure.Conflict _ ->
         "CONFLICT Another client has changed or locked data that this "
             + "transaction read. Nothing was done. Retry the transaction.";
       case RegionFailure.LockTimeout _ ->
-        "LOCKTIMEOUT Another transaction has locked the data and did not end in time. Nothing was done.";
+        ErrorKind.LOCK_TIMEOUT.text("Another transaction has locked the data and did not end in time. Nothing was done.");
       case RegionFailure.Deadlock(String circle) ->
         "DEADLOCK Transactions wait for each other, and this one was "
             + "aborted. Nothing was done. Retry the transaction. " + circle;
@@ -124,15 +121,15 @@ public final class Errors {
         "IDLETIMEOUT This transaction had locked keys and was not used for " + OpenTransaction.IDLE_MILLIS_MAX / 1000
             + " seconds. Nothing was done. Retry the transaction.";
       case RegionFailure.TooOld _ ->
-        "TOOOLD Later writes have replaced that snapshot, and it is no "
-            + "longer kept (gc.snapshot-age-max, gc.history-max, gc.retention). Start a new transaction.";
+        ErrorKind.TOO_OLD.text("Later writes have replaced that snapshot, and it is no "
+            + "longer kept (gc.snapshot-age-max, gc.history-max, gc.retention). Start a new transaction.");
       case RegionFailure.Unavailable(String reason) ->
-        "TRYAGAIN The data can not be reached right now. Nothing was done. " + reason;
+        ErrorKind.TRY_AGAIN.text("The data can not be reached right now. Nothing was done. " + reason);
       case RegionFailure.Unknown(String reason) ->
-        "UNKNOWN The outcome is not known: the command may or may not take effect. " + reason;
+        ErrorKind.UNKNOWN.text("The outcome is not known: the command may or may not take effect. " + reason);
       // A script keeps others waiting: in Redis' words.
-      case RegionFailure.Busy(String reason) when reason.startsWith("BUSY ") -> reason;
-      case RegionFailure.Busy(String reason) -> "BUSY The server is overloaded. Nothing was done. " + reason;
+      case RegionFailure.Busy(String reason) when ErrorKind.of(reason).is(ErrorKind.BUSY) -> reason;
+      case RegionFailure.Busy(String reason) -> ErrorKind.BUSY.text("The server is overloaded. Nothing was done. " + reason);
       case RegionFailure.DiskFull(String reason) -> noRoom(reason).text();
       case RegionFailure.Defect(String message) ->
         "ERR internal error: " + message + ". Nothing was done; please report this with the server's log.";

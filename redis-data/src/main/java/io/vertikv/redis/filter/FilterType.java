@@ -146,7 +146,7 @@ abstract sealed class FilterType<S extends FilterShape> implements ModuleType pe
     } catch (MalformedBytes damage) {
       throw BadPayload.content(damage.getMessage());
     } catch (CommandError refusal) {
-      throw BadPayload.unsupported("this filter (" + refusal.text().substring("ERR ".length()) + ")");
+      throw BadPayload.unsupported("this filter (" + refusal.reason() + ")");
     }
   }
 

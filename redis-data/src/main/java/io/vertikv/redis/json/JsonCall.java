@@ -9,7 +9,9 @@ import io.vertikv.redis.json.value.JsonInput;
 import io.vertikv.redis.json.value.JsonValue;
 import io.vertikv.redis.json.value.JsonValue.Kind;
 import io.vertikv.redis.json.value.JsonWork;
+import io.vertikv.redis.json.value.MalformedJson;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.redis.type.Slice;
@@ -31,7 +33,7 @@ record JsonCall(Tx tx, Args args, JsonWork work) {
   static CommandError noPathOr(String problem) { return new CommandError(NO_PATH.text() + " or " + problem); }
 
   static CommandError expected(Kind kind) {
-    return new CommandError("WRONGTYPE wrong type of path value - expected " + kind.name().toLowerCase(Locale.ROOT));
+    return new CommandError(ErrorKind.WRONG_TYPE, "wrong type of path value - expected " + kind.name().toLowerCase(Locale.ROOT));
   }
 
   /** @throws CommandError if a new child of this height would lie too deep */
@@ -56,8 +58,8 @@ record JsonCall(Tx tx, Args args, JsonWork work) {
   JsonValue operand(int at) {
     try {
       return value(at);
-    } catch (CommandError error) {
-      throw error.text().contains(" at line ") ? new CommandError("ERR " + error.text()) : error;
+    } catch (MalformedJson error) {
+      throw new CommandError(ErrorKind.ERR, error.text());
     }
   }
 

@@ -8,6 +8,7 @@ import io.vertikv.redis.command.Keys;
 import io.vertikv.redis.command.Parse;
 import io.vertikv.redis.command.all.DataCommands;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.ReplyCodec;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Encoding;
@@ -40,8 +41,8 @@ public final class ReplayCommand implements Keys {
   public static final ReplayCommand KEYS = new ReplayCommand();
 
   private static final CommandTable TABLE = new CommandTable(DataCommands.TABLE);
-  private static final CommandError MOVED = new CommandError(
-      "CHECKPOINT it matches neither of the two values: another client replays under this name");
+  private static final CommandError MOVED = new CommandError(ErrorKind.CHECKPOINT,
+      "it matches neither of the two values: another client replays under this name");
   private static final int FIRST_COMMAND = 4;
   private static final int TEXT_BYTES_MAX = 1024;
   private static final int SHOWN_BYTES_MAX = 64;
@@ -149,7 +150,7 @@ public final class ReplayCommand implements Keys {
   private static RespReply runOne(Tx tx, Args command) {
     CommandSpec spec = find(command);
     if (spec == null)
-      return RespReply.error("ERR '" + Errors.shown(command, 0, SHOWN_BYTES_MAX) + "' cannot be replayed");
+      return RespReply.error(ErrorKind.NOT_REPLAYABLE.text(Errors.shown(command, 0, SHOWN_BYTES_MAX)));
     // All of the REPLAY fails: the command can run after the upgrade, so it must not count as done.
     if (spec.accepts(command.count()) && !spec.isUnderstood(tx::supports, command)) throw Errors.UNKNOWN_TO_SOME;
     try {

@@ -16,7 +16,9 @@ public sealed interface RespReply {
   record Simple(String text) implements RespReply {}
 
   /** An error: starts with its code, as {@code WRONGTYPE Operation …}. */
-  record Failure(String text) implements RespReply {}
+  record Failure(String text) implements RespReply {
+    public ErrorKind kind() { return ErrorKind.of(text); }
+  }
 
   record Int(long value) implements RespReply {}
 
@@ -70,6 +72,9 @@ public sealed interface RespReply {
 
   /** What one command answers with one reply after the other, in an array too: SUBSCRIBE. */
   record Several(List<RespReply> replies) implements RespReply {}
+
+  /** Whether this is an error of that kind. */
+  default boolean is(ErrorKind kind) { return this instanceof Failure failure && failure.kind().is(kind); }
 
   static RespReply integer(long value) {
     return value >= 0 && value < Integers.CACHED ? Integers.SMALL[(int) value] : new Int(value);

@@ -8,6 +8,7 @@ import io.vertikv.redis.command.CommandSpec.Flag;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.Tip;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.acl.AclFile;
@@ -275,7 +276,7 @@ public final class AclCommands {
     String user = session.login().user().shownName();
     access.shared().change(table -> table.next(change), session.loop(), failure -> {
       if (failure == null) access.audit("change", user, session.peerAddress(), told);
-      else if (failure.text().startsWith("UNKNOWN"))
+      else if (failure.is(ErrorKind.UNKNOWN))
         access.audit("change-of-unknown-outcome", user, session.peerAddress(), told);
       answer.reply(failure == null ? reply.get() : RespReply.error(failure.text()));
     });

@@ -3,6 +3,7 @@ package io.vertikv.resp.admin;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Glob;
 import io.vertikv.resp.acl.Access;
@@ -204,7 +205,7 @@ public final class ConfigCommands {
   /** Rules from a Redis that forbid CONFIG SET cannot name this subcommand. */
   private static void requireRightToSet(Session session, String subcommand) {
     if (!session.frontEnd().access().grants(session.login().user(), Access.Right.CHANGE))
-      throw new CommandError("NOPERM CONFIG " + subcommand + " needs the permission to run 'config|set'");
+      throw new CommandError(ErrorKind.NO_PERMISSION, "CONFIG " + subcommand + " needs the permission to run 'config|set'");
   }
 
   private RespReply stored(Session session, Args args) {

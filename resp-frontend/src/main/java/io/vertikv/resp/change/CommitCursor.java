@@ -1,6 +1,7 @@
 package io.vertikv.resp.change;
 
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
@@ -20,8 +21,8 @@ public record CommitCursor(long ts, ChangePosition position, int checksum, long 
   /** What a client sends and gets between two commits. */
   public static final String NONE = "0";
   public static final CommandError INVALID = new CommandError("ERR invalid cursor");
-  public static final CommandError OTHER_FORM = new CommandError(
-      "TOOOLD A region's new leader has recorded this commit in another form. Start over.");
+  public static final CommandError OTHER_FORM = new CommandError(ErrorKind.TOO_OLD,
+      "A region's new leader has recorded this commit in another form. Start over.");
 
   /** Before the commit's records in the logs from this key on. */
   public static CommitCursor before(long ts, byte[] log) {

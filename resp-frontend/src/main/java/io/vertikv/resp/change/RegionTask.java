@@ -1,6 +1,7 @@
 package io.vertikv.resp.change;
 
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
@@ -40,8 +41,8 @@ import java.util.stream.IntStream;
 public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, RegionTask.Drop, RegionTask.ListLeases,
     RegionTask.ReadChanges, RegionTask.Scan, RegionTask.ReadDatabases, RegionTask.ScanKept, KeyCounts, CommitTask {
   int LEASES_MAX = 64;
-  CommandError NO_LEASE = new CommandError(
-      "NOLEASE there is no such lease: it was dropped, has lapsed, or exceeded disk.lease-max");
+  CommandError NO_LEASE = new CommandError(ErrorKind.NO_LEASE,
+      "there is no such lease: it was dropped, has lapsed, or exceeded disk.lease-max");
 
   default boolean writes() { return false; }
 
@@ -156,8 +157,8 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
    */
   record ReadChanges(long afterTs, long commitsMax, long bytesMax, boolean paged) implements RegionTask {
     private static final long UNPAGED_BYTES_MAX = 64 << 20;
-    private static final CommandError NEEDS_PAGES = new CommandError(
-        "TRYAGAIN the next commit is so large that it can be read only when all nodes of the cluster are upgraded");
+    private static final CommandError NEEDS_PAGES = new CommandError(ErrorKind.TRY_AGAIN,
+        "the next commit is so large that it can be read only when all nodes of the cluster are upgraded");
 
     @Override
     public RespReply run(Tx tx, byte[] from) {

@@ -18,7 +18,6 @@ import java.util.function.Supplier;
 public final class NodeDatabases {
   private static final CommandError NOT_AN_INT = new CommandError(
       "ERR value is out of range, value must between -2147483648 and 2147483647");
-  private static final CommandError NO_SUCH_DATABASE = new CommandError("ERR DB index is out of range");
 
   /** What the copy is worth to an operation that runs on this node. */
   private enum Trust {
@@ -55,7 +54,7 @@ public final class NodeDatabases {
   public int numberIn(Args select) {
     long number = select.integer(1);
     if (number != (int) number) throw NOT_AN_INT;
-    if (number < 0 || number >= count()) throw NO_SUCH_DATABASE;
+    if (number < 0 || number >= count()) throw CommandError.NO_DATABASE;
     return (int) number;
   }
 

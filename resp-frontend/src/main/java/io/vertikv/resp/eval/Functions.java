@@ -5,6 +5,7 @@ import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.rdb.BadPayload;
 import io.vertikv.redis.rdb.RdbFunctions;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
@@ -24,7 +25,7 @@ final class Functions implements CommandSpec.BeforeSend {
       "ERR Number of keys can't be greater than number of args");
   private static final CommandError NO_FUNCTIONS = new CommandError("ERR No functions registered");
   private static final CommandError NO_LIBRARY = new CommandError("ERR Library not found");
-  private static final CommandError BAD_CHECKSUM = new CommandError("ERR DUMP payload version or checksum are wrong");
+  private static final CommandError BAD_CHECKSUM = new CommandError(ErrorKind.BAD_PAYLOAD_FRAME);
   private static final CommandError NOT_FUNCTIONS = new CommandError("ERR given type is not a function");
 
   private final StoredLibraries stored = new StoredLibraries();

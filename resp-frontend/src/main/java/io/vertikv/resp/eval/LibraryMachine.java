@@ -129,7 +129,7 @@ final class LibraryMachine {
   }
 
   private void add(LuaString name, LuaFunction callback, LuaString description, int flags) {
-    if (!NAME.matcher(name.toString()).matches()) throw failure(Library.BAD_NAME.text().substring("ERR ".length()));
+    if (!NAME.matcher(name.toString()).matches()) throw failure(Library.BAD_NAME.reason());
     if (lua.registry().get(name) != null) throw failure("Function already exists in the library");
     lua.registry().set(name, callback);
     registeredMemory.add((long) FUNCTION_BYTES + name.length() + (description == null ? 0 : description.length()));

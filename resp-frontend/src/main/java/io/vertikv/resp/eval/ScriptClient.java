@@ -115,7 +115,7 @@ final class ScriptClient {
     if (!frontEnd.isUnderstood(command, args)) throw Errors.UNKNOWN_TO_SOME;
     // What a script has written stays when it fails, and MISCONF promises that nothing was done.
     String lacking = wrote || !route.grows ? null : frontEnd.roomLacking();
-    if (lacking != null) throw noRoom(lacking);
+    if (lacking != null) throw Errors.noRoom(lacking);
     if (!wrote && route.growsKeys && !allowsOom && frontEnd.eviction().credit().isFull()) throw Errors.OOM;
     if (!wrote && command.is(Flag.WRITE)) {
       wrote = true;
@@ -184,11 +184,6 @@ final class ScriptClient {
     Databases databases = frontEnd.databases().at(tx);
     events.undoAfter(0);
     script.listener().unlessUndone(() -> frontEnd.events().leave(tx, databases, happened));
-  }
-
-  private static CommandError noRoom(String lacking) {
-    return new CommandError(
-        "MISCONF There is no room on disk for writes. Commands that may add data are disabled. " + lacking);
   }
 
   /** When the script's transaction is committed; if it runs again, only what the last run says. */

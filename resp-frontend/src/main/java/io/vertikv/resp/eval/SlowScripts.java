@@ -2,6 +2,7 @@ package io.vertikv.resp.eval;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,8 +72,8 @@ final class SlowScripts {
 
   /** What clients are told that would have to wait for it. */
   static String busy(boolean isFunction) {
-    return "BUSY Redis is busy running a script. You can only call " + (isFunction ? "FUNCTION" : "SCRIPT")
-        + " KILL or SHUTDOWN NOSAVE.";
+    return ErrorKind.BUSY.text("Redis is busy running a script. You can only call " + (isFunction ? "FUNCTION" : "SCRIPT")
+        + " KILL or SHUTDOWN NOSAVE.");
   }
 
   static RespReply reply(KillOutcome came, boolean functions) {

@@ -2,6 +2,7 @@ package io.vertikv.resp.protocol;
 
 import io.netty.buffer.ByteBuf;
 import io.vertikv.redis.command.Args;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.type.Numbers;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -199,10 +200,10 @@ public final class RespDecoder {
     if (line < 0) return false;
     long announced = number(at + 1, line);
     if (announced == NOT_A_NUMBER || announced > limits.argumentsMax()) {
-      throw new ProtocolError("invalid multibulk length");
+      throw new ProtocolError(ErrorKind.TOO_MANY_WORDS, "invalid");
     }
     if (!trusted && announced > limits.stranger().argumentsMax())
-      throw new ProtocolError("unauthenticated multibulk length");
+      throw new ProtocolError(ErrorKind.TOO_MANY_WORDS, "unauthenticated");
     at = searched = line + 2;
     if (announced > 0) {
       remaining = (int) announced;

@@ -3,6 +3,7 @@ package io.vertikv.resp.session;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Caller;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.RawKeys;
 import io.vertikv.redis.type.RedisKeys;
@@ -19,8 +20,8 @@ import java.util.stream.Stream;
 
 /** Who a connection is. It follows changes of its user before each command; on its session's loop. */
 public final class Login {
-  public static final CommandError LOADING = new CommandError(
-      "LOADING This node has not received the users of the cluster yet");
+  public static final CommandError LOADING = new CommandError(ErrorKind.LOADING,
+      "This node has not received the users of the cluster yet");
   private static final CommandError WRONG_PASSWORD = new CommandError(
       "WRONGPASS invalid username-password pair or user is disabled.");
   public static final String PROTECTED = "DENIED VertiKV is running in protected mode because the default user has no password: only clients "
@@ -29,8 +30,9 @@ public final class Login {
       + "default >PASSWORD'; this applies to all nodes. 3) If only trusted clients can reach it, start it "
       + "with acl.protected-mode = false, or send 'CONFIG SET protected-mode no' from its machine.";
 
-  private static final String NO_LONGER = "NOPERM ACLs rules changed between the moment the transaction was accumulated and the EXEC call. "
-      + "This command is no longer allowed for the following reason: ";
+  private static final String NO_LONGER = ErrorKind.NO_PERMISSION.text(
+      "ACLs rules changed between the moment the transaction was accumulated and the EXEC call. "
+      + "This command is no longer allowed for the following reason: ");
 
   private final Session session;
   private final Access access;
@@ -124,7 +126,9 @@ public final class Login {
   public CommandError refusal(BoundCommand command, Args args, boolean inBlock) {
     if (user.isUnrestricted()) return null;
     String refusal = access.refusal(user, command, args, () -> attempt(inBlock));
-    return refusal != null ? new CommandError("NOPERM " + refusal) : Access.patternRefusal(user, command, args);
+    return refusal != null
+        ? new CommandError(ErrorKind.NO_PERMISSION, refusal)
+        : Access.patternRefusal(user, command, args);
   }
 
   /** The same when a command that was queued is about to run. */

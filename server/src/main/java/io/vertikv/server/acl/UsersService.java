@@ -68,7 +68,7 @@ public final class UsersService implements Service {
     } catch (IOException unreadable) {
       throw new StartRefused("acl.file = " + file.name() + ": " + unreadable.getMessage(), unreadable);
     } catch (CommandError wrong) {
-      throw new StartRefused("acl.file: " + wrong.text().substring("ERR ".length()), wrong);
+      throw new StartRefused("acl.file: " + wrong.reason(), wrong);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.vertikv.server.admin;
 
 import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.transfer.copy.ExtraData;
@@ -22,8 +23,6 @@ import org.slf4j.LoggerFactory;
 public final class FollowPage {
   static final String PATH = "/follow";
   static final int BODY_BYTES_MAX = 16 << 10;
-  /** The reply to a stop that outlasts its "answerSeconds". The same order waits for it again. */
-  public static final String STILL_STOPPING = "TRYAGAIN the last writes of the master are still being applied";
 
   private final ReplicationService replication;
   private final BooleanSupplier understood;
@@ -93,7 +92,8 @@ public final class FollowPage {
       replication.stopFollowing(isSet(order, "force"), stop::complete);
     }
     return order.getValue("answerSeconds") instanceof Integer seconds
-        ? stop.copy().completeOnTimeout(RespReply.error(STILL_STOPPING), seconds, TimeUnit.SECONDS)
+        ? stop.copy().completeOnTimeout(RespReply.error(ErrorKind.STILL_STOPPING.text()), seconds,
+            TimeUnit.SECONDS)
         : stop;
   }
 

@@ -3,6 +3,7 @@ package io.vertikv.server.admin;
 import io.vertikv.placement.host.PlacementAnswer;
 import io.vertikv.placement.host.PlacementClient;
 import io.vertikv.placement.host.PlacementRequest;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.store.loop.Loop;
 import io.vertx.core.Future;
@@ -37,8 +38,8 @@ public final class PlacementPages {
   public void reply(boolean change, String page, Map<String, String> parameters, Consumer<RespReply> then) {
     ask(change, page, parameters).onSuccess(answer -> then.accept(answer.status() == 200
         ? RespReply.bulk(answer.body().encode())
-        : RespReply.error((answer.status() == 503 ? "TRYAGAIN " : "ERR ")
-            + answer.body().getString("error", "").replaceAll("\\p{Cntrl}", " "))));
+        : RespReply.error((answer.status() == 503 ? ErrorKind.TRY_AGAIN : ErrorKind.ERR)
+            .text(answer.body().getString("error", "").replaceAll("\\p{Cntrl}", " ")))));
   }
 
   /** Reads a page. Call it on the loop, where the answer comes too, perhaps before this returns. */

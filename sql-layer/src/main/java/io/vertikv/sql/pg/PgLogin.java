@@ -2,6 +2,8 @@ package io.vertikv.sql.pg;
 
 import io.vertikv.client.ClientOptions;
 import io.vertikv.client.VertikvClient;
+import io.vertikv.client.VertikvException;
+import io.vertikv.client.tcp.FailureKind;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.setting.SessionSettings;
@@ -96,7 +98,7 @@ final class PgLogin {
       connected.onSuccess(VertikvClient::close);
       if (refused.state() == SqlState.INVALID_PASSWORD) return null;
       boolean isDenied = refused.state() == SqlState.INSUFFICIENT_PRIVILEGE
-          || refused.getMessage().startsWith("DENIED");
+          || refused.getCause() instanceof VertikvException cause && cause.kind() == FailureKind.PROTECTED_MODE;
       throw isDenied
           ? new SqlError(SqlState.INVALID_AUTHORIZATION_SPECIFICATION, refused.getMessage(), refused)
           : refused;

@@ -6,14 +6,10 @@ import io.vertikv.sql.error.SqlState;
 import io.vertx.core.Future;
 import io.vertx.core.Timer;
 import io.vertx.core.Vertx;
-import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /** Where the thread of a connection waits, and how other threads stop its statement. */
 public final class Waits {
-  private static final List<String> TOO_LARGE = List.of("ERR the transaction has read and written too much",
-      "ERR the command would write or hold");
-
   private final Vertx vertx;
   private volatile Thread waiter;
   private volatile SqlError stop;
@@ -90,9 +86,11 @@ public final class Waits {
       case NO_SERVER -> SqlState.CANNOT_CONNECT_NOW;
       case NO_ROOM -> SqlState.DISK_FULL;
       case NOT_AUTHENTICATED -> SqlState.INVALID_PASSWORD;
-      case WRONG_TYPE, ABORTED, ERROR -> text.startsWith("NOPERM")
-          ? SqlState.INSUFFICIENT_PRIVILEGE
-          : TOO_LARGE.stream().anyMatch(text::startsWith) ? SqlState.PROGRAM_LIMIT_EXCEEDED : SqlState.SYSTEM_ERROR;
+      case WRONG_TYPE, ABORTED, ERROR -> switch (failure.kind()) {
+        case NO_PERMISSION -> SqlState.INSUFFICIENT_PRIVILEGE;
+        case TOO_LARGE -> SqlState.PROGRAM_LIMIT_EXCEEDED;
+        default -> SqlState.SYSTEM_ERROR;
+      };
     };
     return new SqlError(state, state == SqlState.SERIALIZATION_FAILURE ? "could not serialize access: " + text : text,
         failure);

@@ -1,5 +1,6 @@
 package io.vertikv.tools.ctl;
 
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -144,7 +145,10 @@ final class AdminClient {
   }
 
   private JsonObject read(HttpResponse<String> response) {
-    if (response.statusCode() != OK) throw new CtlFailed(address + " says: " + said(response));
+    if (response.statusCode() != OK) {
+      String error = said(response);
+      throw new CtlFailed(address + " says: " + error, ErrorKind.of(error));
+    }
     try {
       return new JsonObject(response.body());
     } catch (DecodeException stranger) {

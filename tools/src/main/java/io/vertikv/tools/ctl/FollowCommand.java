@@ -1,6 +1,6 @@
 package io.vertikv.tools.ctl;
 
-import io.vertikv.server.admin.FollowPage;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.server.config.Variables;
 import io.vertikv.transfer.copy.ExtraData;
 import io.vertikv.transfer.load.Report;
@@ -79,7 +79,7 @@ final class FollowCommand implements Callable<Integer> {
         return client.follow(new JsonObject().put("force", force).put("answerSeconds", seconds),
             left + ANSWER_SECONDS_MAX);
       } catch (CtlFailed failure) {
-        if (!failure.getMessage().endsWith(FollowPage.STILL_STOPPING)) throw failure;
+        if (failure.kind() != ErrorKind.STILL_STOPPING) throw failure;
       }
     }
     throw new CtlFailed("the last writes are not applied after " + ctl.seconds()

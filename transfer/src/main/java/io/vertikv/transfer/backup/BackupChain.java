@@ -1,5 +1,6 @@
 package io.vertikv.transfer.backup;
 
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.transfer.backup.BackupWriter.ChainEnd;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.Refusal;
@@ -88,7 +89,7 @@ public final class BackupChain {
     try {
       return storeChanges();
     } catch (Refusal refusal) {
-      if (refusal.is("TOOOLD")) return false;
+      if (refusal.is(ErrorKind.TOO_OLD)) return false;
       throw refusal;
     }
   }

@@ -1,5 +1,6 @@
 package io.vertikv.transfer.backup;
 
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.LeaseKeeper;
@@ -56,7 +57,7 @@ final class BackupSnapshot implements Closeable {
           order.add(ReplyParts.integer(stored));
         databases = order;
       } catch (Refusal refusal) {
-        if (!refusal.is("TOOOLD") || tries == BEGIN_TRIES) throw refusal;
+        if (!refusal.is(ErrorKind.TOO_OLD) || tries == BEGIN_TRIES) throw refusal;
         ts = link.now();
       }
     }

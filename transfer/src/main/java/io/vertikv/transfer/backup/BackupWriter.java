@@ -1,5 +1,6 @@
 package io.vertikv.transfer.backup;
 
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.store.version.Feature;
 import io.vertikv.transfer.copy.BackupMarks;
@@ -94,7 +95,7 @@ public final class BackupWriter {
           : BackupSnapshot.plain(cluster)) {
         return full(link, chain, snapshot);
       } catch (Refusal | SnapshotCatchUp.SourceFlushed ended) {
-        if (ended instanceof Refusal refusal && !refusal.is("TOOOLD") || attempt == ATTEMPTS) throw ended;
+        if (ended instanceof Refusal refusal && !refusal.is(ErrorKind.TOO_OLD) || attempt == ATTEMPTS) throw ended;
         // A node may have dropped the lease for its size, which is smaller without the changes.
         if (ended instanceof Refusal) keepsChanges = mayKeepChanges && !keepsChanges;
         report.warn("the snapshot has ended, and the backup begins again: " + ended.getMessage());

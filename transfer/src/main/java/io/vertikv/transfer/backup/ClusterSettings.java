@@ -1,5 +1,6 @@
 package io.vertikv.transfer.backup;
 
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.Refusal;
@@ -48,7 +49,7 @@ public record ClusterSettings(SortedMap<String, String> directives, SortedMap<St
   }
 
   private static void leaveOut(String what, Refusal refusal, Consumer<String> refused) throws Refusal {
-    if (refusal.is("NOPERM")) refused.accept(what + ": " + refusal.getMessage());
+    if (refusal.is(ErrorKind.NO_PERMISSION)) refused.accept(what + ": " + refusal.getMessage());
     else if (!refusal.isUnknownCommand()) throw refusal;
   }
 

@@ -2,8 +2,7 @@ package io.vertikv.transfer.backup;
 
 import io.vertikv.client.tuple.Tuple;
 import io.vertikv.placement.cluster.PlacementSetting;
-import io.vertikv.redis.command.Errors;
-import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.copy.BulkLoader;
 import io.vertikv.transfer.copy.ClusterLink;
@@ -36,8 +35,6 @@ public final class RestoreCheck {
       WriteCommand.of(0, "REPLAY", "name"), WriteCommand.of(0, "RETENTION", "RENEW", "name"),
       WriteCommand.of(0, "RETENTION", "DROP", "name"));
   private static final WriteCommand ALLOW_OOM = WriteCommand.of(0, "ALLOW-OOM");
-  /** The command has passed all checks of rights and state before it gets this reply. */
-  private static final String NOT_QUEUED = Errors.IN_BLOCK.text();
 
   private final RespLink.Opener cluster;
   private final ClusterLink link;
@@ -104,7 +101,7 @@ public final class RestoreCheck {
     if (count == 0) return true;
     try (RespLink own = link.patiently(cluster::open)) {
       own.tell("PING", Collections.nCopies((int) count, ""));
-      return !(own.in().reply() instanceof RespReply.Failure(String text) && text.contains("multibulk"));
+      return !own.in().reply().is(ErrorKind.TOO_MANY_WORDS);
     } catch (SocketException closed) {
       // The node has closed the connection before the whole request was sent.
       return false;
@@ -120,7 +117,7 @@ public final class RestoreCheck {
           .ifPresent(obstacles::add);
     } catch (Refusal refusal) {
       // An older node does not tell. It still refuses the samples if its disk is full.
-      if (refusal.is("NOPERM")) obstacles.add("the disks cannot be checked: " + refusal.getMessage());
+      if (refusal.is(ErrorKind.NO_PERMISSION)) obstacles.add("the disks cannot be checked: " + refusal.getMessage());
       else if (!refusal.isUnknownCommand()) throw refusal;
     }
   }
@@ -156,9 +153,9 @@ public final class RestoreCheck {
             own.call(sample.words());
           } catch (Refusal refusal) {
             if (refusal.isPassing()) throw refusal;
-            // OOM is about the data that the restore deletes.
-            if (!refusal.getMessage().equals(NOT_QUEUED) && !refusal.is("OOM"))
-              refusals.add((refusal.is("ERR") ? sample.name() + ": " : "") + refusal.getMessage());
+            // IN_BLOCK comes after all checks of rights and state. OOM is about the data that the restore deletes.
+            if (!refusal.is(ErrorKind.IN_BLOCK) && !refusal.is(ErrorKind.OOM))
+              refusals.add((refusal.is(ErrorKind.ERR) ? sample.name() + ": " : "") + refusal.getMessage());
           }
         }
       }

@@ -1,6 +1,7 @@
 package io.vertikv.transfer.backup;
 
 import io.vertikv.placement.cluster.PlacementSetting;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.version.Feature;
 import io.vertikv.transfer.copy.ClusterLink;
@@ -133,7 +134,7 @@ public final class RestoredSettings {
       link.call("PLACEMENT", "SET", "RULE", "name", rule.getKey(), words(rule.getValue()));
       report.say(what + " is set");
     } catch (Refusal refusal) {
-      if (!refusal.is("ERR") || refusal.isUnknownCommand()) report.lost(what + ": " + refusal.getMessage());
+      if (!refusal.is(ErrorKind.ERR) || refusal.isUnknownCommand()) report.lost(what + ": " + refusal.getMessage());
       else notApplied.add(notApplied(what, rule.getValue(), "ctl rules set: " + refusal.getMessage()));
     }
   }

@@ -1,15 +1,17 @@
 package io.vertikv.transfer.compare;
 
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.compare.ComparedSide.Request;
+import io.vertikv.transfer.copy.Refusal;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /** Runs the checks of many keys together, in pipelines of a bounded size. Blocks. */
 record CheckPipeline(ComparedSide source, ComparedSide target, int db) {
@@ -17,7 +19,7 @@ record CheckPipeline(ComparedSide source, ComparedSide target, int db) {
   private static final long BATCH_BYTES = 2 << 20;
   private static final int BATCH_KEYS = 1_000;
   /** The errors for a key that was deleted or replaced between two commands. */
-  private static final Pattern CHANGED = Pattern.compile("WRONGTYPE |NOGROUP |ERR no such key");
+  private static final Set<ErrorKind> CHANGED = Set.of(ErrorKind.WRONG_TYPE, ErrorKind.NO_GROUP, ErrorKind.NO_SUCH_KEY);
 
   private record Waiting(int index, CheckStep.Read read) {}
 
@@ -78,9 +80,9 @@ record CheckPipeline(ComparedSide source, ComparedSide target, int db) {
   /** @throws IOException for any other error, such as NOPERM: the key cannot be compared */
   private static boolean hasChanged(ComparedSide side, List<RespReply> replies) throws IOException {
     for (RespReply reply : replies) {
-      if (!(reply instanceof RespReply.Failure(String text))) continue;
-      if (CHANGED.matcher(text).lookingAt()) return true;
-      throw side.refused(text);
+      if (!(reply instanceof RespReply.Failure error)) continue;
+      if (CHANGED.contains(error.kind())) return true;
+      throw side.refused(new Refusal(error.text()));
     }
     return false;
   }

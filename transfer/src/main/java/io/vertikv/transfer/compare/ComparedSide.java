@@ -1,5 +1,6 @@
 package io.vertikv.transfer.compare;
 
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.KeyHash;
 import io.vertikv.redis.type.WriteCommand;
@@ -78,14 +79,14 @@ final class ComparedSide implements Closeable {
             .forEach(line -> databases.add(Integer.parseInt(line.group(1))));
       }
     } catch (Refusal refusal) {
-      throw refused(refusal.getMessage());
+      throw refused(refusal);
     }
   }
 
   /** Without arguments, a known command is refused for its arity. */
   private static boolean knows(RespLink link, Extra extra) throws IOException {
     link.tell(extra);
-    return !(link.in().reply() instanceof RespReply.Failure(String text) && text.startsWith("ERR unknown command"));
+    return !link.in().reply().is(ErrorKind.UNKNOWN_COMMAND);
   }
 
   /** So that two nodes of one cluster are not compared with each other. A user without CLUSTER goes without that check. */
@@ -139,7 +140,9 @@ final class ComparedSide implements Closeable {
     try {
       return inquiry.of(bySlot[0]);
     } catch (Refusal refusal) {
-      throw refused(refusal.getMessage() + (refusal.is("NOPERM") ? ". Grant that, or see --leave-out" : ""));
+      throw refusal.is(ErrorKind.NO_PERMISSION)
+          ? refused(refusal, ". Grant that, or see --leave-out")
+          : refused(refusal);
     }
   }
 
@@ -152,8 +155,8 @@ final class ComparedSide implements Closeable {
     try {
       return bySlot[0].hasDatabase(db);
     } catch (Refusal refusal) {
-      if (refusal.getMessage().contains("not allowed in cluster mode")) return false;
-      throw refused(refusal.getMessage());
+      if (refusal.is(ErrorKind.IN_CLUSTER_MODE)) return false;
+      throw refused(refusal);
     }
   }
 
@@ -202,13 +205,17 @@ final class ComparedSide implements Closeable {
     try {
       return master.call(command);
     } catch (Refusal refusal) {
-      throw refused(refusal.getMessage());
+      throw refused(refusal);
     }
   }
 
-  IOException refused(String error) {
-    return new IOException(server + " answers: " + error.replaceAll("\\p{Cc}", " ")
-        + (error.matches("(?s)(MOVED|ASK) .*") ? ". Its slots are moving; compare again when that has ended" : ""));
+  IOException refused(Refusal refusal) {
+    boolean moves = refusal.is(ErrorKind.MOVED) || refusal.is(ErrorKind.ASK);
+    return refused(refusal, moves ? ". Its slots are moving; compare again when that has ended" : "");
+  }
+
+  private IOException refused(Refusal refusal, String advice) {
+    return new IOException(server + " answers: " + refusal.getMessage().replaceAll("\\p{Cc}", " ") + advice);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.vertikv.transfer.copy;
 
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.RedisKeys;
 import java.io.IOException;
@@ -51,7 +52,7 @@ public final class BackupMarks {
       link.call("REPLAY", name, from, to);
     } catch (Refusal refusal) {
       // Another backup has moved it first; the caller reads it again.
-      if (!refusal.is("CHECKPOINT")) throw refusal;
+      if (!refusal.is(ErrorKind.CHECKPOINT)) throw refusal;
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.vertikv.transfer.copy;
 
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import java.io.Closeable;
@@ -73,7 +74,7 @@ public final class ClusterLink implements Closeable {
     if (databases.contains(number)) return true;
     boolean has = patiently(() -> {
       RespReply reply = once(List.of(WriteCommand.of(WriteCommand.NO_DATABASE, "SELECT", number))).getFirst();
-      if (reply instanceof RespReply.Failure(String text) && text.startsWith("ERR DB index")) return false;
+      if (reply.is(ErrorKind.NO_DATABASE)) return false;
       Refusal.unless(reply);
       db = number;
       return true;
@@ -131,7 +132,7 @@ public final class ClusterLink implements Closeable {
       } catch (IOException failure) {
         boolean stays = failure instanceof Refusal refusal && !refusal.isPassing()
             || failure instanceof ProtocolException;
-        if (failure instanceof Refusal && failure.getMessage().startsWith("LOCKTIMEOUT")
+        if (failure instanceof Refusal refusal && refusal.is(ErrorKind.LOCK_TIMEOUT)
             && System.nanoTime() - lockDeadlineNanos < 0)
           deadlineNanos = System.nanoTime() + patience.toNanos();
         if (stays || System.nanoTime() - deadlineNanos > 0) throw failure;

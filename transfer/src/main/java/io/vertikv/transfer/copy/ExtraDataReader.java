@@ -1,6 +1,7 @@
 package io.vertikv.transfer.copy;
 
 import io.vertikv.client.tuple.Tuple;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.split.KeyUnits;
@@ -93,7 +94,7 @@ public final class ExtraDataReader {
       page = ReplyParts.items(cluster.call("RAW.SCAN", from, to, "COUNT", NAMES_MAX + 1, "KEYSONLY"));
     } catch (Refusal refusal) {
       // KEYSONLY needs cluster version 11.
-      if (!refusal.is("ERR")) throw refusal;
+      if (!refusal.is(ErrorKind.ERR)) throw refusal;
       page = ReplyParts.items(cluster.call("RAW.SCAN", from, to, "COUNT", NAMES_MAX + 1));
       itemsPerKey = 2;
     }

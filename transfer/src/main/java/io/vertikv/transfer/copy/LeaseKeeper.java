@@ -1,5 +1,6 @@
 package io.vertikv.transfer.copy;
 
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.txn.lease.RetentionLease;
@@ -87,7 +88,7 @@ public final class LeaseKeeper implements Closeable {
       link.call("RETENTION", "RENEW", name, doneTs == 0 ? List.of() : doneTs);
       return true;
     } catch (Refusal refusal) {
-      if (refusal.is("NOLEASE")) return false;
+      if (refusal.is(ErrorKind.NO_LEASE)) return false;
       throw refusal;
     }
   }
@@ -108,8 +109,8 @@ public final class LeaseKeeper implements Closeable {
       try (ClusterLink link = new ClusterLink(cluster)) {
         ClusterLink.pause(RENEWAL_MILLIS);
         if (!renew(link, name, doneTs))
-          lost = new Refusal(
-              "NOLEASE the retention lease " + name + " has lapsed, was dropped, or exceeded disk.lease-max");
+          lost = new Refusal(ErrorKind.NO_LEASE,
+              "the retention lease " + name + " has lapsed, was dropped, or exceeded disk.lease-max");
       } catch (IOException failure) {
         LOG.debug("the lease {} was not renewed: {}", name, failure.toString());
       }

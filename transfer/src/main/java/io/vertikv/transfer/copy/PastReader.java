@@ -1,6 +1,6 @@
 package io.vertikv.transfer.copy;
 
-import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.change.CommitCursor;
@@ -54,7 +54,7 @@ public final class PastReader {
       reply = ReplyParts.items(link.call("CHANGES", afterTs, "CURSOR", cursor));
     } catch (Refusal refusal) {
       // A node of an earlier release knows no cursor.
-      if (!cursor.equals(CommitCursor.NONE) || !refusal.getMessage().equals(CommandError.SYNTAX.text())) throw refusal;
+      if (!cursor.equals(CommitCursor.NONE) || !refusal.is(ErrorKind.SYNTAX)) throw refusal;
       reply = ReplyParts.items(link.call("CHANGES", afterTs));
     }
     List<Commit> commits = new ArrayList<>();

@@ -1,16 +1,24 @@
 package io.vertikv.transfer.copy;
 
-import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import java.io.IOException;
-import java.util.Set;
+import java.util.List;
 
 /** A server has answered with an error; the message is that. */
 public final class Refusal extends IOException {
   private static final long serialVersionUID = 1L;
-  private static final Set<String> PASSING = Set.of("TRYAGAIN", "BUSY", "UNKNOWN", "LOADING", "LOCKTIMEOUT");
+  private static final List<ErrorKind> PASSING = List.of(ErrorKind.TRY_AGAIN, ErrorKind.BUSY, ErrorKind.UNKNOWN,
+      ErrorKind.LOADING, ErrorKind.LOCK_TIMEOUT);
 
-  public Refusal(String text) { super(text); }
+  private final ErrorKind kind;
+
+  public Refusal(String text) {
+    super(text);
+    kind = ErrorKind.of(text);
+  }
+
+  public Refusal(ErrorKind kind, String detail) { this(kind.text(detail)); }
 
   public static RespReply unless(RespReply reply) throws Refusal {
     if (reply instanceof RespReply.Failure(String text)) throw new Refusal(text);
@@ -19,17 +27,15 @@ public final class Refusal extends IOException {
 
   /** The same request may succeed a moment later. */
   public static boolean isPassing(RespReply reply) {
-    return reply instanceof RespReply.Failure(String text) && PASSING.contains(text.split(" ", 2)[0]);
+    return reply instanceof RespReply.Failure failure && PASSING.stream().anyMatch(failure.kind()::is);
   }
 
-  public boolean isPassing() { return isPassing(RespReply.error(getMessage())); }
+  public boolean isPassing() { return PASSING.stream().anyMatch(kind::is); }
 
   /** The node, or another node of its cluster, is too old for the command. */
   public boolean isUnknownCommand() {
-    return getMessage().startsWith("ERR unknown command") || getMessage().startsWith("ERR unknown subcommand")
-        || getMessage().equals(Errors.UNKNOWN_TO_SOME.text());
+    return is(ErrorKind.UNKNOWN_COMMAND) || is(ErrorKind.UNKNOWN_SUBCOMMAND) || is(ErrorKind.UNKNOWN_TO_SOME);
   }
 
-  /** @param code such as TOOOLD */
-  public boolean is(String code) { return getMessage().startsWith(code + " "); }
+  public boolean is(ErrorKind wanted) { return kind.is(wanted); }
 }

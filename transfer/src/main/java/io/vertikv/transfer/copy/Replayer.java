@@ -4,8 +4,8 @@ import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.command.Databases;
-import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.admin.ServerCommands;
@@ -207,10 +207,8 @@ public final class Replayer implements Closeable {
       boolean first = isFirst[0];
       isFirst[0] = false;
       RespReply said = link.once(List.of(replay)).getFirst();
-      if (!(said instanceof RespReply.Failure(String text))) return said;
-      boolean ofCommands = !commands.isEmpty() && text.startsWith("ERR ")
-          && !text.equals(Errors.UNKNOWN_TO_SOME.text());
-      return ofCommands || mayCut && first && text.startsWith("TRYAGAIN ") ? said : Refusal.unless(said);
+      boolean ofCommands = !commands.isEmpty() && said.is(ErrorKind.ERR) && !said.is(ErrorKind.UNKNOWN_TO_SOME);
+      return ofCommands || mayCut && first && said.is(ErrorKind.TRY_AGAIN) ? said : Refusal.unless(said);
     });
   }
 
@@ -224,16 +222,16 @@ public final class Replayer implements Closeable {
     }
     for (int i = errors.firstKey(); i < batch.size(); i++) {
       if (!errors.containsKey(i)) observer.admits(batch.get(i));
-      else if (isIdOnly(batch.get(i), errors.get(i)))
+      else if (isIdOnly(batch.get(i), RespReply.error(errors.get(i))))
         observer.lost(BulkLoader.shown(batch.get(i)) + ": " + errors.get(i));
       else observer.failed(batch.get(i), errors.get(i));
     }
   }
 
   /** A cluster with older nodes stores no idempotent id. The stream is complete otherwise, and a new copy of it would be refused. */
-  private static boolean isIdOnly(WriteCommand command, String error) {
+  private static boolean isIdOnly(WriteCommand command, RespReply error) {
     return command.name().equals("XIDMPRECORD")
-        && (error.equals(Errors.UNKNOWN_TO_SOME.text()) || error.endsWith("cannot be replayed"));
+        && (error.is(ErrorKind.UNKNOWN_TO_SOME) || error.is(ErrorKind.NOT_REPLAYABLE));
   }
 
   /** In a block with the checkpoint, which tells after a failure whether it was done. */
@@ -248,7 +246,7 @@ public final class Replayer implements Closeable {
     RespReply own = link.patiently(() -> {
       String now = stored();
       if (now.equals(checkpoint)) return RespReply.OK;
-      if (!now.equals(committed)) throw new Refusal("CHECKPOINT another client replays under the name " + name);
+      if (!now.equals(committed)) throw new Refusal(ErrorKind.CHECKPOINT, "another client replays under the name " + name);
       return ReplyParts.items(Refusal.unless(link.once(block).getLast())).getFirst();
     });
     committed = checkpoint;

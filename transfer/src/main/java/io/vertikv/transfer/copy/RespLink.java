@@ -1,6 +1,7 @@
 package io.vertikv.transfer.copy;
 
 import io.vertikv.redis.rdb.ByteSource;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Numbers;
 import io.vertikv.redis.type.WriteCommand;
@@ -25,7 +26,9 @@ public final class RespLink implements Closeable {
         try {
           link.call("ALLOW-OOM");
         } catch (IOException failure) {
-          if (failure instanceof Refusal refusal && (refusal.isUnknownCommand() || refusal.is("NOPERM"))) return link;
+          if (failure instanceof Refusal refusal
+              && (refusal.isUnknownCommand() || refusal.is(ErrorKind.NO_PERMISSION)))
+            return link;
           link.close();
           throw failure;
         }

@@ -1,7 +1,7 @@
 package io.vertikv.transfer.copy;
 
-import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.replay.RestoreKeysCommand;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Slice;
 import io.vertikv.redis.type.WriteCommand;
@@ -116,9 +116,9 @@ final class ShareSender implements Closeable {
     checkInterrupt();
     List<WriteCommand> command = List.of(WriteCommand.of(db, RestoreKeysCommand.NAME, batch.toByteArray()));
     RespReply reply = link.patiently(() -> link.once(command)).getFirst();
-    if (reply instanceof RespReply.Failure(String text)) {
-      mayBatch = !text.startsWith("ERR unknown command") && !text.startsWith("NOPERM ")
-          && !text.equals(Errors.UNKNOWN_TO_SOME.text());
+    if (reply instanceof RespReply.Failure) {
+      mayBatch = !reply.is(ErrorKind.UNKNOWN_COMMAND) && !reply.is(ErrorKind.NO_PERMISSION)
+          && !reply.is(ErrorKind.UNKNOWN_TO_SOME);
       return 0;
     }
     long stored = ReplyParts.integer(reply);
@@ -153,11 +153,11 @@ final class ShareSender implements Closeable {
     checkInterrupt();
     List<RespReply> replies = link.pipeline(pipeline);
     for (int i = 0; i < replies.size(); i++) {
-      if (!(replies.get(i) instanceof RespReply.Failure(String text))) continue;
-      boolean ofValue = text.startsWith("ERR ") && !text.equals(Errors.UNKNOWN_TO_SOME.text())
-          || text.startsWith("WRONGTYPE ");
-      if (!ofValue) throw new Refusal(text);
-      refusals.refuse(pipeline.get(i), text);
+      if (!(replies.get(i) instanceof RespReply.Failure error)) continue;
+      boolean ofValue = error.is(ErrorKind.ERR) && !error.is(ErrorKind.UNKNOWN_TO_SOME)
+          || error.is(ErrorKind.WRONG_TYPE);
+      if (!ofValue) throw new Refusal(error.text());
+      refusals.refuse(pipeline.get(i), error.text());
     }
     pipeline.clear();
     pipelineBytes = 0;

@@ -1,6 +1,7 @@
 package io.vertikv.transfer.replication;
 
 import io.vertikv.placement.time.Timestamps;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.Refusal;
@@ -92,7 +93,7 @@ final class FollowClaim {
     do {
       stored = FollowRecord.read(cluster);
       if (!stored.token().equals(token) && !stored.equals(admitted))
-        throw new Refusal("CHECKPOINT the node of store " + stored.store() + " has taken over or ended following");
+        throw new Refusal(ErrorKind.CHECKPOINT, "the node of store " + stored.store() + " has taken over or ended following");
     } while (!stored.replaceBy(next.apply(stored), cluster));
   }
 }

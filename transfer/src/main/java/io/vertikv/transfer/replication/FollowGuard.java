@@ -1,6 +1,7 @@
 package io.vertikv.transfer.replication;
 
 import io.vertikv.placement.time.Timestamps;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.LeaseKeeper;
@@ -36,7 +37,7 @@ final class FollowGuard {
     // Without the lease, following was given up or has lain idle for long: clients may be using the cluster.
     boolean ended = record.phase() == Phase.SWITCHED || record.phase() == Phase.FOLLOWING && !hasLease(cluster);
     if (ended && !force)
-      throw new Refusal("SWITCHED this cluster has stopped following and may hold newer writes than any master. "
+      throw new Refusal(ErrorKind.SWITCHED, "this cluster has stopped following and may hold newer writes than any master. "
           + "To erase them and follow again: REPLICAOF host port FORCE, or ctl follow --force");
     return record;
   }
@@ -93,6 +94,6 @@ final class FollowGuard {
   }
 
   static RespReply outcome(String missing) {
-    return missing.isEmpty() ? RespReply.OK : RespReply.error("INCOMPLETE following has stopped, but " + missing);
+    return missing.isEmpty() ? RespReply.OK : RespReply.error(ErrorKind.INCOMPLETE.text("following has stopped, but " + missing));
   }
 }

@@ -1,5 +1,6 @@
 package io.vertikv.transfer.replication;
 
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.ReplyParts;
@@ -64,7 +65,7 @@ record FollowRecord(Phase phase, long store, String token, long heartbeatMillis,
       cluster.call("REPLAY", NAME, text(), next.text());
       return true;
     } catch (Refusal refusal) {
-      if (refusal.is("CHECKPOINT")) return false;
+      if (refusal.is(ErrorKind.CHECKPOINT)) return false;
       throw refusal;
     }
   }

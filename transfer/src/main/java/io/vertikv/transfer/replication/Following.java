@@ -1,5 +1,6 @@
 package io.vertikv.transfer.replication;
 
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.replication.RedisReplication.LinkState;
 import io.vertikv.transfer.copy.ClusterLink;
@@ -90,7 +91,7 @@ final class Following implements MasterFollower.Source {
           publish(cluster);
         }
       } catch (IOException failure) {
-        if (failure instanceof Refusal refusal && refusal.is("CHECKPOINT")) {
+        if (failure instanceof Refusal refusal && refusal.is(ErrorKind.CHECKPOINT)) {
           followers.forEach(follower -> follower.abandon(refusal.getMessage()));
           return;
         }
@@ -107,8 +108,8 @@ final class Following implements MasterFollower.Source {
       try {
         return MasterShard.ofCluster(asked.master()).stream().filter(each -> each.slots().equals(shard.slots()))
             .findFirst()
-            .orElseThrow(() -> new Refusal(
-                "CHECKPOINT the slots of " + shard.master() + " have moved; start following the cluster again"));
+            .orElseThrow(() -> new Refusal(ErrorKind.CHECKPOINT,
+                "the slots of " + shard.master() + " have moved; start following the cluster again"));
       } catch (Refusal forGood) {
         throw forGood;
       } catch (IOException silent) {

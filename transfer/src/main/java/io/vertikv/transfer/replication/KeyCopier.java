@@ -2,6 +2,7 @@ package io.vertikv.transfer.replication;
 
 import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.rdb.RdbReader;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.KeyHash;
@@ -28,7 +29,8 @@ import java.util.stream.Stream;
 final class KeyCopier implements RdbReader.Listener {
   /** The master serves no other client while it dumps them. */
   private static final int TRANSACTION_KEYS_MAX = 100;
-  private static final List<String> PASSING = List.of("MOVED", "ASK", "CLUSTERDOWN", "MASTERDOWN");
+  private static final List<ErrorKind> PASSING = List.of(ErrorKind.MOVED, ErrorKind.ASK, ErrorKind.CLUSTER_DOWN,
+      ErrorKind.MASTER_DOWN);
 
   private final StaleKeys stale;
   private final String replicationId;

@@ -1,5 +1,6 @@
 package io.vertikv.transfer.replication;
 
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.store.bytes.Digest;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.LeaseKeeper;
@@ -58,7 +59,7 @@ final class Lineage {
     try {
       cluster.call("REPLAY", IDENTITY, "", randomId().substring(0, PART_DIGITS));
     } catch (Refusal refusal) {
-      if (!refusal.is("CHECKPOINT")) throw refusal;
+      if (!refusal.is(ErrorKind.CHECKPOINT)) throw refusal;
     }
     return identity(cluster);
   }
@@ -73,7 +74,7 @@ final class Lineage {
   /** @throws Refusal LOOP: data with this replication id has come from this cluster */
   static void refuseLoop(String identity, RedisServer master, String replicationId) throws Refusal {
     if (descendsFrom(replicationId, identity))
-      throw new Refusal("LOOP " + master + " belongs to this cluster or follows it; nothing was changed");
+      throw new Refusal(ErrorKind.LOOP, master + " belongs to this cluster or follows it; nothing was changed");
   }
 
   /**
@@ -92,7 +93,7 @@ final class Lineage {
       refuseLoop(identity, master,
           FollowRecord.parse(ReplyParts.text(link.call("REPLAY", FollowRecord.NAME))).upstream());
     } catch (IOException failure) {
-      if (failure instanceof Refusal refusal && refusal.is("LOOP")) throw refusal;
+      if (failure instanceof Refusal refusal && refusal.is(ErrorKind.LOOP)) throw refusal;
       LOG.debug("{} does not report the origin of its data: {}", master, failure.getMessage());
     }
   }
@@ -130,7 +131,7 @@ final class Lineage {
       record = FollowRecord.read(cluster);
     } catch (Refusal refusal) {
       // A cluster with a full disk begins to follow nothing.
-      if (refusal.is("MISCONF")) return;
+      if (refusal.is(ErrorKind.NO_ROOM)) return;
       throw refusal;
     }
     if (record.linkUp() && !feedId.startsWith(ancestors(record), PART_DIGITS) && FollowGuard.isFresh(record, cluster))

@@ -1,6 +1,7 @@
 package io.vertikv.transfer.replication;
 
 import io.vertikv.redis.rdb.ByteSource;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.WriteCommand;
@@ -128,7 +129,7 @@ final class MasterFollower {
           if (thread.isInterrupted()) return;
           if (failure instanceof Refusal && state == LinkState.CONNECTED) stalledAt = offset;
           failed(failure.getMessage(), failure instanceof Refusal refusal
-              && Stream.of("NOLEASE", "CHECKPOINT", "LOOP").anyMatch(refusal::is));
+              && Stream.of(ErrorKind.NO_LEASE, ErrorKind.CHECKPOINT, ErrorKind.LOOP).anyMatch(refusal::is));
         }
         Thread.sleep(RETRY_MILLIS);
       }
@@ -251,7 +252,8 @@ final class MasterFollower {
         // Keys that were lost or copied may leave the checkpoint as it was.
         reportedCheckpoint = null;
       } catch (IOException failure) {
-        if (thread.isInterrupted() || failure instanceof Refusal refusal && refusal.is("CHECKPOINT")) throw failure;
+        if (thread.isInterrupted() || failure instanceof Refusal refusal && refusal.is(ErrorKind.CHECKPOINT))
+          throw failure;
         String why = stale.waitingCount() + " keys wait for a copy: " + failure.getMessage();
         if (!problem.equals(why)) LOG.warn("master {}: {}", shard.master(), why);
         problem = why;

@@ -1,5 +1,6 @@
 package io.vertikv.transfer.replication;
 
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.ExtraData;
@@ -117,7 +118,8 @@ final class OmissionWatch {
     } catch (Refusal withoutInfo) {
       // A server refuses an unknown command before it checks permissions.
       link.tell("RAW.SCAN");
-      return link.in().reply() instanceof RespReply.Failure(String text) && text.contains("'raw.scan' command");
+      RespReply reply = link.in().reply();
+      return reply.is(ErrorKind.ARITY) || reply.is(ErrorKind.NO_PERMISSION);
     }
   }
 

@@ -5,6 +5,7 @@ import io.vertikv.redis.command.RedisVersion;
 import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.redis.rdb.RdbWriter;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.file.AtomicFiles;
 import io.vertikv.transfer.copy.ClusterLink;
@@ -70,7 +71,7 @@ final class RdbExport {
       try {
         return writeOnce(node, file, dialect, dropped, droppedRawKeys, progress);
       } catch (Refusal refusal) {
-        if (!refusal.is("TOOOLD") || attempt == ATTEMPTS) throw refusal;
+        if (!refusal.is(ErrorKind.TOO_OLD) || attempt == ATTEMPTS) throw refusal;
       }
     }
   }

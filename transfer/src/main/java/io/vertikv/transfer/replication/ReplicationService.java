@@ -2,6 +2,7 @@ package io.vertikv.transfer.replication;
 
 import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.replication.ReplicaConnection;
@@ -98,8 +99,8 @@ public final class ReplicationService implements RedisReplication {
   private static final Duration FAREWELL = Duration.ofSeconds(4);
   private static final CommandError TOO_MANY_REPLICAS = new CommandError(
       "ERR this node feeds " + REPLICAS_MAX + " replicas, which is the limit");
-  private static final CommandError TOO_MANY_ORDERS = new CommandError(
-      "BUSY earlier changes of the master are still in progress");
+  private static final CommandError TOO_MANY_ORDERS = new CommandError(ErrorKind.BUSY,
+      "earlier changes of the master are still in progress");
   private static final RespReply ALREADY = RespReply.simple("OK Already connected to specified master");
   private static final Duration GLANCE = Duration.ofSeconds(2);
 
@@ -249,7 +250,7 @@ public final class ReplicationService implements RedisReplication {
       FollowRecord admitted = FollowGuard.admit(cluster, node.store(), force);
       Lineage.refuseLoop(Lineage.identity(cluster), withLogin.apply(shards.getFirst().master()));
       String omitted = refusesOmissions ? omissions.check() : "";
-      if (!omitted.isEmpty()) throw new Refusal("INCOMPLETE nothing was changed, because " + omitted);
+      if (!omitted.isEmpty()) throw new Refusal(ErrorKind.INCOMPLETE, "nothing was changed, because " + omitted);
       if (following != null) admitted = following.makeWay(cluster, force);
       following = new Following(node, shards, withLogin, admitted, omissions);
       following.start();
@@ -285,7 +286,7 @@ public final class ReplicationService implements RedisReplication {
     } catch (Exception failure) {
       LOG.warn("the master cannot be changed: {}", failure.getMessage());
       boolean hasCode = failure instanceof Refusal refusal
-          && Stream.of("ERR", "LOOP", "SWITCHED", "INCOMPLETE").anyMatch(refusal::is);
+          && Stream.of(ErrorKind.ERR, ErrorKind.LOOP, ErrorKind.SWITCHED, ErrorKind.INCOMPLETE).anyMatch(refusal::is);
       return RespReply.error(((hasCode ? "" : "ERR ") + failure.getMessage()).replaceAll("\\p{Cntrl}", " "));
     }
   }

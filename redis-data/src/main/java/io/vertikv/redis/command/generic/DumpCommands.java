@@ -13,6 +13,7 @@ import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.redis.rdb.RdbPayload;
 import io.vertikv.redis.rdb.RdbValue;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.EventKind;
 import io.vertikv.redis.type.KeyEntry;
@@ -29,8 +30,8 @@ public final class DumpCommands {
   private static final CommandError BAD_IDLE_TIME = new CommandError("ERR Invalid IDLETIME value, must be >= 0");
   private static final CommandError BAD_FREQUENCY = new CommandError(
       "ERR Invalid FREQ value, must be >= 0 and <= 255");
-  public static final CommandError TOO_LARGE = new CommandError("ERR the value is larger than "
-      + RedisString.WHOLE_BYTES_MAX + " bytes, which only a DUMP outside of MULTI, BEGIN and scripts can return");
+  public static final CommandError TOO_LARGE = new CommandError(ErrorKind.DUMP_TOO_LONG,
+      Long.toString(RedisString.WHOLE_BYTES_MAX));
   private static final int FREQUENCY_MAX = 255;
   /** To copy more and work out its checksum takes milliseconds. */
   private static final int QUICK_BYTES_MAX = 256 << 10;

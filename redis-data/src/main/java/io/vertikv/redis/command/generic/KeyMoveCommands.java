@@ -18,7 +18,6 @@ import java.util.List;
 
 /** Values under other keys: RENAME, COPY, MOVE. */
 public final class KeyMoveCommands {
-  private static final CommandError NO_DATABASE = new CommandError("ERR DB index is out of range");
   private static final CommandError SAME = new CommandError("ERR source and destination objects are the same");
   private static final CommandError NOT_AN_INT = new CommandError(
       "ERR value is out of range, value must between -2147483648 and 2147483647");
@@ -115,7 +114,7 @@ public final class KeyMoveCommands {
   private static int database(Args args, int at) {
     long number = args.integer(at);
     if (number != (int) number) throw NOT_AN_INT;
-    if (number < 0 || number >= args.databaseCount()) throw NO_DATABASE;
+    if (number < 0 || number >= args.databaseCount()) throw CommandError.NO_DATABASE;
     return args.stored((int) number);
   }
 }

@@ -7,6 +7,7 @@ import io.vertikv.redis.rdb.BadPayload;
 import io.vertikv.redis.rdb.RdbPayload;
 import io.vertikv.redis.rdb.RdbValue;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.redis.type.string.RedisString;
@@ -15,8 +16,8 @@ import java.util.function.Consumer;
 
 /** Stores the payloads of RESTORE, RESTORE-PART and RESTORE-KEYS. All methods throw the {@link CommandError}s of RESTORE. */
 public final class RestoredValue {
-  static final CommandError BAD_FORMAT = new CommandError("ERR Bad data format");
-  private static final CommandError BAD_FRAME = new CommandError("ERR DUMP payload version or checksum are wrong");
+  static final CommandError BAD_FORMAT = new CommandError(ErrorKind.BAD_PAYLOAD_CONTENT);
+  private static final CommandError BAD_FRAME = new CommandError(ErrorKind.BAD_PAYLOAD_FRAME);
 
   /** What one operation may write, and the most that {@code limits.bulk-length} allows. */
   private static final int BYTES_MAX = 64 << 20;

@@ -3,6 +3,7 @@ package io.vertikv.redis.command.stream;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Packed;
 import io.vertikv.redis.type.stream.RedisStream;
@@ -48,16 +49,16 @@ final class StreamReplies {
   static StreamGroup group(RedisStream stream, Args args, int keyAt, int nameAt, String more) {
     StreamGroup group = stream == null ? null : stream.group(args.bytes(nameAt));
     if (group != null) return group;
-    throw new CommandError(
-        "NOGROUP No such key '" + shown(args, keyAt) + "' or consumer group '" + shown(args, nameAt) + "'" + more);
+    throw new CommandError(ErrorKind.NO_GROUP,
+        "No such key '" + shown(args, keyAt) + "' or consumer group '" + shown(args, nameAt) + "'" + more);
   }
 
   /** For XGROUP and XINFO, which name the key and the group behind their subcommand. */
   static StreamGroup groupOfSubcommand(RedisStream stream, Args args) {
     StreamGroup group = stream.group(args.bytes(3));
     if (group != null) return group;
-    throw new CommandError(
-        "NOGROUP No such consumer group '" + shown(args, 3) + "' for key name '" + shown(args, 2) + "'");
+    throw new CommandError(ErrorKind.NO_GROUP,
+        "No such consumer group '" + shown(args, 3) + "' for key name '" + shown(args, 2) + "'");
   }
 
   static String shown(Args args, int at) { return Errors.shown(args, at, NAME_BYTES_MAX); }

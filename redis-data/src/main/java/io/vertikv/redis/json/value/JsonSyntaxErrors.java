@@ -56,7 +56,7 @@ final class JsonSyntaxErrors {
         columnBytes = 0;
       }
     }
-    return new CommandError(what + " at line " + line + " column " + columnBytes);
+    return new MalformedJson(what, line, columnBytes);
   }
 
   /** Redis reports the first letter that does not belong to a keyword. */

@@ -2,6 +2,7 @@ package io.vertikv.redis.type.raw;
 
 import io.vertikv.client.tuple.Tuple;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.type.RawKeys;
 import io.vertikv.store.bytes.KeyRange;
 import java.util.Arrays;
@@ -12,7 +13,7 @@ public final class SqlRange {
       Tuple.of("sql").packEnd().getBytes());
   /** Where they are stored. */
   public static final KeyRange STORED = RawKeys.range(KEYS.start(), KEYS.end());
-  static final CommandError NOT_DELETED = new CommandError("NOPERM the range contains keys of SQL, which need "
+  static final CommandError NOT_DELETED = new CommandError(ErrorKind.NO_PERMISSION, "the range contains keys of SQL, which need "
       + "+sql.login. Delete the ranges before \"\\x02sql\\x00\" and from \"\\x02sql\\x00\\xff\" instead");
   private static final byte[] VERSION = Tuple.of("sql", "version").pack().getBytes();
   private static final byte[] ID_COUNTER = Tuple.of("sql", "counter", 0L).pack().getBytes();

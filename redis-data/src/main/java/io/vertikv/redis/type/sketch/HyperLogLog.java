@@ -1,6 +1,7 @@
 package io.vertikv.redis.type.sketch;
 
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.Slice;
@@ -25,8 +26,8 @@ public final class HyperLogLog {
   static final int INDEX_BITS = 14;
   static final int RANK_BITS = Long.SIZE - INDEX_BITS;
   static final CommandError CORRUPTED = new CommandError("INVALIDOBJ Corrupted HLL object detected");
-  private static final CommandError NO_SKETCH = new CommandError(
-      "WRONGTYPE Key is not a valid HyperLogLog string value.");
+  private static final CommandError NO_SKETCH = new CommandError(ErrorKind.WRONG_TYPE,
+      "Key is not a valid HyperLogLog string value.");
   private static final byte[] MAGIC = {'H', 'Y', 'L', 'L'};
   private static final int ENCODING_AT = 4;
   private static final int COUNT_AT = 8;

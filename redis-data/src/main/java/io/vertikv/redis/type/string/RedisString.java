@@ -1,6 +1,7 @@
 package io.vertikv.redis.type.string;
 
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.type.Encoding;
 import io.vertikv.redis.type.EventKind;
 import io.vertikv.redis.type.Header;
@@ -32,9 +33,8 @@ public final class RedisString {
   private static final byte[] NOTHING = new byte[0];
   private static final CommandError TOO_LONG = new CommandError(
       "ERR string exceeds maximum allowed size (proto-max-bulk-len)");
-  public static final CommandError PIECE_TOO_LONG = new CommandError(
-      "ERR more than " + WHOLE_BYTES_MAX
-          + " bytes of a string in one command, use GETRANGE, SETRANGE or APPEND in parts");
+  public static final CommandError PIECE_TOO_LONG = new CommandError(ErrorKind.PIECE_TOO_LONG,
+      Long.toString(WHOLE_BYTES_MAX));
 
   private final Tx tx;
   private final KeyEntry entry;

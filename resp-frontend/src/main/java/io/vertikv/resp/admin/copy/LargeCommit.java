@@ -1,6 +1,7 @@
 package io.vertikv.resp.admin.copy;
 
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Slice;
 import io.vertikv.redis.type.WriteCommand;
@@ -17,8 +18,8 @@ import java.util.List;
  * gets one page. Any other client gets the whole commit, streamed as it takes it. On the session's loop.
  */
 final class LargeCommit {
-  private static final CommandError NEEDS_CURSOR = new CommandError(
-      "LARGECOMMIT the next commit exceeds the memory for replies on this connection: read it with CURSOR");
+  private static final CommandError NEEDS_CURSOR = new CommandError(ErrorKind.LARGE_COMMIT,
+      "the next commit exceeds the memory for replies on this connection: read it with CURSOR");
   private static final byte[] FIRST_KEY = new byte[0];
 
   private final RegionTour tour;

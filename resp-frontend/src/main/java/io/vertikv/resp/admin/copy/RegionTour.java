@@ -1,6 +1,7 @@
 package io.vertikv.resp.admin.copy;
 
 import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.change.RegionTask;
 import io.vertikv.resp.protocol.LongReply;
@@ -30,8 +31,8 @@ final class RegionTour {
   private static final Logger LOG = LoggerFactory.getLogger(RegionTour.class);
   private static final RespReply NOT_YET = RespReply.error("ERR that time is in the future");
   private static final RespReply TOO_OLD = RespReply.error(
-      "TOOOLD That data is not kept: no lease has covered it continuously (a node drops a lease that "
-          + "exceeds disk.lease-max), or a flush, SWAPDB or FUNCTION has ended the snapshot. Start over.");
+      ErrorKind.TOO_OLD.text("That data is not kept: no lease has covered it continuously (a node drops a lease that "
+          + "exceeds disk.lease-max), or a flush, SWAPDB or FUNCTION has ended the snapshot. Start over."));
   private static final byte[] FIRST = new byte[0];
 
   private final Session session;

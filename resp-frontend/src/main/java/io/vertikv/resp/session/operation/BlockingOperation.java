@@ -5,6 +5,7 @@ import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.Wait;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.client.BlockedCommand;
@@ -151,9 +152,7 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
     passTurn();
     if (run.foundNothing() && wait.isRelative(args)) args = args.endingWith(lastWords);
     // To wait on beside a key that has something would be to look for ever.
-    boolean otherType = waits && !signalled && !wait.endsWithKey()
-        && run.reply() instanceof RespReply.Failure(String text)
-        && text.equals(CommandError.WRONG_TYPE.text());
+    boolean otherType = waits && !signalled && !wait.endsWithKey() && run.reply().is(ErrorKind.WRONG_TYPE);
     if (over) return;
     if (!run.foundNothing() && !otherType) finish(run);
     else if (release != null) let();

@@ -5,18 +5,16 @@ import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Group;
 import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.Databases;
-import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.Scope;
-import io.vertikv.redis.command.generic.DumpCommands;
 import io.vertikv.redis.command.raw.RawRangeCommands;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.ReplyCodec;
 import io.vertikv.redis.reply.ReplyMeter;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Keyspace;
 import io.vertikv.redis.type.RedisKeys;
-import io.vertikv.redis.type.string.RedisString;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.protocol.RespEncoder;
@@ -33,9 +31,9 @@ import io.vertikv.txn.AccessCounts;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * A data command where it runs, and its outcome; for a session of this front end or of one on another node.
@@ -46,8 +44,8 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class CommandRun implements OperationRun, ReplyMeter {
-  private static final List<String> TOO_LONG = Stream.of(Errors.REPLY_TOO_LARGE, Errors.REPLY_EXCEEDS_MEMORY,
-      Errors.REPLIES_OVERLOAD, RedisString.PIECE_TOO_LONG, DumpCommands.TOO_LARGE).map(CommandError::text).toList();
+  private static final Set<ErrorKind> TOO_LONG = Set.of(ErrorKind.REPLY_TOO_LONG, ErrorKind.REPLIES_OVERLOAD,
+      ErrorKind.PIECE_TOO_LONG, ErrorKind.DUMP_TOO_LONG);
   private static final int HINTED_BYTES_MAX = 256;
   private static final int LONG_VALUE_BYTES = 4 << 10;
   private static final int EXPECTED_BYTES_MAX = 2 << 20;
@@ -277,12 +275,12 @@ final class CommandRun implements OperationRun, ReplyMeter {
 
   /** It was refused since other replies fill the memory, here or where it ran. */
   boolean foundNoRoom() {
-    return reply instanceof RespReply.Failure(String text) && text.equals(Errors.REPLIES_OVERLOAD.text());
+    return reply instanceof RespReply.Failure failure && failure.kind() == ErrorKind.REPLIES_OVERLOAD;
   }
 
   /** It was refused because of the length of its reply. */
   boolean wasTooLong() {
-    return reply instanceof RespReply.Failure(String text) && TOO_LONG.contains(text);
+    return reply instanceof RespReply.Failure failure && TOO_LONG.contains(failure.kind());
   }
 
   long nanos() { return nanos; }

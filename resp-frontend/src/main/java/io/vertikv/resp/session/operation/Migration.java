@@ -9,6 +9,7 @@ import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Tip;
 import io.vertikv.redis.rdb.RdbPayload;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Numbers;
 import io.vertikv.resp.node.RespDialer;
@@ -145,8 +146,9 @@ public final class Migration {
   }
 
   private boolean refusesFieldTtls(int index, String line) {
+    ErrorKind kind = line.startsWith("-") ? ErrorKind.of(line.substring(1)) : ErrorKind.OTHER;
     return RdbPayload.hasFieldTtls(restores.get(index).get(PAYLOAD_AT)[0])
-        && (line.startsWith("-ERR DUMP payload version") || line.startsWith("-ERR Bad data format"));
+        && (kind == ErrorKind.BAD_PAYLOAD_FRAME || kind == ErrorKind.BAD_PAYLOAD_CONTENT);
   }
 
   private void restored(List<String> lines) {
