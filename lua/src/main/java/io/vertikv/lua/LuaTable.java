@@ -94,9 +94,6 @@ public final class LuaTable extends LuaObject {
     }
   }
 
-  /** Null: none. */
-  public LuaTable metatable() { return metatable; }
-
   public void setMetatable(LuaTable other) {
     requireWritable();
     if (!isOfThisRun()) lua.undoLog.save(this, UndoLog.METATABLE, metatable);

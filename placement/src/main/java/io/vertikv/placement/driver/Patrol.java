@@ -21,16 +21,12 @@ final class Patrol {
   private final Set<Long> suspects = new LinkedHashSet<>();
   private Bytes last;
   private long lastMillis;
-  private long rounds;
 
   Patrol(long now) { lastMillis = now; }
 
   void suspect(long region) {
     if (suspects.size() < SUSPECTS_MAX) suspects.add(region);
   }
-
-  /** How often all regions have been looked at. */
-  long rounds() { return rounds; }
 
   List<RegionEntry> next(ClusterView view) {
     RegionTable regions = view.regions();
@@ -50,7 +46,6 @@ final class Patrol {
     int full = batch.size() + count;
     if (last != null) regions.walk(last, count, batch);
     if (batch.size() < full) {
-      rounds++;
       if (regions.first() != null) batch.add(regions.first());
       if (!batch.isEmpty()) regions.walk(batch.getLast().region().start(), full - batch.size(), batch);
     }

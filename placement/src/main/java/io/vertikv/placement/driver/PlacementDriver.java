@@ -145,11 +145,6 @@ public final class PlacementDriver {
     return outcome;
   }
 
-  /** False when the region has no operator. */
-  public boolean cancel(long region, long now) {
-    return operators.cancel(region, now);
-  }
-
   /** For questions; valid until the next call of anything else. */
   public PlacementQueries overview(long now) {
     return new PlacementQueries(viewAt(now), rounds, collecting, removalDelay.leftMillis(now));

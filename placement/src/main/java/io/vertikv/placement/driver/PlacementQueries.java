@@ -66,11 +66,6 @@ public final class PlacementQueries {
     return view.regions().gaps();
   }
 
-  /** How often every region has been looked at. */
-  public long patrols() {
-    return rounds.patrol().rounds();
-  }
-
   public Optional<RegionEntry> region(long id) { return Optional.ofNullable(view.regions().get(id)); }
 
   public Optional<RegionEntry> regionAt(Bytes key) { return Optional.ofNullable(view.regions().at(key)); }

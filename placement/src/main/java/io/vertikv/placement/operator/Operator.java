@@ -65,11 +65,6 @@ public final class Operator {
     return index;
   }
 
-  /** The region's when the operator was made. */
-  public RegionEpoch seen() {
-    return seen;
-  }
-
   public long createdMillis() { return createdMillis; }
 
   /** 0 while it runs. */

@@ -93,8 +93,6 @@ final class RegionFit {
     };
   }
 
-  List<Demand> demands() { return demands; }
-
   /** Null: the peer is extra. */
   Demand demandOf(int peerPosition) {
     return demandOf[peerPosition] < 0 ? null : demands.get(demandOf[peerPosition]);

@@ -31,7 +31,6 @@ public final class RegionTable {
   private final StoreTable stores;
   private final RegionsById byId = new RegionsById();
   private final TreeMap<Bytes, RegionEntry> byStart = new TreeMap<>();
-  private long bytes;
 
   public RegionTable(StoreTable stores) { this.stores = stores; }
 
@@ -83,7 +82,6 @@ public final class RegionTable {
   }
 
   private void adjust(RegionEntry entry, long moreBytes, long moreRead, long moreWrite) {
-    bytes += moreBytes;
     List<RegionPeer> peers = entry.region.peers().list();
     for (int i = 0; i < peers.size(); i++) {
       StoreEntry store = stores.get(peers.get(i).store());
@@ -122,7 +120,6 @@ public final class RegionTable {
 
   /** Adds the region to the sums of its stores, or takes it out. */
   private void count(RegionEntry entry, int sign, long now) {
-    bytes += sign * entry.bytes;
     List<RegionPeer> peers = entry.region.peers().list();
     for (int i = 0; i < peers.size(); i++) {
       StoreEntry store = stores.named(peers.get(i).store(), now);
@@ -140,11 +137,6 @@ public final class RegionTable {
   }
 
   public int size() { return byId.size(); }
-
-  /** Of all regions, each counted once. */
-  public long bytes() {
-    return bytes;
-  }
 
   /** Null when it is not known. */
   public RegionEntry get(long id) {

@@ -133,8 +133,6 @@ public final class StoreEntry {
 
   public long leaderReadLoad() { return leaderReadLoad; }
 
-  public long leaderWriteLoad() { return leaderWriteLoad; }
-
   /** Of all its peers: each writes what the leader does. */
   public long peerWriteLoad() {
     return peerWriteLoad;

@@ -15,8 +15,6 @@ final class Journal {
 
   void acknowledged() { acknowledged++; }
 
-  List<Write> all() { return sent; }
-
   List<Write> known() { return sent.subList(0, acknowledged); }
 
   List<Write> unknown() { return sent.subList(acknowledged, sent.size()); }

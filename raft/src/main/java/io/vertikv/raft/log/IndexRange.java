@@ -5,6 +5,4 @@ public record IndexRange(long first, long last) {
   public static final IndexRange EMPTY = new IndexRange(1, 0);
 
   public boolean isEmpty() { return last < first; }
-
-  public long count() { return isEmpty() ? 0 : last - first + 1; }
 }

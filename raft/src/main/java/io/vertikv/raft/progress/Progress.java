@@ -46,8 +46,6 @@ public final class Progress {
   /** The next entry to send. */
   public long next() { return next; }
 
-  public long pendingSnapshot() { return pendingSnapshot; }
-
   public int inflightCount() { return inflights.count(); }
 
   /** Heard from since the last check of the quorum. */

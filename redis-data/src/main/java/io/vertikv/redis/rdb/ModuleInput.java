@@ -9,7 +9,7 @@ public final class ModuleInput {
   /** Redis defines it, but saves signed numbers as {@link #UNSIGNED}. */
   static final int SIGNED = 1;
   static final int UNSIGNED = 2;
-  static final int FLOAT = 3;
+  private static final int FLOAT = 3;
   static final int DOUBLE = 4;
   static final int STRING = 5;
   private static final int SKIP_BYTES = 64 << 10;
@@ -52,20 +52,9 @@ public final class ModuleInput {
 
   public long signed() { return unsigned(); }
 
-  public float float32() {
-    expect(FLOAT);
-    return Float.intBitsToFloat((int) in.i32());
-  }
-
   public double float64() {
     expect(DOUBLE);
     return Double.longBitsToDouble(in.i64());
-  }
-
-  public byte[] string(int bytesMax) {
-    long length = beginString();
-    if (length > bytesMax) throw BadPayload.unsupported("values of more than " + bytesMax + " bytes");
-    return read((int) length);
   }
 
   /** Returns its length. The caller then takes all of it with {@link #read}. */

@@ -11,13 +11,6 @@ public final class ModuleOutput {
     out.length(number);
   }
 
-  public void signed(long number) { unsigned(number); }
-
-  public void float32(float number) {
-    out.length(ModuleInput.FLOAT);
-    out.littleEndian(Float.floatToRawIntBits(number), Float.BYTES);
-  }
-
   public void float64(double number) {
     out.length(ModuleInput.DOUBLE);
     out.littleEndian(Double.doubleToRawLongBits(number), Double.BYTES);

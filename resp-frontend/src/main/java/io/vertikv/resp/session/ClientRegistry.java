@@ -68,8 +68,6 @@ public final class ClientRegistry {
 
   public long refused() { return refused.get(); }
 
-  void resetRefused() { refused.set(0); }
-
   /** Asks every session something on its own loop; null answers are left out. The answers come on the caller's loop. */
   public <T> void ask(Loop caller, Function<Session, T> question, Consumer<List<T>> answers) {
     askLoops(caller, loop -> {

@@ -224,11 +224,6 @@ public final class FrontEnd {
     return Latencies.sum(clients.loops().stream().map(loop -> Latencies.copyOf(routes, loop.statistics())).toList());
   }
 
-  /** LATENCY RESET, as far as it concerns {@link #latencies}. */
-  public void forgetLatencies() {
-    for (FrontLoop each : clients.loops()) each.loop().execute(each.statistics()::forgetLatencies);
-  }
-
   public BoundCommands routes() { return routes; }
 
   /** Sums of all loops, for INFO: a moment's view, not a snapshot. */

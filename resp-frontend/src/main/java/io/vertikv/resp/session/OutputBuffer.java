@@ -217,7 +217,6 @@ final class OutputBuffer {
     adjustWindow();
     int bytes = out.readableBytes();
     lastPartBytes = bytes;
-    session.client().sent(bytes);
     session.frontLoop().statistics().written(bytes);
     connection.send(out);
     out = null;

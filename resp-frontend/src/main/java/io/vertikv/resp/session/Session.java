@@ -6,6 +6,7 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.resp.cluster.ClusterClients;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.replication.ReplicaConnection;
@@ -548,7 +549,6 @@ public final class Session implements ReplicaConnection.Link {
     if (closing || closed) return -1;
     connection.send(Unpooled.wrappedBuffer(bytes));
     connection.flush();
-    client.sent(bytes.length);
     client.active(loop().nanoTime(), 0);
     return gone ? -1 : connection.unsentBytes();
   }

@@ -1,7 +1,6 @@
 package io.vertikv.resp.table;
 
 import io.vertikv.redis.command.Args;
-import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -55,13 +54,5 @@ public final class MultiBlock {
     for (Queued queued : commands)
       if (queued.route().handler != null && queued.route().mayWrite(queued.args())) return true;
     return false;
-  }
-
-  Mode mode() {
-    Mode mode = Mode.READ;
-    for (Queued queued : commands) {
-      if (queued.route().handler != null && queued.route().mode.compareTo(mode) > 0) mode = queued.route().mode;
-    }
-    return mode;
   }
 }

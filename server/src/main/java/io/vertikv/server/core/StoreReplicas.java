@@ -154,8 +154,6 @@ public final class StoreReplicas implements Replicas {
     return leaderless().size();
   }
 
-  boolean isEmpty() { return held.isEmpty(); }
-
   /** True when there is no replica here that holds anything. */
   public boolean isBare() {
     return held.values().stream().allMatch(each -> each.hosted.group().isEmpty());

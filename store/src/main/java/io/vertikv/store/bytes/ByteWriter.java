@@ -110,11 +110,6 @@ public final class ByteWriter {
     return this;
   }
 
-  public ByteWriter setU64(int position, long value) {
-    U64.set(buffer, position, value);
-    return this;
-  }
-
   public int length() { return length; }
 
   /** The backing array, valid up to {@link #length()} and until the next write. */

@@ -188,12 +188,7 @@ public final class SegmentedLog implements AutoCloseable {
     }
   }
 
-  /** Bytes of the segments on the device. This and the next two are for metrics: any thread, roughly up to date. */
-  public long diskBytes() {
-    return segments.capacityBytes();
-  }
-
-  /** Bytes in them that groups still need. */
+  /** Bytes in the segments that groups still need. This and the next are for metrics: any thread, roughly up to date. */
   public long liveBytes() { return segments.liveBytes(); }
 
   public int segmentCount() { return segments.size(); }

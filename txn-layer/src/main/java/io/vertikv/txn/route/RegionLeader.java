@@ -1,7 +1,6 @@
 package io.vertikv.txn.route;
 
 import io.vertikv.store.loop.Loop;
-import io.vertikv.txn.region.RegionWatcher;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -29,23 +28,6 @@ public final class RegionLeader implements LeaderView {
 
   private void changed() {
     for (Listener each : listeners) each.loop().execute(each.changed());
-  }
-
-  /** What the replica's executor tells: this view of the leader, and the others when the replica begins and ends to serve. */
-  public RegionWatcher watcher(Runnable begins, Runnable ends) {
-    return new RegionWatcher() {
-      @Override
-      public void changed() {}
-
-      @Override
-      public void leader(long store) { is(store); }
-
-      @Override
-      public void begins() { begins.run(); }
-
-      @Override
-      public void ends() { ends.run(); }
-    };
   }
 
   @Override

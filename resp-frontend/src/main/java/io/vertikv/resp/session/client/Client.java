@@ -10,7 +10,6 @@ public final class Client {
   private long activeNanos;
   private long commands;
   private long inputBytes;
-  private long outputBytes;
   private String name = "";
   private String libraryName = "";
   private String libraryVersion = "";
@@ -28,8 +27,6 @@ public final class Client {
 
   public void command() { commands++; }
 
-  public void sent(int bytes) { outputBytes += bytes; }
-
   public long connectedNanos() { return connectedNanos; }
 
   public long activeNanos() { return activeNanos; }
@@ -37,8 +34,6 @@ public final class Client {
   public long commands() { return commands; }
 
   public long inputBytes() { return inputBytes; }
-
-  long outputBytes() { return outputBytes; }
 
   public String name() { return name; }
 

@@ -90,8 +90,7 @@ public final class LoopStatistics {
   /** Null: never ran here. */
   Histogram latency(int route) { return latencies.get(route); }
 
-  /** LATENCY RESET and CONFIG RESETSTAT. */
-  public void forgetLatencies() {
+  private void forgetLatencies() {
     for (int i = 0; i < latencies.length(); i++) latencies.set(i, null);
   }
 

@@ -74,12 +74,6 @@ record SortedTree(byte[] key, byte[] value, boolean overwritten, int priority, l
     return found;
   }
 
-  static SortedTree last(SortedTree tree) {
-    SortedTree at = tree;
-    while (at != null && at.right != null) at = at.right;
-    return at;
-  }
-
   private static SortedTree keepBelow(SortedTree tree, byte[] key, boolean including) {
     if (tree == null) return null;
     int order = Arrays.compareUnsigned(tree.key, key);

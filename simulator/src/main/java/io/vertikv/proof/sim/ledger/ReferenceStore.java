@@ -195,8 +195,6 @@ public final class ReferenceStore {
     throw new SimViolation("nobody has a key");
   }
 
-  KeyRange range(long region) { return copies.get(region).record.range(); }
-
   public Membership membership(long region) { return GroupRecord.membership(engine, region).orElseThrow(); }
 
   public PeerAddresses addresses(long region) { return GroupRecord.addresses(engine, region).orElseThrow(); }

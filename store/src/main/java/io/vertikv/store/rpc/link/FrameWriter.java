@@ -38,11 +38,6 @@ final class FrameWriter {
     this.frameBytesTarget = frameBytesTarget;
   }
 
-  /** What was collected and not yet flushed. */
-  long bytes() {
-    return bytes;
-  }
-
   /** What waits to leave, here and below. */
   long queuedBytes() {
     return bytes + connection.unsentBytes();

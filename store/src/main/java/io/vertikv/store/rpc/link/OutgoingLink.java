@@ -85,8 +85,6 @@ final class OutgoingLink {
 
   boolean isOpen() { return state == State.OPEN; }
 
-  int requestsWaiting() { return requests.count(); }
-
   void dial() {
     state = State.DIALING;
     attempt = new Attempt();

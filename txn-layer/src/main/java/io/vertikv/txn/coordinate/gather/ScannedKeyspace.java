@@ -75,8 +75,6 @@ public final class ScannedKeyspace {
   /** What the last run has missed; null: nothing. */
   public Missing missing() { return missing; }
 
-  public boolean isEmpty() { return regions.isEmpty(); }
-
   /** What the last run rests on. */
   public List<Region> touched() {
     return regions.stream().filter(region -> region.touched).toList();
