@@ -89,21 +89,6 @@ public final class EngineBatch {
     return this;
   }
 
-  /** As {@link #put(Family, byte[], byte[])} from codecs' buffers, which may be reused at once. */
-  public EngineBatch put(Family family, ByteWriter key, ByteWriter value) {
-    ByteWriter out = begin(Tag.PUT, family);
-    sized(out, key);
-    sized(out, value);
-    return this;
-  }
-
-  public EngineBatch put(Family family, ByteWriter key, byte[] value) {
-    ByteWriter out = begin(Tag.PUT, family);
-    sized(out, key);
-    out.sized(value);
-    return this;
-  }
-
   /** The value in two parts, copied from where they lie: a codec's head, and what it stands before. */
   public EngineBatch put(Family family, Span key, ByteWriter head, Span rest) {
     ByteWriter out = begin(Tag.PUT, family);
@@ -260,10 +245,6 @@ public final class EngineBatch {
     Family family = Family.of(id);
     if (family == null) throw new MalformedBytes("write batch: unknown family " + id);
     return family;
-  }
-
-  private static void sized(ByteWriter out, ByteWriter from) {
-    out.varint(from.length()).raw(from.buffer(), 0, from.length());
   }
 
   /** Receives the changes of a batch. */

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import java.nio.charset.StandardCharsets;
@@ -69,15 +68,6 @@ class EngineBatchTest {
     batch.cutBack(sizeBytes, 1);
     assertArrayEquals(before, batch.toByteArray());
     assertEquals(List.of("put META 61 31"), seen(batch));
-  }
-
-  @Test
-  void writersAndArraysMakeTheSameBytes() {
-    ByteWriter key = new ByteWriter().raw(utf8("key"));
-    ByteWriter value = new ByteWriter().raw(new byte[500]);
-    byte[] expected = new EngineBatch().put(Family.HISTORY, utf8("key"), new byte[500]).toByteArray();
-    assertArrayEquals(expected, new EngineBatch().put(Family.HISTORY, key, value).toByteArray());
-    assertArrayEquals(expected, new EngineBatch().put(Family.HISTORY, key, new byte[500]).toByteArray());
   }
 
   @Test

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
-import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -292,15 +291,6 @@ public final class RocksEngine implements Engine {
     } finally {
       gate.leave();
     }
-  }
-
-  /** A copy of the database in a folder that must not exist, made of hard links; flushes first. */
-  public void checkpoint(Path folder) {
-    inside("checkpoint", () -> {
-      try (Checkpoint checkpoint = Checkpoint.create(open.db)) {
-        checkpoint.createCheckpoint(folder.toString());
-      }
-    });
   }
 
   /**

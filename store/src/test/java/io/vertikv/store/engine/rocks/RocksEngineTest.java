@@ -356,19 +356,6 @@ class RocksEngineTest {
   }
 
   @Test
-  void aCheckpointIsAnEngineOfItsOwn() {
-    Path copy = folder.resolve("copy");
-    try (RocksEngine engine = RocksEngine.open(folder.resolve("db"), NumberedBatches.smallConfig())) {
-      for (long n = 1; n <= 100; n++) engine.write(NumberedBatches.batch(n));
-      engine.checkpoint(copy);
-      for (long n = 101; n <= 150; n++) engine.write(NumberedBatches.batch(n));
-    }
-    try (RocksEngine engine = RocksEngine.open(copy, NumberedBatches.smallConfig())) {
-      assertEquals(100, NumberedBatches.requirePrefix(engine));
-    }
-  }
-
-  @Test
   void statsFollowTheState() {
     try (RocksEngine engine = open()) {
       EngineStats before = engine.stats();
