@@ -3,7 +3,6 @@
  * {@link io.vertikv.resp.admin.ServerFacts} is what they need to be told of the process;
  * {@link io.vertikv.resp.admin.InfoSection} and {@link io.vertikv.resp.admin.Directive} are the tables behind INFO and
  * CONFIG.
- * {@link io.vertikv.resp.admin.CommandReference} writes docs/redis-commands.md from the command table.
  * No clock, no JVM and no sockets in here. Uses: session, command, type.
  */
 package io.vertikv.resp.admin;

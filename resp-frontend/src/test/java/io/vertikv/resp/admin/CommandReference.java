@@ -23,7 +23,7 @@ public final class CommandReference {
       # Redis commands
 
       This file is generated from the command table. Do not edit it: change the table (`io.vertikv.redis.command`) or the
-      list of differences (`resp-frontend/src/main/resources/io/vertikv/resp/admin/redis-differences.md`), then run
+      list of differences (`resp-frontend/src/test/resources/io/vertikv/resp/admin/redis-differences.md`), then run
 
           mvn -q -pl resp-frontend -am test -Dtest=CommandReferenceTest -Drewrite=true -Dsurefire.failIfNoSpecifiedTests=false
 
