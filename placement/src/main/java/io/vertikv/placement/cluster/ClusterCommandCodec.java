@@ -120,7 +120,7 @@ public final class ClusterCommandCodec {
     return switch (kind) {
       case PUT_STORE, PUT_GATEWAY -> putStore(in, kind == PUT_GATEWAY);
       case PUT_NAMED_STORE, PUT_NAMED_GATEWAY ->
-        new ClusterCommand.PutNamedStore(putStore(in, kind == PUT_NAMED_GATEWAY), StoredRecords.text(in), in.u64());
+        new ClusterCommand.PutNamedStore(putStore(in, kind == PUT_NAMED_GATEWAY), in.text(), in.u64());
       case CHANGE_LIFE -> new ClusterCommand.ChangeLife(in.u64(), StoredRecords.life(in.u8()));
       case DRAIN_STORE -> new ClusterCommand.DrainStore(in.u64(), StoredRecords.flag(in));
       case FORGET_STORE -> new ClusterCommand.ForgetStore(in.u64());
@@ -131,9 +131,9 @@ public final class ClusterCommandCodec {
       case PUT_RULE -> new ClusterCommand.PutRule(RuleCodec.read(in));
       case PIN_BOUNDARIES -> new ClusterCommand.PinBoundaries(StoredRecords.keys(in), StoredRecords.flag(in));
       case END_HOLD -> new ClusterCommand.EndHold(in.u64());
-      case REMOVE_RULE -> new ClusterCommand.RemoveRule(StoredRecords.text(in));
+      case REMOVE_RULE -> new ClusterCommand.RemoveRule(in.text());
       case PUT_BARRIER -> new ClusterCommand.PutBarrier(StoredRecords.barrier(in), in.u64());
-      case REMOVE_BARRIER -> new ClusterCommand.RemoveBarrier(StoredRecords.text(in));
+      case REMOVE_BARRIER -> new ClusterCommand.RemoveBarrier(in.text());
       case RESERVE_IDS -> new ClusterCommand.ReserveIds(in.u32());
       case EXPEL_STORE -> new ClusterCommand.ExpelStore(in.u64());
       case RAISE_VERSION -> new ClusterCommand.RaiseVersion(in.u16(), StoredRecords.ids(in));

@@ -116,7 +116,7 @@ public final class ClusterStateCodec {
       RuleBook rules = rules(in);
       SortedMap<Long, StoreRecord> stores = stores(in);
       Versions versions = version >= WITHOUT_NAMES ? versions(in) : Versions.NONE;
-      if (version >= WITHOUT_PINS) stores.replaceAll((id, store) -> store.named(StoredRecords.text(in)));
+      if (version >= WITHOUT_PINS) stores.replaceAll((id, store) -> store.named(in.text()));
       List<Bytes> pins = version > WITHOUT_PINS ? StoredRecords.keys(in) : List.of();
       if (version > WITHOUT_GATEWAYS) stores.replaceAll((id, store) -> store.asGateway(StoredRecords.flag(in)));
       boolean grows = version > WITHOUT_HOLD && StoredRecords.flag(in);

@@ -32,15 +32,13 @@ final class StoredRecords {
 
   static void text(String text, ByteWriter out) { out.sized(text.getBytes(StandardCharsets.UTF_8)); }
 
-  static String text(ByteReader in) { return new String(in.sized(), StandardCharsets.UTF_8); }
-
   static void write(StoreAddresses addresses, ByteWriter out) {
     text(addresses.store(), out);
     text(addresses.admin(), out);
     text(addresses.resp(), out);
   }
 
-  static StoreAddresses addresses(ByteReader in) { return new StoreAddresses(text(in), text(in), text(in)); }
+  static StoreAddresses addresses(ByteReader in) { return new StoreAddresses(in.text(), in.text(), in.text()); }
 
   static void write(StoreRecord store, ByteWriter out) {
     write(store.addresses(), out.u64(store.id()));
@@ -57,13 +55,13 @@ final class StoredRecords {
     return out.u64(barrier.ts()).u64(barrier.untilMillis());
   }
 
-  static GcBarrier barrier(ByteReader in) { return new GcBarrier(text(in), in.u64(), in.u64()); }
+  static GcBarrier barrier(ByteReader in) { return new GcBarrier(in.text(), in.u64(), in.u64()); }
 
   static void write(NodeVersion version, ByteWriter out) { text(version.program(), out.u16(version.newest())); }
 
   static NodeVersion version(ByteReader in) {
     int newest = in.u16();
-    return new NodeVersion(text(in), newest);
+    return new NodeVersion(in.text(), newest);
   }
 
   static SortedSet<Long> ids(ByteReader in) {

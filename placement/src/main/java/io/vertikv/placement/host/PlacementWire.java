@@ -92,12 +92,12 @@ public final class PlacementWire {
     int what = in.u8();
     PlacementRequest request = switch (what) {
       case REGISTER -> new PlacementRequest.Register(registration(in.sized()));
-      case NAMED -> new PlacementRequest.RegisterNamed(registration(in.sized()), text(in), in.u64());
+      case NAMED -> new PlacementRequest.RegisterNamed(registration(in.sized()), in.text(), in.u64());
       case STORE, STOPPING ->
         new PlacementRequest.OfStore(ReportCodec.storeReport(in.sized()), in.u64(), what == STOPPING);
       case REGIONS -> new PlacementRequest.OfRegions(list(in, each -> ReportCodec.regionReport(each.sized())));
       case ORDERS -> new PlacementRequest.Orders(list(in, each -> OrderCodec.decode(each.sized())));
-      case QUESTION -> new PlacementRequest.Question(text(in));
+      case QUESTION -> new PlacementRequest.Question(in.text());
       default -> throw new MalformedBytes("placement request " + what);
     };
     in.expectEnd();
@@ -137,14 +137,14 @@ public final class PlacementWire {
     int what = in.u8();
     PlacementAnswer answer = switch (what) {
       case OF_STORE, NOT_READY -> new PlacementAnswer.OfStore(in.u64(), AnswerCodec.storeAnswer(in), in.u64(),
-          what == NOT_READY ? text(in) : "");
+          what == NOT_READY ? in.text() : "");
       case NAME_WANTED -> new PlacementAnswer.NameWanted();
       case OF_REGIONS -> new PlacementAnswer.OfRegions(in.u64(), list(in, AnswerCodec::regionAnswer));
       case DONE -> new PlacementAnswer.Done();
-      case TOLD -> new PlacementAnswer.Text(text(in));
+      case TOLD -> new PlacementAnswer.Text(in.text());
       case ELSEWHERE -> new PlacementAnswer.Elsewhere(in.u64());
-      case REFUSED -> new PlacementAnswer.Refused(text(in));
-      case NOT_NOW -> new PlacementAnswer.NotNow(text(in));
+      case REFUSED -> new PlacementAnswer.Refused(in.text());
+      case NOT_NOW -> new PlacementAnswer.NotNow(in.text());
       default -> throw new MalformedBytes("placement answer " + what);
     };
     in.expectEnd();
@@ -165,6 +165,4 @@ public final class PlacementWire {
   }
 
   private static void text(String text, ByteWriter out) { out.sized(text.getBytes(StandardCharsets.UTF_8)); }
-
-  private static String text(ByteReader in) { return new String(in.sized(), StandardCharsets.UTF_8); }
 }

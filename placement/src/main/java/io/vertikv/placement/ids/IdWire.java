@@ -62,9 +62,9 @@ final class IdWire {
     IdOutcome outcome = switch (kind) {
       case ALLOCATED -> allocated(in.u64());
       case NOT_LEADER -> new IdOutcome.NotLeader(in.u64());
-      case UNAVAILABLE -> new IdOutcome.Unavailable(text(in));
+      case UNAVAILABLE -> new IdOutcome.Unavailable(in.text());
       case UNKNOWN -> new IdOutcome.Unknown();
-      case REFUSED -> new IdOutcome.Refused(text(in));
+      case REFUSED -> new IdOutcome.Refused(in.text());
       default -> throw new MalformedBytes("id answer of kind " + kind);
     };
     in.expectEnd();
@@ -82,6 +82,4 @@ final class IdWire {
   }
 
   private static byte[] utf8(String text) { return text.getBytes(StandardCharsets.UTF_8); }
-
-  private static String text(ByteReader in) { return new String(in.sized(), StandardCharsets.UTF_8); }
 }

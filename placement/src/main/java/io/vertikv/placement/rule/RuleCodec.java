@@ -39,7 +39,7 @@ public final class RuleCodec {
     int version = in.u8();
     if (version != VERSION) throw new MalformedBytes("placement rule of version " + version);
     try {
-      return new PlacementRule(StoreLabels.text(in), Bytes.of(in.sized()), Bytes.of(in.sized()), in.u16(),
+      return new PlacementRule(in.text(), Bytes.of(in.sized()), Bytes.of(in.sized()), in.u16(),
           list(in, RuleCodec::demand));
     } catch (IllegalArgumentException notARule) {
       throw new MalformedBytes(notARule.getMessage());
@@ -52,7 +52,7 @@ public final class RuleCodec {
   }
 
   private static LabelConstraint constraint(ByteReader in) {
-    return new LabelConstraint(StoreLabels.text(in), test(in.u8()), words(in));
+    return new LabelConstraint(in.text(), test(in.u8()), words(in));
   }
 
   public static void words(List<String> words, ByteWriter out) {
@@ -60,7 +60,7 @@ public final class RuleCodec {
     for (String word : words) out.sized(StoreLabels.utf8(word));
   }
 
-  public static List<String> words(ByteReader in) { return list(in, StoreLabels::text); }
+  public static List<String> words(ByteReader in) { return list(in, ByteReader::text); }
 
   private static <T> List<T> list(ByteReader in, Function<ByteReader, T> one) {
     int count = in.u8();

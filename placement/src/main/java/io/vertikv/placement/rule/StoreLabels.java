@@ -57,7 +57,7 @@ public record StoreLabels(SortedMap<String, String> values) {
   public static StoreLabels read(ByteReader in) {
     int count = in.u8();
     SortedMap<String, String> values = new TreeMap<>();
-    for (int i = 0; i < count; i++) values.put(text(in), text(in));
+    for (int i = 0; i < count; i++) values.put(in.text(), in.text());
     if (values.size() != count) throw new MalformedBytes("a label is named twice");
     try {
       return new StoreLabels(values);
@@ -67,6 +67,4 @@ public record StoreLabels(SortedMap<String, String> values) {
   }
 
   static byte[] utf8(String text) { return text.getBytes(StandardCharsets.UTF_8); }
-
-  static String text(ByteReader in) { return new String(in.sized(), StandardCharsets.UTF_8); }
 }

@@ -120,13 +120,13 @@ public final class ReplyCodec {
     if (depth == 0) throw new MalformedBytes("a reply nests deeper than " + DEPTH_MAX);
     int kind = in.u8();
     return switch (kind) {
-      case SIMPLE -> simple(text(in));
-      case FAILURE -> RespReply.error(text(in));
+      case SIMPLE -> simple(in.text());
+      case FAILURE -> RespReply.error(in.text());
       case INT -> RespReply.integer(in.u64());
       case BULK -> place == null ? RespReply.bulk(in.sized()) : bulk(in.sized(place));
       case NIL -> RespReply.NIL;
       case NIL_ARRAY -> RespReply.NIL_ARRAY;
-      case BIG_NUMBER -> new RespReply.BigNumber(text(in));
+      case BIG_NUMBER -> new RespReply.BigNumber(in.text());
       case DECIMAL -> RespReply.decimal(Double.longBitsToDouble(in.u64()));
       case FALSE -> new RespReply.Bool(false);
       case TRUE -> new RespReply.Bool(true);
@@ -134,10 +134,10 @@ public final class ReplyCodec {
       case MAP -> new RespReply.MapOf(all(in, depth, place));
       case PAIRS -> new RespReply.Pairs(all(in, depth, place));
       case ROWS -> new RespReply.Rows(all(in, depth, place));
-      case DIGITS -> new RespReply.Digits(text(in));
+      case DIGITS -> new RespReply.Digits(in.text());
       case SET -> new RespReply.SetOf(all(in, depth, place));
       case PUSH -> new RespReply.Push(all(in, depth, place));
-      case VERBATIM -> new RespReply.Verbatim(text(in), in.sized());
+      case VERBATIM -> new RespReply.Verbatim(in.text(), in.sized());
       case ATTRIBUTED -> new RespReply.Attributed(all(in, depth, place), read(in, depth - 1, place));
       case AFTER -> new RespReply.After(push(in, depth - 1, place), read(in, depth - 1, place));
       case BY_PROTOCOL -> new RespReply.ByProtocol(read(in, depth - 1, place), read(in, depth - 1, place));
@@ -151,18 +151,13 @@ public final class ReplyCodec {
 
   private static RespReply simple(String text) { return text.equals("OK") ? RespReply.OK : RespReply.simple(text); }
 
-  private static String text(ByteReader in) { return new String(in.sized(), StandardCharsets.UTF_8); }
-
   private static RespReply.Push push(ByteReader in, int depth, Span place) {
     if (read(in, depth, place) instanceof RespReply.Push push) return push;
     throw new MalformedBytes("what goes out before a reply must be a push");
   }
 
   private static List<RespReply> all(ByteReader in, int depth, Span place) {
-    long count = in.varint();
-    if (count < 0 || count > in.remaining()) {
-      throw new MalformedBytes(count + " replies in " + in.remaining() + " bytes");
-    }
+    int count = in.count();
     List<RespReply> items = place == null ? new ReplyItems(ReplyMeter.NONE) : new ArrayList<>();
     for (long i = 0; i < count; i++) items.add(read(in, depth - 1, place));
     return items;

@@ -3,7 +3,6 @@ package io.vertikv.txn.action;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.WatchedRange;
 import java.util.ArrayList;
@@ -20,17 +19,10 @@ final class ActionCodec {
   }
 
   static List<Participant.Request> requests(ByteReader in) {
-    int count = count(in);
+    int count = in.count();
     List<Participant.Request> all = new ArrayList<>(count);
     for (int i = 0; i < count; i++) all.add(new Participant.Request(in.u64(), in.varint(), in.sized()));
     return all;
-  }
-
-  static int count(ByteReader in) {
-    long count = in.varint();
-    if (count < 0 || count > in.remaining())
-      throw new MalformedBytes(count + " parts with " + in.remaining() + " left");
-    return (int) count;
   }
 
   static void keys(List<byte[]> keys, ByteWriter out) {
@@ -44,7 +36,7 @@ final class ActionCodec {
   }
 
   static List<KeyRange> ranges(ByteReader in) {
-    int count = count(in);
+    int count = in.count();
     List<KeyRange> ranges = new ArrayList<>(count);
     for (int i = 0; i < count; i++) ranges.add(new KeyRange(in.sized(), in.sized()));
     return ranges;
@@ -56,14 +48,14 @@ final class ActionCodec {
   }
 
   static List<WatchedRange> watched(ByteReader in) {
-    int count = count(in);
+    int count = in.count();
     List<WatchedRange> ranges = new ArrayList<>(count);
     for (int i = 0; i < count; i++) ranges.add(WatchedRange.readFrom(in));
     return ranges;
   }
 
   static List<byte[]> keys(ByteReader in) {
-    int count = count(in);
+    int count = in.count();
     List<byte[]> keys = new ArrayList<>(count);
     for (int i = 0; i < count; i++) keys.add(in.sized());
     return keys;

@@ -101,13 +101,13 @@ public record Effects(List<Write> writes, List<Reminder> reminders, List<Count> 
 
   static Effects readFrom(ByteReader in) {
     long uniqueId = in.u64();
-    int count = ActionCodec.count(in);
+    int count = in.count();
     List<Write> writes = new ArrayList<>(count);
     for (int i = 0; i < count; i++) writes.add(new Write(in.sized(), in.u8() == 0 ? null : in.sized()));
-    count = ActionCodec.count(in);
+    count = in.count();
     List<Reminder> reminders = new ArrayList<>(count);
     for (int i = 0; i < count; i++) reminders.add(new Reminder(in.sized(), in.u64(), in.u64()));
-    count = ActionCodec.count(in);
+    count = in.count();
     List<Count> counts = new ArrayList<>(count);
     for (int i = 0; i < count; i++) counts.add(new Count((int) in.varint(), in.u64()));
     return new Effects(writes, reminders, counts, uniqueId);

@@ -7,6 +7,7 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
+import io.vertikv.txn.Participant;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.WatchedRange;
 import io.vertikv.txn.action.ReadUnits.Row;
@@ -163,7 +164,7 @@ public final class ReadRange extends Action {
   public void readOutcome(ByteReader in) {
     clockMillis = in.u64();
     page = WatchedRange.readFrom(in);
-    int count = ActionCodec.count(in);
+    int count = in.count();
     rows = new ArrayList<>(count);
     for (int i = 0; i < count; i++) rows.add(new Row(in.sized(), in.sized()));
   }

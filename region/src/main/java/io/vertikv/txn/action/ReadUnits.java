@@ -245,7 +245,7 @@ public final class ReadUnits extends Action {
   static ReadUnits readFrom(ByteReader in, boolean pages) {
     TransactionId reader = TransactionId.read(in);
     long asOf = in.u64();
-    int count = ActionCodec.count(in);
+    int count = in.count();
     List<Wanted> wanted = new ArrayList<>(count);
     for (int i = 0; i < count; i++)
       wanted.add(pages
@@ -292,7 +292,7 @@ public final class ReadUnits extends Action {
     byte[] value = (flags & PRESENT) == 0 ? null : in.sized();
     List<Row> rows = null;
     if ((flags & ROWS) != 0) {
-      int count = ActionCodec.count(in);
+      int count = in.count();
       rows = new ArrayList<>(count);
       for (int i = 0; i < count; i++) rows.add(new Row(in.sized(), in.sized()));
     }

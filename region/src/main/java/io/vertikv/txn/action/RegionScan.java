@@ -174,7 +174,7 @@ public final class RegionScan extends Action {
     region = new KeyRange(in.sized(), in.sized());
     count = in.u64();
     pageEnd = in.sized();
-    int all = ActionCodec.count(in);
+    int all = in.count();
     heads = new ArrayList<>(all);
     for (int i = 0; i < all; i++) heads.add(new Head(in.sized(), in.sized()));
   }

@@ -41,7 +41,7 @@ public record RegionWideChange(List<KeyRange> ranges, List<Integer> counters, Sh
 
   static RegionWideChange readFrom(ByteReader in) {
     List<KeyRange> ranges = ActionCodec.ranges(in);
-    int count = ActionCodec.count(in);
+    int count = in.count();
     List<Integer> counters = new ArrayList<>(count);
     for (int i = 0; i < count; i++) counters.add((int) in.varint());
     return new RegionWideChange(ranges, counters, SharedSettings.readFrom(in));

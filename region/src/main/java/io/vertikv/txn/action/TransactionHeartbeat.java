@@ -121,7 +121,7 @@ public final class TransactionHeartbeat extends Action {
   }
 
   private static List<Wait> readWaits(ByteReader in) {
-    int count = ActionCodec.count(in);
+    int count = in.count();
     if (count > WAITS_MAX) throw new MalformedBytes(count + " transactions that wait for each other");
     List<Wait> waits = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {

@@ -204,7 +204,7 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
       long commitTs = state == State.COMMITTED && version != WITHOUT_COMMIT_TS ? in.u64() : 0;
       return new TransactionRecord(state, primary, others, List.of(), false, null, List.of(), commitTs);
     }
-    int count = ActionCodec.count(in);
+    int count = in.count();
     List<Held> held = new ArrayList<>(count);
     for (int i = 0; i < count; i++) held.add(new Held(in.sized(), in.u8() != 0));
     boolean all = version > WITHOUT_ALL && in.u8() != 0;

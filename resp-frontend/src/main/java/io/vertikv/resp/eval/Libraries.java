@@ -134,8 +134,8 @@ final class Libraries {
     int version = in.u8();
     if (version != VERSION) throw new MalformedBytes("libraries of version " + version);
     SortedMap<String, Library> byName = new TreeMap<>();
-    for (long left = count(in); left > 0; left--) {
-      String name = text(in);
+    for (long left = in.count(); left > 0; left--) {
+      String name = in.text();
       byte[] text = in.sized();
       Library library = new Library(name, Script.hash(text), text, functions(in));
       byName.put(library.name(), library);
@@ -145,23 +145,14 @@ final class Libraries {
   }
 
   private static List<LibraryFunction> functions(ByteReader in) {
-    long count = count(in);
+    long count = in.count();
     List<LibraryFunction> functions = new ArrayList<>((int) count);
     for (; count > 0; count--) {
-      String name = text(in);
+      String name = in.text();
       int flags = in.u8();
       long described = in.varint();
       functions.add(new LibraryFunction(name, described == 0 ? null : in.raw((int) (described - 1)), flags));
     }
     return List.copyOf(functions);
-  }
-
-  private static String text(ByteReader in) { return new String(in.sized(), StandardCharsets.UTF_8); }
-
-  /** Each takes a byte at least. */
-  private static long count(ByteReader in) {
-    long count = in.varint();
-    if (count < 0 || count > in.remaining()) throw new MalformedBytes(count + " in " + in.remaining() + " bytes");
-    return count;
   }
 }

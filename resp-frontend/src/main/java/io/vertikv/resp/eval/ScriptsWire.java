@@ -79,7 +79,7 @@ final class ScriptsWire {
     ByteReader in = new ByteReader(payload, 1, payload.length - 1);
     long flushedMillis = begin(in);
     int what = in.u8();
-    long count = count(in);
+    long count = in.count();
     List<ScriptTexts.Kept> texts = new ArrayList<>();
     List<Named> hashes = new ArrayList<>();
     List<Boolean> kills = new ArrayList<>();
@@ -110,7 +110,7 @@ final class ScriptsWire {
     ByteReader in = new ByteReader(bytes);
     long flushedMillis = begin(in);
     List<Integer> numbers = new ArrayList<>();
-    for (long count = count(in); count > 0; count--) numbers.add((int) in.varint());
+    for (long count = in.count(); count > 0; count--) numbers.add((int) in.varint());
     RunningFunction running = in.remaining() == 0 ? null : function(in);
     in.expectEnd();
     return new Answer(flushedMillis, numbers, running);
@@ -120,7 +120,7 @@ final class ScriptsWire {
     String name = new String(in.sized(), StandardCharsets.UTF_8);
     long millis = in.varint();
     List<byte[]> command = new ArrayList<>();
-    for (long count = count(in); count > 0; count--) command.add(in.sized());
+    for (long count = in.count(); count > 0; count--) command.add(in.sized());
     return new RunningFunction(name, command, millis);
   }
 
@@ -128,12 +128,5 @@ final class ScriptsWire {
     int version = in.u8();
     if (version != VERSION) throw new MalformedBytes("news of scripts of version " + version);
     return in.u64();
-  }
-
-  /** Each takes a byte at least. */
-  private static long count(ByteReader in) {
-    long count = in.varint();
-    if (count < 0 || count > in.remaining()) throw new MalformedBytes(count + " in " + in.remaining() + " bytes");
-    return count;
   }
 }

@@ -96,7 +96,7 @@ final class PubSubWire {
 
   private static List<Change> changes(ByteReader in) {
     List<Change> changes = new ArrayList<>();
-    for (long left = count(in); left > 0; left--) {
+    for (long left = in.count(); left > 0; left--) {
       ChannelKind kind = kind(in);
       long subscribers = in.varint();
       if (subscribers < 0 || subscribers > Integer.MAX_VALUE) throw new MalformedBytes(subscribers + " subscribers");
@@ -107,18 +107,12 @@ final class PubSubWire {
 
   private static List<Publication> publications(ByteReader in) {
     List<Publication> publications = new ArrayList<>();
-    for (long left = count(in); left > 0; left--) {
+    for (long left = in.count(); left > 0; left--) {
       ChannelKind kind = kind(in);
       Bytes channel = Bytes.of(in.sized());
       publications.add(Publication.remote(kind, channel, in.sized()));
     }
     return publications;
-  }
-
-  private static long count(ByteReader in) {
-    long count = in.varint();
-    if (count < 0 || count > in.remaining()) throw new MalformedBytes(count + " items in " + in.remaining() + " bytes");
-    return count;
   }
 
   private static ChannelKind kind(ByteReader in) {

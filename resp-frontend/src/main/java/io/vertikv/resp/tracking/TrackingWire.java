@@ -83,7 +83,7 @@ final class TrackingWire {
     long life = in.u64();
     long unbroken = in.u64();
     Set<Long> unreached = new HashSet<>();
-    for (long left = count(in); left > 0; left--) unreached.add(in.u64());
+    for (long left = in.count(); left > 0; left--) unreached.add(in.u64());
     in.expectEnd();
     return new Continuity(life, unbroken, unreached);
   }
@@ -104,7 +104,7 @@ final class TrackingWire {
 
   private static List<ChangedKeys> changes(ByteReader in, long self) {
     List<ChangedKeys> changes = new ArrayList<>();
-    for (long left = count(in); left > 0; left--) {
+    for (long left = in.count(); left > 0; left--) {
       int form = in.u8();
       long store = in.u64();
       long client = in.u64();
@@ -121,19 +121,12 @@ final class TrackingWire {
 
   private static List<Bytes> names(ByteReader in) {
     List<Bytes> names = new ArrayList<>();
-    for (long left = count(in); left > 0; left--) names.add(Bytes.of(in.sized()));
+    for (long left = in.count(); left > 0; left--) names.add(Bytes.of(in.sized()));
     return names;
   }
 
   private static void version(ByteReader in) {
     int version = in.u8();
     if (version != VERSION) throw new MalformedBytes("version " + version + " of a tracking message");
-  }
-
-  /** Each takes a byte at least. */
-  private static long count(ByteReader in) {
-    long count = in.varint();
-    if (count < 0 || count > in.remaining()) throw new MalformedBytes(count + " items in " + in.remaining() + " bytes");
-    return count;
   }
 }

@@ -3,6 +3,7 @@ package io.vertikv.store.bytes;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** Reads what {@link ByteWriter} wrote. Every bound is checked: short input throws {@link MalformedBytes}. */
@@ -80,6 +81,16 @@ public final class ByteReader {
   public void skip(int count) { take(count); }
 
   public int position() { return position; }
+
+  /** A varint that counts items of at least one byte each. It is checked, so the caller may allocate by it. */
+  public int count() {
+    long count = varint();
+    if (count < 0 || count > remaining()) throw new MalformedBytes(count + " items in " + remaining() + " bytes");
+    return (int) count;
+  }
+
+  /** {@link #sized()} bytes as UTF-8. */
+  public String text() { return new String(sized(), StandardCharsets.UTF_8); }
 
   public int remaining() { return end - position; }
 

@@ -65,7 +65,7 @@ public record QuarantineRecord(long region, long peer, long sinceMillis, String 
     ByteReader in = new ByteReader(value);
     int version = in.u8();
     if (version != VERSION) throw new MalformedBytes("a quarantined replica of version " + version);
-    QuarantineRecord found = new QuarantineRecord(region, in.u64(), in.u64(), text(in), text(in));
+    QuarantineRecord found = new QuarantineRecord(region, in.u64(), in.u64(), in.text(), in.text());
     in.expectEnd();
     return found;
   }
@@ -74,8 +74,6 @@ public record QuarantineRecord(long region, long peer, long sinceMillis, String 
   static KeyRange record(long region) {
     return KeyRange.prefix(key(region));
   }
-
-  private static String text(ByteReader in) { return new String(in.sized(), StandardCharsets.UTF_8); }
 
   private static byte[] key(long region) { return new ByteWriter(KEY_BYTES).raw(PREFIX).u64(region).toByteArray(); }
 

@@ -188,9 +188,9 @@ final class OperationCodec {
   /** @param finder fills in the bounds of the arguments, and returns the array that they are in */
   private static Args args(ByteReader in, BiFunction<ByteReader, int[], byte[]> finder) {
     int db = number(in);
-    int count = count(in);
+    int count = in.count();
     Caller caller = count > 0 ? null : new Caller(new String(in.sized(), StandardCharsets.UTF_8), in.sized());
-    if (caller != null) count = count(in);
+    if (caller != null) count = in.count();
     if (count == 0) throw new MalformedBytes("a command without a name");
     int[] bounds = new int[2 * count];
     return new Args(finder.apply(in, bounds), bounds, count, db).by(caller);
@@ -209,7 +209,7 @@ final class OperationCodec {
   private static byte[] findPassed(ByteReader in, int[] bounds) {
     int end = 0;
     for (int i = 0; i < bounds.length; i++) {
-      int step = count(in);
+      int step = in.count();
       if (step > in.remaining() - end) throw new MalformedBytes("an argument ends after its command");
       end += step;
       bounds[i] = end;
@@ -251,18 +251,10 @@ final class OperationCodec {
 
   /** Each element takes a byte at least, so a count that lies is found before there is memory for it. */
   static <T> List<T> all(ByteReader in, Function<ByteReader, T> each) {
-    int count = count(in);
+    int count = in.count();
     List<T> all = new ArrayList<>(count);
     for (int i = 0; i < count; i++) all.add(each.apply(in));
     return all;
-  }
-
-  private static int count(ByteReader in) {
-    long count = in.varint();
-    if (count < 0 || count > in.remaining()) {
-      throw new MalformedBytes(count + " elements in " + in.remaining() + " bytes");
-    }
-    return (int) count;
   }
 
   /** Of a database. */
