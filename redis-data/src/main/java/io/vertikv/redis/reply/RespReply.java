@@ -84,6 +84,9 @@ public sealed interface RespReply {
 
   static RespReply bulk(String text) { return bulk(text.getBytes(StandardCharsets.UTF_8)); }
 
+  /** Text for people, as of INFO. */
+  static RespReply verbatim(String text) { return new Verbatim("txt", text.getBytes(StandardCharsets.UTF_8)); }
+
   static RespReply simple(String text) { return new Simple(text); }
 
   static RespReply error(String text) { return new Failure(text); }

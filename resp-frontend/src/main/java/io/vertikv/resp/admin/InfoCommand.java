@@ -9,7 +9,6 @@ import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.txn.Tx;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -46,7 +45,7 @@ final class InfoCommand implements SessionCommand {
   @Override
   public RespReply run(Session session, Args args) {
     Set<InfoSection> wanted = wanted(args);
-    if (wanted.isEmpty()) return text("");
+    if (wanted.isEmpty()) return RespReply.verbatim("");
     ReplyPromise answer = session.later();
     libraries(session, wanted, () -> databases(session, wanted, databases -> latencies(session, wanted,
         latencies -> offset(session, wanted,
@@ -75,7 +74,7 @@ final class InfoCommand implements SessionCommand {
       if (!text.isEmpty()) text.append("\r\n");
       section.write(findings, text);
     }
-    return text(text.toString());
+    return RespReply.verbatim(text.toString());
   }
 
   private static void offset(Session session, Set<InfoSection> wanted,
@@ -121,9 +120,5 @@ final class InfoCommand implements SessionCommand {
       Consumer<SortedMap<String, Histogram>> then) {
     if (wanted.contains(InfoSection.LATENCYSTATS)) session.frontEnd().latencies(session.loop(), then);
     else then.accept(Collections.emptySortedMap());
-  }
-
-  private static RespReply text(String text) {
-    return new RespReply.Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
   }
 }

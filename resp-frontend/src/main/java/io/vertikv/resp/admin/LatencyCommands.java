@@ -7,7 +7,6 @@ import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.resp.session.stats.LatencyEvents;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,13 +43,9 @@ final class LatencyCommands {
         "LATENCY|HISTORY", LatencyCommands::history,
         "LATENCY|RESET", LatencyCommands::reset,
         "LATENCY|HISTOGRAM", LatencyCommands::histogram,
-        "LATENCY|DOCTOR", (session, args) -> text(LatencyReport.advice(session.frontEnd().latencyEvents())),
+        "LATENCY|DOCTOR", (session, args) -> RespReply.verbatim(LatencyReport.advice(session.frontEnd().latencyEvents())),
         "LATENCY|GRAPH", LatencyCommands::graph,
         "LATENCY|HELP", HELP);
-  }
-
-  private static RespReply text(String text) {
-    return new RespReply.Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
   }
 
   private static RespReply latest(Session session, Args args) {
@@ -91,7 +86,7 @@ final class LatencyCommands {
   private static RespReply graph(Session session, Args args) {
     LatencyEvents.Kind kind = kind(session, args.text(2));
     if (kind == null) return RespReply.error("ERR No samples available for event '" + args.text(2) + "'");
-    return text(LatencyReport.graph(kind, session.loop().wallMillis() / 1000));
+    return RespReply.verbatim(LatencyReport.graph(kind, session.loop().wallMillis() / 1000));
   }
 
   /** For a container, all of its subcommands. */

@@ -9,7 +9,6 @@ import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.resp.session.stats.MemoryAccount;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,16 +37,12 @@ final class MemoryCommands {
 
   static Map<String, SessionCommand> all(ServerFacts facts) {
     return Map.of(
-        "MEMORY|DOCTOR", ofNode((frontEnd, args) -> text(advice(facts.memory()))),
-        "MEMORY|MALLOC-STATS", ofNode((frontEnd, args) -> text(kinds(facts.memory()))),
+        "MEMORY|DOCTOR", ofNode((frontEnd, args) -> RespReply.verbatim(advice(facts.memory()))),
+        "MEMORY|MALLOC-STATS", ofNode((frontEnd, args) -> RespReply.verbatim(kinds(facts.memory()))),
         "MEMORY|PURGE", ofNode((frontEnd, args) -> RespReply.OK),
         "MEMORY|STATS", SessionCommand.of((session, args) -> statistics(facts, session),
             (frontEnd, tx, args) -> statistics(facts.memory(), KeyspaceFigures.of(frontEnd, tx, args), frontEnd)),
         "MEMORY|HELP", HELP);
-  }
-
-  private static RespReply text(String text) {
-    return new RespReply.Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
   }
 
   private static String advice(ServerFacts.Memory memory) {

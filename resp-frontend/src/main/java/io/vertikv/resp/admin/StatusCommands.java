@@ -11,7 +11,6 @@ import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.handler.ReplicaWait;
 import io.vertikv.resp.session.handler.ReplicaWait.Requirement;
 import io.vertikv.resp.session.handler.ReplicaWait.Where;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** TIME, LASTSAVE, WAIT, WAITAOF, LOLWUT, SHUTDOWN. */
@@ -107,7 +106,7 @@ final class StatusCommands {
     if (args.count() > 2 && args.is(1, "VERSION")) args.integer(2);
     String text = PICTURE + "VertiKV ver. " + facts.identity().version() + ", Redis ver. " + RedisVersion.TEXT
         + "\n";
-    return new RespReply.Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
+    return RespReply.verbatim(text);
   }
 
   /** As in Redis, the client sees the connection close and no reply. */

@@ -9,7 +9,6 @@ import io.vertikv.redis.type.KeyHash;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.session.SessionCommand;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -47,7 +46,7 @@ public final class ClusterHandlers {
           return RespReply.integer(0);
         })),
         Map.entry("CLUSTER|HELP", HELP),
-        Map.entry("CLUSTER|INFO", ofNode((frontEnd, args) -> text(ClusterText.info(current.get())))),
+        Map.entry("CLUSTER|INFO", ofNode((frontEnd, args) -> RespReply.verbatim(ClusterText.info(current.get())))),
         Map.entry("CLUSTER|KEYSLOT", ofNode((frontEnd, args) -> RespReply.integer(KeyHash.slot(args.bytes(2))))),
         Map.entry("CLUSTER|LINKS", ofNode((frontEnd, args) -> RespReply.EMPTY_ARRAY)),
         Map.entry("CLUSTER|MYID", ofNode((frontEnd, args) -> RespReply.bulk(map.get().own().id()))),
@@ -57,10 +56,6 @@ public final class ClusterHandlers {
         Map.entry("CLUSTER|SHARDS", ofNode((frontEnd, args) -> ShardReplies.shards(map.get()))),
         Map.entry("CLUSTER|SLAVES", handlers.forReader(ClusterHandlers::replicas)),
         Map.entry("CLUSTER|SLOTS", handlers.forReader(ClusterHandlers::slots)));
-  }
-
-  private static RespReply text(String text) {
-    return new RespReply.Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
   }
 
   /** A reply that depends on its reader. */
@@ -86,7 +81,7 @@ public final class ClusterHandlers {
   }
 
   private static RespReply nodes(ClusterMap shown, boolean overTls, ClientView view, Args args) {
-    return text(ClusterText.nodes(shown, overTls, view));
+    return RespReply.verbatim(ClusterText.nodes(shown, overTls, view));
   }
 
   private static RespReply slots(ClusterMap shown, boolean overTls, ClientView view, Args args) {

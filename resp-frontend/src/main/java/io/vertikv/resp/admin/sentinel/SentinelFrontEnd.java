@@ -11,7 +11,6 @@ import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.dispatch.FrontEnds;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +102,7 @@ public final class SentinelFrontEnd {
       for (int i = 0; i < names.size(); i++) lines.add("master" + i + ":" + view.summary(names.get(i)));
       lines.add("");
     }
-    return new RespReply.Verbatim("txt", String.join("\r\n", lines).getBytes(StandardCharsets.UTF_8));
+    return RespReply.verbatim(String.join("\r\n", lines));
   }
 
   private static boolean asksFor(String section, Args args) {

@@ -10,7 +10,6 @@ import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.client.BlockedCommand;
 import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.output.ReplyPromise;
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -38,7 +37,7 @@ public final class ClientHandlers {
   public static Map<String, SessionCommand> all() {
     return Map.ofEntries(
         Map.entry("CLIENT|ID", (session, args) -> RespReply.integer(session.id())),
-        Map.entry("CLIENT|INFO", (session, args) -> text(ClientInfo.of(session) + "\n")),
+        Map.entry("CLIENT|INFO", (session, args) -> RespReply.verbatim(ClientInfo.of(session) + "\n")),
         Map.entry("CLIENT|LIST", ClientHandlers::list),
         Map.entry("CLIENT|GETNAME", ClientHandlers::getName),
         Map.entry("CLIENT|SETNAME", ClientHandlers::setName),
@@ -53,10 +52,6 @@ public final class ClientHandlers {
         Map.entry("CLIENT|UNPAUSE", ClientHandlers::unpause),
         Map.entry("CLIENT|UNBLOCK", ClientHandlers::unblock),
         Map.entry("CLIENT|HELP", HELP));
-  }
-
-  private static RespReply text(String text) {
-    return new RespReply.Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
   }
 
   private static RespReply list(Session session, Args args) {
@@ -78,7 +73,7 @@ public final class ClientHandlers {
         each -> typed.has(each) && (wanted == null || wanted.contains(each.id()))
             ? new Line(each.id(), ClientInfo.of(each))
             : null,
-        lines -> answer.reply(text(joined(lines))));
+        lines -> answer.reply(RespReply.verbatim(joined(lines))));
     return SessionCommand.LATER;
   }
 
