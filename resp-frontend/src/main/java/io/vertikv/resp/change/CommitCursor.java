@@ -4,11 +4,11 @@ import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Crc;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import java.util.HexFormat;
-import java.util.zip.CRC32C;
 
 /**
  * Where the next page of a large commit begins; opaque for clients. A replica with another program or less memory may
@@ -32,9 +32,7 @@ public record CommitCursor(long ts, ChangePosition position, int checksum, long 
   /** @param log stands at a record */
   static CommitCursor at(Cursor log) {
     ByteReader in = new ByteReader(log.key());
-    CRC32C checksum = new CRC32C();
-    checksum.update(log.value());
-    return new CommitCursor(in.u64(), ChangePosition.readFrom(in), (int) checksum.getValue(), 0);
+    return new CommitCursor(in.u64(), ChangePosition.readFrom(in), Crc.of(log.value()), 0);
   }
 
   public CommitCursor withStaged(long count) { return new CommitCursor(ts, position, checksum, count); }

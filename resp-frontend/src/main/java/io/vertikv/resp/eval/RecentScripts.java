@@ -2,9 +2,9 @@ package io.vertikv.resp.eval;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.store.bytes.Crc;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.zip.CRC32C;
 
 /** Short scripts by their text, so that a client that sends the same EVAL again does not pay for SHA-1 again. Any thread. */
 final class RecentScripts {
@@ -18,9 +18,7 @@ final class RecentScripts {
     int from = args.offset(1);
     int length = args.length(1);
     if (length > TEXT_BYTES_MAX) return Script.of(args.bytes(1));
-    CRC32C checksum = new CRC32C();
-    checksum.update(args.buffer(), from, length);
-    int slot = (int) checksum.getValue() & SLOTS - 1;
+    int slot = Crc.of(args.buffer(), from, length) & SLOTS - 1;
     Script known = slots.get(slot);
     if (known != null && Arrays.equals(known.text(), 0, known.text().length, args.buffer(), from, from + length))
       return known;

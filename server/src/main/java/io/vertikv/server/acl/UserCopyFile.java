@@ -6,6 +6,7 @@ import io.vertikv.server.node.DataFolder;
 import io.vertikv.server.node.StartRefused;
 import io.vertikv.server.store.StoreDisk;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Crc;
 import io.vertikv.store.file.AtomicFiles;
 import io.vertikv.store.version.Feature;
 import io.vertx.core.Vertx;
@@ -14,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
-import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,9 +73,7 @@ public final class UserCopyFile implements SharedRecord.Copy {
   }
 
   private static byte[] framed(byte[] table) {
-    CRC32C sum = new CRC32C();
-    sum.update(table);
-    return new ByteWriter().raw(table).u32((int) sum.getValue()).toByteArray();
+    return new ByteWriter().raw(table).u32(Crc.of(table)).toByteArray();
   }
 
   @Override

@@ -3,13 +3,13 @@ package io.vertikv.server.cluster;
 import io.vertikv.server.cluster.FormationState.Formed;
 import io.vertikv.server.cluster.FormationState.Reserved;
 import io.vertikv.server.cluster.FormationState.Unformed;
+import io.vertikv.store.bytes.Crc;
 import io.vertikv.store.rpc.StoreAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.zip.CRC32C;
 
 /**
  * A {@link ClusterRecord} as text that people can read. The last line is a checksum of all before it.
@@ -135,8 +135,6 @@ final class ClusterRecordText {
   }
 
   private static String checksum(String text) {
-    CRC32C crc = new CRC32C();
-    crc.update(text.getBytes(StandardCharsets.UTF_8));
-    return "%08x".formatted(crc.getValue());
+    return "%08x".formatted(Crc.of(text.getBytes(StandardCharsets.UTF_8)));
   }
 }

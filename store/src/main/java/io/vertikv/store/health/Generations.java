@@ -2,11 +2,11 @@ package io.vertikv.store.health;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Crc;
 import io.vertikv.store.bytes.MalformedBytes;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.zip.CRC32C;
 
 /**
  * What {@link RollbackCheck} keeps on disk.
@@ -36,7 +36,7 @@ public record Generations(long own, SortedMap<Long, Seen> others) {
     ByteWriter out = new ByteWriter().u8(VERSION).u64(own).u32(others.size());
     others.forEach((store, seen) -> out.u64(store).u64(seen.incarnation()).u64(seen.generation()));
     byte[] body = out.toByteArray();
-    return out.u32(checksum(body, body.length)).toByteArray();
+    return out.u32(Crc.of(body)).toByteArray();
   }
 
   /** @throws MalformedBytes if the bytes are damaged */
@@ -47,14 +47,8 @@ public record Generations(long own, SortedMap<Long, Seen> others) {
     long own = in.u64();
     SortedMap<Long, Seen> others = new TreeMap<>();
     for (int left = in.u32(); left > 0; left--) others.put(in.u64(), new Seen(in.u64(), in.u64()));
-    if (checksum(bytes, in.position()) != in.u32()) throw new MalformedBytes("a wrong checksum");
+    if (Crc.of(bytes, 0, in.position()) != in.u32()) throw new MalformedBytes("a wrong checksum");
     in.expectEnd();
     return new Generations(own, others);
-  }
-
-  private static int checksum(byte[] bytes, int length) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, length);
-    return (int) crc.getValue();
   }
 }

@@ -2,7 +2,7 @@ package io.vertikv.store.raftlog;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
-import java.util.zip.CRC32C;
+import io.vertikv.store.bytes.Crc;
 
 /**
  * The first {@value #BYTES} bytes of a segment:
@@ -29,7 +29,7 @@ record SegmentHeader(long sequence, long previousEnd, long first) {
 
   byte[] encode() {
     ByteWriter out = new ByteWriter(BYTES).u64(MAGIC).u32(VERSION).u32(0).u64(sequence).u64(previousEnd).u64(first);
-    out.u32(checksum(out.buffer())).u32(0);
+    out.u32(Crc.of(out.buffer(), 0, CHECKED_BYTES)).u32(0);
     return out.toByteArray();
   }
 
@@ -40,18 +40,12 @@ record SegmentHeader(long sequence, long previousEnd, long first) {
     int version = in.u32();
     in.skip(4);
     SegmentHeader header = new SegmentHeader(in.u64(), in.u64(), in.u64());
-    if (in.u32() != checksum(bytes)) return null;
+    if (in.u32() != Crc.of(bytes, 0, CHECKED_BYTES)) return null;
     if (version != VERSION) {
       throw new CorruptLog(
           "segment " + header.sequence + " has format version " + version + ", this program reads version "
               + VERSION);
     }
     return header;
-  }
-
-  private static int checksum(byte[] bytes) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, CHECKED_BYTES);
-    return (int) crc.getValue();
   }
 }

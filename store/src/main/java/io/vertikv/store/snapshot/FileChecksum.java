@@ -22,10 +22,4 @@ final class FileChecksum {
     }
     return (int) crc.getValue();
   }
-
-  static int of(byte[] bytes) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes);
-    return (int) crc.getValue();
-  }
 }

@@ -1,5 +1,6 @@
 package io.vertikv.store.snapshot;
 
+import io.vertikv.store.bytes.Crc;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.snapshot.SnapshotRequest.Abandon;
@@ -147,7 +148,7 @@ final class IncomingSnapshot {
   /** A damaged chunk is not taken, and the unchanged position asks for it again. */
   private boolean append(Chunk chunk) throws IOException {
     byte[] data = chunk.data().array();
-    return FileChecksum.of(data) != chunk.crc() || incoming.append(data);
+    return Crc.of(data) != chunk.crc() || incoming.append(data);
   }
 
   private void seal(Consumer<SnapshotAnswer> reply) {

@@ -1,6 +1,7 @@
 package io.vertikv.store.snapshot;
 
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.Crc;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.loop.Loop.Cancellable;
@@ -99,7 +100,7 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
   private void sealed(SnapshotManifest made) {
     manifest = made;
     manifestBytes = SnapshotManifestCodec.encode(made);
-    transfer = new TransferId(made.id(), FileChecksum.of(manifestBytes.array()));
+    transfer = new TransferId(made.id(), Crc.of(manifestBytes.array()));
     progressNanos = now();
     offer();
   }
@@ -172,7 +173,7 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
 
   private SnapshotRequest.Chunk chunk(int number, DataFile file, long offset) throws IOException {
     byte[] data = outgoing.read(file, offset);
-    return new SnapshotRequest.Chunk(transfer, number, offset, FileChecksum.of(data), Bytes.of(data));
+    return new SnapshotRequest.Chunk(transfer, number, offset, Crc.of(data), Bytes.of(data));
   }
 
   private void again(String reason) {

@@ -4,6 +4,7 @@ import io.vertikv.raft.log.LogMark;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.Crc;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.Family;
@@ -18,7 +19,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32C;
 
 /**
  * The bytes of a manifest.
@@ -57,7 +57,7 @@ public final class SnapshotManifestCodec {
       out.sized(file.name().getBytes(StandardCharsets.US_ASCII)).u8(file.family().id()).varint(file.entries())
           .varint(file.length()).u32(file.crc());
     }
-    return out.u32(crc(out.buffer(), out.length())).toBytes();
+    return out.u32(Crc.of(out.buffer(), 0, out.length())).toBytes();
   }
 
   public static SnapshotManifest decode(Bytes bytes) {
@@ -65,7 +65,8 @@ public final class SnapshotManifestCodec {
     if (array.length < CRC_BYTES + 1) throw new MalformedBytes("manifest of " + array.length + " bytes");
     int body = array.length - CRC_BYTES;
     if (array[0] != VERSION) throw new MalformedBytes("manifest of version " + array[0]);
-    if (new ByteReader(array, body, CRC_BYTES).u32() != crc(array, body)) throw new MalformedBytes("manifest checksum");
+    if (new ByteReader(array, body, CRC_BYTES).u32() != Crc.of(array, 0, body))
+      throw new MalformedBytes("manifest checksum");
     ByteReader in = new ByteReader(array, 1, body - 1);
     long region = in.u64();
     RegionEpoch epoch = new RegionEpoch(in.u64(), in.u64());
@@ -137,10 +138,4 @@ public final class SnapshotManifestCodec {
   }
 
   private static KeyRange range(ByteReader in) { return new KeyRange(in.sized(), in.sized()); }
-
-  private static int crc(byte[] bytes, int count) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, count);
-    return (int) crc.getValue();
-  }
 }

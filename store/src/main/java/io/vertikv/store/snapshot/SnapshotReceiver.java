@@ -1,5 +1,6 @@
 package io.vertikv.store.snapshot;
 
+import io.vertikv.store.bytes.Crc;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.loop.Loop;
@@ -135,7 +136,7 @@ public final class SnapshotReceiver {
   private SnapshotManifest manifest(Offer offer) {
     SnapshotManifest manifest = SnapshotManifestCodec.decode(offer.manifest());
     boolean same = manifest.id().equals(offer.transfer().snapshot())
-        && FileChecksum.of(offer.manifest().array()) == offer.transfer().manifestCrc();
+        && Crc.of(offer.manifest().array()) == offer.transfer().manifestCrc();
     if (!same) throw new MalformedBytes("the manifest is not that of the transfer");
     if (manifest.format() != place.engine().tableFormat()) {
       throw new MalformedBytes("tables of format " + manifest.format() + ", not " + place.engine().tableFormat());

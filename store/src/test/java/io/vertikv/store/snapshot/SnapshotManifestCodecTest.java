@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.vertikv.raft.log.LogMark;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.Crc;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.Family;
@@ -86,7 +87,7 @@ class SnapshotManifestCodecTest {
     for (int i = 0; i < 5_000; i++) {
       byte[] bad = Arrays.copyOf(good, good.length - 4);
       for (int n = random.nextInt(1, 4); n > 0; n--) bad[random.nextInt(1, bad.length)] = (byte) random.nextInt(256);
-      byte[] sealed = new ByteWriter().raw(bad).u32(FileChecksum.of(bad)).toByteArray();
+      byte[] sealed = new ByteWriter().raw(bad).u32(Crc.of(bad)).toByteArray();
       try {
         SnapshotManifestCodec.decode(Bytes.of(sealed));
       } catch (MalformedBytes expected) {
