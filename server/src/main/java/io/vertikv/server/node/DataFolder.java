@@ -1,5 +1,6 @@
 package io.vertikv.server.node;
 
+import io.vertikv.store.file.AtomicFiles;
 import io.vertikv.store.version.Feature;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -207,8 +208,6 @@ public final class DataFolder implements AutoCloseable {
       file.force(true);
     }
     Files.move(draft, path.resolve(VERSION), StandardCopyOption.ATOMIC_MOVE);
-    try (FileChannel folder = FileChannel.open(path, StandardOpenOption.READ)) {
-      folder.force(true);
-    }
+    AtomicFiles.sync(path);
   }
 }

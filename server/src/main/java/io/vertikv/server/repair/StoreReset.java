@@ -8,13 +8,12 @@ import io.vertikv.server.store.ApplyMarksFile;
 import io.vertikv.server.store.GenerationsFile;
 import io.vertikv.server.store.RolledBackStore;
 import io.vertikv.server.store.StoreDisk;
+import io.vertikv.store.file.AtomicFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -96,10 +95,10 @@ public final class StoreReset {
     Path aside = Files.createDirectories(data.resolve(words[1]));
     for (String name : DATA) move(name, aside);
     for (String name : IDENTITY) move(name, aside);
-    sync(aside);
-    sync(data);
+    AtomicFiles.sync(aside);
+    AtomicFiles.sync(data);
     Files.delete(marker);
-    sync(data);
+    AtomicFiles.sync(data);
     return "the data of store " + store + " was moved to " + aside;
   }
 
@@ -122,19 +121,13 @@ public final class StoreReset {
     while (Files.exists(data.resolve(ASIDE + number))) number++;
     Path draft = data.resolve(DRAFT);
     Files.writeString(draft, store + " " + ASIDE + number + "\n", StandardCharsets.US_ASCII);
-    sync(draft);
+    AtomicFiles.sync(draft);
     Files.move(draft, data.resolve(MARKER), StandardCopyOption.ATOMIC_MOVE);
-    sync(data);
+    AtomicFiles.sync(data);
   }
 
   private void move(String name, Path aside) throws IOException {
     if (Files.exists(data.resolve(name)))
       Files.move(data.resolve(name), aside.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-  }
-
-  private static void sync(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
   }
 }

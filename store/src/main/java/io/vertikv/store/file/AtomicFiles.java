@@ -32,8 +32,13 @@ public final class AtomicFiles {
   /** A draft that is on disk takes the file's place. Blocks. */
   public static void publish(Path draft, Path file) throws IOException {
     Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-    try (FileChannel folder = FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
-      folder.force(true);
+    sync(file.toAbsolutePath().getParent());
+  }
+
+  /** Makes a file durable, or the entries of a folder. Blocks. */
+  public static void sync(Path path) throws IOException {
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+      channel.force(true);
     }
   }
 

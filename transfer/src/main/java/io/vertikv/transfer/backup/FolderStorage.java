@@ -2,10 +2,8 @@ package io.vertikv.transfer.backup;
 
 import io.vertikv.store.file.AtomicFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -18,9 +16,7 @@ public record FolderStorage(Path root) implements BackupStorage {
     Path file = root.resolve(name);
     if (!Files.isDirectory(file.getParent())) {
       Files.createDirectories(file.getParent());
-      try (FileChannel folder = FileChannel.open(root, StandardOpenOption.READ)) {
-        folder.force(true);
-      }
+      AtomicFiles.sync(root);
     }
     AtomicFiles.replace(file, content);
   }

@@ -1,5 +1,6 @@
 package io.vertikv.store.raftlog.device;
 
+import io.vertikv.store.file.AtomicFiles;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -147,9 +148,7 @@ public final class FileLogDevice implements LogDevice {
 
   @Override
   public void syncDirectory() throws IOException {
-    try (FileChannel directory = FileChannel.open(folder, StandardOpenOption.READ)) {
-      directory.force(true);
-    }
+    AtomicFiles.sync(folder);
   }
 
   /** Waits for the tasks in the background. */

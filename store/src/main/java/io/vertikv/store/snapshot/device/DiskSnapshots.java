@@ -1,5 +1,6 @@
 package io.vertikv.store.snapshot.device;
 
+import io.vertikv.store.file.AtomicFiles;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -48,7 +49,7 @@ public final class DiskSnapshots implements SnapshotDevice {
   }
 
   @Override
-  public void sync() throws IOException { sync(root); }
+  public void sync() throws IOException { AtomicFiles.sync(root); }
 
   @Override
   public long freeBytes() throws IOException { return Files.getFileStore(root).getUsableSpace(); }
@@ -56,12 +57,6 @@ public final class DiskSnapshots implements SnapshotDevice {
   private static List<String> names(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files.map(file -> file.getFileName().toString()).sorted().toList();
-    }
-  }
-
-  private static void sync(Path folder) throws IOException {
-    try (FileChannel directory = FileChannel.open(folder, StandardOpenOption.READ)) {
-      directory.force(true);
     }
   }
 
@@ -80,7 +75,7 @@ public final class DiskSnapshots implements SnapshotDevice {
     }
 
     @Override
-    public void sync() throws IOException { DiskSnapshots.sync(path); }
+    public void sync() throws IOException { AtomicFiles.sync(path); }
   }
 
   private record Opened(FileChannel channel) implements SnapshotFile {
