@@ -4,24 +4,20 @@ import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Key;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.store.version.Feature;
-import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
-import io.vertikv.txn.LeaderDuties;
+import io.vertikv.txn.ReadOnlyTx;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.change.CommittedWrite;
-import io.vertikv.txn.lease.RetentionLeases;
 import java.util.Arrays;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /** The region before or behind a commit, for the types' own classes to read. No key's time is over in it. */
-final class CommitView extends BufferedTx {
+final class CommitView extends ReadOnlyTx {
   private final CommittedWrite write;
   private final NavigableMap<byte[], byte[]> rows;
   private final long keptBytesMax;
@@ -66,70 +62,13 @@ final class CommitView extends BufferedTx {
   public long expiryMillis() { return 0; }
 
   @Override
-  protected void writes(byte[] key, byte[] value) { throw onlyKeys(); }
-
-  @Override
-  public long uniqueId() { throw onlyKeys(); }
-
-  @Override
   public RandomGenerator random() { throw onlyKeys(); }
-
-  @Override
-  public Cursor due(long fromMillis, byte[] fromKey, long untilMillis) { throw onlyKeys(); }
-
-  @Override
-  public long counter(int counter) { throw onlyKeys(); }
 
   @Override
   public Version version(byte[] key) { throw onlyKeys(); }
 
   @Override
-  public void deleteRange(KeyRange range) { throw onlyKeys(); }
-
-  private static IllegalStateException onlyKeys() { return new IllegalStateException("a commit's keys are only read"); }
-
-  /** It only reads, so no operation waits for it. */
-  @Override
-  public void rejectWaiters(String reason) {}
-
-  @Override
-  public void seesExpiry() {}
-
-  @Override
-  public boolean isCancelled() { return false; }
-
-  /** No record may be written. */
-  @Override
-  public boolean supports(Feature feature) { return false; }
-
-  /** Reads block here, so there are no misses. */
-  @Override
-  public void prefetch(Iterable<byte[]> keys) {}
-
-  @Override
-  public Optional<LeaderDuties> leader() { return Optional.empty(); }
-
-  @Override
-  public RetentionLeases leases() { return RetentionLeases.NONE; }
-
-  @Override
-  public boolean settingsMayBeStale() { return false; }
-
-  @Override
-  public Cursor scanBounded(KeyRange range) { return scan(range, Direction.FORWARD); }
-
-  @Override
-  public boolean hasTime() { return true; }
-
-  /** It is on a worker already. */
-  @Override
-  public void takeTime() {}
-
-  @Override
   public KeyRange range() { return KeyRange.ALL; }
-
-  @Override
-  public void resetCounter(int counter) { throw onlyKeys(); }
 
   @Override
   public boolean ignoreDeletions(Bytes lease) { throw onlyKeys(); }
