@@ -3,7 +3,6 @@ package io.vertikv.proof.sim.workload;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.FaultProfile;
@@ -211,9 +210,7 @@ final class BoundedCache implements SimTraffic {
         cluster.sizeLimit(), known);
   }
 
-  private final class Client implements ClientConnection.Client {
-    private SimConnection connection;
-    private int era;
+  private final class Client extends ConnectedClient {
     private int awaited;
     /** The name of the first one that was sent. */
     private String command;
@@ -225,7 +222,7 @@ final class BoundedCache implements SimTraffic {
     private void ask() {
       if (isOver()) return;
       SimStore store = connection == null ? cluster.store(1 + random.nextInt(cluster.nodes().size())) : null;
-      if (store != null) connection = store.front().connect(new ClientConnection(cluster, this, ++era));
+      if (store != null) connectTo(cluster, store);
       if (connection == null) {
         later();
         return;
@@ -251,12 +248,6 @@ final class BoundedCache implements SimTraffic {
       asking--;
       later();
     }
-
-    @Override
-    public boolean uses(int era) { return era == this.era && connection != null; }
-
-    @Override
-    public void ended() { lost(); }
 
     @Override
     public void lost() {

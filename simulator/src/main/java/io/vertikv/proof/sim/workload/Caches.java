@@ -5,7 +5,6 @@ import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.PlacementLoop;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.wire.WireReply;
@@ -56,11 +55,9 @@ final class Caches implements SimTraffic {
   }
 
   /** It asks one thing after the other, and makes another connection when one breaks. */
-  private abstract class Client implements ClientConnection.Client {
+  private abstract class Client extends ConnectedClient {
     final ArrayDeque<List<String>> asked = new ArrayDeque<>();
-    private SimConnection connection;
     SimStore store;
-    int era;
 
     abstract void begins();
 
@@ -80,7 +77,7 @@ final class Caches implements SimTraffic {
           later();
           return;
         }
-        connection = store.front().connect(new ClientConnection(cluster, this, ++era));
+        connectTo(cluster, store);
         begins();
       } else {
         goesOn();
@@ -96,12 +93,6 @@ final class Caches implements SimTraffic {
       connection.hangUp();
       lost();
     }
-
-    @Override
-    public final boolean uses(int era) { return era == this.era && connection != null; }
-
-    @Override
-    public final void ended() { lost(); }
 
     @Override
     public void lost() {

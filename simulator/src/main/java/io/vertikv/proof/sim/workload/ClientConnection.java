@@ -7,30 +7,17 @@ import io.vertikv.proof.wire.WireReply;
 
 /** A client's end of one connection. It hears whole replies, as long as that is the connection that it uses. */
 final class ClientConnection implements SimConnection.Peer {
-  /** Who uses one connection after the other, and numbers them. */
-  interface Client {
-    /** False: it has left that connection. */
-    boolean uses(int era);
-
-    void heard(WireReply reply);
-
-    /** The server has closed it, and all that it had sent has come. */
-    void ended();
-
-    void lost();
-  }
-
   /** What a client gets in place of {@code -OOM}. */
   static final WireReply OOM = new WireReply.Failure("TRYAGAIN maxmemory is exceeded");
   /** In the trace, where {@link BoundedCache} checks that the limit was exceeded. */
   static final String OOM_NOTE = "refuses, OOM";
 
   private final SimCluster cluster;
-  private final Client client;
+  private final ConnectedClient client;
   private final int era;
   private final ReplyParser parser = new ReplyParser();
 
-  ClientConnection(SimCluster cluster, Client client, int era) {
+  ClientConnection(SimCluster cluster, ConnectedClient client, int era) {
     this.cluster = cluster;
     this.client = client;
     this.era = era;

@@ -4,7 +4,6 @@ import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.node.TrueTime;
 import io.vertikv.proof.sim.profile.SimFeature;
@@ -63,9 +62,7 @@ final class ExpiringKeys implements SimTraffic {
     cluster.trace().note(0, present ? "finds a key before its deadline" : "finds a key expired", 0, 0);
   }
 
-  private final class Client implements ClientConnection.Client {
-    private SimConnection connection;
-    private int era;
+  private final class Client extends ConnectedClient {
     private int repliesAwaited;
     private long sentNanos;
     private boolean writes;
@@ -80,7 +77,7 @@ final class ExpiringKeys implements SimTraffic {
       SimStore store = connection == null ? cluster.store(1 + random.nextInt(cluster.nodes().size())) : null;
       if (store != null) {
         repliesAwaited = 0;
-        connection = store.front().connect(new ClientConnection(cluster, this, ++era));
+        connectTo(cluster, store);
       }
       if (connection != null && repliesAwaited == 0) send();
       later();
@@ -125,12 +122,6 @@ final class ExpiringKeys implements SimTraffic {
         check(key, sentNanos, reply instanceof WireReply.Text);
       }
     }
-
-    @Override
-    public boolean uses(int era) { return era == this.era && connection != null; }
-
-    @Override
-    public void ended() { lost(); }
 
     @Override
     public void lost() { connection = null; }

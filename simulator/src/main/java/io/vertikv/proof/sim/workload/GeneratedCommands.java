@@ -5,7 +5,6 @@ import io.vertikv.proof.generate.TestCommand;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
@@ -27,7 +26,7 @@ import java.util.regex.Pattern;
  * cluster has not refused, and must give the same reply. Now and then, and at the end, the client reads all its keys in the
  * same way. A write of unknown outcome may take effect at any time, so the client then goes on with other keys.
  */
-final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
+final class GeneratedCommands extends ConnectedClient implements SimTraffic {
   /** Its keys have a prefix, so it can share the first database, in which most regions lie. */
   private static final List<Integer> DATABASES = List.of(0, FaultProfile.DATABASES - 2, FaultProfile.DATABASES - 1);
   private static final int PIPELINE_MAX = 16;
@@ -54,8 +53,6 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
   private final Queue<TestCommand> open = new ArrayDeque<>();
   /** The commands of the open block. */
   private final List<TestCommand> queued = new ArrayList<>();
-  private SimConnection connection;
-  private int connectionNumber;
   private int prefixes;
   /** During an audit. */
   private int selected;
@@ -105,7 +102,7 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
   private boolean connect() {
     SimStore store = cluster.store(1 + random.nextInt(cluster.nodes().size()));
     if (store == null) return false;
-    connection = store.front().connect(new ClientConnection(cluster, this, ++connectionNumber));
+    connectTo(cluster, store);
     reference.reconnect();
     return true;
   }
@@ -303,9 +300,6 @@ final class GeneratedCommands implements SimTraffic, ClientConnection.Client {
     }
     return reply;
   }
-
-  @Override
-  public boolean uses(int used) { return used == connectionNumber && connection != null; }
 
   @Override
   public void ended() { throw new SimViolation("the server has closed the connection of generated commands"); }

@@ -3,7 +3,6 @@ package io.vertikv.proof.sim.workload;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.wire.WireReply;
@@ -83,10 +82,8 @@ final class Jobs implements SimTraffic {
     };
   }
 
-  private final class Client implements ClientConnection.Client {
+  private final class Client extends ConnectedClient {
     private final Queue<Kind> open = new ArrayDeque<>();
-    private SimConnection connection;
-    private int era;
     /** What was acknowledged to anybody before the pipeline was sent, or to an earlier command of it. */
     private long leastAdded;
     private long leastTaken;
@@ -117,7 +114,7 @@ final class Jobs implements SimTraffic {
 
     private boolean connect() {
       SimStore store = cluster.store(random.nextInt(4) > 0 ? favourite : 1 + random.nextInt(cluster.nodes().size()));
-      if (store != null) connection = store.front().connect(new ClientConnection(cluster, this, ++era));
+      if (store != null) connectTo(cluster, store);
       return store != null;
     }
 
@@ -175,12 +172,6 @@ final class Jobs implements SimTraffic {
       asking--;
       later();
     }
-
-    @Override
-    public boolean uses(int era) { return era == this.era && connection != null; }
-
-    @Override
-    public void ended() { lost(); }
 
     @Override
     public void lost() {

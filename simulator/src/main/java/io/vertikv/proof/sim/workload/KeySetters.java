@@ -5,7 +5,6 @@ import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.ledger.NotifiedKeys;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.store.engine.EngineReader;
@@ -53,9 +52,7 @@ final class KeySetters implements SimTraffic {
     return new Verdict.Holds();
   }
 
-  private final class Client implements ClientConnection.Client {
-    private SimConnection connection;
-    private int era;
+  private final class Client extends ConnectedClient {
     /** Of those that are looked for. */
     private int asked;
     private final boolean looks = stopped;
@@ -69,7 +66,7 @@ final class KeySetters implements SimTraffic {
       SimStore store = connection == null ? cluster.store(1 + random.nextInt(cluster.nodes().size())) : null;
       if (store != null) {
         asked = 0;
-        connection = store.front().connect(new ClientConnection(cluster, this, ++era));
+        connectTo(cluster, store);
       }
       if (connection != null && asked == 0) {
         List<String> command = looks ? look() : set();
@@ -106,12 +103,6 @@ final class KeySetters implements SimTraffic {
       }
       asked = 0;
     }
-
-    @Override
-    public boolean uses(int era) { return era == this.era && connection != null; }
-
-    @Override
-    public void ended() { lost(); }
 
     @Override
     public void lost() { connection = null; }

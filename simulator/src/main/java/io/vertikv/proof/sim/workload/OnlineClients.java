@@ -4,7 +4,6 @@ import io.vertikv.proof.check.online.OnlineWorkload;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.wire.WireReply;
@@ -48,11 +47,9 @@ final class OnlineClients implements SimTraffic {
   @Override
   public String complaint() { return asking + " clients wait; " + workload.summary(); }
 
-  private final class Client implements ClientConnection.Client {
+  private final class Client extends ConnectedClient {
     private final int number;
-    private SimConnection connection;
     private int node;
-    private int era;
     /** Null: nothing is. */
     private OnlineWorkload.Question asked;
 
@@ -84,7 +81,7 @@ final class OnlineClients implements SimTraffic {
     private boolean connect() {
       node = 1 + random.nextInt(cluster.nodes().size());
       SimStore store = cluster.store(node);
-      if (store != null) connection = store.front().connect(new ClientConnection(cluster, this, ++era));
+      if (store != null) connectTo(cluster, store);
       return store != null;
     }
 
@@ -92,12 +89,6 @@ final class OnlineClients implements SimTraffic {
       connection.hangUp();
       lost();
     }
-
-    @Override
-    public boolean uses(int era) { return era == this.era && connection != null; }
-
-    @Override
-    public void ended() { lost(); }
 
     @Override
     public void lost() {

@@ -3,7 +3,6 @@ package io.vertikv.proof.sim.workload;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
@@ -51,7 +50,7 @@ final class Pipelines implements SimTraffic {
         && clients.stream().allMatch(client -> client.open.isEmpty() && !client.model.builds());
   }
 
-  private final class Client implements ClientConnection.Client {
+  private final class Client extends ConnectedClient {
     private final int number;
     private final PipelineModel model = new PipelineModel(random.nextInt(LENGTHY) == 0);
     private int db;
@@ -60,9 +59,7 @@ final class Pipelines implements SimTraffic {
     private final List<List<String>> unknown = new ArrayList<>();
     private int greetings;
     private boolean greeted;
-    private SimConnection connection;
     private long home;
-    private int era;
     /** It has sent its last command, and is to be answered all the same. */
     private boolean endsInput;
 
@@ -99,7 +96,7 @@ final class Pipelines implements SimTraffic {
       home = 1 + random.nextInt(cluster.nodes().size());
       SimStore store = cluster.store(home);
       if (store == null) return false;
-      connection = store.front().connect(new ClientConnection(cluster, this, ++era));
+      connectTo(cluster, store);
       greetings = 0;
       greeted = false;
       return true;
@@ -124,9 +121,6 @@ final class Pipelines implements SimTraffic {
       model.leaves();
       cluster.writesIn(number, db);
     }
-
-    @Override
-    public boolean uses(int era) { return era == this.era && connection != null; }
 
     @Override
     public void ended() {

@@ -6,7 +6,6 @@ import io.vertikv.proof.sim.kernel.SimTrace;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.profile.Focus;
 import io.vertikv.proof.sim.profile.SimFeature;
@@ -28,8 +27,7 @@ final class PlainServer implements AutoCloseable {
   private final SimScheduler time;
   private final SimCluster cluster;
   private final Queue<WireReply> replies = new ArrayDeque<>();
-  private SimConnection connection;
-  private int era;
+  private final Client client = new Client();
 
   /** @param laterMillis how far its wall clock is ahead of the start of all runs */
   PlainServer(long laterMillis) {
@@ -45,12 +43,12 @@ final class PlainServer implements AutoCloseable {
 
   /** Leaves the state of the connection behind. */
   void reconnect() {
-    if (connection != null) connection.hangUp();
-    connection = cluster.store(1).front().connect(new ClientConnection(cluster, new Client(), ++era));
+    if (client.connection != null) client.connection.hangUp();
+    client.connectTo(cluster, cluster.store(1));
   }
 
   WireReply ask(List<String> command) {
-    connection.ask(RespClients.encode(List.of(command)));
+    client.connection.ask(RespClients.encode(List.of(command)));
     for (long steps = 0; replies.isEmpty(); steps++) {
       SimViolation.check(steps < STEPS_PER_COMMAND_MAX, "the plain server does not answer %.300s", command);
       time.step();
@@ -61,15 +59,9 @@ final class PlainServer implements AutoCloseable {
   @Override
   public void close() { cluster.store(1).close(); }
 
-  private final class Client implements ClientConnection.Client {
-    @Override
-    public boolean uses(int used) { return used == era; }
-
+  private final class Client extends ConnectedClient {
     @Override
     public void heard(WireReply reply) { replies.add(reply); }
-
-    @Override
-    public void ended() { lost(); }
 
     @Override
     public void lost() { throw new SimViolation("the plain server has closed its connection"); }

@@ -4,7 +4,6 @@ import io.vertikv.proof.check.tally.QueueLedger;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.wire.WireReply;
@@ -62,10 +61,8 @@ final class Queues implements SimTraffic {
   private String queue() { return NAMES.get(random.nextInt(NAMES.size())); }
 
   /** The first ones take elements, the others push them, and the last one empties the queues. */
-  private final class Client implements ClientConnection.Client {
+  private final class Client extends ConnectedClient {
     private final int number;
-    private SimConnection connection;
-    private int era;
     /** Null: nothing is. */
     private List<String> asked;
     private List<String> pushes = List.of();
@@ -103,7 +100,7 @@ final class Queues implements SimTraffic {
     private boolean connect() {
       SimStore store = cluster.store(1 + random.nextInt(cluster.nodes().size()));
       if (store == null) return false;
-      connection = store.front().connect(new ClientConnection(cluster, this, ++era));
+      connectTo(cluster, store);
       return true;
     }
 
@@ -138,12 +135,6 @@ final class Queues implements SimTraffic {
         lost();
       });
     }
-
-    @Override
-    public boolean uses(int era) { return era == this.era && connection != null; }
-
-    @Override
-    public void ended() { lost(); }
 
     @Override
     public void lost() {

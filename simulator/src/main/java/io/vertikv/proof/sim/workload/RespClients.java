@@ -5,7 +5,6 @@ import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
@@ -156,7 +155,7 @@ final class RespClients implements SimTraffic {
     return out.toString().getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  private final class Client implements ClientConnection.Client {
+  private final class Client extends ConnectedClient {
     private final int number;
     private final Supplier<Task> tasks;
     private final LongSupplier homes;
@@ -166,9 +165,7 @@ final class RespClients implements SimTraffic {
     private LoadRequest asked;
     private int questions;
     private long home;
-    private SimConnection connection;
     /** How often it has connected. */
-    private int era;
     private boolean greeted;
     /** It has said that it sends no more, and is owed what it has asked for. */
     private boolean lastAsked;
@@ -208,7 +205,7 @@ final class RespClients implements SimTraffic {
       if (store == null) return false;
       greeted = random.nextDouble() >= profile.readsHere;
       lastAsked = false;
-      connection = store.front().connect(new ClientConnection(cluster, this, ++era));
+      connectTo(cluster, store);
       if (!greeted) connection.ask(encode(List.of(List.of("READONLY"))));
       return true;
     }
@@ -229,9 +226,6 @@ final class RespClients implements SimTraffic {
         lost();
       });
     }
-
-    @Override
-    public boolean uses(int era) { return era == this.era && connection != null; }
 
     @Override
     public void ended() {

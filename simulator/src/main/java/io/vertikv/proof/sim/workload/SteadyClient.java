@@ -4,7 +4,6 @@ import static io.vertikv.proof.sim.kernel.SimViolation.check;
 
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.wire.WireReply;
@@ -17,7 +16,7 @@ import java.util.random.RandomGenerator;
  * A client that stays at one node and sends one kind of small request, to one counter after the other. It never hangs up, and repeats a
  * request until it is served, so its waits are the gaps in service.
  */
-public final class SteadyClient implements ClientConnection.Client {
+public final class SteadyClient extends ConnectedClient {
   /** The value of {@link #askedNanos} and {@link #unservedNanos} while the client does not wait. */
   public static final long NOT_WAITING = Long.MAX_VALUE;
 
@@ -47,8 +46,6 @@ public final class SteadyClient implements ClientConnection.Client {
   private final List<Counter> counters;
   private final RandomGenerator random;
   private final List<WireReply> replies = new ArrayList<>();
-  private SimConnection connection;
-  private int era;
   private int turn;
   /** Only the last rest ends in a request. */
   private int rests;
@@ -137,16 +134,13 @@ public final class SteadyClient implements ClientConnection.Client {
       after(RETRY_NANOS);
       return;
     }
-    if (connection == null) connection = node.store().front().connect(new ClientConnection(cluster, this, ++era));
+    if (connection == null) connectTo(cluster, node.store());
     askedNanos = cluster.time().nowNanos();
     leastWhenAsked = current().getFirst().least;
     if (request != Request.READ) current().forEach(each -> each.most++);
     replies.clear();
     connection.ask(RespClients.encode(commands()));
   }
-
-  @Override
-  public boolean uses(int era) { return era == this.era && connection != null; }
 
   @Override
   public void heard(WireReply reply) {
@@ -197,9 +191,6 @@ public final class SteadyClient implements ClientConnection.Client {
     if (reply instanceof WireReply.Nil) return 0;
     return reply instanceof WireReply.Text(String text) ? Long.parseLong(text) : ((WireReply.Number) reply).value();
   }
-
-  @Override
-  public void ended() { lost(); }
 
   @Override
   public void lost() {
