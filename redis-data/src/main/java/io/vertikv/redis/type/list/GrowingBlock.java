@@ -23,16 +23,17 @@ final class GrowingBlock extends Draft {
 
   int count() { return base.count() + pushed.size(); }
 
-  boolean takes(ListEnd at, byte[][] elements) {
-    return at == end && ListBlock.fits(count() + elements.length, sizeBytes + Packed.bytesOf(elements));
+  /** @param packedBytes {@link Packed#bytesOf} the elements */
+  boolean takes(ListEnd at, int elements, int packedBytes) {
+    return at == end && ListBlock.fits(count() + elements, sizeBytes + packedBytes);
   }
 
   /** One by one, so that the last of them becomes the end. */
-  void push(Execution execution, byte[] key, byte[][] elements) {
+  void push(Execution execution, byte[] key, byte[][] elements, int packedBytes) {
     int pushedBefore = pushed.size();
     int bytesBefore = sizeBytes;
     for (byte[] element : elements) pushed.add(element);
-    sizeBytes += Packed.bytesOf(elements);
+    sizeBytes += packedBytes;
     execution.change(key, this, () -> {
       pushed.subList(pushedBefore, pushed.size()).clear();
       sizeBytes = bytesBefore;

@@ -140,9 +140,10 @@ final class ListBlocks {
     boolean full = (end == ListEnd.HEAD ? headCount : tailCount) >= ListBlock.ELEMENTS_MAX;
     // A removal may hide elements of a block without writing it.
     boolean drafts = !removals.hidesRows();
+    int packedBytes = Packed.bytesOf(elements);
     if (drafts && !full && tx.execution().draftOf(key(number)) instanceof GrowingBlock block
-        && block.takes(end, elements)) {
-      push(block, end, number, elements);
+        && block.takes(end, elements.length, packedBytes)) {
+      push(block, end, number, elements, packedBytes);
       return;
     }
     Packed old = full ? Packed.EMPTY : block(number).elements();
@@ -151,7 +152,7 @@ final class ListBlocks {
       old = Packed.EMPTY;
     }
     if (drafts && ListBlock.fits(old, elements)) {
-      push(new GrowingBlock(old, end), end, number, elements);
+      push(new GrowingBlock(old, end), end, number, elements, packedBytes);
       return;
     }
     List<Packed> pieces = ListBlock.cut(joined(end, old, elements), end == ListEnd.HEAD ? ListEnd.TAIL : ListEnd.HEAD);
@@ -162,8 +163,8 @@ final class ListBlocks {
     grown(end, number, pieces.getLast().count());
   }
 
-  private void push(GrowingBlock block, ListEnd end, long number, byte[][] elements) {
-    block.push(tx.execution(), key(number), elements);
+  private void push(GrowingBlock block, ListEnd end, long number, byte[][] elements, int packedBytes) {
+    block.push(tx.execution(), key(number), elements, packedBytes);
     grown(end, number, block.count());
   }
 
