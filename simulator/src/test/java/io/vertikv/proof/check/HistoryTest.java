@@ -95,7 +95,7 @@ class HistoryTest {
     recorder.invoke(4, new ClientAction.Get("k"));
     StringWriter out = new StringWriter();
     HistoryFile.write(recorder.history(), out);
-    History read = HistoryFile.read(new StringReader(out.toString()));
+    History read = HistoryReader.read(new StringReader(out.toString()));
     StringWriter again = new StringWriter();
     HistoryFile.write(read, again);
     assertEquals(out.toString(), again.toString());
@@ -129,7 +129,7 @@ class HistoryTest {
   }
 
   private static void refused(String why, String text) {
-    String message = assertThrows(HistoryRefused.class, () -> HistoryFile.read(new StringReader(text))).getMessage();
+    String message = assertThrows(HistoryRefused.class, () -> HistoryReader.read(new StringReader(text))).getMessage();
     assertTrue(message.contains(why), message);
   }
 }
