@@ -86,17 +86,6 @@ public final class GarbageCollection {
     if (last != null && range.contains(last)) leave(tx, new KeyRange(last, range.end()));
   }
 
-  /**
-   * Both in one transaction.
-   *
-   * @return true when more may be left
-   */
-  public static boolean run(Tx tx, int keysMax) {
-    SweepBatch<byte[]> found = new SweepBatch<>(keysMax);
-    find(tx, found);
-    return delete(tx, found);
-  }
-
   /** Where history is kept, what is deleted is written there. */
   private static void collect(Tx tx, KeyRange parts, SweepBatch<byte[]> found) {
     if (found.isFull() || parts.isEmpty()) return;

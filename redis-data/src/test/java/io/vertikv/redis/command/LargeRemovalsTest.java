@@ -9,9 +9,9 @@ import io.vertikv.redis.datatype.DataType;
 import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.memory.DataTable;
 import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.redis.memory.Sweeps;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
-import io.vertikv.redis.type.GarbageCollection;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.KeyChange;
@@ -22,7 +22,6 @@ import io.vertikv.redis.type.Removal;
 import io.vertikv.redis.type.Removals;
 import io.vertikv.redis.type.Slice;
 import io.vertikv.redis.type.ValueType;
-import io.vertikv.redis.type.generic.RemovalSweep;
 import io.vertikv.redis.type.set.RedisSet;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
@@ -139,7 +138,7 @@ class LargeRemovalsTest {
   }
 
   private void sweep() {
-    while (RemovalSweep.run(tx) || GarbageCollection.run(tx, 1_000)) tx.commit();
+    while (Sweeps.remove(tx) || Sweeps.collect(tx, 1_000)) tx.commit();
   }
 
   private int upTo(int bound) { return random.nextInt(random.nextBoolean() ? bound : bound / 20); }
@@ -220,7 +219,7 @@ class LargeRemovalsTest {
     for (int i = 0; i < COMMITS; i++) {
       commit(() -> {
         for (int left = random.nextInt(4); left >= 0; left--) {
-          if (random.nextInt(4) == 0) RemovalSweep.run(tx);
+          if (random.nextInt(4) == 0) Sweeps.remove(tx);
           both(commands.get());
         }
         if (random.nextInt(4) == 0) both("PEXPIREAT k 4000000000000");
@@ -358,7 +357,7 @@ class LargeRemovalsTest {
     run(tx, "ZREMRANGEBYRANK k 10 900");
     int rows = tx.data().size();
     tx.hold(KEY.header());
-    assertFalse(RemovalSweep.run(tx));
+    assertFalse(Sweeps.remove(tx));
     assertEquals(rows, tx.data().size());
   }
 

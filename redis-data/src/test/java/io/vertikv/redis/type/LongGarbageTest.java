@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.memory.MemoryTx;
-import io.vertikv.redis.type.generic.ExpirySweep;
+import io.vertikv.redis.memory.Sweeps;
 import io.vertikv.redis.type.set.RedisSet;
 import io.vertikv.redis.type.string.RedisString;
 import java.nio.ByteBuffer;
@@ -23,7 +23,7 @@ class LongGarbageTest {
   /** How many rounds it takes until nothing is left. */
   private int collect() {
     int rounds = 1;
-    while (GarbageCollection.run(tx, 2_000)) rounds++;
+    while (Sweeps.collect(tx, 2_000)) rounds++;
     return rounds;
   }
 
@@ -56,7 +56,7 @@ class LongGarbageTest {
     for (int i = 0; i < 20; i++) RedisString.of(tx, new Key(0, longName(i))).set(new byte[1], tx.nowMillis() + 1);
     tx.advance(10);
     int rounds = 1;
-    while (ExpirySweep.run(tx, 1_000)) rounds++;
+    while (Sweeps.expire(tx, 1_000)) rounds++;
     assertTrue(rounds >= 20, rounds + " rounds");
     assertTrue(tx.data().isEmpty());
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.redis.memory.Sweeps;
 import io.vertikv.redis.type.set.RedisSet;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -50,7 +51,7 @@ class WornCollectionsTest {
       if (i > SIZE) generations.add(KeyEntry.of(tx, key).header().generation());
     }
     assertTrue(generations.size() > 10 && generations.size() < 50, generations.size() + " generations");
-    while (GarbageCollection.run(tx, 1_000)) tx.commit();
+    while (Sweeps.collect(tx, 1_000)) tx.commit();
     assertEquals(SIZE + 1, tx.data().size());
   }
 }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.memory.DataTable;
 import io.vertikv.redis.memory.MemoryTx;
-import io.vertikv.redis.type.generic.ExpirySweep;
+import io.vertikv.redis.memory.Sweeps;
 import io.vertikv.resp.script.TableTarget;
 import io.vertikv.resp.session.client.WatchedKey;
 import java.io.IOException;
@@ -81,8 +81,8 @@ class ExpiredHashTest {
         int millis = random.nextInt(12);
         swept.tx().advance(millis);
         lagging.tx().advance(millis);
-        ExpirySweep.run(swept.tx(), Integer.MAX_VALUE);
-        if (random.nextInt(20) == 0) ExpirySweep.run(lagging.tx(), 1);
+        Sweeps.expire(swept.tx(), Integer.MAX_VALUE);
+        if (random.nextInt(20) == 0) Sweeps.expire(lagging.tx(), 1);
         String command = command(random);
         assertEquals(run(swept, command), run(lagging, command), "seed " + seed + " step " + step + ": " + command);
       }
@@ -108,7 +108,7 @@ class ExpiredHashTest {
     tx.advance(30);
     assertTrue(alive.touched(tx, databases));
     WatchedKey expired = WatchedKey.see(tx, databases, KEY);
-    ExpirySweep.run(tx, 1);
+    Sweeps.expire(tx, 1);
     assertFalse(expired.touched(tx, databases));
   }
 
@@ -119,7 +119,7 @@ class ExpiredHashTest {
     tx.advance(1200);
     assertExistsWithOneRead(true);
     run("HDEL a latest");
-    ExpirySweep.run(tx, Integer.MAX_VALUE);
+    Sweeps.expire(tx, Integer.MAX_VALUE);
     assertExistsWithOneRead(true);
     tx.advance(5000);
     assertExistsWithOneRead(false);
@@ -144,7 +144,7 @@ class ExpiredHashTest {
     run("HDEL a older");
     tx.advance(30);
     assertEquals("\"1\"", run("HGET a old"));
-    ExpirySweep.run(tx, Integer.MAX_VALUE);
+    Sweeps.expire(tx, Integer.MAX_VALUE);
     assertEquals("\"1\"", run("HGET a old"));
   }
 

@@ -87,15 +87,4 @@ public final class ExpirySweep {
     if (RawKeys.isRaw(headerKey)) RawEntry.at(tx, headerKey).remove();
     else KeyEntry.of(tx, RedisKeys.keyOf(headerKey)).remove();
   }
-
-  /**
-   * Both in one transaction.
-   *
-   * @return true when more may be due already
-   */
-  public static boolean run(Tx tx, int remindersMax) {
-    SweepBatch<Reminder> found = new SweepBatch<>(remindersMax);
-    find(tx, found);
-    return settle(tx, found);
-  }
 }

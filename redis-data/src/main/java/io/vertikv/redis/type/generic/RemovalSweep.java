@@ -158,15 +158,4 @@ public final class RemovalSweep {
     if (removals.pending().size() - unswept.pending().size() > SWEPT_IN_HEADER_MAX)
       tx.put(key.header(), unswept.replaceIn(header).bytes());
   }
-
-  /**
-   * Both in one transaction.
-   *
-   * @return true when more may be left
-   */
-  public static boolean run(Tx tx) {
-    SweepBatch<Found> found = new SweepBatch<>(1);
-    find(tx, found);
-    return settle(tx, found);
-  }
 }

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.redis.memory.Sweeps;
 import io.vertikv.redis.reply.CommandError;
-import io.vertikv.redis.type.GarbageCollection;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.redis.type.Numbers;
@@ -32,7 +32,7 @@ class ValueCopyTest {
     KeyEntry source = KeyEntry.of(tx, from);
     ValueCopy.run(tx, DataTypes.of(source.header()), source, KeyEntry.of(tx, to));
     source.remove();
-    while (GarbageCollection.run(tx, 50)) assertTrue(tx.data().size() > 1);
+    while (Sweeps.collect(tx, 50)) assertTrue(tx.data().size() > 1);
   }
 
   @Test

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.memory.MemoryTx;
-import io.vertikv.redis.type.GarbageCollection;
+import io.vertikv.redis.memory.Sweeps;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.redis.type.Keyspace;
@@ -32,17 +32,17 @@ class ExpirySweepTest {
     set("b", 20);
     set("c", 0);
     tx.advance(10);
-    assertFalse(ExpirySweep.run(tx, 100), "at its time a key is still there");
+    assertFalse(Sweeps.expire(tx, 100), "at its time a key is still there");
     assertEquals(3, Keyspace.size(tx, 0));
     tx.advance(1);
     assertEquals(2, Keyspace.size(tx, 0));
     assertEquals(3, tx.counter(KeyEntry.keysCounter(0)));
-    assertFalse(ExpirySweep.run(tx, 100));
+    assertFalse(Sweeps.expire(tx, 100));
     assertEquals(2, tx.counter(KeyEntry.keysCounter(0)));
     assertEquals(1, tx.counter(KeyEntry.expiresCounter(0)));
     tx.advance(1_000);
-    ExpirySweep.run(tx, 100);
-    while (GarbageCollection.run(tx, 10)) assertTrue(tx.data().size() > 1);
+    Sweeps.expire(tx, 100);
+    while (Sweeps.collect(tx, 10)) assertTrue(tx.data().size() > 1);
     assertTrue(tx.reminders().isEmpty());
     assertEquals(1 + 100_000 / Segments.BYTES + 1, tx.data().size());
   }
@@ -53,10 +53,10 @@ class ExpirySweepTest {
     set("b", 10);
     tx.advance(100);
     tx.hold(locked.header());
-    assertFalse(ExpirySweep.run(tx, 2), "there is no use in trying again at once");
+    assertFalse(Sweeps.expire(tx, 2), "there is no use in trying again at once");
     assertEquals(1, tx.counter(KeyEntry.keysCounter(0)));
     tx.hold(null);
-    ExpirySweep.run(tx, 2);
+    Sweeps.expire(tx, 2);
     assertEquals(0, tx.counter(KeyEntry.keysCounter(0)));
   }
 
@@ -64,10 +64,10 @@ class ExpirySweepTest {
   void eachRunIsBounded() {
     for (int i = 0; i < 25; i++) set("k" + i, 10);
     tx.advance(100);
-    assertTrue(ExpirySweep.run(tx, 10));
+    assertTrue(Sweeps.expire(tx, 10));
     assertEquals(15, tx.counter(KeyEntry.keysCounter(0)));
-    assertTrue(ExpirySweep.run(tx, 10));
-    assertFalse(ExpirySweep.run(tx, 10));
+    assertTrue(Sweeps.expire(tx, 10));
+    assertFalse(Sweeps.expire(tx, 10));
     assertEquals(0, tx.counter(KeyEntry.keysCounter(0)));
   }
 
@@ -80,11 +80,11 @@ class ExpirySweepTest {
     RedisString.of(tx, b).set(new byte[1], tx.nowMillis() + 500);
     tx.advance(100);
     assertEquals(1, Keyspace.size(tx, 0));
-    assertFalse(ExpirySweep.run(tx, 10));
+    assertFalse(Sweeps.expire(tx, 10));
     assertTrue(tx.orphans().isEmpty());
     assertTrue(KeyEntry.of(tx, b).exists());
     tx.advance(1_000);
-    ExpirySweep.run(tx, 10);
+    Sweeps.expire(tx, 10);
     assertTrue(tx.data().isEmpty());
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.redis.memory.Sweeps;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.redis.type.Keyspace;
@@ -35,11 +36,11 @@ class ExtendedTtlTest {
     byte[] stored = tx.data().get(KEY.header());
     tx.advance(101);
     assertEquals(1, Keyspace.size(tx, 0));
-    ExpirySweep.run(tx, 10);
+    Sweeps.expire(tx, 10);
     assertEquals(start + 300, reminder());
     assertSame(stored, tx.data().get(KEY.header()));
     tx.advance(200);
-    ExpirySweep.run(tx, 10);
+    Sweeps.expire(tx, 10);
     assertNothingIsLeft();
   }
 
@@ -59,11 +60,11 @@ class ExtendedTtlTest {
       set(KEY, start + 100);
       set(KEY, start + 200);
       tx.advance(101);
-      ExpirySweep.run(tx, 10);
+      Sweeps.expire(tx, 10);
       tx.clock(start + 99);
       set(KEY, start + deadline);
       tx.clock(start + deadline + 1);
-      ExpirySweep.run(tx, 10);
+      Sweeps.expire(tx, 10);
       assertNothingIsLeft();
     }
   }
@@ -81,7 +82,7 @@ class ExtendedTtlTest {
         }
         case 1, 2 -> tx.advance(random.nextInt(30));
         case 3 -> {
-          ExpirySweep.run(tx, Integer.MAX_VALUE);
+          Sweeps.expire(tx, Integer.MAX_VALUE);
           deadlines.values().removeIf(deadline -> deadline != 0 && deadline < tx.nowMillis());
         }
         default -> {

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.redis.memory.Sweeps;
 import io.vertikv.redis.type.Keyspace;
 import io.vertikv.redis.type.RawKeys;
 import io.vertikv.redis.type.RedisUnits;
 import io.vertikv.redis.type.Slice;
-import io.vertikv.redis.type.generic.ExpirySweep;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -71,7 +71,7 @@ class RawEntryTest {
     tx.advance(11);
     assertNull(RawEntry.of(tx, utf8("dies")).value());
     assertEquals(0, Keyspace.size(tx, 0));
-    ExpirySweep.run(tx, 100);
+    Sweeps.expire(tx, 100);
     assertEquals(1, tx.data().size());
     assertEquals(1, tx.reminders().size());
     assertEquals(0, tx.orphans().size());

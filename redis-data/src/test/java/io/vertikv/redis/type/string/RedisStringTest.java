@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.redis.memory.Sweeps;
 import io.vertikv.redis.reply.CommandError;
-import io.vertikv.redis.type.GarbageCollection;
 import io.vertikv.redis.type.Key;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -101,7 +101,7 @@ class RedisStringTest {
     RedisString.of(tx, KEY).set(new byte[300_000], 0);
     RedisString.of(tx, KEY).append(new byte[10], 0, 10);
     RedisString.of(tx, KEY).set(new byte[1], 0);
-    while (GarbageCollection.run(tx, 7)) assertTrue(tx.data().size() > 1);
+    while (Sweeps.collect(tx, 7)) assertTrue(tx.data().size() > 1);
     assertEquals(1, tx.data().size());
   }
 

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.redis.datatype.core.SortedSetType;
 import io.vertikv.redis.datatype.large.ValueCopy;
 import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.redis.memory.Sweeps;
 import io.vertikv.redis.type.CountingTx;
-import io.vertikv.redis.type.GarbageCollection;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.KeyEntry;
@@ -242,7 +242,7 @@ class RedisZsetTest {
     Key to = new Key(4, bytes("another name"));
     ValueCopy.run(tx, new SortedSetType(), KeyEntry.of(tx, KEY), KeyEntry.of(tx, to));
     KeyEntry.of(tx, KEY).remove();
-    while (GarbageCollection.run(tx, 1000)) tx.commit();
+    while (Sweeps.collect(tx, 1000)) tx.commit();
     RedisZset copy = RedisZset.of(tx, to);
     assertEquals(15_000, copy.rank(bytes("m15000"), 15_000, Direction.FORWARD));
     copy.put(bytes("new"), Double.NaN, 9_999.5);
@@ -250,7 +250,7 @@ class RedisZsetTest {
     assertEquals(15_001, RedisZset.of(tx, to).rank(bytes("m15000"), 15_000, Direction.FORWARD));
     StoredParts.assertOwned(tx);
     KeyEntry.of(tx, to).remove();
-    while (GarbageCollection.run(tx, 1000)) tx.commit();
+    while (Sweeps.collect(tx, 1000)) tx.commit();
     assertEquals(0, tx.data().size());
   }
 

@@ -5,15 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.redis.memory.Sweeps;
 import io.vertikv.redis.type.Encoding;
-import io.vertikv.redis.type.GarbageCollection;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.ValueType;
 import io.vertikv.redis.type.WriteCommand;
-import io.vertikv.redis.type.generic.ExpirySweep;
 import io.vertikv.resp.change.ChangeRecord;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.StageRecord;
@@ -47,8 +46,8 @@ class StagedRowsTest {
 
   private void sweepAfter(long millis) {
     tx.advance(millis);
-    ExpirySweep.run(tx, 100);
-    GarbageCollection.run(tx, 100);
+    Sweeps.expire(tx, 100);
+    Sweeps.collect(tx, 100);
   }
 
   @Test
