@@ -148,7 +148,7 @@ class RegionsAloneTest {
       for (int i = 0; i < 3_000; i++) pipeline.set(("k" + i).getBytes(StandardCharsets.UTF_8), value);
       pipeline.sync();
     }
-    Damage.flipBits(data.resolve("engine"));
+    Damage.flipBits(data);
     Logger cuts = (Logger) LoggerFactory.getLogger(SplitRunner.class);
     ListAppender<ILoggingEvent> said = new ListAppender<>();
     said.start();

@@ -134,7 +134,7 @@ class StoreLifeTest {
       for (int i = 0; i < KEYS; i++) client.set(("k" + i).getBytes(), value);
     }
     stop(2);
-    Damage.flipBits(data(2).resolve("engine"));
+    Damage.flipBits(data(2));
     start(2);
     ctl(0, "transfer-leader", String.valueOf(store(2)));
     try (Jedis client = client(1)) {
