@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.redis.memory.Sweeps;
 import io.vertikv.redis.type.Keyspace;
-import io.vertikv.redis.type.generic.ExpirySweep;
 import io.vertikv.txn.ordered.OrderedKeys;
 import io.vertikv.txn.ordered.RawEntry;
 import io.vertikv.txn.ordered.RawScan;
@@ -72,7 +72,7 @@ class RawEntryTest {
     tx.advance(11);
     assertNull(RawEntry.of(tx, utf8("dies")).value());
     assertEquals(0, Keyspace.size(tx, 0));
-    ExpirySweep.run(tx, 100);
+    Sweeps.expire(tx, 100);
     assertEquals(1, tx.data().size());
     assertEquals(1, tx.reminders().size());
     assertEquals(0, tx.orphans().size());

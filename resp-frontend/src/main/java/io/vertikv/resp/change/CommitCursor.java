@@ -1,13 +1,14 @@
 package io.vertikv.resp.change;
 
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Crc;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import java.util.HexFormat;
-import java.util.zip.CRC32C;
 
 /**
  * Where the next page of a large commit begins; opaque for clients. A replica with another program or less memory may
@@ -20,8 +21,8 @@ public record CommitCursor(long ts, ChangePosition position, int checksum, long 
   /** What a client sends and gets between two commits. */
   public static final String NONE = "0";
   public static final CommandError INVALID = new CommandError("ERR invalid cursor");
-  public static final CommandError OTHER_FORM = new CommandError(
-      "TOOOLD A region's new leader has recorded this commit in another form. Start over.");
+  public static final CommandError OTHER_FORM = new CommandError(ErrorKind.TOO_OLD,
+      "A region's new leader has recorded this commit in another form. Start over.");
 
   /** Before the commit's records in the logs from this key on. */
   public static CommitCursor before(long ts, byte[] log) {
@@ -31,9 +32,7 @@ public record CommitCursor(long ts, ChangePosition position, int checksum, long 
   /** @param log stands at a record */
   static CommitCursor at(Cursor log) {
     ByteReader in = new ByteReader(log.key());
-    CRC32C checksum = new CRC32C();
-    checksum.update(log.value());
-    return new CommitCursor(in.u64(), ChangePosition.readFrom(in), (int) checksum.getValue(), 0);
+    return new CommitCursor(in.u64(), ChangePosition.readFrom(in), Crc.of(log.value()), 0);
   }
 
   public CommitCursor withStaged(long count) { return new CommitCursor(ts, position, checksum, count); }

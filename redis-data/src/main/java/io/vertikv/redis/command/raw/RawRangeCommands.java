@@ -8,6 +8,7 @@ import io.vertikv.redis.command.Keys;
 import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.rdb.Crc64;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.version.Feature;
@@ -30,7 +31,7 @@ import java.util.function.IntConsumer;
  * next {@code to}, null when that was all. So one command never stands in the way of others for long, however much there is.
  */
 public final class RawRangeCommands {
-  private static final CommandError NOT_DELETED = new CommandError("NOPERM the range contains keys of SQL, which need "
+  private static final CommandError NOT_DELETED = new CommandError(ErrorKind.NO_PERMISSION, "the range contains keys of SQL, which need "
       + "+sql.login. Delete the ranges before \"\\x02sql\\x00\" and from \"\\x02sql\\x00\\xff\" instead");
 
   public static final List<CommandSpec> TABLE = List.of(
