@@ -1,12 +1,14 @@
 package io.vertikv.txn.region;
 
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.role.OperationTrait;
+import io.vertikv.txn.region.role.OutcomeCodec;
+import io.vertikv.txn.region.role.ReadHints;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
 /**
- * Stands for another operation at a region. What that one does is forwarded. Who sent it (request id, lane, origin) and
- * where its outcome goes is for the subclass to say. On the region's loop, or on the worker that runs it.
+ * Stands for another operation at a region, and forwards everything to it. A subclass that implements a role replaces that
+ * role. The sub-interfaces of {@link RegionOperation} say how an operation is sent, so they are asked before it is wrapped.
  */
 public abstract class ForwardingOperation implements RegionOperation {
   protected final RegionOperation operation;
@@ -20,49 +22,37 @@ public abstract class ForwardingOperation implements RegionOperation {
   public void keys(Consumer<byte[]> each) { operation.keys(each); }
 
   @Override
-  public byte[] firstKey() { return operation.firstKey(); }
+  public void run(Tx tx) { operation.run(tx); }
 
   @Override
-  public byte[] secondKey(UnaryOperator<byte[]> values) { return operation.secondKey(values); }
+  public void completed() { operation.completed(); }
+
+  @Override
+  public void failed(RegionFailure failure) { operation.failed(failure); }
 
   @Override
   public void routingKeys(Consumer<byte[]> each) { operation.routingKeys(each); }
 
   @Override
-  public boolean mayNeedOtherKeys() { return operation.mayNeedOtherKeys(); }
-
-  @Override
-  public boolean coversRange() { return operation.coversRange(); }
-
-  @Override
-  public boolean mayRunLong() { return operation.mayRunLong(); }
-
-  @Override
-  public boolean mayComputeMuch() { return operation.mayComputeMuch(); }
-
-  @Override
-  public boolean isOfClient() { return operation.isOfClient(); }
-
-  @Override
-  public boolean wantsProof() { return operation.wantsProof(); }
-
-  @Override
-  public boolean needsValues() { return operation.needsValues(); }
+  public Lane lane() { return operation.lane(); }
 
   @Override
   public long asOf() { return operation.asOf(); }
 
   @Override
-  public void run(Tx tx) { operation.run(tx); }
-
-  @Override
   public void released(CommitTimes times) { operation.released(times); }
 
   @Override
-  public byte[] outcome() { return operation.outcome(); }
+  public boolean is(OperationTrait trait) { return operation.is(trait); }
 
   @Override
-  public void recall(byte[] outcome) { operation.recall(outcome); }
+  public ReadHints hints() { return this instanceof ReadHints own ? own : operation.hints(); }
+
+  @Override
+  public RequestContext context() { return this instanceof RequestContext own ? own : operation.context(); }
+
+  @Override
+  public OutcomeCodec codec() { return this instanceof OutcomeCodec own ? own : operation.codec(); }
 
   @Override
   public String toString() { return operation.toString(); }

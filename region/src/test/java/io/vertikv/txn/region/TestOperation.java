@@ -1,12 +1,13 @@
 package io.vertikv.txn.region;
 
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.role.OutcomeCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** An operation made of a function. */
-public class TestOperation implements RegionOperation {
+public class TestOperation implements RegionOperation, RequestContext, OutcomeCodec {
   private final Mode mode;
   private final Function<Tx, Object> body;
   private final Lane lane;

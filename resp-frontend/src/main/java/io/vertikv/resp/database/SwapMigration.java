@@ -9,6 +9,7 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.function.Consumer;
 
 /**
@@ -102,7 +103,7 @@ public final class SwapMigration {
     public Mode mode() { return Mode.EXCLUSIVE; }
 
     @Override
-    public boolean mayCloseRegions() { return true; }
+    public boolean is(OperationTrait trait) { return trait == OperationTrait.MAY_CLOSE_REGIONS; }
 
     @Override
     public void keys(Consumer<byte[]> each) {}

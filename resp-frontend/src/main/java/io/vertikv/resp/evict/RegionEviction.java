@@ -17,6 +17,7 @@ import io.vertikv.txn.region.execute.RegionJournal;
 import io.vertikv.txn.region.journal.RegionView;
 import io.vertikv.txn.region.journal.WrittenRows;
 import io.vertikv.txn.region.replica.RegionHost;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -185,7 +186,9 @@ final class RegionEviction {
 
     /** Only figures that may lead to an eviction are worth waking a sleeping group. */
     @Override
-    public boolean wantsProof() { return request != null && request.samples(); }
+    public boolean is(OperationTrait trait) { return trait == OperationTrait.NEEDS_NO_PROOF && !samples(); }
+
+    private boolean samples() { return request != null && request.samples(); }
 
     @Override
     public void run(Tx tx) {
@@ -193,7 +196,7 @@ final class RegionEviction {
       overflowed = request != null && written.hasOverflowed();
       if (overflowed) return;
       if (prepared == null) prepared = journal.preparedUnits();
-      if (wantsProof()) journal.await(prepared);
+      if (samples()) journal.await(prepared);
       suspended = VictimRemoval.isSuspended(tx);
       locked.removeIf(key -> !LeaderDuties.of(tx).isHeld(key.array()));
       RegionView before = view;
@@ -213,7 +216,7 @@ final class RegionEviction {
       try (before; after; rows) {
         if (request == null) measuring.count(after);
         else measuring.advance(before, after, rows.sorted());
-        if (wantsProof()) {
+        if (samples()) {
           leastBytes = measuring.leastBytes(after);
           long keys = suspended ? 0 : measuring.evictableKeys(request.limit().policy());
           sample = search.sample(after, request, keys, leftOut, wallMillis);

@@ -11,6 +11,7 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -218,7 +219,7 @@ public final class Housekeeping {
     public void run(Tx tx) { body.accept(tx); }
 
     @Override
-    public boolean wantsProof() { return mode != Mode.READ; }
+    public boolean is(OperationTrait trait) { return trait == OperationTrait.NEEDS_NO_PROOF && mode == Mode.READ; }
 
     @Override
     public void completed() { then.run(); }

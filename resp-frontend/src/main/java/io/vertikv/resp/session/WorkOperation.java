@@ -9,6 +9,7 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -31,7 +32,7 @@ final class WorkOperation implements RegionOperation {
   }
 
   @Override
-  public boolean isOfClient() { return true; }
+  public boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT; }
 
   @Override
   public Mode mode() { return mode; }

@@ -105,7 +105,7 @@ public final class MemoryGateway {
   /** What is to be done behind the operation that has run. */
   private List<Runnable> following(RegionOperation operation) {
     List<Runnable> all = new ArrayList<>(tx.following());
-    Runnable told = tx.changes(operation.origin(), changes.listener());
+    Runnable told = tx.changes(operation.context().origin(), changes.listener());
     if (told != null) all.add(told);
     return all;
   }

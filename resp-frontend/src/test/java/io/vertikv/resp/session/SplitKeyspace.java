@@ -22,6 +22,7 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.ActionOperation;
 import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.WalkingOperation;
@@ -189,7 +190,8 @@ public final class SplitKeyspace implements RegionGateway {
   }
 
   private boolean mayBeWide(RegionOperation operation) {
-    boolean admissible = operation.mode() != RegionOperation.Mode.EXCLUSIVE || operation.mayCloseRegions();
+    boolean admissible = operation.mode() != RegionOperation.Mode.EXCLUSIVE
+        || operation.is(OperationTrait.MAY_CLOSE_REGIONS);
     return wide != null && admissible && !(operation instanceof ActionOperation);
   }
 
@@ -206,7 +208,7 @@ public final class SplitKeyspace implements RegionGateway {
     operation.writeTo(out);
     RegionOperation there = reader.read(new ByteReader(out.toByteArray()));
     there.run(to);
-    operation.recall(there.outcome());
+    operation.recall(there.codec().outcome());
   }
 
   /** One region's transaction. */

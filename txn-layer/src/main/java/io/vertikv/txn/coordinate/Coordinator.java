@@ -27,6 +27,7 @@ import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.execute.WorkBudget;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.cache.RouteCache;
@@ -127,7 +128,7 @@ public final class Coordinator implements CrossRegionExecutor {
   }
 
   /**
-   * Before the first operation: where those that {@link RegionOperation#mayRunLong} continue once they are too slow for the loop.
+   * Before the first operation: where those that {@link OperationTrait#MAY_RUN_LONG} continue once they are too slow for the loop.
    *
    * @param budget for what they read and write there
    */
@@ -211,7 +212,8 @@ public final class Coordinator implements CrossRegionExecutor {
   Loop loop() { return loop; }
 
   boolean mayLeaveLoop(RegionOperation operation) {
-    return workers != null && (operation.mayRunLong() || operation.mayComputeMuch());
+    return workers != null
+        && (operation.is(OperationTrait.MAY_RUN_LONG) || operation.is(OperationTrait.MAY_COMPUTE_MUCH));
   }
 
   BlockingWorkers workers() { return workers; }

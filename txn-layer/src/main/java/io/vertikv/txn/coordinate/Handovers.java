@@ -3,6 +3,7 @@ package io.vertikv.txn.coordinate;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.wire.PortableOperation;
 import java.util.function.Predicate;
@@ -46,7 +47,7 @@ final class Handovers {
 
   private boolean mayLeave(Member member) {
     return !member.staysHere && member.place == Member.Place.SHARED && !member.onlyReads()
-        && member.operation instanceof PortableOperation && !member.operation.mayComputeMuch()
+        && member.operation instanceof PortableOperation && !member.operation.is(OperationTrait.MAY_COMPUTE_MUCH)
         && home.supports(Feature.TRANSACTION_BATCHES);
   }
 }

@@ -152,7 +152,7 @@ final class InteractiveTransaction implements OpenTransaction {
   // ---- one operation
 
   private void start() {
-    if (readsRanges()) tx.ranges().expect(running.expectedRows());
+    if (readsRanges()) tx.ranges().expect(running.hints().expectedRows());
     SharedSettings current = home.settings();
     boolean isCurrent = current.number() == tx.settingsNumber() || tx.adopt(current);
     // Else it says where its keys lie by now, and not where they were when the transaction began: the run will tell.

@@ -8,6 +8,7 @@ import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.split.KeyUnits;
 import io.vertikv.txn.stage.Stages;
@@ -100,7 +101,7 @@ final class Member {
   }
 
   boolean isLate(long nowNanos) {
-    boolean slow = place == Place.WORKER || operation.mayRunLong();
+    boolean slow = place == Place.WORKER || operation.is(OperationTrait.MAY_RUN_LONG);
     return nowNanos - deadlineNanos >= 0 && (losses >= SLOW_ATTEMPTS_MIN || !slow);
   }
 }

@@ -5,6 +5,7 @@ import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.coordinate.gather.GatheredTx;
 import io.vertikv.txn.coordinate.gather.Misses;
 import io.vertikv.txn.coordinate.gather.RunFootprint;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.List;
 
 /**
@@ -101,7 +102,7 @@ final class RunPhase {
     Member member = members.get(at);
     if (tx.tookTime()) return leave(at, member.footprint.guesses == 0 ? Member.Place.WORKER : Member.Place.ALONE);
     if (tx.needsOwnBatch()) return leave(at, Member.Place.ALONE);
-    if (member.operation.mayRunLong()) member.declared.forEach(tx::wantFirstRows);
+    if (member.operation.is(OperationTrait.MAY_RUN_LONG)) member.declared.forEach(tx::wantFirstRows);
     misses.add(tx.wanted());
     member.rememberNeeds(List.of(), home.units());
     undo(member);

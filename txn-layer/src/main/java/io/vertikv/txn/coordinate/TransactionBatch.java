@@ -13,6 +13,8 @@ import io.vertikv.txn.coordinate.gather.GatheredUnit;
 import io.vertikv.txn.coordinate.gather.RecentRows;
 import io.vertikv.txn.coordinate.step.CommitPhase;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.role.OperationTrait;
+import io.vertikv.txn.route.Handover;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -78,7 +80,8 @@ final class TransactionBatch {
   void start() {
     long deadlineNanos = home.loop().nanoTime() + home.patienceNanos();
     for (Member member : members.all()) if (member.deadlineNanos == 0) member.deadlineNanos = deadlineNanos;
-    if (members.any(member -> member.foreign != null || member.operation.mayCloseRegions())) tx.overlook(home.clears());
+    if (members.any(member -> member.foreign != null || member.operation.is(OperationTrait.MAY_CLOSE_REGIONS)))
+      tx.overlook(home.clears());
     if (home.work() != null) tx.stageIn(lone == null ? null : members.get(0).stages, home.work().bytesAtOnceMax());
     // Staging writes rows and leaves their unit's version.
     tx.inherit(members.get(0).stages.isEmpty() ? home.recentRows() : new RecentRows(), home.uniqueIdsFrom());
@@ -122,7 +125,7 @@ final class TransactionBatch {
     if (!home.supports(Feature.BLIND_PREWRITES)) return false;
     // Older regions answer a prewrite of held units with a conflict. A read waits for them.
     if (claim != null && claim.hasPredecessors() && !home.supports(Feature.TRANSACTION_BATCHES)) return false;
-    if (members.any(member -> member.losses > 0 || !member.operation.onlyOverwrites()
+    if (members.any(member -> member.losses > 0 || !member.operation.is(OperationTrait.ONLY_OVERWRITES)
         || !home.answers().admitsBlind(member.declared)))
       return false;
     for (Member member : members.all()) member.declared.forEach(tx::assumeAbsent);

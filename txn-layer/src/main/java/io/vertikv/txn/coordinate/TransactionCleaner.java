@@ -6,6 +6,7 @@ import io.vertikv.txn.action.EndedRecords;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +104,7 @@ public final class TransactionCleaner {
     public void run(Tx tx) { found = work.on(tx); }
 
     @Override
-    public boolean wantsProof() { return false; }
+    public boolean is(OperationTrait trait) { return trait == OperationTrait.NEEDS_NO_PROOF; }
 
     @Override
     public void completed() { then.accept(found); }

@@ -10,6 +10,7 @@ import io.vertikv.txn.action.Action;
 import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.ReadRange;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.wire.PortableOperation;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.function.Consumer;
@@ -70,7 +71,9 @@ public final class ActionOperation implements PortableOperation {
   }
 
   @Override
-  public boolean needsValues() { return !(action instanceof Prewrite); }
+  public boolean is(OperationTrait trait) {
+    return trait == OperationTrait.NEEDS_NO_VALUES && action instanceof Prewrite;
+  }
 
   @Override
   public void routingKeys(Consumer<byte[]> each) { action.keys(each); }

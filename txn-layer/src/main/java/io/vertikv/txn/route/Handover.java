@@ -70,7 +70,7 @@ public final class Handover implements PortableOperation {
 
   /** The outcome if the operation's last run commits. */
   public byte[] outcomeIfDone() {
-    return new ByteWriter().u8(1).followedBy(operation.outcome());
+    return new ByteWriter().u8(1).followedBy(operation.codec().outcome());
   }
 
   @Override
@@ -94,7 +94,7 @@ public final class Handover implements PortableOperation {
   @Override
   public void recall(byte[] outcome) {
     done = new ByteReader(outcome).u8() != 0;
-    if (done) operation.recall(Arrays.copyOfRange(outcome, 1, outcome.length));
+    if (done) operation.codec().recall(Arrays.copyOfRange(outcome, 1, outcome.length));
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.vertikv.txn.route;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.region.Lane;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -92,6 +93,7 @@ final class OvertakenReads {
   private static boolean isOnAll(PendingOperation pending) {
     boolean[] names = new boolean[1];
     pending.keys(key -> names[0] = true);
-    return !names[0] || pending.coversRange() || pending.mayNeedOtherKeys() || pending.operation().mayCloseRegions();
+    return !names[0] || pending.is(OperationTrait.COVERS_RANGE) || pending.is(OperationTrait.MAY_NEED_OTHER_KEYS)
+        || pending.is(OperationTrait.MAY_CLOSE_REGIONS);
   }
 }

@@ -3,10 +3,10 @@ package io.vertikv.txn.route;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.txn.region.ForwardingOperation;
-import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RequestContext;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.route.wire.OperationRequest;
 import io.vertikv.txn.route.wire.PortableOperation;
@@ -15,7 +15,7 @@ import io.vertikv.txn.route.wire.PortableOperation;
  * An operation between its submission and its outcome: in the gateway's line, and perhaps on its way. At the region of this
  * process it stands for the operation. Its fields belong to the gateway's loop; while it is at the region, to the region's.
  */
-public final class PendingOperation extends ForwardingOperation {
+public final class PendingOperation extends ForwardingOperation implements RequestContext {
   private static final int FORM_START_BYTES = 32;
   private static final byte[] NO_START = {};
 
@@ -174,15 +174,11 @@ public final class PendingOperation extends ForwardingOperation {
   public RequestId request() { return request; }
 
   @Override
-  public Lane lane() { return operation.lane(); }
-
-  @Override
-  public Origin origin() { return operation.origin(); }
+  public Origin origin() { return operation.context().origin(); }
 
   @Override
   public void completed() { sender.comeBack(this, null); }
 
   @Override
   public void failed(RegionFailure why) { sender.comeBack(this, why); }
-
 }

@@ -5,6 +5,7 @@ import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -34,7 +35,7 @@ public final class RedirectedOperations {
   }
 
   private static boolean isCut(RegionOperation operation, RegionRoute region) {
-    if (operation.mayNeedOtherKeys()) return true;
+    if (operation.is(OperationTrait.MAY_NEED_OTHER_KEYS)) return true;
     boolean[] lies = new boolean[2];
     operation.routingKeys(key -> lies[region.range().contains(key) ? 0 : 1] = true);
     // One that names no key needs all, and one whose keys are all here needs a coordinator.

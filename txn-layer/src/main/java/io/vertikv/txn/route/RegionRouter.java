@@ -18,6 +18,7 @@ import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.region.WrittenRanges;
 import io.vertikv.txn.region.cache.SharedRows;
 import io.vertikv.txn.region.direct.DirectReader;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteMap;
 import io.vertikv.txn.route.cache.RouteSource;
@@ -336,7 +337,7 @@ public final class RegionRouter implements RegionGateway {
   }
 
   private static boolean mayBeWide(RegionOperation operation) {
-    return operation.mode() != RegionOperation.Mode.EXCLUSIVE || operation.mayCloseRegions();
+    return operation.mode() != RegionOperation.Mode.EXCLUSIVE || operation.is(OperationTrait.MAY_CLOSE_REGIONS);
   }
 
   /** Looks whose line the keys of one operation belong to. */
@@ -365,7 +366,7 @@ public final class RegionRouter implements RegionGateway {
       boolean lost = many && owner == null;
       // After a merge, keys between those that it names may still stand in the line of the region that they were in.
       boolean spansOldLine = (none || many) && !leaving.isEmpty();
-      alone = several || lost || resettled || spansOldLine || pending.mayNeedOtherKeys();
+      alone = several || lost || resettled || spansOldLine || pending.is(OperationTrait.MAY_NEED_OTHER_KEYS);
     }
 
     @Override

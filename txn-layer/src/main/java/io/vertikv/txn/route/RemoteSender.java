@@ -84,7 +84,7 @@ final class RemoteSender {
       OperationResponse told;
       try {
         told = OperationResponse.decode(payload);
-        if (told.failure() == null) pending.operation().recall(told.outcome());
+        if (told.failure() == null) pending.operation().codec().recall(told.outcome());
       } catch (MalformedBytes malformed) {
         LOG.warn("store {} has answered {} with a reply that cannot be decoded: {}", store, pending,
             malformed.getMessage());

@@ -13,6 +13,7 @@ import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.region.cache.SharedRows;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -296,7 +297,8 @@ public final class RoutedGateway implements RegionGateway {
     }
     pending.setsOut(attempt);
     flying++;
-    away.submit(pending, route.region(), tracker.target(), pending.mayRunLong() ? Transport.NO_DEADLINE : answerBy);
+    away.submit(pending, route.region(), tracker.target(),
+        pending.is(OperationTrait.MAY_RUN_LONG) ? Transport.NO_DEADLINE : answerBy);
   }
 
   /** It had set out for the leader here, who is one no more, and cannot travel. */
@@ -426,7 +428,8 @@ public final class RoutedGateway implements RegionGateway {
       boolean asPlaced = told.region() == route.region() && told.epoch().version() == route.epoch().version();
       if (!asPlaced) continue;
       // It was placed by its keys, and met one that they do not tell of (SORT BY), or a large value.
-      if (pending.reads() || pending.mayNeedOtherKeys() || pending.lane() == null || pending.lane().underWay() == 1)
+      if (pending.reads() || pending.is(OperationTrait.MAY_NEED_OTHER_KEYS) || pending.lane() == null
+        || pending.lane().underWay() == 1)
         return new RegionFailure.SeveralRegions();
       // Those behind it in its lane were sent back, and must be placed anew to wait for it.
       pending.spreads = true;

@@ -8,6 +8,7 @@ import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RequestContext;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
@@ -110,7 +111,7 @@ final class WaitSender {
   }
 
   /** Stands for the operation on the region's loop; its outcome is told at home. */
-  private final class LocalWait extends ForwardingOperation implements WaitHandle {
+  private final class LocalWait extends ForwardingOperation implements WaitHandle, RequestContext {
     private final Waiter waiter;
     private final RoutedGateway.Replica replica;
     private final RequestId name;
@@ -192,7 +193,7 @@ final class WaitSender {
       OperationResponse told;
       try {
         told = OperationResponse.decode(payload);
-        if (told.failure() == null) operation.recall(told.outcome());
+        if (told.failure() == null) operation.codec().recall(told.outcome());
       } catch (MalformedBytes malformed) {
         LOG.warn("store {} has answered {} with a reply that cannot be decoded: {}", store, operation,
             malformed.getMessage());

@@ -20,6 +20,7 @@ import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.region.execute.WorkBudget;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,13 +65,10 @@ class OffLoopRunTest {
     public void keys(Consumer<byte[]> each) { declared.forEach(key -> each.accept(bytes(key))); }
 
     @Override
-    public boolean mayRunLong() { return true; }
-
-    @Override
-    public boolean isOfClient() { return true; }
-
-    @Override
-    public boolean mayCloseRegions() { return true; }
+    public boolean is(OperationTrait trait) {
+      return trait == OperationTrait.MAY_RUN_LONG || trait == OperationTrait.OF_CLIENT
+          || trait == OperationTrait.MAY_CLOSE_REGIONS;
+    }
   }
 
   private Script start(Mode mode, Function<Tx, Object> body, String... declared) {

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ class CoordinatorRoundsTest {
     }
 
     @Override
-    public boolean onlyOverwrites() { return true; }
+    public boolean is(OperationTrait trait) { return trait == OperationTrait.ONLY_OVERWRITES; }
   }
 
   private static TestOperation getAll(String... keys) {

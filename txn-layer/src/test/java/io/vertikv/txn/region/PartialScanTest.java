@@ -11,6 +11,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,7 +63,7 @@ class PartialScanTest {
       return String.join(" ", found);
     }) {
       @Override
-      public boolean isOfClient() { return true; }
+      public boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT; }
     });
     regions.replicas.loop.until(() -> scan.runs > 0);
     return scan;

@@ -12,6 +12,7 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,7 +56,9 @@ class SettingsTest {
     public void keys(Consumer<byte[]> each) { for (String key : keys) each.accept(bytes(key)); }
 
     @Override
-    public boolean mayCloseRegions() { return mode() == Mode.EXCLUSIVE; }
+    public boolean is(OperationTrait trait) {
+      return trait == OperationTrait.MAY_CLOSE_REGIONS && mode() == Mode.EXCLUSIVE;
+    }
   }
 
   private static Step settle(String to) {

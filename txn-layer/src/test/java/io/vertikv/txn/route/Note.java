@@ -7,13 +7,15 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.role.OperationTrait;
+import io.vertikv.txn.region.role.OutcomeCodec;
 import io.vertikv.txn.route.wire.PortableOperation;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** An operation that is only a text: whoever runs it writes it down. */
-public class Note implements RegionOperation {
+public class Note implements RegionOperation, OutcomeCodec {
   final String text;
   private final Mode mode;
   private final Lane lane;
@@ -125,10 +127,10 @@ public class Note implements RegionOperation {
 
   /** Its text says so. */
   @Override
-  public boolean mayNeedOtherKeys() { return text.endsWith("*"); }
-
-  @Override
-  public boolean coversRange() { return text.endsWith("~"); }
+  public boolean is(OperationTrait trait) {
+    return trait == OperationTrait.MAY_NEED_OTHER_KEYS && text.endsWith("*")
+        || trait == OperationTrait.COVERS_RANGE && text.endsWith("~");
+  }
 
   @Override
   public Lane lane() { return lane; }

@@ -16,6 +16,7 @@ import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -76,7 +77,7 @@ final class Notebook {
       all[0] &= range.contains(key);
     });
     // A client's that names no key needs all; the store's own looks after what is here.
-    boolean needsOthers = operation.mayNeedOtherKeys() || !names[0] && operation.lane() != null;
+    boolean needsOthers = operation.is(OperationTrait.MAY_NEED_OTHER_KEYS) || !names[0] && operation.lane() != null;
     return all[0] && (range.equals(KeyRange.ALL) || !needsOthers);
   }
 
@@ -175,12 +176,12 @@ final class Notebook {
     }
 
     private void one(RegionOperation operation) {
-      RequestId request = operation.request();
+      RequestId request = operation.context().request();
       if (leader != store) {
         operation.failed(new RegionFailure.NotLeader(leader));
         return;
       }
-      if (operation.wouldOvertake()) {
+      if (operation.context().wouldOvertake()) {
         operation.failed(new RegionFailure.NotLeader(0));
         return;
       }
@@ -201,7 +202,7 @@ final class Notebook {
         return;
       }
       if (before != null) {
-        operation.recall(before);
+        operation.codec().recall(before);
       } else {
         operation.run(page);
         if (name != null) remember(name, operation);
@@ -211,8 +212,9 @@ final class Notebook {
     }
 
     private void remember(List<Long> name, RegionOperation operation) {
-      operation.forgottenBefore(each -> remembered.putIfAbsent(List.of(each.stream(), each.sequence()), ANSWERED));
-      remembered.put(name, operation.outcome());
+      operation.context()
+          .forgottenBefore(each -> remembered.putIfAbsent(List.of(each.stream(), each.sequence()), ANSWERED));
+      remembered.put(name, operation.codec().outcome());
     }
 
     void holdRead(String text) { heldReads.add(text); }

@@ -32,7 +32,7 @@ public final class LookAhead {
     int count = 0;
     ahead = 0;
     for (RegionOperation operation : inbox) {
-      byte[] key = operation.firstKey();
+      byte[] key = operation.hints().firstKey();
       if (key != null) hashes[count++] = table.hash(key);
       if (++ahead == OPERATIONS) break;
     }
@@ -40,7 +40,7 @@ public final class LookAhead {
     count = 0;
     Iterator<RegionOperation> again = inbox.iterator();
     for (int i = 0; i < ahead; i++) {
-      byte[] key = again.next().secondKey(values);
+      byte[] key = again.next().hints().secondKey(values);
       if (key != null) hashes[count++] = table.hash(key);
     }
     loaded += table.cache().prefetch(hashes, count);

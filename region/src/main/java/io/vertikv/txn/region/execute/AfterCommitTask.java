@@ -3,6 +3,7 @@ package io.vertikv.txn.region.execute;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -18,7 +19,7 @@ record AfterCommitTask(List<Runnable> tasks) implements RegionOperation {
   public void run(Tx tx) { throw new IllegalStateException("it has no run of its own"); }
 
   @Override
-  public boolean wantsProof() { return false; }
+  public boolean is(OperationTrait trait) { return trait == OperationTrait.NEEDS_NO_PROOF; }
 
   @Override
   public void completed() { tasks.forEach(Runnable::run); }

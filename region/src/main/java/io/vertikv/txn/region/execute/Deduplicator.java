@@ -30,7 +30,7 @@ final class Deduplicator {
 
   /** @param now by the open batch; else by the next one that is written */
   void note(RequestId request, RegionOperation operation, byte[] outcome, boolean now) {
-    operation.forgottenBefore(before -> {
+    operation.context().forgottenBefore(before -> {
       if (requests.look(before) instanceof RequestMemory.New) idle.add(before);
     });
     if (!now) idle.add(request, outcome);
@@ -73,7 +73,7 @@ final class Deduplicator {
           new RegionFailure.Unknown("it was answered before: refused, or with an answer too large to be kept"));
       return;
     }
-    operation.recall(done.outcome());
+    operation.codec().recall(done.outcome());
     batches.gate(done.batch(), operation);
   }
 

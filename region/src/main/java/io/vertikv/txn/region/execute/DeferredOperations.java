@@ -4,6 +4,7 @@ import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.region.wait.ParkedOperation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -54,8 +55,8 @@ final class DeferredOperations {
 
   /** What is asked for again may have to be remembered, which is a write. */
   private static boolean readsOnly(RegionOperation operation) {
-    return operation.mode() == Mode.READ && operation.isOfClient()
-        && (operation.request() == null || !operation.request().again());
+    return operation.mode() == Mode.READ && operation.is(OperationTrait.OF_CLIENT)
+        && (operation.context().request() == null || !operation.context().request().again());
   }
 
   /** They go where they have come from, in front of what came later. */

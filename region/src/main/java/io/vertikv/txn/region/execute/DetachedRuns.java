@@ -22,6 +22,7 @@ import io.vertikv.txn.region.apply.LockRecovery;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.cache.PendingIndex;
 import io.vertikv.txn.region.lock.UnitLocked;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.region.wait.ParkedOperation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -98,7 +99,7 @@ final class DetachedRuns {
   void readApplied(List<RegionOperation> operations) {
     List<RegionOperation> quick = new ArrayList<>(operations.size());
     for (RegionOperation operation : operations) {
-      if (operation.mayRunLong()) readApplied(List.of(operation), parts.scriptWorkers());
+      if (operation.is(OperationTrait.MAY_RUN_LONG)) readApplied(List.of(operation), parts.scriptWorkers());
       else quick.add(operation);
     }
     if (!quick.isEmpty()) readApplied(quick, parts.workers());
@@ -181,7 +182,7 @@ final class DetachedRuns {
   }
 
   private void run(ParkedOperation parked, Detached detached, Consumer<RegionFailure> then) {
-    Executor workers = parked.operation.mayRunLong() ? parts.scriptWorkers() : parts.workers();
+    Executor workers = parked.operation.is(OperationTrait.MAY_RUN_LONG) ? parts.scriptWorkers() : parts.workers();
     workers.execute(() -> {
       RegionFailure outcome;
       try (EngineSnapshot _ = detached.snapshot()) {

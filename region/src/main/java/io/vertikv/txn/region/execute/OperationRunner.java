@@ -23,6 +23,7 @@ import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RegionTimings;
 import io.vertikv.txn.region.RegionTraffic;
+import io.vertikv.txn.region.RequestContext;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.apply.AppliedState;
 import io.vertikv.txn.region.batch.Batch;
@@ -39,6 +40,7 @@ import io.vertikv.txn.region.merge.MergeIntake;
 import io.vertikv.txn.region.merge.MergeQuestion;
 import io.vertikv.txn.region.once.RequestMemory;
 import io.vertikv.txn.region.once.RequestWindow;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.region.wait.ParkedOperation;
 import io.vertikv.txn.region.wait.ReplicationWaiters;
 import io.vertikv.txn.region.wait.Turns;
@@ -334,7 +336,7 @@ public final class OperationRunner implements MergeIntake {
     deferred.giveBack(inbox, parking);
     for (int waiting = inbox.size(); waiting > 0; waiting--) {
       RegionOperation operation = inbox.remove();
-      if (operation.isOfClient() && !exclusive.isBehind(operation))
+      if (operation.is(OperationTrait.OF_CLIENT) && !exclusive.isBehind(operation))
         outcomes.failed(operation, new RegionFailure.Busy(reason));
       else inbox.add(operation);
     }
@@ -524,15 +526,17 @@ public final class OperationRunner implements MergeIntake {
 
   /** Runs the operation; false when it has to wait. Before: what it was the last time, or null. */
   private boolean attempt(RegionOperation operation, ParkedOperation before) {
-    if (operation.wouldOvertake()) {
+    RequestContext context = operation.context();
+    if (context.wouldOvertake()) {
       outcomes.failed(operation, new RegionFailure.NotLeader(0));
       return true;
     }
     table.evictIfGrown();
-    tx.beginOperation(operation.isOfClient());
-    if (operation.isOfClient()) tx.countGets(operation.mode() != RegionOperation.Mode.READ);
+    boolean ofClient = operation.is(OperationTrait.OF_CLIENT);
+    tx.beginOperation(ofClient);
+    if (ofClient) tx.countGets(operation.mode() != RegionOperation.Mode.READ);
     try {
-      RequestId request = operation.request();
+      RequestId request = context.request();
       if (request != null && once.isKnown(request, operation)) return true;
       if (operation.asOf() != 0) {
         past.read(operation);
@@ -628,7 +632,7 @@ public final class OperationRunner implements MergeIntake {
   }
 
   void accept(RegionOperation operation, long written) {
-    RequestId request = operation.request();
+    RequestId request = operation.context().request();
     boolean remembered = request != null && (tx.wrote() || request.again());
     if (request != null && !note(request, operation, remembered)) return;
     traffic.ran(operation, written);
@@ -640,7 +644,7 @@ public final class OperationRunner implements MergeIntake {
     batches.gate(gate, operation);
     CommittedChanges.Listener told = changes.listener();
     if (told != null && tx.wrote())
-      batches.gate(gate, new AfterCommitTask(List.of(tx.changes(operation.origin(), told))));
+      batches.gate(gate, new AfterCommitTask(List.of(tx.changes(operation.context().origin(), told))));
     if (tx.locks().acts()) {
       tx.remembered().forEach(once::noteDone);
       tx.locks().settle(loop.nanoTime()).forEach(parking::wake);
@@ -654,7 +658,7 @@ public final class OperationRunner implements MergeIntake {
     long most = config.entryBytesMax();
     if (writtenBytes > MEMORY_OF_ENTRY * most) return new RegionFailure.TooLarge(writtenBytes, MEMORY_OF_ENTRY * most);
     // A commit must never be refused, although another node with more memory may have prepared it.
-    if (operation.isOfClient()) most = Math.min(most, memory.writeBytesMax());
+    if (operation.is(OperationTrait.OF_CLIENT)) most = Math.min(most, memory.writeBytesMax());
     if (writtenBytes > most && tx.loggedBytes() > most) return new RegionFailure.TooLarge(tx.loggedBytes(), most);
     return group.diskFull() ? new RegionFailure.DiskFull("no space left on device") : null;
   }
@@ -681,7 +685,7 @@ public final class OperationRunner implements MergeIntake {
   private boolean note(RequestId request, RegionOperation operation, boolean now) {
     byte[] outcome;
     try {
-      outcome = operation.outcome();
+      outcome = operation.codec().outcome();
     } catch (RuntimeException defect) {
       broken(operation, defect);
       return false;
@@ -798,7 +802,7 @@ public final class OperationRunner implements MergeIntake {
 
   /** Of its name nobody could tell any more whether it was done: it comes again with another one. */
   private boolean isNamedTooLongAgo(RegionOperation operation) {
-    RequestId name = operation.request();
+    RequestId name = operation.context().request();
     return name != null && once.isForgotten(name);
   }
 

@@ -6,6 +6,7 @@ import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.batch.KeyState;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.region.wait.ParkedOperation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -78,7 +79,8 @@ public final class ParkedOperations {
       // Running it again finds out.
       if (!tx.mayHave(key)) return;
       KeyState row = tx.row(key);
-      if (!row.known() && (row.evictedVersion() == 0 || parked.operation.needsValues())) await(row, parked);
+      if (!row.known() && (row.evictedVersion() == 0 || !parked.operation.is(OperationTrait.NEEDS_NO_VALUES)))
+        await(row, parked);
     });
     if (parked.awaited == 0) ready.add(parked);
     return true;
@@ -86,7 +88,7 @@ public final class ParkedOperations {
 
   private static boolean namesTooMany(RegionOperation operation) {
     int[] keys = {0};
-    if (operation.isOfClient()) operation.keys(key -> keys[0]++);
+    if (operation.is(OperationTrait.OF_CLIENT)) operation.keys(key -> keys[0]++);
     return keys[0] > KEYS_MAX;
   }
 

@@ -6,6 +6,7 @@ import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.batch.UnconfirmedReads;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,7 +32,7 @@ final class ReadConfirmation {
   /** @param openBatch when it ran */
   void add(RegionOperation operation, long openBatch) {
     fixed.add(operation, openBatch);
-    proofWanted |= operation.wantsProof();
+    proofWanted |= !operation.is(OperationTrait.NEEDS_NO_PROOF);
   }
 
   /** Completes what was added, now or after a round; {@link RaftGroup#pump} follows. */

@@ -4,6 +4,7 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.batch.HeapBytes;
+import io.vertikv.txn.region.role.OperationTrait;
 
 /**
  * What one running operation of a client holds of the {@link WorkBudget}. It is counted while it grows: a limit that is checked at the end
@@ -46,7 +47,7 @@ public final class WorkMemory {
   public void run(RegionOperation operation, Tx tx) {
     heldBytes = 0;
     keptBytes = 0;
-    if (operation.isOfClient()) askAtBytes = FREE_BYTES;
+    if (operation.is(OperationTrait.OF_CLIENT)) askAtBytes = FREE_BYTES;
     try {
       operation.run(tx);
     } finally {

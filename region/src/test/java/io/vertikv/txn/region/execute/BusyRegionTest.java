@@ -15,6 +15,7 @@ import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
 import io.vertikv.txn.region.TestStore;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,7 +39,7 @@ class BusyRegionTest {
     }
 
     @Override
-    public boolean isOfClient() { return true; }
+    public boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT; }
   }
 
   @Test
@@ -94,7 +95,7 @@ class BusyRegionTest {
     }
 
     @Override
-    public boolean isOfClient() { return true; }
+    public boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT; }
   }
 
   @ParameterizedTest

@@ -27,6 +27,7 @@ import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -149,7 +150,7 @@ class LeaderRowsTest {
     leader.run(put("a", "new"), put("c", "only"));
     TestOperation scan = new TestOperation(Mode.READ, null, this::scan) {
       @Override
-      public boolean isOfClient() { return true; }
+      public boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT; }
     };
     leader.run(scan);
     replicas.loop.elapse(SOON_MILLIS);

@@ -11,6 +11,7 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -75,7 +76,7 @@ class LongOperationsTest {
       return "OK";
     }) {
       @Override
-      public boolean mayRunLong() { return isScript; }
+      public boolean is(OperationTrait trait) { return trait == OperationTrait.MAY_RUN_LONG && isScript; }
     };
   }
 
@@ -97,7 +98,7 @@ class LongOperationsTest {
       return "OK";
     }) {
       @Override
-      public boolean isOfClient() { return true; }
+      public boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT; }
     };
     leader.run(write);
     TestOperation read = TestOperation.get("a");

@@ -19,6 +19,7 @@ import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -44,7 +45,7 @@ class WaitingBatchTest {
   private static TestOperation clientRead(Lane lane, Function<Tx, Object> body) {
     return new TestOperation(Mode.READ, lane, body) {
       @Override
-      public boolean isOfClient() { return true; }
+      public boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT; }
     };
   }
 

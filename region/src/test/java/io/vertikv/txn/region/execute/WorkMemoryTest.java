@@ -13,6 +13,7 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestStore;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -40,7 +41,7 @@ class WorkMemoryTest {
       return "OK";
     }) {
       @Override
-      public boolean isOfClient() { return true; }
+      public boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT; }
     };
   }
 

@@ -1,6 +1,7 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.session.client.WatchedKey;
@@ -12,6 +13,7 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -84,21 +86,26 @@ final class BlockRun implements OperationRun {
   }
 
   @Override
-  public boolean routingKeys(Databases databases, Consumer<byte[]> each) {
+  public void routingKeys(Databases databases, Consumer<byte[]> each) {
     boolean any = !watched.isEmpty();
     for (WatchedKey key : watched) each.accept(key.header(databases));
-    for (CommandRun command : commands) any |= command.routingKeys(databases, each);
-    return any;
+    for (CommandRun command : commands) any |= command.ownRoutingKeys(databases, each);
+    if (!any) each.accept(RedisKeys.first());
   }
 
   @Override
-  public boolean mayNeedOtherKeys() { return commands.stream().anyMatch(CommandRun::mayNeedOtherKeys); }
+  public boolean is(OperationTrait trait) {
+    return switch (trait) {
+      case OF_CLIENT -> true;
+      case ONLY_OVERWRITES -> watched.isEmpty() && commands.stream().allMatch(command -> command.is(trait));
+      case MAY_COMPUTE_MUCH -> watched.size() > WatchRun.FEW_KEYS_MAX || hasCommandThatIs(trait);
+      case MAY_RUN_LONG, MAY_NEED_OTHER_KEYS, COVERS_RANGE -> hasCommandThatIs(trait);
+      case NEEDS_NO_PROOF, NEEDS_NO_VALUES, MAY_CLOSE_REGIONS -> false;
+    };
+  }
 
-  @Override
-  public boolean mayRunLong() { return commands.stream().anyMatch(CommandRun::mayRunLong); }
-
-  boolean mayComputeMuch() {
-    return watched.size() > WatchRun.FEW_KEYS_MAX || commands.stream().anyMatch(CommandRun::mayComputeMuch);
+  private boolean hasCommandThatIs(OperationTrait trait) {
+    return commands.stream().anyMatch(command -> command.is(trait));
   }
 
   /** @param replyBytesMax of all replies together; a command whose reply has no room any more is refused, and leaves nothing */
@@ -145,7 +152,8 @@ final class BlockRun implements OperationRun {
   @Override
   public String toString() { return "a block"; }
 
-  void readOutcome(ByteReader in) {
+  @Override
+  public void readOutcome(ByteReader in) {
     int flag = in.u8();
     if (flag > 1) throw new MalformedBytes("neither touched nor not: " + flag);
     touched = flag == 1;

@@ -32,6 +32,7 @@ import io.vertikv.store.bytes.Span;
 import io.vertikv.txn.AccessCounts;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -146,7 +147,12 @@ final class CommandRun implements OperationRun, ReplyMeter {
   }
 
   @Override
-  public boolean routingKeys(Databases databases, Consumer<byte[]> each) {
+  public void routingKeys(Databases databases, Consumer<byte[]> each) {
+    if (!ownRoutingKeys(databases, each)) each.accept(RedisKeys.first());
+  }
+
+  /** False: it has named no key, and any region will do. */
+  boolean ownRoutingKeys(Databases databases, Consumer<byte[]> each) {
     if (route.wholeKeyspace) {
       each.accept(RedisKeys.first());
       each.accept(RedisKeys.last());
@@ -168,20 +174,18 @@ final class CommandRun implements OperationRun, ReplyMeter {
   }
 
   @Override
-  public boolean mayNeedOtherKeys() { return !route.command.keys().areAll(args); }
-
-  boolean onlyOverwrites() {
-    return route.command.is(Trait.OVERWRITES) && (args.count() == 3 || route.command.keys().step() == 2);
-  }
-
-  boolean mayComputeMuch() {
-    return route.command.doc().group() == Group.MODULE || route.command.is(CommandSpec.Trait.READS_MANY);
-  }
-
-  /** Besides scripts and functions, FUNCTION LOAD and RESTORE compile and run Lua. */
-  @Override
-  public boolean mayRunLong() {
-    return route.command.doc().group() == Group.SCRIPTING;
+  public boolean is(OperationTrait trait) {
+    CommandSpec command = route.command;
+    return switch (trait) {
+      case OF_CLIENT -> true;
+      // Besides scripts and functions, FUNCTION LOAD and RESTORE compile and run Lua.
+      case MAY_RUN_LONG -> command.doc().group() == Group.SCRIPTING;
+      case MAY_NEED_OTHER_KEYS -> !command.keys().areAll(args);
+      case COVERS_RANGE -> route.onRange;
+      case MAY_COMPUTE_MUCH -> command.doc().group() == Group.MODULE || command.is(Trait.READS_MANY);
+      case ONLY_OVERWRITES -> command.is(Trait.OVERWRITES) && (args.count() == 3 || command.keys().step() == 2);
+      case NEEDS_NO_PROOF, NEEDS_NO_VALUES, MAY_CLOSE_REGIONS -> false;
+    };
   }
 
   /** It was run by several regions, or in pages. */
@@ -356,7 +360,8 @@ final class CommandRun implements OperationRun, ReplyMeter {
   @Override
   public String toString() { return route.name; }
 
-  void readOutcome(ByteReader in) { readOutcome(in, false); }
+  @Override
+  public void readOutcome(ByteReader in) { readOutcome(in, false); }
 
   /** @param inPlace the reply keeps all of the input in memory, so that must hold no other command's outcome */
   void readOutcome(ByteReader in, boolean inPlace) {

@@ -3,7 +3,6 @@ package io.vertikv.resp.session.operation;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.reply.RespReply;
-import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.session.CachedReads;
 import io.vertikv.resp.session.PendingReply;
@@ -19,6 +18,8 @@ import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.role.OperationTrait;
+import io.vertikv.txn.region.role.ReadHints;
 import io.vertikv.txn.route.WalkingOperation;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** One data command on its way to the region and back; at the same time its place in the line of replies. */
-public final class DataOperation extends DataReply implements PostponedReads.Read, WalkingOperation {
+public final class DataOperation extends DataReply implements PostponedReads.Read, WalkingOperation, ReadHints {
   /** What a command under way takes beside its arguments. */
   public static final int COMMAND_BYTES = 256;
 
@@ -116,29 +117,15 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
   public void routingKeys(Consumer<byte[]> each) {
     // An open transaction would read and lock the start of the range as a key.
     if (transaction != null && route.onRange) return;
-    if (!run.routingKeys(session.frontEnd().databases().latest(), each)) each.accept(RedisKeys.first());
+    run.routingKeys(session.frontEnd().databases().latest(), each);
   }
-
-  @Override
-  public boolean mayNeedOtherKeys() { return run.mayNeedOtherKeys(); }
-
-  @Override
-  public boolean coversRange() { return route.onRange; }
-
-  @Override
-  public boolean onlyOverwrites() { return run.onlyOverwrites(); }
-
-  @Override
-  public boolean mayRunLong() { return run.mayRunLong(); }
-
-  @Override
-  public boolean mayComputeMuch() { return run.mayComputeMuch(); }
 
   @Override
   public int expectedRows() { return route.command.expectedRows(run.args()); }
 
   @Override
-  public boolean mayCloseRegions() {
+  public boolean is(OperationTrait trait) {
+    if (trait != OperationTrait.MAY_CLOSE_REGIONS) return run.is(trait);
     return (atOnce || route.settles || route.command.runsScript())
         && route.mayCloseRegions(session.frontEnd().databases().settles());
   }

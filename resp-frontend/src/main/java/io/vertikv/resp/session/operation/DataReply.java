@@ -18,6 +18,8 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.CommitTimes;
 import io.vertikv.txn.region.Origin;
+import io.vertikv.txn.region.RequestContext;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.wire.PortableOperation;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,7 +29,7 @@ import java.util.regex.Pattern;
  * has clock readings of its own; the others are those of the socket read, the batch and the turn. What has run on another node
  * has no stages here.
  */
-public abstract class DataReply extends PendingReply implements PortableOperation {
+public abstract class DataReply extends PendingReply implements PortableOperation, RequestContext {
   /** CLIENT NO-TOUCH was on when the command came. */
   final boolean untouched = session.client().noTouch();
   private static final Pattern ERROR_CODE = Pattern.compile("[A-Z]{1,32}(?= )");
@@ -75,7 +77,7 @@ public abstract class DataReply extends PendingReply implements PortableOperatio
   public final Origin origin() { return new Origin(0, session.id(), this); }
 
   @Override
-  public boolean isOfClient() { return true; }
+  public boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT; }
 
   @Override
   public final void over() {

@@ -3,7 +3,6 @@ package io.vertikv.resp.session.operation;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
-import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.session.CachedReads;
 import io.vertikv.resp.session.FrontLoop;
@@ -18,6 +17,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -95,7 +95,8 @@ public final class ExecOperation extends DataReply {
   void trackScripts() { run.commands().forEach(CommandRun::track); }
 
   @Override
-  public boolean mayCloseRegions() {
+  public boolean is(OperationTrait trait) {
+    if (trait != OperationTrait.MAY_CLOSE_REGIONS) return run.is(trait);
     return onData.stream().allMatch(queued -> queued.route().mayCloseRegions(session.frontEnd().databases().settles()));
   }
 
@@ -103,26 +104,7 @@ public final class ExecOperation extends DataReply {
   public void keys(Consumer<byte[]> each) { run.keys(session.frontEnd().databases().latest(), each); }
 
   @Override
-  public void routingKeys(Consumer<byte[]> each) {
-    if (!run.routingKeys(session.frontEnd().databases().latest(), each)) each.accept(RedisKeys.first());
-  }
-
-  @Override
-  public boolean mayNeedOtherKeys() { return run.mayNeedOtherKeys(); }
-
-  @Override
-  public boolean coversRange() { return onData.stream().anyMatch(queued -> queued.route().onRange); }
-
-  @Override
-  public boolean onlyOverwrites() {
-    return watched.isEmpty() && run.commands().stream().allMatch(CommandRun::onlyOverwrites);
-  }
-
-  @Override
-  public boolean mayRunLong() { return run.mayRunLong(); }
-
-  @Override
-  public boolean mayComputeMuch() { return run.mayComputeMuch(); }
+  public void routingKeys(Consumer<byte[]> each) { run.routingKeys(session.frontEnd().databases().latest(), each); }
 
   @Override
   public void run(Tx tx) {

@@ -7,6 +7,7 @@ import io.vertikv.redis.type.Key;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.stream.IntStream;
 
 /** LOCK in an open transaction: what counts as writing is locked, and this only looks. */
@@ -23,7 +24,7 @@ public final class LockOperation extends RunOperation<WatchRun> {
   public Mode mode() { return Mode.WRITE; }
 
   @Override
-  public boolean isOfClient() { return false; }
+  public boolean is(OperationTrait trait) { return false; }
 
   @Override
   public void completed() { answer.reply(RespReply.OK); }

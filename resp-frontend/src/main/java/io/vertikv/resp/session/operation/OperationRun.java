@@ -3,16 +3,18 @@ package io.vertikv.resp.session.operation;
 import io.vertikv.redis.command.Databases;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
+import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
  * The part of an operation that runs at the leader, and holds its outcome. It is the same for a session of this node and for one of
- * another node. Methods without a comment mean what they mean in {@link RegionOperation}.
+ * another node. Methods without a comment mean what they mean in {@link RegionOperation} and its roles.
  */
 interface OperationRun {
   Mode mode();
@@ -21,22 +23,11 @@ interface OperationRun {
 
   default byte[] firstKey(Databases databases) { return null; }
 
-  /** See {@link io.vertikv.txn.region.RegionOperation#secondKey}. */
-  default byte[] secondKey(Databases databases, UnaryOperator<byte[]> values) {
-    return null;
-  }
+  default byte[] secondKey(Databases databases, UnaryOperator<byte[]> values) { return null; }
 
-  /** False: it has named no key, and any region will do. */
-  default boolean routingKeys(Databases databases, Consumer<byte[]> each) {
-    keys(databases, each);
-    return true;
-  }
+  default void routingKeys(Databases databases, Consumer<byte[]> each) { keys(databases, each); }
 
-  default boolean mayNeedOtherKeys() { return false; }
-
-  default boolean mayRunLong() { return false; }
-
-  default boolean isOfClient() { return true; }
+  default boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT; }
 
   default long asOf() { return 0; }
 
@@ -57,6 +48,8 @@ interface OperationRun {
   default void took(long nanos) {}
 
   void writeOutcome(ByteWriter out);
+
+  void readOutcome(ByteReader in);
 
   default byte[] outcome() { return outcomeAfter(OperationCodec.NO_HEAD); }
 

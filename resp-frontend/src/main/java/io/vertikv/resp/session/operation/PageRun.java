@@ -140,7 +140,8 @@ final class PageRun implements OperationRun {
     }
   }
 
-  void readOutcome(ByteReader in) {
+  @Override
+  public void readOutcome(ByteReader in) {
     nanos = in.varint();
     int kind = in.u8();
     result = switch (kind) {

@@ -3,6 +3,7 @@ package io.vertikv.resp.session.operation;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.session.PendingReply;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,7 +25,8 @@ final class PipelineOrder {
     for (PendingReply each = streamed.next; each != null; each = each.next) {
       // A message, or a command that was answered at once, such as PING.
       if (each.route == null) continue;
-      if (!(each instanceof DataReply later) || later.mode() == Mode.EXCLUSIVE || later.mayNeedOtherKeys())
+      if (!(each instanceof DataReply later) || later.mode() == Mode.EXCLUSIVE
+          || later.is(OperationTrait.MAY_NEED_OTHER_KEYS))
         return Optional.empty();
       Set<Integer> slots = slotsOf(later);
       if (!slots.containsAll(slot)) continue;

@@ -30,10 +30,7 @@ public abstract class RegionVisit implements OperationRun {
   public abstract RespReply reply();
 
   @Override
-  public boolean routingKeys(Databases databases, Consumer<byte[]> each) {
-    each.accept(from);
-    return true;
-  }
+  public void routingKeys(Databases databases, Consumer<byte[]> each) { each.accept(from); }
 
   abstract void writeTo(ByteWriter out);
 
@@ -52,7 +49,8 @@ public abstract class RegionVisit implements OperationRun {
   @Override
   public void writeOutcome(ByteWriter out) { writeAnswer(out.sized(end)); }
 
-  void readOutcome(ByteReader in) {
+  @Override
+  public void readOutcome(ByteReader in) {
     end = in.sized();
     readAnswer(in);
   }

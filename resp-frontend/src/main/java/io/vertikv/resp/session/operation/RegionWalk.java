@@ -51,9 +51,6 @@ public abstract class RegionWalk<V extends RegionVisit> {
     public void writeTo(ByteWriter out) { run.writeTo(out); }
 
     @Override
-    public void recall(byte[] outcome) { OperationCodec.recall(outcome, run::readOutcome); }
-
-    @Override
     public void completed() {
       byte[] next = take(run);
       if (next != null) moveTo(next);

@@ -1,15 +1,17 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.role.OperationTrait;
+import io.vertikv.txn.region.role.OutcomeCodec;
+import io.vertikv.txn.region.role.ReadHints;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Presents an {@link OperationRun} to a region. Subclasses say where the outcome goes. */
-abstract class RunOperation<R extends OperationRun> implements RegionOperation {
+abstract class RunOperation<R extends OperationRun> implements RegionOperation, ReadHints, OutcomeCodec {
   final FrontEnd frontEnd;
   final R run;
   private final Loop clock;
@@ -35,18 +37,10 @@ abstract class RunOperation<R extends OperationRun> implements RegionOperation {
   public byte[] secondKey(UnaryOperator<byte[]> values) { return run.secondKey(frontEnd.databases().latest(), values); }
 
   @Override
-  public void routingKeys(Consumer<byte[]> each) {
-    if (!run.routingKeys(frontEnd.databases().latest(), each)) each.accept(RedisKeys.first());
-  }
+  public void routingKeys(Consumer<byte[]> each) { run.routingKeys(frontEnd.databases().latest(), each); }
 
   @Override
-  public boolean mayNeedOtherKeys() { return run.mayNeedOtherKeys(); }
-
-  @Override
-  public boolean mayRunLong() { return run.mayRunLong(); }
-
-  @Override
-  public boolean isOfClient() { return run.isOfClient(); }
+  public boolean is(OperationTrait trait) { return run.is(trait); }
 
   @Override
   public long asOf() { return run.asOf(); }
@@ -63,6 +57,9 @@ abstract class RunOperation<R extends OperationRun> implements RegionOperation {
 
   @Override
   public byte[] outcomeAfter(byte[] head) { return run.outcomeAfter(head); }
+
+  @Override
+  public void recall(byte[] outcome) { OperationCodec.recall(outcome, run::readOutcome); }
 
   @Override
   public String toString() { return run.toString(); }

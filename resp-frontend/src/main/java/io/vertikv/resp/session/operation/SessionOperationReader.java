@@ -20,6 +20,7 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.WaitingOperation;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.wire.OperationReader;
 import io.vertikv.txn.route.wire.TracedOperation;
 import java.util.List;
@@ -130,6 +131,12 @@ public final class SessionOperationReader implements OperationReader {
     @Override
     long replyBytesMax() { return frontEnd.config().limits().travellingReplyBytesMax(); }
 
+    /** A coordinator that takes it over reads its keys first. The client's node keeps what may compute much. */
+    @Override
+    public boolean is(OperationTrait trait) {
+      return trait != OperationTrait.ONLY_OVERWRITES && trait != OperationTrait.MAY_COMPUTE_MUCH && run.is(trait);
+    }
+
     @Override
     public void run(Tx tx) {
       if (run.mayRemapDatabases()) frontEnd.databases().doubt();
@@ -214,6 +221,9 @@ public final class SessionOperationReader implements OperationReader {
 
     @Override
     public void writeOutcome(ByteWriter out) { OperationCodec.write(command, lastWords, out); }
+
+    @Override
+    public void readOutcome(ByteReader in) { throw new IllegalStateException("only the client's node reads it"); }
 
     @Override
     public String toString() { return command.toString(); }

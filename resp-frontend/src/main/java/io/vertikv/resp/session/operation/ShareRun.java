@@ -9,6 +9,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
@@ -59,7 +60,9 @@ final class ShareRun extends RegionVisit {
 
   /** Slices of aggregates may keep every worker busy, so they stay off those that read cold keys. */
   @Override
-  public boolean mayRunLong() { return command.route().aggregates; }
+  public boolean is(OperationTrait trait) {
+    return trait == OperationTrait.MAY_RUN_LONG ? command.route().aggregates : super.is(trait);
+  }
 
   /** A read of the past that names no key waits for all that was prepared in the region before its timestamp. */
   @Override

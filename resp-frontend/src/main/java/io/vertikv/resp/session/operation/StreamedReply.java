@@ -204,13 +204,7 @@ final class StreamedReply {
     PageRead(PageRun run) { super(session.frontEnd(), session.loop(), run); }
 
     @Override
-    public long laneNumber() { return 0; }
-
-    @Override
     public void writeTo(ByteWriter out) { run.writeTo(out); }
-
-    @Override
-    public void recall(byte[] outcome) { OperationCodec.recall(outcome, run::readOutcome); }
 
     @Override
     public void completed() {

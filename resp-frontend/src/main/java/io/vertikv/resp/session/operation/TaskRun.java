@@ -11,6 +11,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.function.Consumer;
 
 /**
@@ -39,7 +40,7 @@ public final class TaskRun extends RegionVisit {
   public Mode mode() { return task.writes() ? Mode.WRITE : Mode.READ; }
 
   @Override
-  public boolean isOfClient() { return task.isOfClient(); }
+  public boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT && task.isOfClient(); }
 
   @Override
   public long asOf() { return asOf; }

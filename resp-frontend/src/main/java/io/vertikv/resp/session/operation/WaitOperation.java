@@ -7,6 +7,7 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.region.WrittenRanges;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.wire.PortableOperation;
 
 /** One stay of a blocking command at a leader. */
@@ -49,13 +50,10 @@ final class WaitOperation extends RunOperation<WaitRun> implements WaitingOperat
   public WrittenRanges written() { return session.state().lane().written(); }
 
   @Override
-  public boolean isOfClient() { return false; }
+  public boolean is(OperationTrait trait) { return false; }
 
   @Override
   public void writeTo(ByteWriter out) { run.writeTo(out); }
-
-  @Override
-  public void recall(byte[] outcome) { OperationCodec.recall(outcome, command()::readOutcome); }
 
   @Override
   public void completed() { end.completed(this); }

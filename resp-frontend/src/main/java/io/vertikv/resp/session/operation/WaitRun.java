@@ -7,6 +7,7 @@ import io.vertikv.redis.command.Wait;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
+import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
@@ -120,6 +121,9 @@ final class WaitRun implements OperationRun {
 
   @Override
   public void writeOutcome(ByteWriter out) { run.writeOutcome(out); }
+
+  @Override
+  public void readOutcome(ByteReader in) { run.readOutcome(in); }
 
   @Override
   public String toString() { return run + " that waits"; }

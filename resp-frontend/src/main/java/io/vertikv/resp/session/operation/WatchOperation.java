@@ -10,6 +10,7 @@ import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.wire.PortableOperation;
 import java.util.List;
 import java.util.function.Consumer;
@@ -38,13 +39,12 @@ public final class WatchOperation extends RunOperation<WatchRun> implements Port
   }
 
   @Override
-  public boolean mayComputeMuch() { return run.hasManyKeys(); }
+  public boolean is(OperationTrait trait) {
+    return trait == OperationTrait.MAY_COMPUTE_MUCH ? run.hasManyKeys() : run.is(trait);
+  }
 
   @Override
   public void writeTo(ByteWriter out) { run.writeTo(OperationCodec.begin(OperationCodec.WATCH, out)); }
-
-  @Override
-  public void recall(byte[] outcome) { OperationCodec.recall(outcome, run::readOutcome); }
 
   @Override
   public void completed() {

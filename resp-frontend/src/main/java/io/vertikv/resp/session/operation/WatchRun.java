@@ -59,5 +59,6 @@ final class WatchRun implements OperationRun {
   @Override
   public String toString() { return "WATCH"; }
 
-  void readOutcome(ByteReader in) { seen = OperationCodec.all(in, OperationCodec::watched); }
+  @Override
+  public void readOutcome(ByteReader in) { seen = OperationCodec.all(in, OperationCodec::watched); }
 }

@@ -10,6 +10,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Waiter;
+import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
@@ -29,7 +30,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
@@ -136,17 +136,16 @@ public final class ServiceOrder {
   }
 
   /** An operation that is run where it waits, or travels on. */
-  private final class Stay implements WaitingOperation, PortableOperation {
+  private final class Stay extends ForwardingOperation implements WaitingOperation, PortableOperation {
     private final Place place;
-    private final WaitingOperation operation;
     private Set<Bytes> awaited = Set.of();
     private long cameNanos;
     private long sinceNanos;
     private int runs;
 
     Stay(Place place, WaitingOperation operation) {
+      super(operation);
       this.place = place;
-      this.operation = operation;
     }
 
     @Override
@@ -182,31 +181,16 @@ public final class ServiceOrder {
     }
 
     @Override
-    public Waiter waiter() { return operation.waiter(); }
-
-    @Override
-    public Mode mode() { return operation.mode(); }
-
-    @Override
-    public void keys(Consumer<byte[]> each) { operation.keys(each); }
+    public Waiter waiter() { return ((WaitingOperation) operation).waiter(); }
 
     @Override
     public void writeTo(ByteWriter out) { ((PortableOperation) operation).writeTo(out); }
 
     @Override
-    public byte[] outcome() { return operation.outcome(); }
+    public byte[] outcome() { return operation.codec().outcome(); }
 
     @Override
-    public void recall(byte[] outcome) { operation.recall(outcome); }
-
-    @Override
-    public void completed() { operation.completed(); }
-
-    @Override
-    public void failed(RegionFailure failure) { operation.failed(failure); }
-
-    @Override
-    public String toString() { return operation.toString(); }
+    public void recall(byte[] outcome) { operation.codec().recall(outcome); }
   }
 
   /** Tells which keys are awaited. */

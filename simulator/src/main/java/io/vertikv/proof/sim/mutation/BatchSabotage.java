@@ -8,12 +8,9 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.Lane;
-import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
-import io.vertikv.txn.region.RequestId;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /** An operation over several regions that its batch treats wrongly; see {@link Mutation}. */
 final class BatchSabotage extends ForwardingOperation {
@@ -37,18 +34,6 @@ final class BatchSabotage extends ForwardingOperation {
   public Lane lane() { return fault == Fault.NO_ORDER ? null : operation.lane(); }
 
   @Override
-  public RequestId request() { return operation.request(); }
-
-  @Override
-  public void forgottenBefore(Consumer<RequestId> each) { operation.forgottenBefore(each); }
-
-  @Override
-  public boolean wouldOvertake() { return operation.wouldOvertake(); }
-
-  @Override
-  public boolean mayCloseRegions() { return operation.mayCloseRegions(); }
-
-  @Override
   public void run(Tx tx) {
     operation.run(switch (fault) {
       case NO_ORDER -> tx;
@@ -68,10 +53,4 @@ final class BatchSabotage extends ForwardingOperation {
       return guessed ? null : tx.get(key);
     });
   }
-
-  @Override
-  public void completed() { operation.completed(); }
-
-  @Override
-  public void failed(RegionFailure failure) { operation.failed(failure); }
 }

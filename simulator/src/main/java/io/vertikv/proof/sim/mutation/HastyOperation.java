@@ -1,26 +1,23 @@
 package io.vertikv.proof.sim.mutation;
 
 import io.vertikv.txn.Tx;
-import io.vertikv.txn.region.CommitTimes;
-import io.vertikv.txn.region.Lane;
+import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
-import io.vertikv.txn.region.RequestId;
-import java.util.function.Consumer;
+import io.vertikv.txn.region.RequestContext;
 
 /** An operation whose outcome leaves too early; see {@link Mutation}. */
-final class HastyOperation implements RegionOperation {
+final class HastyOperation extends ForwardingOperation {
   enum Haste {
     WRITES_WITHOUT_GATE, READS_WITHOUT_GATE, READS_WITHOUT_PROOF, READS_PROVEN_BEFORE, WITHOUT_ID, EVENTS_AT_ONCE
   }
 
-  private final RegionOperation operation;
   private final MutatedReplica replica;
   private final Haste haste;
   private boolean told;
 
   private HastyOperation(RegionOperation operation, MutatedReplica replica, Haste haste) {
-    this.operation = operation;
+    super(operation);
     this.replica = replica;
     this.haste = haste;
   }
@@ -84,26 +81,5 @@ final class HastyOperation implements RegionOperation {
   }
 
   @Override
-  public Mode mode() { return operation.mode(); }
-
-  @Override
-  public void keys(Consumer<byte[]> each) { operation.keys(each); }
-
-  @Override
-  public RequestId request() { return haste == Haste.WITHOUT_ID ? null : operation.request(); }
-
-  @Override
-  public byte[] outcome() { return operation.outcome(); }
-
-  @Override
-  public long asOf() { return operation.asOf(); }
-
-  @Override
-  public Lane lane() { return operation.lane(); }
-
-  @Override
-  public void released(CommitTimes times) { operation.released(times); }
-
-  @Override
-  public void recall(byte[] outcome) { operation.recall(outcome); }
+  public RequestContext context() { return haste == Haste.WITHOUT_ID ? RequestContext.NONE : operation.context(); }
 }

@@ -21,12 +21,9 @@ import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.TransactionRecord;
 import io.vertikv.txn.mvcc.CommitRecord;
 import io.vertikv.txn.region.ForwardingOperation;
-import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OpenTransaction;
-import io.vertikv.txn.region.Origin;
-import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
-import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.List;
@@ -62,7 +59,7 @@ final class RangeSabotage extends ForwardingOperation {
 
   /** The writes of a step pass the ranges unnoticed, and here those of a client's command do too. */
   static RegionOperation writingAsStep(RegionOperation operation) {
-    if (!operation.isOfClient() || operation.mode() != Mode.WRITE) return operation;
+    if (!operation.is(OperationTrait.OF_CLIENT) || operation.mode() != Mode.WRITE) return operation;
     return new RangeSabotage(operation, tx -> {
       tx.region().leader().ifPresent(leader -> leader.actFor(NO_TRANSACTION));
       return tx;
@@ -157,22 +154,4 @@ final class RangeSabotage extends ForwardingOperation {
     if (namesKeys) operation.routingKeys(each);
     else operation.keys(each);
   }
-
-  @Override
-  public void completed() { operation.completed(); }
-
-  @Override
-  public void failed(RegionFailure failure) { operation.failed(failure); }
-
-  @Override
-  public RequestId request() { return operation.request(); }
-
-  @Override
-  public void forgottenBefore(Consumer<RequestId> each) { operation.forgottenBefore(each); }
-
-  @Override
-  public Lane lane() { return operation.lane(); }
-
-  @Override
-  public Origin origin() { return operation.origin(); }
 }

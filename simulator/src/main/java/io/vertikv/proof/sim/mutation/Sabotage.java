@@ -16,8 +16,8 @@ import io.vertikv.store.raftlog.writer.LogSink;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.RegionConfig;
-import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.RouteConfig;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -161,15 +161,10 @@ public final class Sabotage {
   }
 
   static RegionOperation readAsWrite(RegionOperation read) {
-    return read.mode() != RegionOperation.Mode.READ || !read.isOfClient() ? read : new ForwardingOperation(read) {
+    if (read.mode() != RegionOperation.Mode.READ || !read.is(OperationTrait.OF_CLIENT)) return read;
+    return new ForwardingOperation(read) {
       @Override
       public Mode mode() { return Mode.WRITE; }
-
-      @Override
-      public void completed() { read.completed(); }
-
-      @Override
-      public void failed(RegionFailure failure) { read.failed(failure); }
     };
   }
 

@@ -9,16 +9,12 @@ import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.RegionScan;
 import io.vertikv.txn.action.TransactionRecord;
-import io.vertikv.txn.region.CommitTimes;
-import io.vertikv.txn.region.Lane;
-import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.RegionOperation;
-import io.vertikv.txn.region.RequestId;
 import java.util.Arrays;
-import java.util.function.Consumer;
 
 /** A step of a transaction that does not do what it should at its region; see {@link Mutation}. */
-final class StepSabotage implements RegionOperation {
+final class StepSabotage extends ForwardingOperation {
   enum Fault {
     /** Whatever the region says, the coordinator hears that it is prepared. */
     ALWAYS_PREPARED(Prewrite.class, "", null),
@@ -52,11 +48,10 @@ final class StepSabotage implements RegionOperation {
 
   private static final byte[] PREPARED = {0};
 
-  private final RegionOperation step;
   private final Fault fault;
 
   private StepSabotage(RegionOperation step, Fault fault) {
-    this.step = step;
+    super(step);
     this.fault = fault;
   }
 
@@ -65,7 +60,7 @@ final class StepSabotage implements RegionOperation {
   }
 
   @Override
-  public void run(Tx tx) { step.run(fault.dropped.isEmpty() ? tx : sabotaged(tx)); }
+  public void run(Tx tx) { operation.run(fault.dropped.isEmpty() ? tx : sabotaged(tx)); }
 
   private Tx sabotaged(Tx tx) {
     if (fault != Fault.PREDECESSOR_BELIEVED) return InterceptedTx.of(tx, fault.dropped, _ -> fault.answer);
@@ -81,37 +76,7 @@ final class StepSabotage implements RegionOperation {
 
   @Override
   public void completed() {
-    if (fault == Fault.ALWAYS_PREPARED) step.recall(PREPARED);
-    step.completed();
+    if (fault == Fault.ALWAYS_PREPARED) operation.codec().recall(PREPARED);
+    operation.completed();
   }
-
-  @Override
-  public void failed(RegionFailure failure) { step.failed(failure); }
-
-  @Override
-  public Mode mode() { return step.mode(); }
-
-  @Override
-  public void keys(Consumer<byte[]> each) { step.keys(each); }
-
-  @Override
-  public RequestId request() { return step.request(); }
-
-  @Override
-  public byte[] outcome() { return step.outcome(); }
-
-  @Override
-  public long asOf() { return step.asOf(); }
-
-  @Override
-  public Lane lane() { return step.lane(); }
-
-  @Override
-  public void released(CommitTimes times) { step.released(times); }
-
-  @Override
-  public void recall(byte[] outcome) { step.recall(outcome); }
-
-  @Override
-  public String toString() { return step.toString(); }
 }

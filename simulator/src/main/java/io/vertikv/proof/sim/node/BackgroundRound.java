@@ -21,9 +21,6 @@ final class BackgroundRound extends ForwardingOperation {
   }
 
   @Override
-  public void completed() { operation.completed(); }
-
-  @Override
   public void failed(RegionFailure failure) {
     SimViolation.check(!(failure instanceof RegionFailure.TooLarge), "a round of housekeeping is %s", failure);
     operation.failed(failure);

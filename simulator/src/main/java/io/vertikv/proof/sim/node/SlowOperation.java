@@ -2,9 +2,8 @@ package io.vertikv.proof.sim.node;
 
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.ForwardingOperation;
-import io.vertikv.txn.region.Lane;
-import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.role.OperationTrait;
 
 /**
  * An operation over several regions that behaves as a slow script: it leaves the loop and reports that it is busy. So the checks of all workloads cover
@@ -14,13 +13,9 @@ final class SlowOperation extends ForwardingOperation {
   SlowOperation(RegionOperation operation) { super(operation); }
 
   @Override
-  public boolean mayRunLong() { return true; }
-
-  @Override
-  public boolean mayCloseRegions() { return operation.mayCloseRegions(); }
-
-  @Override
-  public Lane lane() { return operation.lane(); }
+  public boolean is(OperationTrait trait) {
+    return trait == OperationTrait.MAY_RUN_LONG || trait != OperationTrait.ONLY_OVERWRITES && operation.is(trait);
+  }
 
   @Override
   public void run(Tx tx) {
@@ -28,10 +23,4 @@ final class SlowOperation extends ForwardingOperation {
     tx.execution().rejectWaiters("a script is slow");
     operation.run(tx);
   }
-
-  @Override
-  public void completed() { operation.completed(); }
-
-  @Override
-  public void failed(RegionFailure failure) { operation.failed(failure); }
 }

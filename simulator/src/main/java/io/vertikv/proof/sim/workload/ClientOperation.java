@@ -7,11 +7,13 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RequestContext;
 import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.region.role.OutcomeCodec;
 import java.util.function.Consumer;
 
 /** A client's work as a region runs it; one object for each time that it is sent. */
-final class ClientOperation implements RegionOperation {
+final class ClientOperation implements RegionOperation, RequestContext, OutcomeCodec {
   /** Hears of the end, on the store's loop; never, when the store dies first. */
   interface Ending {
     void completed(ClientAnswer answer);

@@ -5,6 +5,7 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.WaitingOperation;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.ReplicationOperation;
 import io.vertikv.txn.route.RoutedGateway;
 import io.vertikv.txn.route.wire.OperationReader;
@@ -80,7 +81,7 @@ final class WaitServer {
 
     /** Its client has asked to wait: it is not refused because another operation takes long. */
     @Override
-    public boolean isOfClient() { return false; }
+    public boolean is(OperationTrait trait) { return trait != OperationTrait.OF_CLIENT && operation.is(trait); }
 
     /** What only reads may be done again. */
     @Override

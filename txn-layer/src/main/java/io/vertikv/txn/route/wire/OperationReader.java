@@ -7,7 +7,7 @@ import io.vertikv.txn.region.RegionOperation;
 /** Makes operations of other front ends runnable here. Called on the loop of the region. */
 public interface OperationReader {
   /**
-   * Only {@code mode}, {@code keys}, {@code run} and {@code outcome} of what comes back are used.
+   * The result is run and gives its outcome to its {@code codec}. It is never completed here.
    *
    * @param in just this operation
    * @throws io.vertikv.store.bytes.MalformedBytes when it is none

@@ -55,7 +55,7 @@ public record OperationResponse(ByteReader outcome, RegionFailure failure) {
 
   public static byte[] done(byte[] outcome) { return new ByteWriter().raw(DONE_HEAD).followedBy(outcome); }
 
-  public static byte[] done(RegionOperation completed) { return completed.outcomeAfter(DONE_HEAD); }
+  public static byte[] done(RegionOperation completed) { return completed.codec().outcomeAfter(DONE_HEAD); }
 
   /** Of a response that is {@link #done}. */
   public static int outcomeBytes(byte[] response) {

@@ -3,9 +3,10 @@ package io.vertikv.txn.route.wire;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.role.OutcomeCodec;
 
 /** An operation that a leader in another process can run: it travels as bytes, and its outcome comes back as bytes. */
-public interface PortableOperation extends RegionOperation {
+public interface PortableOperation extends RegionOperation, OutcomeCodec {
   /** What {@link OperationReader} makes the same operation of, in another process of the same version or a later one. */
   void writeTo(ByteWriter out);
 

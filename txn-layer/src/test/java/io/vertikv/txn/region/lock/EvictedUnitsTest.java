@@ -144,12 +144,6 @@ class EvictedUnitsTest {
         runs++;
         super.run(tx);
       }
-
-      @Override
-      public void completed() { operation.completed(); }
-
-      @Override
-      public void failed(RegionFailure failure) { operation.failed(failure); }
     });
     leader.region.flush();
     replicas.loop.until(() -> !outcome.isEmpty());

@@ -18,6 +18,7 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplicas;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ class WholeKeySpaceTest {
     Whole(Mode mode, Function<Tx, Object> body) { super(mode, null, body); }
 
     @Override
-    public boolean mayCloseRegions() { return true; }
+    public boolean is(OperationTrait trait) { return trait == OperationTrait.MAY_CLOSE_REGIONS; }
   }
 
   private static TestOperation list() { return new Whole(Mode.READ, WholeKeySpaceTest::keys); }
