@@ -2,6 +2,7 @@ package io.vertikv.resp.acl;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Caller;
+import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.generic.SortCommands;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.resp.shared.SharedRecord;
@@ -177,7 +178,7 @@ public final class Access {
 
   /** SORT reads keys that it does not name. Null: he may, or it does not. */
   public static CommandError patternRefusal(User user, BoundCommand command, Args args) {
-    String option = command.sorts ? SortCommands.patternOption(args) : null;
+    String option = command.is(Trait.READS_BY_PATTERN) ? SortCommands.patternOption(args) : null;
     if (option == null || user.readsAllKeys(command, args)) return null;
     return new CommandError("ERR " + option + " option of SORT denied due to insufficient ACL permissions.");
   }

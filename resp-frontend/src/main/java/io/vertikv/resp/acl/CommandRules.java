@@ -2,6 +2,7 @@ package io.vertikv.resp.acl;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Category;
+import io.vertikv.redis.command.CommandSpec.Flag;
 import io.vertikv.resp.table.BoundCommand;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -90,7 +91,7 @@ final class CommandRules {
   boolean allows(BoundCommand command) { return command != null && allowed.get(command.index); }
 
   boolean allows(BoundCommand command, Args args) {
-    if (allowed.get(command.index) || command.openToStrangers) return true;
+    if (allowed.get(command.index) || command.is(Flag.NO_AUTH)) return true;
     Set<String> first = firstArguments.get(command.index);
     return first != null && args.count() > 1 && first.contains(RuleText.lower(RuleText.of(args, 1)));
   }

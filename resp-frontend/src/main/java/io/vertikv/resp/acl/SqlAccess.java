@@ -3,6 +3,7 @@ package io.vertikv.resp.acl;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Subject;
+import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.replay.ReplayCommand;
 import io.vertikv.redis.type.raw.SqlRange;
 import io.vertikv.resp.table.BoundCommand;
@@ -18,7 +19,7 @@ final class SqlAccess {
   static Denial check(CommandCatalog catalog, BoundCommand command, Args args) {
     if (catalog.line(command).subject() == Subject.REPLAYED_COMMANDS) return checkReplayed(catalog, args);
     if (command.command.doc().group() != CommandSpec.Group.RAW) return null;
-    if (command.onRange)
+    if (command.scope == Scope.RANGE)
       return SqlRange.contains(args.bytes(1), args.bytes(2)) ? new Denial(Denial.Reason.SQL_KEY, 1) : null;
     int[] denied = {0};
     command.command.keys().each(args, at -> {

@@ -2,6 +2,7 @@ package io.vertikv.resp.acl;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Caller;
+import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.raw.SqlRange;
@@ -203,7 +204,7 @@ public final class User {
 
   /** The arguments of an allowed command, marked if it works on a range and must leave SQL's keys alone. */
   public Args confine(BoundCommand command, Args args) {
-    return command.onRange && !usesSql ? args.by(Caller.WITHOUT_SQL) : args;
+    return command.scope == Scope.RANGE && !usesSql ? args.by(Caller.WITHOUT_SQL) : args;
   }
 
   /** False if the raw key belongs to SQL, and the user has no right to SQL. */

@@ -2,6 +2,7 @@ package io.vertikv.resp.eval;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec.Flag;
+import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.session.SessionCommand;
@@ -42,7 +43,7 @@ final class ScriptCalls {
     if (route.handler == null) return OF_CLIENT.get(route.name);
     if (!route.command.exclusive()) return ScriptClient::runOnData;
     // RAW.DELRANGE works on one region at a time.
-    return route.wholeKeyspace ? ScriptClient::runExclusive : null;
+    return route.scope == Scope.KEYSPACE ? ScriptClient::runExclusive : null;
   }
 
   /** The command or subcommand; null: there is none. */

@@ -3,6 +3,7 @@ package io.vertikv.resp.eval;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Flag;
+import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.raw.RawRangeCommands;
@@ -114,7 +115,7 @@ final class ScriptClient {
     if (readOnly && route.mayWrite()) throw READ_ONLY;
     if (!frontEnd.isUnderstood(command, args)) throw Errors.UNKNOWN_TO_SOME;
     // What a script has written stays when it fails, and MISCONF promises that nothing was done.
-    String lacking = wrote || !route.grows ? null : frontEnd.roomLacking();
+    String lacking = wrote || !route.is(Flag.DENYOOM) ? null : frontEnd.roomLacking();
     if (lacking != null) throw noRoom(lacking);
     if (!wrote && route.growsKeys && !allowsOom && frontEnd.eviction().credit().isFull()) throw Errors.OOM;
     if (!wrote && command.is(Flag.WRITE)) {
@@ -125,7 +126,7 @@ final class ScriptClient {
       return code.run(this, route, user == null ? args : user.confine(route, args));
     } finally {
       // As in Redis, MONITOR shows a call that has failed, but none that was refused.
-      if (!route.isAdministrative) script.listener().called(dbNumber, args);
+      if (!route.is(Flag.ADMIN)) script.listener().called(dbNumber, args);
     }
   }
 
@@ -168,7 +169,7 @@ final class ScriptClient {
       throw Errors.UNKNOWN_TO_SOME;
     route.command.scope().require(tx, args);
     if (!tx.execution().hasTime()) tx.execution().takeTime();
-    if (!route.swaps) return runOnData(route, args);
+    if (!route.is(Trait.SWAPS_DATABASES)) return runOnData(route, args);
     queueEvents();
     RespReply reply = runOnData(route, args);
     swapped = frontEnd.databases().at(tx);

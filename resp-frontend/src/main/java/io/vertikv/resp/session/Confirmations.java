@@ -1,6 +1,7 @@
 package io.vertikv.resp.session;
 
 import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.table.BoundCommand;
@@ -36,7 +37,7 @@ public final class Confirmations {
 
   /** True: the command has to wait, and will be dispatched again. */
   boolean defers(BoundCommand route, Args args) {
-    if (pending == 0 || route.whileListening) return false;
+    if (pending == 0 || route.is(Trait.WHILE_SUBSCRIBED)) return false;
     deferred = args;
     session.intake().hold();
     return true;

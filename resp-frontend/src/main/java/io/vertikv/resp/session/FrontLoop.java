@@ -14,6 +14,7 @@ import io.vertikv.resp.session.stats.KeySampler;
 import io.vertikv.resp.session.stats.LoopStatistics;
 import io.vertikv.resp.session.stats.StageTimes;
 import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.resp.table.BoundCommand.Kind;
 import io.vertikv.resp.trace.LoopTracer;
 import io.vertikv.resp.tracking.TrackingLoop;
 import io.vertikv.store.bytes.KeyRange;
@@ -247,16 +248,17 @@ public final class FrontLoop {
     statistics.ran(index, nanos);
     keySampler.ran(route, args);
     // An EXEC that has begun is shown behind what it runs.
-    if (frontEnd.clients().isMonitored() && (!route.isExec || failure != null)) monitors.ran(session, route, args);
+    if (frontEnd.clients().isMonitored() && (route.kind != Kind.EXEC || failure != null))
+      monitors.ran(session, route, args);
     long slowMicros = frontEnd.config().slowMicros();
-    if (slowMicros >= 0 && nanos / 1000 >= slowMicros && !route.skipsSlowLog) {
+    if (slowMicros >= 0 && nanos / 1000 >= slowMicros && !route.is(Flag.SKIP_SLOWLOG)) {
       frontEnd.slowLog().add(args, nanos / 1000, loop.wallMillis(), session.peerAddress(), session.name());
     }
     frontEnd.latencyEvents().executed(route.command.is(Flag.FAST), loop, nanos);
     if (failure != null) {
       statistics.failed[index]++;
       String text = ((RespReply.Failure) failure).text();
-      if (route.command.runsScript()) statistics.scriptError(text);
+      if (route.kind == Kind.SCRIPT) statistics.scriptError(text);
       else statistics.error(text);
     }
   }

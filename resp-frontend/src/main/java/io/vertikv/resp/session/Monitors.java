@@ -3,6 +3,7 @@ package io.vertikv.resp.session;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec.Flag;
 import io.vertikv.redis.command.Secrets;
 import io.vertikv.resp.pubsub.Message;
 import io.vertikv.resp.table.BoundCommand;
@@ -51,7 +52,7 @@ public final class Monitors {
 
   /** A command has run, and somebody watches. */
   public void ran(Session session, BoundCommand route, Args args) {
-    if (route.isAdministrative) return;
+    if (route.is(Flag.ADMIN)) return;
     // Redis shows a command when it has run: SELECT with the database that it has chosen.
     int db = route.name.equals("select") ? session.frontEnd().databases().selectedBy(args, args.db()) : args.db();
     show(db, session.unixSocket() == null ? session.peerAddress() : "unix:" + session.unixSocket(), args);

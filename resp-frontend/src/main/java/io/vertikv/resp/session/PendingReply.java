@@ -4,6 +4,7 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.output.ReplyMode;
 import io.vertikv.resp.session.stats.StageTimes;
 import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.resp.table.BoundCommand.Kind;
 import io.vertikv.txn.region.Lane;
 
 /** A place in a session's line of replies; the link is its own, so that waiting costs no further object. */
@@ -43,7 +44,7 @@ public abstract class PendingReply {
 
   /** On the session's loop. */
   public final void answer(RespReply reply) {
-    RespReply pushes = silent ? ReplyMode.pushesOf(reply, route != null && route.isExec) : null;
+    RespReply pushes = silent ? ReplyMode.pushesOf(reply, route != null && route.kind == Kind.EXEC) : null;
     if (pushes != null) silent = false;
     this.reply = pushes == null ? reply : pushes;
     over();

@@ -12,6 +12,28 @@ import java.util.Locale;
 
 /** A command or subcommand with everything that dispatching asks of it, worked out once. */
 public final class BoundCommand {
+  /** How a command is dispatched. */
+  public enum Kind {
+    /** The connection answers it. */
+    SESSION,
+    /** Runs the commands that MULTI has queued. */
+    EXEC,
+    /** A fast read of the one key in argument 1, which may take the short way. */
+    READ_OF_KEY,
+    /** The same where all arguments are keys, such as MGET. */
+    READ_OF_KEYS,
+    /** Calls other commands. */
+    SCRIPT,
+    /** May wait when it finds nothing. */
+    BLOCKING,
+    /** Only for open transactions, which it makes pessimistic. */
+    LOCKING,
+    /** Runs on all slices of its range, and merges their replies. */
+    AGGREGATE,
+    /** Any other command on data. */
+    DATA
+  }
+
   public final CommandSpec command;
   /** As Redis names it in errors and statistics: {@code client|kill}. */
   public final String name;
@@ -21,45 +43,18 @@ public final class BoundCommand {
   public final String codeName;
   /** Null for a session command. */
   public final CommandSpec.Handler handler;
+  public final Kind kind;
+  public final Scope scope;
   public final Mode mode;
   public final List<BoundCommand> subcommands;
-  /** May add data: refused while there is no room for it. */
-  public final boolean grows;
   /** May add data that counts against {@code maxmemory}; raw keys do not. */
   public final boolean growsKeys;
-  public final boolean openToStrangers;
-  public final boolean refusedInBlock;
-  public final boolean neverQueued;
-  public final boolean whileListening;
-  public final boolean isExec;
-  public final boolean runsScript;
   /** Publishes, or runs commands that may. */
   public final boolean mayPublish;
   /** Its reply may be as long as data are. */
   public final boolean repliesWithData;
-  public final boolean wholeKeyspace;
-  /** Commands behind it in a block find other databases. */
-  public final boolean swaps;
-  /** Changes what all regions agree on. */
-  public final boolean settles;
-  public final boolean onSlot;
-  public final boolean onRange;
-  /** Only for open transactions, which it makes pessimistic. */
-  public final boolean locks;
-  public final boolean aggregates;
   /** Probably reads one element of a hash, set or sorted set. */
   public final boolean onElement;
-  /** May read keys that it does not name, by patterns. */
-  public final boolean sorts;
-  public final boolean skipsSlowLog;
-  /** May wait when it finds nothing. */
-  public final boolean blocks;
-  /** A fast read of the one key in argument 1, which may take the short way. */
-  public final boolean readsOneKey;
-  /** The same where all arguments are keys, such as MGET. */
-  public final boolean readsKeys;
-  /** Nobody who watches is shown it. */
-  public final boolean isAdministrative;
   /** Null for nearly all: they go as they are. */
   public final CommandSpec.BeforeSend departure;
 
@@ -71,41 +66,37 @@ public final class BoundCommand {
     this.codeName = codeName;
     this.handler = handler;
     this.subcommands = subcommands;
+    kind = kindOf(command, handler != null);
+    scope = command.scope();
     mode = command.exclusive() ? Mode.EXCLUSIVE : command.mayWrite() ? Mode.WRITE : Mode.READ;
-    grows = command.is(Flag.DENYOOM);
-    growsKeys = grows && command.doc().group() != CommandSpec.Group.RAW;
-    openToStrangers = command.is(Flag.NO_AUTH);
-    refusedInBlock = command.is(Flag.NO_MULTI);
-    neverQueued = command.is(Trait.NEVER_QUEUED);
-    whileListening = command.is(Trait.WHILE_SUBSCRIBED);
-    isExec = command.is(Trait.EXECUTES_BLOCK);
-    runsScript = command.runsScript();
-    mayPublish = isExec || runsScript || command.is(Flag.PUBSUB) && command.is(Flag.MAY_REPLICATE);
-    repliesWithData = isExec || handler != null && (mode == Mode.READ || runsScript);
-    wholeKeyspace = command.scope() == Scope.KEYSPACE;
+    growsKeys = command.is(Flag.DENYOOM) && command.doc().group() != CommandSpec.Group.RAW;
+    mayPublish = kind == Kind.EXEC || kind == Kind.SCRIPT || command.is(Flag.PUBSUB) && command.is(Flag.MAY_REPLICATE);
+    repliesWithData = kind == Kind.EXEC || kind == Kind.SCRIPT || handler != null && mode == Mode.READ;
     onElement = command.is(Flag.FAST)
         && EnumSet.of(CommandSpec.Group.HASH, CommandSpec.Group.SET, CommandSpec.Group.SORTED_SET)
             .contains(command.doc().group());
-    swaps = command.is(Trait.SWAPS_DATABASES);
-    settles = command.is(Trait.CHANGES_SETTINGS);
-    onSlot = command.scope() == Scope.SLOT;
-    onRange = command.scope() == Scope.RANGE;
-    locks = command.is(Trait.LOCKS_KEYS);
-    aggregates = command.is(Trait.AGGREGATES);
-    sorts = command.is(Trait.READS_BY_PATTERN);
-    blocks = command.waits() != null;
     departure = command.departure();
-    boolean readsFast = handler != null && mode == Mode.READ && command.is(Flag.FAST) && !blocks && !runsScript
-        && !wholeKeyspace && !onSlot && !onRange && command.keys().first() == 1;
-    readsOneKey = readsFast && command.keys().last() == 1;
-    readsKeys = readsFast && command.keys().last() == -1 && command.keys().step() == 1;
-    skipsSlowLog = command.is(Flag.SKIP_SLOWLOG);
-    isAdministrative = command.is(Flag.ADMIN);
   }
+
+  private static Kind kindOf(CommandSpec command, boolean onData) {
+    if (!onData) return command.is(Trait.EXECUTES_BLOCK) ? Kind.EXEC : Kind.SESSION;
+    if (command.runsScript()) return Kind.SCRIPT;
+    if (command.waits() != null) return Kind.BLOCKING;
+    if (command.is(Trait.LOCKS_KEYS)) return Kind.LOCKING;
+    if (command.is(Trait.AGGREGATES)) return Kind.AGGREGATE;
+    boolean readsFast = command.is(Flag.FAST) && !command.mayWrite() && !command.exclusive();
+    if (!readsFast || command.scope() != Scope.KEYS || command.keys().first() != 1) return Kind.DATA;
+    if (command.keys().last() == 1) return Kind.READ_OF_KEY;
+    return command.keys().last() == -1 && command.keys().step() == 1 ? Kind.READ_OF_KEYS : Kind.DATA;
+  }
+
+  public boolean is(Flag flag) { return command.is(flag); }
+
+  public boolean is(Trait trait) { return command.is(trait); }
 
   /** False: it runs alone, and is not known over several regions. @param hasSettings all nodes know shared settings */
   public boolean mayCloseRegions(boolean hasSettings) {
-    return mode != Mode.EXCLUSIVE || wholeKeyspace && (!settles || hasSettings);
+    return mode != Mode.EXCLUSIVE || scope == Scope.KEYSPACE && (!is(Trait.CHANGES_SETTINGS) || hasSettings);
   }
 
   /** May change data: what CLIENT PAUSE WRITE holds back. */

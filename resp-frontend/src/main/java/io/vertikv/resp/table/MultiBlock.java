@@ -1,7 +1,7 @@
 package io.vertikv.resp.table;
 
 import io.vertikv.redis.command.Args;
-import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.redis.command.CommandSpec.Flag;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,7 +40,7 @@ public final class MultiBlock {
   public long bytes() { return bytes; }
 
   public boolean mayGrow() {
-    for (Queued queued : commands) if (queued.route().grows) return true;
+    for (Queued queued : commands) if (queued.route().is(Flag.DENYOOM)) return true;
     return false;
   }
 
@@ -55,13 +55,5 @@ public final class MultiBlock {
     for (Queued queued : commands)
       if (queued.route().handler != null && queued.route().mayWrite(queued.args())) return true;
     return false;
-  }
-
-  Mode mode() {
-    Mode mode = Mode.READ;
-    for (Queued queued : commands) {
-      if (queued.route().handler != null && queued.route().mode.compareTo(mode) > 0) mode = queued.route().mode;
-    }
-    return mode;
   }
 }

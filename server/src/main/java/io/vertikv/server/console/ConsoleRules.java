@@ -6,6 +6,7 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.resp.acl.CommandCatalog;
 import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.resp.table.BoundCommand.Kind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -73,7 +74,7 @@ record ConsoleRules(CommandCatalog catalog, long limitMillis) {
 
   private boolean waitsTooLong(BoundCommand command, Args args) {
     try {
-      if (command.blocks)
+      if (command.kind == Kind.BLOCKING)
         return command.command.waits().isAsked(args) && isTooLong(command.command.waits().timeoutMillis(args));
       int last = args.count() - 1;
       return switch (command.name) {

@@ -4,7 +4,10 @@ import static io.vertikv.resp.session.operation.DataOperation.COMMAND_BYTES;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec.Flag;
+import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.cluster.ClusterClients;
@@ -23,6 +26,7 @@ import io.vertikv.resp.session.operation.DataOperation;
 import io.vertikv.resp.session.operation.DirectReads;
 import io.vertikv.resp.session.stats.LoopStatistics;
 import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.resp.table.BoundCommand.Kind;
 import io.vertikv.resp.table.BoundCommands;
 import io.vertikv.resp.table.MultiBlock;
 import io.vertikv.store.version.Feature;
@@ -81,7 +85,7 @@ final class Dispatcher implements Dispatch {
       refuse(session, route, Errors.noRoom(frontEnd.roomLacking()));
     } else if (route.departure != null && route.departure.obstacle() != null) {
       refuse(session, route, route.departure.obstacle());
-    } else if (session.state().onlyListens() && !route.whileListening) {
+    } else if (session.state().onlyListens() && !route.is(Trait.WHILE_SUBSCRIBED)) {
       refuse(session, route, Errors.onlyListens(route.name));
     } else if (session.state().monitors() && route.handler != null) {
       refuse(session, route, Errors.ONLY_MONITORS);
@@ -95,13 +99,13 @@ final class Dispatcher implements Dispatch {
   /** A command that MULTI queues publishes at EXEC. */
   private static boolean publishesNow(Session session, BoundCommand route, Args args) {
     MultiBlock block = session.state().block();
-    return route.isExec ? block != null && block.mayPublish() : block == null && route.mayPublish(args);
+    return route.kind == Kind.EXEC ? block != null && block.mayPublish() : block == null && route.mayPublish(args);
   }
 
   /** Null: the connection's user may. */
   private static CommandError refusal(Session session, Login login, BoundCommand route, Args args) {
     if (login.isAuthenticated()) return login.refusal(route, args, session.state().block() != null);
-    return !login.isKnown() ? Login.LOADING : route.openToStrangers ? null : Errors.NO_AUTH;
+    return !login.isKnown() ? Login.LOADING : route.is(Flag.NO_AUTH) ? null : Errors.NO_AUTH;
   }
 
   @Override
@@ -113,7 +117,7 @@ final class Dispatcher implements Dispatch {
 
   /** False: the command starts later, when eviction has made room. */
   private boolean takeCredit(Session session, BoundCommand route, Args args) {
-    if (!route.growsKeys && !(route.runsScript && route.mayWrite(args))) return true;
+    if (!route.growsKeys && !(route.kind == Kind.SCRIPT && route.mayWrite(args))) return true;
     return credit.take(args.totalBytes() + (long) STORED_BYTES_PER_ARGUMENT * args.count(),
         () -> session.loop().execute(() -> session.resume(() -> {
           if (mustWait(session, route, args)) session.pause(args, route);
@@ -123,32 +127,34 @@ final class Dispatcher implements Dispatch {
 
   private void startUnlessFull(Session session, BoundCommand route, Args args) {
     MultiBlock block = session.state().block();
-    if (credit.isFull() && (route.isExec ? block != null && block.mayGrowKeys() : route.growsKeys))
+    if (credit.isFull() && (route.kind == Kind.EXEC ? block != null && block.mayGrowKeys() : route.growsKeys))
       refuse(session, route, Errors.OOM);
     else start(session, route, args);
   }
 
   private void start(Session session, BoundCommand route, Args args) {
     MultiBlock block = session.state().block();
-    boolean waits = route.blocks && route.command.waits().isAsked(args);
+    boolean waits = route.kind == Kind.BLOCKING && route.command.waits().isAsked(args);
     if (waits && !frontEnd.supports(Feature.WAITING_OPERATIONS) || !frontEnd.isUnderstood(route.command, args)) {
       refuse(session, route, Errors.UNKNOWN_TO_SOME);
-    } else if (block != null && !route.neverQueued) {
+    } else if (block != null && !route.is(Trait.NEVER_QUEUED)) {
       queue(session, block, route, args);
     } else if (route.handler == null) {
       answer(session, route, args);
     } else if (session.state().transaction() != null) {
       inTransaction(session, route, args);
-    } else if (route.locks) {
+    } else if (route.kind == Kind.LOCKING) {
       refuse(session, route, Errors.NOT_OPEN);
     } else if (waits && !session.intake().mayKeep(BlockingOperation.bytesOf(args))) {
       refuse(session, route, Errors.OVERLOADED);
     } else if (waits) {
       session.enqueue(new BlockingOperation(session, route, args), args.totalBytes() + COMMAND_BYTES).begin();
-    } else if (route.aggregates) {
+    } else if (route.kind == Kind.AGGREGATE) {
       frontLoop.submitWalk(session.enqueue(new DataOperation(session, route, session.login().sign(route, args)),
           args.totalBytes() + COMMAND_BYTES));
-    } else if (route.wholeKeyspace ? !answerEmpty(session, route, args) : !directReads.answer(session, route, args)) {
+    } else if (route.scope == Scope.KEYSPACE
+        ? !answerEmpty(session, route, args)
+        : !directReads.answer(session, route, args)) {
       frontLoop.submit(session.enqueue(new DataOperation(session, route, session.login().sign(route, args)),
           args.totalBytes() + COMMAND_BYTES));
     }
@@ -169,14 +175,14 @@ final class Dispatcher implements Dispatch {
       refuse(session, route, refusal);
       return;
     }
-    if (route.locks) session.state().transaction().lockFirst();
+    if (route.kind == Kind.LOCKING) session.state().transaction().lockFirst();
     session.submit(session.enqueue(new DataOperation(session, route, session.login().sign(route, args)),
         args.totalBytes() + COMMAND_BYTES));
   }
 
   private CommandError refusalInTransaction(Session session, BoundCommand route) {
-    if (route.wholeKeyspace || route.onSlot) return Errors.IN_TRANSACTION;
-    if (route.onRange && !session.state().transaction().readsRanges()) return Errors.UNKNOWN_TO_SOME;
+    if (route.scope == Scope.KEYSPACE || route.scope == Scope.SLOT) return Errors.IN_TRANSACTION;
+    if (route.scope == Scope.RANGE && !session.state().transaction().readsRanges()) return Errors.UNKNOWN_TO_SOME;
     if (route.mode != Mode.READ && session.state().transaction().onlyReads()) return Errors.ONLY_READS;
     if (session.state().transaction().onlyRawKeys() && route.command.doc().group() != CommandSpec.Group.RAW)
       return Errors.ONLY_RAW_KEYS;
@@ -186,7 +192,7 @@ final class Dispatcher implements Dispatch {
   }
 
   private void queue(Session session, MultiBlock block, BoundCommand route, Args args) {
-    if (route.refusedInBlock) {
+    if (route.is(Flag.NO_MULTI)) {
       refuse(session, route, Errors.IN_BLOCK);
     } else if (session.intake().isInputExhausted()) {
       refuse(session, route, Errors.OVERLOADED);
@@ -222,16 +228,17 @@ final class Dispatcher implements Dispatch {
 
   /** Publishing is none, as at a replica of Redis. */
   private static boolean writes(Session session, BoundCommand route, Args args) {
-    return (route.isExec || route.mode != Mode.READ) && holdsWrite(session, route, args);
+    return (route.kind == Kind.EXEC || route.mode != Mode.READ) && holdsWrite(session, route, args);
   }
 
   private static boolean holdsWrite(Session session, BoundCommand route, Args args) {
-    return route.isExec ? session.state().block() != null && session.state().block().mayWrite() : route.mayWrite(args);
+    MultiBlock block = session.state().block();
+    return route.kind == Kind.EXEC ? block != null && block.mayWrite() : route.mayWrite(args);
   }
 
   private static boolean grows(Session session, BoundCommand route, Args args) {
     MultiBlock block = session.state().block();
-    return route.isExec ? block != null && block.mayGrow() : route.command.needsRoom(args);
+    return route.kind == Kind.EXEC ? block != null && block.mayGrow() : route.command.needsRoom(args);
   }
 
   private void refuseUnknown(Session session, Args args) {
@@ -247,7 +254,7 @@ final class Dispatcher implements Dispatch {
   private void refuse(Session session, BoundCommand route, CommandError error) {
     if (route != null) statistics.rejected[route.index]++;
     CommandError shown = error;
-    if (route != null && route.isExec) {
+    if (route != null && route.kind == Kind.EXEC) {
       shown = Errors.execAborted(error);
       session.state().endBlock();
     } else if (session.state().block() != null) {

@@ -1,11 +1,13 @@
 package io.vertikv.resp.session.operation;
 
+import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.session.client.WatchedKey;
 import io.vertikv.resp.session.output.ReplyMemory;
+import io.vertikv.resp.table.BoundCommand.Kind;
 import io.vertikv.resp.table.MultiBlock.Queued;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
@@ -68,7 +70,7 @@ final class BlockRun implements OperationRun {
 
   /** Before it runs: the outcomes of its scripts list their calls. */
   void monitor() {
-    int scripts = (int) commands.stream().filter(command -> command.route().runsScript).count();
+    int scripts = (int) commands.stream().filter(command -> command.route().kind == Kind.SCRIPT).count();
     if (scripts > 0) for (CommandRun command : commands) command.monitor(ScriptTrail.CALLS_BYTES_MAX / scripts);
   }
 
@@ -126,8 +128,8 @@ final class BlockRun implements OperationRun {
       command.run(tx, databases, events, room);
       room = left(room, command.replyBytes());
       command.took(clock.nanoTime() - start);
-      boolean mayHaveSwapped = command.route().swaps
-          || command.route().runsScript && tx.region().settings().number() != 0;
+      boolean mayHaveSwapped = command.route().is(Trait.SWAPS_DATABASES)
+          || command.route().kind == Kind.SCRIPT && tx.region().settings().number() != 0;
       if (mayHaveSwapped) databases = maps.reloadedAt(tx);
     }
   }

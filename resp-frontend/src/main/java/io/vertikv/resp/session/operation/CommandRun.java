@@ -25,6 +25,7 @@ import io.vertikv.resp.session.TrackedOperation;
 import io.vertikv.resp.session.client.ScriptReads;
 import io.vertikv.resp.session.output.ReplyMemory;
 import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.resp.table.BoundCommand.Kind;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
@@ -77,7 +78,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
     this.memory = memory;
     this.route = route;
     this.args = args;
-    trail = route.runsScript ? new ScriptTrail() : null;
+    trail = route.kind == Kind.SCRIPT ? new ScriptTrail() : null;
   }
 
   BoundCommand route() { return route; }
@@ -86,7 +87,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
 
   /** Before it runs: if it is a script, its outcome names the keys that it has read. */
   void track() {
-    if (route.runsScript) scriptReads = new ScriptReads();
+    if (route.kind == Kind.SCRIPT) scriptReads = new ScriptReads();
   }
 
   @Override
@@ -104,7 +105,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
   /** It has completed. */
   void reportReads(TrackedOperation to) {
     if (scriptReads != null) to.scriptReads().add(scriptReads);
-    if (!route.onRange || to == null || to.reads().keys().isEmpty()) return;
+    if (route.scope != Scope.RANGE || to == null || to.reads().keys().isEmpty()) return;
     ScriptReads scanned = new ScriptReads();
     RawRangeCommands.scannedKeys(args, reply, scanned::add);
     to.scriptReads().add(scanned);
@@ -127,7 +128,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
   @Override
   public byte[] firstKey(Databases databases) {
     if (!databases.usual()) return null;
-    if (route.runsScript) return firstKeyOfScript();
+    if (route.kind == Kind.SCRIPT) return firstKeyOfScript();
     return args.hasShortKey() && route.command.keys().first() == 1 ? route.command.keys().place(args, 1) : null;
   }
 
@@ -153,12 +154,12 @@ final class CommandRun implements OperationRun, ReplyMeter {
 
   /** False: it has named no key, and any region will do. */
   boolean ownRoutingKeys(Databases databases, Consumer<byte[]> each) {
-    if (route.wholeKeyspace) {
+    if (route.scope == Scope.KEYSPACE) {
       each.accept(RedisKeys.first());
       each.accept(RedisKeys.last());
       return true;
     }
-    if (route.onSlot) {
+    if (route.scope == Scope.SLOT) {
       Args bound = args.boundTo(databases);
       KeyRange slot = Keyspace.slot(bound.db(), bound.text(2));
       each.accept(slot.start());
@@ -181,7 +182,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
       // Besides scripts and functions, FUNCTION LOAD and RESTORE compile and run Lua.
       case MAY_RUN_LONG -> command.doc().group() == Group.SCRIPTING;
       case MAY_NEED_OTHER_KEYS -> !command.keys().areAll(args);
-      case COVERS_RANGE -> route.onRange;
+      case COVERS_RANGE -> route.scope == Scope.RANGE;
       case MAY_COMPUTE_MUCH -> command.doc().group() == Group.MODULE || command.is(Trait.READS_MANY);
       case ONLY_OVERWRITES -> command.is(Trait.OVERWRITES) && (args.count() == 3 || command.keys().step() == 2);
       case NEEDS_NO_PROOF, NEEDS_NO_VALUES, MAY_CLOSE_REGIONS -> false;
@@ -203,8 +204,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
 
   /** @param replyBytesMax what the reply may take; a command whose reply would take more is refused, and leaves nothing */
   void run(Tx tx, Databases databases, KeyspaceEvents events, long replyBytesMax) {
-    if (route.wholeKeyspace) Scope.KEYSPACE.require(tx, args);
-    if (route.onSlot) Scope.SLOT.require(tx, args.boundTo(databases));
+    if (route.scope != Scope.KEYS) route.scope.require(tx, args.boundTo(databases));
     runShare(tx, databases, events, replyBytesMax);
   }
 
@@ -237,7 +237,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
       madeBytes = 0;
     }
     // What a script has done before it failed stays.
-    if (failed() && !(route.runsScript && tx.execution().savepoint() != savepoint)) {
+    if (failed() && !(route.kind == Kind.SCRIPT && tx.execution().savepoint() != savepoint)) {
       tx.execution().rollbackTo(savepoint);
       events.leaveMisses(tx, databases);
     } else {
@@ -344,14 +344,15 @@ final class CommandRun implements OperationRun, ReplyMeter {
   }
 
   private boolean isMostlyStrings() {
-    return route.onRange || reply instanceof RespReply.Bulk value && value.length() > LONG_VALUE_BYTES;
+    return route.scope == Scope.RANGE || reply instanceof RespReply.Bulk value && value.length() > LONG_VALUE_BYTES;
   }
 
   @Override
   public void writeOutcome(ByteWriter out) {
     out.varint(nanos).varint(hits).varint(misses).varint(expiredKeys);
     // About its length in RESP: growing in steps would copy it several times.
-    if (reply instanceof RespReply.Array && !route.onRange) out.expect((int) Math.min(replyBytes, EXPECTED_BYTES_MAX));
+    if (reply instanceof RespReply.Array && route.scope != Scope.RANGE)
+      out.expect((int) Math.min(replyBytes, EXPECTED_BYTES_MAX));
     ReplyCodec.write(reply, out);
     if (scriptReads != null) scriptReads.writeTo(out);
     if (isMonitored()) trail.writeCalls(out);

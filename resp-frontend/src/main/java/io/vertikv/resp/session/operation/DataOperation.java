@@ -1,7 +1,9 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.session.CachedReads;
@@ -10,6 +12,7 @@ import io.vertikv.resp.session.PostponedReads;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionTracking;
 import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.resp.table.BoundCommand.Kind;
 import io.vertikv.resp.table.MultiBlock.Queued;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
@@ -47,7 +50,7 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
   public DataOperation(Session session, BoundCommand route, Args args) {
     super(session, route, route.mode == Mode.READ && session.state().mayReadAnyReplica());
     run = new CommandRun(route, args, session.frontEnd().replyMemory());
-    if (route.runsScript && session.frontEnd().monitorsScripts()) run.monitor(ScriptTrail.CALLS_BYTES_MAX);
+    if (route.kind == Kind.SCRIPT && session.frontEnd().monitorsScripts()) run.monitor(ScriptTrail.CALLS_BYTES_MAX);
     if (untouched) run.leaveUntouched();
     transaction = session.state().transaction();
   }
@@ -62,7 +65,7 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
 
   /** It has no answer yet, and only reads the newest state of its keys. */
   boolean isPlainRead() {
-    return route.mode == Mode.READ && !answered() && transaction == null && !walks() && !route.runsScript;
+    return route.mode == Mode.READ && !answered() && transaction == null && !walks() && route.kind != Kind.SCRIPT;
   }
 
   @Override
@@ -116,7 +119,7 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
   @Override
   public void routingKeys(Consumer<byte[]> each) {
     // An open transaction would read and lock the start of the range as a key.
-    if (transaction != null && route.onRange) return;
+    if (transaction != null && route.scope == Scope.RANGE) return;
     run.routingKeys(session.frontEnd().databases().latest(), each);
   }
 
@@ -126,16 +129,16 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
   @Override
   public boolean is(OperationTrait trait) {
     if (trait != OperationTrait.MAY_CLOSE_REGIONS) return run.is(trait);
-    return (atOnce || route.settles || route.command.runsScript())
+    return (atOnce || route.is(Trait.CHANGES_SETTINGS) || route.kind == Kind.SCRIPT)
         && route.mayCloseRegions(session.frontEnd().databases().settles());
   }
 
   @Override
-  public boolean walks() { return route.aggregates || !atOnce && KeyspaceWalk.serves(route); }
+  public boolean walks() { return route.kind == Kind.AGGREGATE || !atOnce && KeyspaceWalk.serves(route); }
 
   @Override
   public void walk(Runnable over) {
-    if (route.aggregates) {
+    if (route.kind == Kind.AGGREGATE) {
       ParallelAggregate.start(session, run, transaction == null ? 0 : transaction.asOf(), over);
       return;
     }
@@ -177,7 +180,7 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
 
   @Override
   void recalled(ByteReader outcome) {
-    run.readOutcome(outcome, route.onRange);
+    run.readOutcome(outcome, route.scope == Scope.RANGE);
     replies(run.outcomeBytes());
   }
 

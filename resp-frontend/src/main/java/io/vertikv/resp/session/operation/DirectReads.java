@@ -10,6 +10,7 @@ import io.vertikv.resp.session.output.ReplyMemory;
 import io.vertikv.resp.session.stats.Stage;
 import io.vertikv.resp.session.stats.StageTimes;
 import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.resp.table.BoundCommand.Kind;
 import io.vertikv.resp.trace.CommandTrace;
 import io.vertikv.resp.trace.LoopTracer;
 import io.vertikv.resp.trace.TraceStage;
@@ -40,7 +41,7 @@ public final class DirectReads {
     if (!isShort(route, args) || !mayReadNow(session) || !frontEnd.databases().latest().usual()) return false;
     CommandRun run = new CommandRun(route, args, frontEnd.replyMemory());
     if (session.client().noTouch()) run.leaveUntouched();
-    if (route.readsKeys) args.keepKeys();
+    if (route.kind == Kind.READ_OF_KEYS) args.keepKeys();
     SessionClock pace = session.delivery().pace();
     long command = frontLoop.statistics().commands;
     Read read = new Read(session, run, pace.before(command, frontLoop.loop()));
@@ -62,9 +63,10 @@ public final class DirectReads {
   }
 
   private static boolean isShort(BoundCommand route, Args args) {
-    return route.readsOneKey
+    return route.kind == Kind.READ_OF_KEY
         ? args.count() <= ARGUMENTS_MAX && args.hasShortKey()
-        : route.readsKeys && args.count() <= 1 + KEYS_MAX && args.totalBytes() <= ReplyMemory.SHORT_BYTES;
+        : route.kind == Kind.READ_OF_KEYS && args.count() <= 1 + KEYS_MAX
+            && args.totalBytes() <= ReplyMemory.SHORT_BYTES;
   }
 
   private void trace(Session session, BoundCommand route, long beganNanos, long endedNanos) {
@@ -93,7 +95,7 @@ public final class DirectReads {
     }
 
     @Override
-    public int keyCount() { return command.route().readsKeys ? command.args().count() - 1 : 1; }
+    public int keyCount() { return command.route().kind == Kind.READ_OF_KEYS ? command.args().count() - 1 : 1; }
 
     @Override
     public byte[] key(int index) { return command.route().command.keys().place(command.args(), 1 + index); }
@@ -106,7 +108,7 @@ public final class DirectReads {
       while (upcoming.size() < UPCOMING_MAX) {
         Args next = decoder.decodeAhead(session.db());
         BoundCommand route = next == null ? null : frontEnd.routes().find(next);
-        if (route == null || !route.readsOneKey || !next.hasShortKey()) break;
+        if (route == null || route.kind != Kind.READ_OF_KEY || !next.hasShortKey()) break;
         upcoming.add(route.command.keys().place(next, 1));
       }
       return upcoming;

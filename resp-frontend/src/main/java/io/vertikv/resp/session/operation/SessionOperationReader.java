@@ -6,6 +6,7 @@ import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.client.WatchedKey;
+import io.vertikv.resp.table.BoundCommand.Kind;
 import io.vertikv.resp.table.MultiBlock.Queued;
 import io.vertikv.resp.trace.CommandTrace;
 import io.vertikv.resp.trace.TraceContext;
@@ -107,7 +108,7 @@ public final class SessionOperationReader implements OperationReader {
 
   private CommandRun blocking(ByteReader in, long keyPosition) {
     CommandRun command = command(in);
-    if (!command.route().blocks || keyPosition < 0 || keyPosition >= command.args().count())
+    if (command.route().kind != Kind.BLOCKING || keyPosition < 0 || keyPosition >= command.args().count())
       throw new MalformedBytes("not a command that waits: " + command.route().name);
     return command;
   }

@@ -4,6 +4,7 @@ import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
+import io.vertikv.resp.table.BoundCommand.Kind;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
@@ -61,7 +62,7 @@ final class ShareRun extends RegionVisit {
   /** Slices of aggregates may keep every worker busy, so they stay off those that read cold keys. */
   @Override
   public boolean is(OperationTrait trait) {
-    return trait == OperationTrait.MAY_RUN_LONG ? command.route().aggregates : super.is(trait);
+    return trait == OperationTrait.MAY_RUN_LONG ? command.route().kind == Kind.AGGREGATE : super.is(trait);
   }
 
   /** A read of the past that names no key waits for all that was prepared in the region before its timestamp. */

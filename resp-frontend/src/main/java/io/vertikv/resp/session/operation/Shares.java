@@ -1,6 +1,8 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec.Trait;
+import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.reply.JoinedItems;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Keyspace;
@@ -25,11 +27,13 @@ abstract class Shares {
     static Next from(byte[] key) { return new Next(null, key, null); }
   }
 
-  static boolean serves(BoundCommand route) { return route.onSlot || route.wholeKeyspace && !route.settles; }
+  static boolean serves(BoundCommand route) {
+    return route.scope == Scope.SLOT || route.scope == Scope.KEYSPACE && !route.is(Trait.CHANGES_SETTINGS);
+  }
 
   /** Whether a share that is taken twice would show in the reply. */
   static boolean addsUp(BoundCommand route) {
-    return route.onSlot || route.name.equals("dbsize") || route.name.equals("keys");
+    return route.scope == Scope.SLOT || route.name.equals("dbsize") || route.name.equals("keys");
   }
 
   /** @param db the stored one */

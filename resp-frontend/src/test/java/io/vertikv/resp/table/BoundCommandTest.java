@@ -1,0 +1,45 @@
+package io.vertikv.resp.table;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec.Trait;
+import io.vertikv.redis.command.Scope;
+import io.vertikv.redis.command.all.DataCommands;
+import io.vertikv.resp.eval.Scripts;
+import io.vertikv.resp.table.BoundCommand.Kind;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BoundCommandTest {
+  private final List<BoundCommand> commands = Stream
+      .of(DataCommands.TABLE, TransactionCommands.TABLE, new Scripts(() -> true, () -> true, () -> 0).commands())
+      .flatMap(List::stream).flatMap(spec -> Stream.concat(Stream.of(spec), spec.subcommands().stream()))
+      .map(spec -> new BoundCommand(spec, spec.name(), 0, null, spec.handler(), List.of())).toList();
+
+  @ParameterizedTest
+  @CsvSource({"multi, SESSION, KEYS", "exec, EXEC, KEYS", "get, READ_OF_KEY, KEYS", "hget, READ_OF_KEY, KEYS",
+      "mget, READ_OF_KEYS, KEYS", "eval_ro, SCRIPT, KEYS", "blpop, BLOCKING, KEYS", "raw.aggregate, AGGREGATE, RANGE",
+      "set, DATA, KEYS", "incr, DATA, KEYS", "hgetall, DATA, KEYS", "dbsize, DATA, KEYSPACE", "raw.scan, DATA, RANGE"})
+  void aCommandHasItsKindAndScope(String name, Kind kind, Scope scope) {
+    BoundCommand command = commands.stream().filter(each -> each.name.equals(name)).findFirst().orElseThrow();
+    assertEquals(kind, command.kind);
+    assertEquals(scope, command.scope);
+  }
+
+  /** A command with the properties of two kinds would be dispatched as only one of them. */
+  @Test
+  void noCommandIsOfTwoKinds() {
+    for (BoundCommand command : commands) {
+      CommandSpec spec = command.command;
+      assertEquals(spec.is(Trait.EXECUTES_BLOCK), command.kind == Kind.EXEC, command.name);
+      assertEquals(spec.runsScript(), command.kind == Kind.SCRIPT, command.name);
+      assertEquals(spec.waits() != null, command.kind == Kind.BLOCKING, command.name);
+      assertEquals(spec.is(Trait.LOCKS_KEYS), command.kind == Kind.LOCKING, command.name);
+      assertEquals(spec.is(Trait.AGGREGATES), command.kind == Kind.AGGREGATE, command.name);
+    }
+  }
+}
