@@ -429,7 +429,7 @@ public final class RoutedGateway implements RegionGateway {
       if (!asPlaced) continue;
       // It was placed by its keys, and met one that they do not tell of (SORT BY), or a large value.
       if (pending.reads() || pending.is(OperationTrait.MAY_NEED_OTHER_KEYS) || pending.lane() == null
-        || pending.lane().underWay() == 1)
+          || pending.lane().underWay() == 1)
         return new RegionFailure.SeveralRegions();
       // Those behind it in its lane were sent back, and must be placed anew to wait for it.
       pending.spreads = true;
