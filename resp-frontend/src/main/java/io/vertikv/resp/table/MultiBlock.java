@@ -1,6 +1,7 @@
 package io.vertikv.resp.table;
 
 import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec.Flag;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,7 +40,7 @@ public final class MultiBlock {
   public long bytes() { return bytes; }
 
   public boolean mayGrow() {
-    for (Queued queued : commands) if (queued.route().grows) return true;
+    for (Queued queued : commands) if (queued.route().is(Flag.DENYOOM)) return true;
     return false;
   }
 

@@ -6,6 +6,7 @@ import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.client.WatchedKey;
+import io.vertikv.resp.table.BoundCommand.Kind;
 import io.vertikv.resp.table.MultiBlock.Queued;
 import io.vertikv.resp.trace.CommandTrace;
 import io.vertikv.resp.trace.TraceContext;
@@ -20,6 +21,7 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.WaitingOperation;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.wire.OperationReader;
 import io.vertikv.txn.route.wire.TracedOperation;
 import java.util.List;
@@ -106,7 +108,7 @@ public final class SessionOperationReader implements OperationReader {
 
   private CommandRun blocking(ByteReader in, long keyPosition) {
     CommandRun command = command(in);
-    if (!command.route().blocks || keyPosition < 0 || keyPosition >= command.args().count())
+    if (command.route().kind != Kind.BLOCKING || keyPosition < 0 || keyPosition >= command.args().count())
       throw new MalformedBytes("not a command that waits: " + command.route().name);
     return command;
   }
@@ -129,6 +131,12 @@ public final class SessionOperationReader implements OperationReader {
 
     @Override
     long replyBytesMax() { return frontEnd.config().limits().travellingReplyBytesMax(); }
+
+    /** A coordinator that takes it over reads its keys first. The client's node keeps what may compute much. */
+    @Override
+    public boolean is(OperationTrait trait) {
+      return trait != OperationTrait.ONLY_OVERWRITES && trait != OperationTrait.MAY_COMPUTE_MUCH && run.is(trait);
+    }
 
     @Override
     public void run(Tx tx) {
@@ -214,6 +222,9 @@ public final class SessionOperationReader implements OperationReader {
 
     @Override
     public void writeOutcome(ByteWriter out) { OperationCodec.write(command, lastWords, out); }
+
+    @Override
+    public void readOutcome(ByteReader in) { throw new IllegalStateException("only the client's node reads it"); }
 
     @Override
     public String toString() { return command.toString(); }
