@@ -3,7 +3,7 @@ package io.vertikv.server.admin;
 import io.vertikv.placement.host.StoreReporter;
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.server.config.CleaningConfig;
-import io.vertikv.txn.region.apply.SafePoint;
+import io.vertikv.txn.region.apply.HistoryHolds;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -11,7 +11,7 @@ import java.util.Optional;
  * Which old states there are to be kept for longer. A barrier reaches the other stores with the answer to their next report; a
  * state that they drop before that is lost. So this node's own retention is taken for that of all, as it should be.
  */
-public record HistoryRetention(CleaningConfig cleaning, SafePoint safePoint) {
+public record HistoryRetention(CleaningConfig cleaning, HistoryHolds holds) {
   /** Why a barrier there would keep nothing. */
   public Optional<String> objection(long ts, long nowMillis) {
     String setting = "gc.retention = " + cleaning.gcRetention();
@@ -22,7 +22,7 @@ public record HistoryRetention(CleaningConfig cleaning, SafePoint safePoint) {
     if (cleaning.gcRetentionMillis() <= StoreReporter.STORE_MILLIS)
       return Optional.of(setting + ": must be more than " + StoreReporter.STORE_MILLIS / 1000
           + "s on all nodes, because a barrier takes that long to reach all stores");
-    long keptMillis = nowMillis - safePoint.lagMillis(nowMillis) + StoreReporter.STORE_MILLIS;
+    long keptMillis = nowMillis - holds.lagMillis(nowMillis) + StoreReporter.STORE_MILLIS;
     if (Timestamps.millis(ts) >= keptMillis) return Optional.empty();
     return Optional.of("the state of " + Instant.ofEpochMilli(Timestamps.millis(ts))
         + " is too old to be kept, with " + setting);

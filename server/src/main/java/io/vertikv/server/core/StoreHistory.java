@@ -30,7 +30,7 @@ final class StoreHistory implements HistoryDemands.Host {
     NodePorts ports = store.ports();
     Loop home = ports.links().background(ports.links().home());
     HistoryDemands demands = new HistoryDemands(home, ports.links().transport(home),
-        new StoreHistory(ports, loops, routing), reads, store.host().safePoint());
+        new StoreHistory(ports, loops, routing), reads, store.host().holds());
     store.handle(RequestKind.HISTORY, demands);
     reads.announceBy(ports.probe().historyRounds(demands));
     return demands;

@@ -128,7 +128,7 @@ public final class StorePlacement {
     public long oldestRead() { return reads.oldest(loop.wallMillis()); }
 
     @Override
-    public void keepFrom(long ts) { regionHost.safePoint().keepFrom(ts); }
+    public void keepFrom(long ts) { regionHost.holds().keepFrom(ts); }
   }
 
   private Collection<Long> placing() {

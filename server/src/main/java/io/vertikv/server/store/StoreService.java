@@ -131,7 +131,7 @@ public final class StoreService implements Service {
     StorePlacement placement = core.placement();
     departed = new DepartedStores(member, core.store().ports().links()::canAsk, placement.client());
     placement.answerWith(new PlacementAdmin(placement.host(), member.store(), placement.clusterUpgrade(),
-        new HistoryRetention(config.cleaning(), host.safePoint()), loop::wallMillis));
+        new HistoryRetention(config.cleaning(), host.holds()), loop::wallMillis));
     core.onRegionsChanged(this::regionsChanged);
     core.routing().onRoutesLearned(this::lookAtSlots);
     dataCheck = new DataCheck(routes(), core.routing().replicas(), core.routing()::remoteLeadersReached, wire::troubles,
@@ -324,7 +324,7 @@ public final class StoreService implements Service {
     return new StoreReadings(gauges.ofLoop(), RegionMeters.sum(regionMeters.values()), disk.engineStats(),
         disk.writer().counters(),
         disk.writer().queueBytes(), disk.logBytes(), disk.syncs(), forgotten, host.mergeCounters(), wire.counters(),
-        core.routing().counters(), host.safePoint().lagMillis(loop.wallMillis()), core.history().readings(),
+        core.routing().counters(), host.holds().lagMillis(loop.wallMillis()), core.history().readings(),
         version, member.store(),
         disk.readings(core.health().slowScore()), gauges.placement(), core.store().conditions(),
         gauges.health());

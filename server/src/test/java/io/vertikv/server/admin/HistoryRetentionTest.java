@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.server.config.CleaningConfig;
-import io.vertikv.txn.region.apply.SafePoint;
+import io.vertikv.txn.region.apply.HistoryHolds;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -13,9 +13,9 @@ class HistoryRetentionTest {
   private static final long NOW_MILLIS = 1_800_000_000_000L;
 
   private static Optional<String> objection(long retentionMillis, long keptFromMillis, long ageMillis) {
-    SafePoint safePoint = new SafePoint(retentionMillis);
-    safePoint.keepFrom(Timestamps.of(keptFromMillis, 0));
-    return new HistoryRetention(new CleaningConfig(retentionMillis, 1, 1, 1, 1, 1), safePoint)
+    HistoryHolds holds = new HistoryHolds(retentionMillis);
+    holds.keepFrom(Timestamps.of(keptFromMillis, 0));
+    return new HistoryRetention(new CleaningConfig(retentionMillis, 1, 1, 1, 1, 1), holds)
         .objection(Timestamps.of(NOW_MILLIS - ageMillis, 0), NOW_MILLIS);
   }
 

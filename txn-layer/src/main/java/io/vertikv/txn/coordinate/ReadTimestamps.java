@@ -2,7 +2,7 @@ package io.vertikv.txn.coordinate;
 
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.version.Feature;
-import io.vertikv.txn.mvcc.HistoryDemand;
+import io.vertikv.txn.mvcc.HistoryHold;
 import io.vertikv.txn.mvcc.HistoryScope;
 import java.util.EnumMap;
 import java.util.List;
@@ -132,15 +132,15 @@ public final class ReadTimestamps {
   }
 
   /** What the stores are to keep for this node. The caller sends it to them, so a narrower demand ends the grant. */
-  public synchronized HistoryDemand demand(long nowMillis) {
+  public synchronized HistoryHold demand(long nowMillis) {
     long leastTs = leastTs(nowMillis);
-    HistoryDemand demand = HistoryDemand.NONE;
+    HistoryHold demand = HistoryHold.NONE;
     for (HistoryScope scope : List.of(HistoryScope.RAW, HistoryScope.ALL)) {
       Long oldest = open.get(scope).ceilingKey(leastTs);
       Long takenNanos = lastTakenNanos.get(scope);
-      if (oldest != null) demand = demand.and(new HistoryDemand(scope, oldest));
+      if (oldest != null) demand = demand.and(new HistoryHold(scope, oldest));
       else if (takenNanos != null && rounds.nanoTime() - takenNanos < LINGER_NANOS)
-        demand = demand.and(new HistoryDemand(scope, Math.max(latestTs, leastTs)));
+        demand = demand.and(new HistoryHold(scope, Math.max(latestTs, leastTs)));
     }
     if (!demand.scope().includes(demanded)) withdrawals++;
     demanded = demand.scope();

@@ -4,7 +4,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.RequestKind;
-import io.vertikv.txn.mvcc.HistoryDemand;
+import io.vertikv.txn.mvcc.HistoryHold;
 import io.vertikv.txn.mvcc.HistoryScope;
 
 /**
@@ -19,7 +19,7 @@ import io.vertikv.txn.mvcc.HistoryScope;
  * @param abandonedTs the sender's store has given up the history before this timestamp
  * @param awaited     a snapshot waits for the answer before it takes its timestamp
  */
-public record DemandMessage(long incarnation, long sequence, HistoryDemand demand, long abandonedTs, boolean awaited) {
+public record DemandMessage(long incarnation, long sequence, HistoryHold demand, long abandonedTs, boolean awaited) {
   private static final int VERSION = 1;
 
   public byte[] encode() {
@@ -37,7 +37,7 @@ public record DemandMessage(long incarnation, long sequence, HistoryDemand deman
     int scope = in.u8();
     if (scope >= HistoryScope.values().length) throw new MalformedBytes("unknown scope of history " + scope);
     DemandMessage message = new DemandMessage(incarnation, sequence,
-        new HistoryDemand(HistoryScope.values()[scope], in.u64()), in.u64(), in.u8() != 0);
+        new HistoryHold(HistoryScope.values()[scope], in.u64()), in.u64(), in.u8() != 0);
     in.expectEnd();
     return message;
   }

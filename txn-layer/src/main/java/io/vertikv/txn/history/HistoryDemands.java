@@ -6,9 +6,9 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.coordinate.ReadTimestamps;
-import io.vertikv.txn.mvcc.HistoryDemand;
+import io.vertikv.txn.mvcc.HistoryHold;
 import io.vertikv.txn.mvcc.HistoryScope;
-import io.vertikv.txn.region.apply.SafePoint;
+import io.vertikv.txn.region.apply.HistoryHolds;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,7 +37,7 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
   static final long DOUBT_NANOS = TimeUnit.SECONDS.toNanos(5);
   /** A new snapshot waits so long for a store to confirm its demand. */
   public static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(2);
-  private static final HistoryDemand EVERYTHING = new HistoryDemand(HistoryScope.ALL, 0);
+  private static final HistoryHold EVERYTHING = new HistoryHold(HistoryScope.ALL, 0);
 
   /** What it needs of its node. */
   public interface Host {
@@ -76,7 +76,7 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
   private final Transport transport;
   private final Host host;
   private final ReadTimestamps reads;
-  private final SafePoint safePoint;
+  private final HistoryHolds holds;
   private final HistoryBudget budget = new HistoryBudget();
   private final Map<Long, Heard> heard = new HashMap<>();
   /** Stores whose demand this one may have missed. */
@@ -85,7 +85,7 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
   private final Set<Long> silent = new HashSet<>();
   /** Snapshots that wait for the next round. */
   private List<Runnable> waiting = new ArrayList<>();
-  private HistoryDemand own = HistoryDemand.NONE;
+  private HistoryHold own = HistoryHold.NONE;
   private boolean started;
   /** The other stores may hold a demand of this node. */
   private boolean announced;
@@ -96,15 +96,15 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
   private volatile Readings readings = new Readings(0, HistoryScope.NONE, 0, 0, 0, 0);
 
   /** Before the replicas replay their logs. */
-  public HistoryDemands(Loop loop, Transport transport, Host host, ReadTimestamps reads, SafePoint safePoint) {
+  public HistoryDemands(Loop loop, Transport transport, Host host, ReadTimestamps reads, HistoryHolds holds) {
     this.loop = loop;
     this.transport = transport;
     this.host = host;
     this.reads = reads;
-    this.safePoint = safePoint;
+    this.holds = holds;
     if (!host.isEnabled()) return;
     unheard.addAll(host.others());
-    safePoint.demand(wanted());
+    holds.demand(wanted());
   }
 
   @Override
@@ -127,7 +127,7 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
     long bytesMax = host.bytesMax();
     enforce(bytesMax);
     round();
-    readings = new Readings(reads.count(), safePoint.demanded(), budget.heldBytes(), bytesMax, abandoned, rounds);
+    readings = new Readings(reads.count(), holds.demanded(), budget.heldBytes(), bytesMax, abandoned, rounds);
   }
 
   private void start() {
@@ -151,7 +151,7 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
   }
 
   private void enforce(long bytesMax) {
-    if (!budget.enforce(wanted().fromTs(), safePoint.keptUntilTs(), safePoint.keptBytes(), bytesMax)) return;
+    if (!budget.enforce(wanted().fromTs(), holds.keptUntilTs(), holds.keptBytes(), bytesMax)) return;
     abandoned++;
     reads.abandonBefore(budget.abandonedTs());
     LOG.warn("snapshots hold more than the {} MiB of gc.history-max on this node; those from before {} end",
@@ -188,14 +188,14 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
   private byte[] message(boolean awaited) {
     own = reads.demand(loop.wallMillis());
     announced |= own.scope() != HistoryScope.NONE;
-    safePoint.demand(wanted());
+    holds.demand(wanted());
     return new DemandMessage(host.incarnation(), ++sequence, own, budget.abandonedTs(), awaited).encode();
   }
 
-  private HistoryDemand wanted() {
-    HistoryDemand all = unheard.isEmpty() || !host.keepsInDoubt() ? own : EVERYTHING;
+  private HistoryHold wanted() {
+    HistoryHold all = unheard.isEmpty() || !host.keepsInDoubt() ? own : EVERYTHING;
     for (Heard each : heard.values()) all = all.and(each.message.demand());
-    return new HistoryDemand(all.scope(), Math.max(all.fromTs(), budget.abandonedTs()));
+    return new HistoryHold(all.scope(), Math.max(all.fromTs(), budget.abandonedTs()));
   }
 
   /** A batch that has run without history may keep none. Its timestamp must not be after the snapshot's. */
@@ -237,7 +237,7 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
           (last, next) -> message.isAfter(last.message) ? next : last);
       unheard.remove(store);
       reads.abandonBefore(message.abandonedTs());
-      safePoint.demand(wanted());
+      holds.demand(wanted());
       return Optional.of(message);
     } catch (MalformedBytes malformed) {
       LOG.warn("the demand for history of store {} cannot be read: {}", store, malformed.getMessage());

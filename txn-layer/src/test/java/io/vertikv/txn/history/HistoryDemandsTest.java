@@ -7,10 +7,10 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.coordinate.ReadTimestamps;
-import io.vertikv.txn.mvcc.HistoryDemand;
+import io.vertikv.txn.mvcc.HistoryHold;
 import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.VirtualRegionLoop;
-import io.vertikv.txn.region.apply.SafePoint;
+import io.vertikv.txn.region.apply.HistoryHolds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -24,14 +24,14 @@ class HistoryDemandsTest {
   private static final long NOW_TS = 1_000;
 
   private final VirtualRegionLoop loop = new VirtualRegionLoop();
-  private final SafePoint safePoint = new SafePoint(0);
+  private final HistoryHolds holds = new HistoryHolds(0);
   private final List<Transport.ReplyTarget> asked = new ArrayList<>();
   private final List<Runnable> awaitingTimestamps = new ArrayList<>();
   private final HistoryDemands demands = new HistoryDemands(loop, new Wire(), new Node(), new ReadTimestamps(),
-      safePoint);
+      holds);
 
   private static byte[] demand(long sequence, HistoryScope scope, long fromTs, boolean awaited) {
-    return new DemandMessage(1, sequence, new HistoryDemand(scope, fromTs), 0, awaited).encode();
+    return new DemandMessage(1, sequence, new HistoryHold(scope, fromTs), 0, awaited).encode();
   }
 
   private void hear(long sequence, HistoryScope scope, long fromTs) {
@@ -47,7 +47,7 @@ class HistoryDemandsTest {
 
   @Test
   void theBytesOfADemandAreThese() {
-    DemandMessage message = new DemandMessage(1, 2, new HistoryDemand(HistoryScope.RAW, 3), 4, true);
+    DemandMessage message = new DemandMessage(1, 2, new HistoryHold(HistoryScope.RAW, 3), 4, true);
     byte[] bytes = message.encode();
     assertEquals("12 01 0000000000000001 0000000000000002 01 0000000000000003 0000000000000004 01".replace(" ", ""),
         HexFormat.of().formatHex(bytes));
@@ -58,18 +58,18 @@ class HistoryDemandsTest {
   @Test
   void aStoreThatHasStartedKeepsEverythingUntilItHasHeardFromTheOthers() {
     demands.everySecond();
-    assertEquals(HistoryScope.ALL, safePoint.demanded());
-    assertEquals(0, safePoint.at(NOW_TS));
+    assertEquals(HistoryScope.ALL, holds.demanded());
+    assertEquals(0, holds.at(NOW_TS));
 
     asked.removeFirst().answered(demand(1, HistoryScope.NONE, Long.MAX_VALUE, false));
-    assertEquals(HistoryScope.NONE, safePoint.demanded());
+    assertEquals(HistoryScope.NONE, holds.demanded());
   }
 
   @Test
   void aStoreThatNeverAnswersIsNotWaitedForLong() {
     demands.everySecond();
     pass(HistoryDemands.DOUBT_NANOS);
-    assertEquals(HistoryScope.NONE, safePoint.demanded());
+    assertEquals(HistoryScope.NONE, holds.demanded());
   }
 
   @Test
@@ -83,26 +83,26 @@ class HistoryDemandsTest {
   void theDemandOfASilentNodeLapses() {
     hear(1, HistoryScope.RAW, 7);
     pass(HistoryDemands.LEASE_NANOS / 2);
-    assertEquals(HistoryScope.RAW, safePoint.demanded());
-    assertEquals(7, safePoint.at(NOW_TS));
+    assertEquals(HistoryScope.RAW, holds.demanded());
+    assertEquals(7, holds.at(NOW_TS));
 
     pass(HistoryDemands.LEASE_NANOS);
-    assertEquals(HistoryScope.NONE, safePoint.demanded());
-    assertEquals(NOW_TS, safePoint.at(NOW_TS));
+    assertEquals(HistoryScope.NONE, holds.demanded());
+    assertEquals(NOW_TS, holds.at(NOW_TS));
   }
 
   @Test
   void aLateWithdrawalDoesNotEndANewerDemand() {
     hear(2, HistoryScope.ALL, 7);
     hear(1, HistoryScope.NONE, Long.MAX_VALUE);
-    assertEquals(7, safePoint.at(NOW_TS));
+    assertEquals(7, holds.at(NOW_TS));
   }
 
   @Test
   void aSnapshotIsAnsweredOnlyWhenEarlierBatchesHaveTheirTimestamps() {
     List<byte[]> answers = new ArrayList<>();
     demands.asked(OTHER, demand(1, HistoryScope.RAW, 7, true), answers::add);
-    assertEquals(HistoryScope.RAW, safePoint.demanded());
+    assertEquals(HistoryScope.RAW, holds.demanded());
     assertEquals(0, answers.size());
 
     awaitingTimestamps.removeFirst().run();

@@ -57,7 +57,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   private final long region;
   private final byte[] stateKey;
-  private final SafePoint safePoint;
+  private final HistoryHolds holds;
   private final AppliedState state;
   private final RequestWindow requests;
   private final EngineReader engine;
@@ -95,7 +95,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   private EngineBatch out;
 
   public RegionApplier(long region, Engine engine, LoadedRegion memory, RegionConfig config,
-      SafePoint safePoint, ChangeFormat format) {
+      HistoryHolds holds, ChangeFormat format) {
     this.region = region;
     this.stateKey = RegionKeys.appliedState(region);
     this.state = memory.applied();
@@ -110,9 +110,9 @@ public final class RegionApplier implements RegionWrite.Visitor {
     this.unwritten = new UnwrittenRows(engine);
     this.historyWriter = new HistoryWriter(engine);
     this.recorder = new ChangeRecorder(region, format, state, memory.logs(), unwritten, historyWriter);
-    this.safePoint = safePoint;
+    this.holds = holds;
     this.format = format;
-    this.garbage = new HistoryGarbage(config.garbageEntriesMax(), safePoint::rememberedBytesMax);
+    this.garbage = new HistoryGarbage(config.garbageEntriesMax(), holds::rememberedBytesMax);
     this.dues = new DueIndex(region, engine, memory.partitions());
     publish();
   }
@@ -175,7 +175,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     // Readers of these leases ignore the floors, so only a log entry may end them, and not this node's clock.
     leased = Math.min(leased, leases.keptDespiteDeletionsFrom());
     // The clock may be behind the timestamps, and would then keep garbage until it has caught up.
-    return Math.min(commitTs, Math.min(leased, safePoint.at(Math.max(commitTs, nowTs))));
+    return Math.min(commitTs, Math.min(leased, holds.at(Math.max(commitTs, nowTs))));
   }
 
   public void apply(List<LogEntry> entries, EngineBatch batch) {
@@ -195,7 +195,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     }
     if (floorsChanged) batch.put(Family.META, RegionKeys.floors(region), RequestCodec.floors(requests));
     floorsChanged = false;
-    if (keptBytes > 0) safePoint.kept(keptBytes, state.commitTs);
+    if (keptBytes > 0) holds.kept(keptBytes, state.commitTs);
     keptBytes = 0;
     boolean dropped = collectGarbage(batch);
     // A clock that was ahead must not end the leases of later entries.

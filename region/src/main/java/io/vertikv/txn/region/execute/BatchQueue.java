@@ -14,9 +14,9 @@ import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionTimings;
+import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.apply.KeptHistory;
 import io.vertikv.txn.region.apply.RegionWrite;
-import io.vertikv.txn.region.apply.SafePoint;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.batch.UnconfirmedReads;
@@ -47,7 +47,7 @@ public final class BatchQueue {
   private final RegionBounds bounds;
   private final RegionConfig config;
   private final TimestampSource timestamps;
-  private final SafePoint safePoint;
+  private final HistoryHolds holds;
   private final RegionTimings timings;
   private final ReadConfirmation reads;
   private final OutcomeNotifier outcomes;
@@ -85,7 +85,7 @@ public final class BatchQueue {
     this.loop = parts.loop();
     this.bounds = bounds;
     this.timestamps = parts.timestamps();
-    this.safePoint = parts.safePoint();
+    this.holds = parts.holds();
     this.timings = parts.timings();
     this.outcomes = parts.outcomes();
     this.config = config;
@@ -225,7 +225,7 @@ public final class BatchQueue {
 
   private KeptHistory keptHistory() {
     return KeptHistory.of(config.retentionMillis() > 0,
-        held.commitsLate ? HistoryScope.NONE : safePoint.demanded().within(bounds.range()));
+        held.commitsLate ? HistoryScope.NONE : holds.demanded().within(bounds.range()));
   }
 
   /** False when there is no timestamp now. */

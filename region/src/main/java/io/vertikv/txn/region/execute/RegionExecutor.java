@@ -37,11 +37,11 @@ import io.vertikv.txn.region.RegionTraffic;
 import io.vertikv.txn.region.RegionWatcher;
 import io.vertikv.txn.region.apply.CheckEntry;
 import io.vertikv.txn.region.apply.DueDivision;
+import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.apply.LoadedRegion;
 import io.vertikv.txn.region.apply.RegionApplier;
 import io.vertikv.txn.region.apply.RegionChange;
 import io.vertikv.txn.region.apply.RegionMachine;
-import io.vertikv.txn.region.apply.SafePoint;
 import io.vertikv.txn.region.cache.CacheBudget;
 import io.vertikv.txn.region.cache.RowHandovers;
 import io.vertikv.txn.region.cache.SharedRows;
@@ -160,7 +160,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   public record Parts(Region region, Loop loop, Engine engine, TimestampSource timestamps, Executor workers,
       Executor scriptWorkers, RegionTimings timings, RandomGenerator random, CacheBudget cache, RowHandovers handovers,
       WorkBudget work,
-      SafePoint safePoint,
+      HistoryHolds holds,
       ClusterVersion version, CommittedChanges changes, ChangeFormat format) {
     OutcomeNotifier outcomes() { return new OutcomeNotifier(loop); }
   }
@@ -205,7 +205,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   }
 
   private void take(LoadedRegion memory) {
-    applier = new RegionApplier(parts.region().id(), parts.engine(), memory, config, parts.safePoint(), parts.format());
+    applier = new RegionApplier(parts.region().id(), parts.engine(), memory, config, parts.holds(), parts.format());
     bounds.become(memory.record());
     mergeState = memory.merge().orElse(MergeState.NONE);
     appliedReads.freeze(mergeState.isFrozen());

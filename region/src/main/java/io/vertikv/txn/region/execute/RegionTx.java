@@ -35,7 +35,7 @@ import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.apply.DueCursor;
-import io.vertikv.txn.region.apply.SafePoint;
+import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.batch.KeyState.Knowledge;
@@ -133,7 +133,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   private final boolean keepsHistory;
   /** Smaller for a small cache. */
   private final int bulkRowsMin;
-  private final SafePoint safePoint;
+  private final HistoryHolds holds;
   private final WorkMemory memory;
   private final ClusterVersion version;
   private final LockTable locks;
@@ -194,7 +194,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     this.memory = memory;
     this.keepsHistory = config.retentionMillis() > 0;
     this.bulkRowsMin = Math.clamp(config.versionCacheBytesMax() >> 13, 1, BULK_ROWS_MIN);
-    this.safePoint = parts.safePoint();
+    this.holds = parts.holds();
     this.bounds = bounds;
     this.locks = new LockTable(this::row, this::raiseUniqueId, () -> bounds.region().epoch().version());
     this.table = table;
@@ -623,7 +623,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
 
   @Override
   public boolean keepsHistory() {
-    return keepsHistory || safePoint.demanded().within(bounds.range()) != HistoryScope.NONE
+    return keepsHistory || holds.demanded().within(bounds.range()) != HistoryScope.NONE
         || leasesNow().keep(RetentionLease.Kind.SNAPSHOT)
         || leasesNow().keep(RetentionLease.Kind.CHANGES);
   }

@@ -71,7 +71,7 @@ public final class GarbagePasses {
       // The engine may not have those versions yet.
       return false;
     }
-    long pauseNanos = host.safePoint().isOnlyOnDemand() ? ON_DEMAND_PAUSE_NANOS : PAUSE_NANOS;
+    long pauseNanos = host.holds().isOnlyOnDemand() ? ON_DEMAND_PAUSE_NANOS : PAUSE_NANOS;
     if (!known.waits || loop.nanoTime() - known.restsSinceNanos < pauseNanos) return false;
     if (replica.executor().safePointTs() < known.beforeTs) return false;
     known.waits = false;

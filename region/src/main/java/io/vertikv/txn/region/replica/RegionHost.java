@@ -29,8 +29,8 @@ import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionTimings;
 import io.vertikv.txn.region.apply.AppliedState;
 import io.vertikv.txn.region.apply.DueIndexMigration;
+import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.apply.RegionMachine;
-import io.vertikv.txn.region.apply.SafePoint;
 import io.vertikv.txn.region.cache.CacheBudget;
 import io.vertikv.txn.region.cache.RowHandovers;
 import io.vertikv.txn.region.execute.RegionExecutor;
@@ -112,7 +112,7 @@ public final class RegionHost {
   private final Map<Loop, CacheBudget> cacheByLoop = new ConcurrentHashMap<>();
   private final RowHandovers handovers = new RowHandovers();
   private final WorkBudget work;
-  private final SafePoint safePoint;
+  private final HistoryHolds holds;
   private final ChangeFormat format;
   private final CommittedChanges changes = new CommittedChanges();
   private final RegionIndex index = new RegionIndex();
@@ -126,7 +126,7 @@ public final class RegionHost {
     this.shared = shared;
     this.cache = new CacheBudget(shared.config().versionCacheBytesMax());
     this.work = new WorkBudget(shared.config().workBytesMax());
-    this.safePoint = new SafePoint(shared.config().retentionMillis(),
+    this.holds = new HistoryHolds(shared.config().retentionMillis(),
         () -> shared.config().versionCacheBytesMax() / GARBAGE_PARTS / Math.max(1, index.count()));
   }
 
@@ -141,8 +141,8 @@ public final class RegionHost {
   }
 
   /** Of all regions here. */
-  public SafePoint safePoint() {
-    return safePoint;
+  public HistoryHolds holds() {
+    return holds;
   }
 
   /** Of all regions here. */
@@ -245,7 +245,7 @@ public final class RegionHost {
     Executor workers = guard.workers(shared.workers());
     RegionExecutor executor = new RegionExecutor(new RegionExecutor.Parts(founded, loop, shared.engine(),
         place.timestamps(), workers, guard.workers(shared.scriptWorkers()), timings, random, cache(place.loop()),
-        handovers, work, safePoint, shared.version(), changes, format),
+        handovers, work, holds, shared.version(), changes, format),
         shared.config(), (target, entries) -> apply.submit(founded.id(), target, place.loop(), entries));
     GuardedMachine machine = new GuardedMachine(shared.machine().apply(executor), guard);
     executor.through(machine);

@@ -89,7 +89,7 @@ class ClockAheadTest {
   private RegionApplier open() {
     return new RegionApplier(REGION, engine,
         LoadedRegion.read(engine, TestReplicas.whole(REGION), RequestLimits.DEFAULT), RegionConfig.defaults(),
-        new SafePoint(RETENTION_MILLIS), ChangeFormat.NOTHING);
+        new HistoryHolds(RETENTION_MILLIS), ChangeFormat.NOTHING);
   }
 
   private void assertReadable(String value, long ts) {

@@ -72,7 +72,7 @@ class UnwrittenRowsTest {
       LoadedRegion memory = LoadedRegion.read(engine, TestReplicas.whole(region), RequestLimits.DEFAULT);
       memory.applied().leases = RetentionLeases.NONE
           .with(new RetentionLease(Bytes.utf8("feed"), Set.of(RetentionLease.Kind.CHANGES), 0, 0, Long.MAX_VALUE));
-      applier = new RegionApplier(region, engine, memory, RegionConfig.defaults(), new SafePoint(0), this::describe);
+      applier = new RegionApplier(region, engine, memory, RegionConfig.defaults(), new HistoryHolds(0), this::describe);
     }
 
     private String key(int number) { return prefix + (char) ('a' + number); }

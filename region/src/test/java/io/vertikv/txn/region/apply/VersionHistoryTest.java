@@ -48,7 +48,7 @@ class VersionHistoryTest {
   private final AppliedState state = memory.applied();
   private final TreeMap<Long, Map<String, String>> moments = new TreeMap<>();
   private final Map<String, String> now = new TreeMap<>();
-  private final SafePoint safePoint = new SafePoint(RETENTION_MILLIS);
+  private final HistoryHolds holds = new HistoryHolds(RETENTION_MILLIS);
   private long index;
   private long millis = 1000;
 
@@ -56,7 +56,7 @@ class VersionHistoryTest {
     RegionConfig plain = RegionConfig.defaults();
     return new RegionApplier(2, engine, memory, new RegionConfig(0, plain.batchBytesMax(), plain.entryBytesMax(),
         plain.unappliedBytesMax(), 1, 1, 1, retentionMillis, garbageEntriesMax),
-        retentionMillis == RETENTION_MILLIS ? safePoint : new SafePoint(retentionMillis), ChangeFormat.NOTHING);
+        retentionMillis == RETENTION_MILLIS ? holds : new HistoryHolds(retentionMillis), ChangeFormat.NOTHING);
   }
 
   @RepeatedTest(20)
@@ -93,13 +93,13 @@ class VersionHistoryTest {
     write(applier, List.of(entry(Map.of("a", "1"), false)), batch);
     long wanted = state.commitTs;
     write(applier, List.of(entry(Map.of("a", "2"), false)), batch);
-    safePoint.keepFrom(wanted);
+    holds.keepFrom(wanted);
     applier.clock(Timestamps.of(millis + RETENTION_MILLIS + 1, 0));
     write(applier, List.of(), batch);
     assertEquals("1", text(MvccReader.at(engine, bytes("a"), wanted, ReadTier.DISK).value()));
     assertTrue(state.historyFloor <= wanted);
 
-    safePoint.keepFrom(Long.MAX_VALUE);
+    holds.keepFrom(Long.MAX_VALUE);
     applier.clock(Timestamps.of(millis + RETENTION_MILLIS + 1, 0));
     write(applier, List.of(), batch);
     assertEquals(0, historyEntries());

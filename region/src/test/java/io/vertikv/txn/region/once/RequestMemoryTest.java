@@ -22,11 +22,11 @@ import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.RequestLimits;
 import io.vertikv.txn.region.TestReplicas;
+import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.apply.KeptHistory;
 import io.vertikv.txn.region.apply.LoadedRegion;
 import io.vertikv.txn.region.apply.RegionApplier;
 import io.vertikv.txn.region.apply.RegionWrite;
-import io.vertikv.txn.region.apply.SafePoint;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.RequestGroup;
 import java.util.HashMap;
@@ -58,7 +58,7 @@ class RequestMemoryTest {
 
   private void reopen() {
     LoadedRegion found = LoadedRegion.read(engine, TestReplicas.whole(REGION), CONFIG.requests());
-    applier = new RegionApplier(REGION, engine, found, CONFIG, new SafePoint(0), ChangeFormat.NOTHING);
+    applier = new RegionApplier(REGION, engine, found, CONFIG, new HistoryHolds(0), ChangeFormat.NOTHING);
     memory = new RequestMemory(found.loops());
   }
 

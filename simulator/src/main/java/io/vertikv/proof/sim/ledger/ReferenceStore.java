@@ -26,7 +26,7 @@ import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionTimings;
 import io.vertikv.txn.region.apply.AppliedState;
-import io.vertikv.txn.region.apply.SafePoint;
+import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.cache.CacheBudget;
 import io.vertikv.txn.region.cache.RowHandovers;
 import io.vertikv.txn.region.execute.RegionExecutor;
@@ -75,7 +75,7 @@ public final class ReferenceStore {
       executor = new RegionExecutor(
           new RegionExecutor.Parts(begun, idle, engine, timestamps, Runnable::run, Runnable::run, RegionTimings.NONE,
               new SplittableRandom(0), new CacheBudget(config.versionCacheBytesMax()), new RowHandovers(),
-              new WorkBudget(config.workBytesMax()), new SafePoint(config.retentionMillis()), ClusterVersion.newest(),
+              new WorkBudget(config.workBytesMax()), new HistoryHolds(config.retentionMillis()), ClusterVersion.newest(),
               new CommittedChanges(), format),
           config, (target, entries) -> {});
       base = RegionHost.appliedIndex(engine, region);

@@ -3,7 +3,7 @@ package io.vertikv.proof.sim.mutation;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.history.DemandMessage;
-import io.vertikv.txn.mvcc.HistoryDemand;
+import io.vertikv.txn.mvcc.HistoryHold;
 import java.util.function.UnaryOperator;
 
 /** Demands for history that go wrong; see {@link Mutation}. */
@@ -26,7 +26,7 @@ final class HistorySabotage {
 
   /** @param change of the messages that a store receives as requests */
   static RequestDispatcher.RequestHandler changing(RequestDispatcher.RequestHandler handler,
-      UnaryOperator<HistoryDemand> change) {
+      UnaryOperator<HistoryHold> change) {
     return (fromStore, payload, answer) -> {
       DemandMessage sent = DemandMessage.decode(payload);
       handler.asked(fromStore, new DemandMessage(sent.incarnation(), sent.sequence(), change.apply(sent.demand()),

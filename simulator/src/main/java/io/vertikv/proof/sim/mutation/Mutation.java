@@ -68,7 +68,7 @@ import io.vertikv.txn.action.CheckRanges;
 import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.coordinate.ReadTimestamps;
-import io.vertikv.txn.mvcc.HistoryDemand;
+import io.vertikv.txn.mvcc.HistoryHold;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.OpenTransaction;
@@ -663,7 +663,7 @@ public enum Mutation {
   OLDEST_SNAPSHOT_IGNORED(Focus.SNAPSHOTS) {
     @Override
     public RequestDispatcher.RequestHandler historyHandler(RequestDispatcher.RequestHandler handler) {
-      return HistorySabotage.changing(handler, demand -> new HistoryDemand(demand.scope(), Long.MAX_VALUE));
+      return HistorySabotage.changing(handler, demand -> new HistoryHold(demand.scope(), Long.MAX_VALUE));
     }
   },
   /** A store that has restarted keeps no history until it hears of a demand. */

@@ -1,7 +1,7 @@
 package io.vertikv.txn.region.apply;
 
 import io.vertikv.placement.time.Timestamps;
-import io.vertikv.txn.mvcc.HistoryDemand;
+import io.vertikv.txn.mvcc.HistoryHold;
 import io.vertikv.txn.mvcc.HistoryScope;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -10,34 +10,34 @@ import java.util.function.LongSupplier;
  * Up to where history may go on this store: what is older than the retention, unless somebody in the cluster still reads it, or has a
  * barrier there. As in TiKV, but that every replica has its own: which states can be read is said by each region's floor. Any thread.
  */
-public final class SafePoint {
+public final class HistoryHolds {
   private final long retentionMillis;
   private final LongSupplier rememberedBytesMax;
   private final AtomicLong keptBytes = new AtomicLong();
   private final AtomicLong keptUntilTs = new AtomicLong();
   private volatile long keptFrom = Long.MAX_VALUE;
   /** Null: the cluster does not keep history on demand. */
-  private volatile HistoryDemand demand;
+  private volatile HistoryHold demand;
 
   /** @param retentionMillis 0: history is kept only on demand */
-  public SafePoint(long retentionMillis) {
+  public HistoryHolds(long retentionMillis) {
     this(retentionMillis, () -> Long.MAX_VALUE);
   }
 
   /** @param rememberedBytesMax the memory in which one replica may list its replaced versions */
-  public SafePoint(long retentionMillis, LongSupplier rememberedBytesMax) {
+  public HistoryHolds(long retentionMillis, LongSupplier rememberedBytesMax) {
     this.retentionMillis = retentionMillis;
     this.rememberedBytesMax = rememberedBytesMax;
   }
 
   /** What the snapshots of all nodes need. Only from {@code Feature.HISTORY_ON_DEMAND} on. */
-  public void demand(HistoryDemand wanted) {
+  public void demand(HistoryHold wanted) {
     demand = wanted;
   }
 
   /** The keys for which leaders keep history because of snapshots. */
   public HistoryScope demanded() {
-    HistoryDemand now = demand;
+    HistoryHold now = demand;
     return now == null ? HistoryScope.NONE : now.scope();
   }
 
@@ -78,7 +78,7 @@ public final class SafePoint {
 
   /** Placement's word is up to half a minute late. Only barriers need it, and they need a retention. */
   private long wantedFrom() {
-    HistoryDemand now = demand;
+    HistoryHold now = demand;
     if (now == null) return keptFrom;
     return retains() ? Math.min(keptFrom, now.fromTs()) : now.fromTs();
   }
