@@ -1,12 +1,14 @@
 package io.vertikv.placement.host;
 
-import io.vertikv.store.version.ClusterVersion;
-import io.vertikv.store.version.Feature;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.driver.StoreAnswer;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,27 +27,12 @@ public final class StoreReporter {
   /**
    * What there is to tell.
    *
-   * @param name empty: the store has none
+   * @param name       empty: the store has none
+   * @param oldestRead the least timestamp that a transaction of the front end here reads at; 0: there is none
+   * @param keepFrom   receives {@link PlacementAnswer.OfStore#keepFrom} of each answer
    */
   public record Facts(ClusterCommand.PutStore registration, String name, ClusterVersion version,
-      Supplier<StoreReport> store, History history) {}
-
-  /** Of what was replaced, on this store. */
-  public interface History {
-    History UNREAD = new History() {
-      @Override
-      public long oldestRead() { return 0; }
-
-      @Override
-      public void keepFrom(long ts) {}
-    };
-
-    /** The least timestamp that a transaction of the front end here reads at; 0: there is none. */
-    long oldestRead();
-
-    /** States from this timestamp on are wanted by somebody in the cluster; Long.MAX_VALUE: none is; 0: nobody knows yet. */
-    void keepFrom(long ts);
-  }
+      Supplier<StoreReport> store, LongSupplier oldestRead, LongConsumer keepFrom) {}
 
   private final Loop loop;
   private final PlacementClient client;
@@ -127,7 +114,7 @@ public final class StoreReporter {
   private void reportStore() {
     if (askingStore) return;
     StoreReport now = facts.store.get();
-    long oldestRead = facts.history.oldestRead();
+    long oldestRead = facts.oldestRead.getAsLong();
     boolean moved = client.leaderStore() != 0 && client.leaderStore() != lastLeader;
     boolean changed = moved || lastStore == null || lastStore.regions() != now.regions()
         || lastStore.leaders() != now.leaders() || lastStore.condition().slowScore() != now.condition().slowScore()
@@ -142,7 +129,7 @@ public final class StoreReporter {
       askingStore = false;
       if (answer instanceof PlacementAnswer.OfStore(long heardBy, StoreAnswer said, long keepFrom, String waitsFor)) {
         lastRead = oldestRead;
-        facts.history.keepFrom(keepFrom);
+        facts.keepFrom.accept(keepFrom);
         storeHeard(now, heardBy, said);
         if (settled && said == StoreAnswer.WELCOME) waitFor(waitsFor);
       } else {

@@ -165,7 +165,7 @@ final class HostedCluster {
     public String obey(Step step) { throw new AssertionError(step); }
   }
 
-  final class Node implements RegionReplica, Transport, StoreReporter.History, RegionReporter.Regions, PlacementVoters {
+  final class Node implements RegionReplica, Transport, RegionReporter.Regions, PlacementVoters {
     final long store;
     final ScriptedGroup.Store replica;
     final TestLoop loop;
@@ -207,7 +207,7 @@ final class HostedCluster {
           handler);
       reporter = new StoreReporter(loop, client, new StoreReporter.Facts(
           new ClusterCommand.PutStore(store, address, StoreLabels.NONE, gateway), name, version, this::storeReport,
-          this));
+          () -> oldestRead, ts -> kept = ts));
       regionReporter = new RegionReporter(loop, this, reporter::send);
     }
 
@@ -233,12 +233,6 @@ final class HostedCluster {
       return new StoreReport(store, new StoreReport.Disk(100 * GIB, GIB, 99 * GIB), regions, leads == store ? 1 : 0,
           StoreReport.Condition.GOOD);
     }
-
-    @Override
-    public long oldestRead() { return oldestRead; }
-
-    @Override
-    public void keepFrom(long ts) { kept = ts; }
 
     private void everySecond() {
       loop.pass(1000);

@@ -39,12 +39,22 @@ public record RetentionLeases(List<RetentionLease> all) {
     return from;
   }
 
-  /** The same for the leases that {@linkplain RetentionLease#outlastsDeletions outlast deletions}. */
-  public long keptDespiteDeletionsFrom() {
+  /**
+   * The same for the snapshots that are leased at this time. Readers of a lease that {@linkplain RetentionLease#outlastsDeletions outlasts
+   * deletions} ignore the floors, so only a log entry may end it, and not a node's clock.
+   */
+  public long snapshotsFrom(long nowMillis) {
     long from = Long.MAX_VALUE;
-    for (int i = 0; i < all.size(); i++) if (all.get(i).outlastsDeletions()) from = Math.min(from, all.get(i).fromTs());
+    for (int i = 0; i < all.size(); i++) {
+      RetentionLease lease = all.get(i);
+      boolean holds = lease.untilMillis() > nowMillis || lease.outlastsDeletions();
+      if (holds && lease.kinds().contains(RetentionLease.Kind.SNAPSHOT)) from = Math.min(from, lease.fromTs());
+    }
     return from;
   }
+
+  /** True if any lease outlasts deletions: all others have lapsed at the greatest time. */
+  public boolean outlastDeletions() { return snapshotsFrom(Long.MAX_VALUE) != Long.MAX_VALUE; }
 
   public Optional<RetentionLease> find(Bytes name) {
     return all.stream().filter(lease -> lease.name().equals(name)).findFirst();

@@ -9,11 +9,12 @@ import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.driver.PlacementQueries;
-import io.vertikv.placement.driver.ReplicaWarning.Kind;
 import io.vertikv.placement.driver.ReplicaWarning;
+import io.vertikv.placement.driver.ReplicaWarning.Kind;
 import io.vertikv.placement.driver.StoreStatus;
 import io.vertikv.placement.host.PlacementHandler;
 import io.vertikv.placement.host.PlacementHost;
+import io.vertikv.placement.host.StoreReporter;
 import io.vertikv.placement.operator.AddOutcome;
 import io.vertikv.placement.operator.Operator;
 import io.vertikv.placement.operator.OperatorGoal;
@@ -21,12 +22,16 @@ import io.vertikv.placement.operator.Reason;
 import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.rule.StoreLabels;
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.version.ClusterUpgrade;
+import io.vertikv.server.config.setting.Quantities;
 import io.vertikv.server.core.StoreGroups;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -52,16 +57,16 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
   private final PlacementHost host;
   private final long store;
   private final ClusterUpgrade upgrade;
-  private final HistoryRetention history;
+  private final HistoryHolds holds;
   private final LongSupplier wallMillis;
 
   /** @param store this one, which leads placement whenever it answers */
-  public PlacementAdmin(PlacementHost host, long store, ClusterUpgrade upgrade, HistoryRetention history,
+  public PlacementAdmin(PlacementHost host, long store, ClusterUpgrade upgrade, HistoryHolds holds,
       LongSupplier wallMillis) {
     this.host = host;
     this.store = store;
     this.upgrade = upgrade;
-    this.history = history;
+    this.holds = holds;
     this.wallMillis = wallMillis;
   }
 
@@ -147,11 +152,30 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
   }
 
   private void bar(PlacementQuestion question, Consumer<PlacementQuestion.Answer> reply) {
-    Optional<String> objection = history.objection(question.number("ts"), wallMillis.getAsLong());
+    Optional<String> objection = barrierObjection(holds, question.number("ts"), wallMillis.getAsLong());
     if (objection.isPresent()) reply.accept(error(CONFLICT, objection.get()));
     else
       host.bar(question.parameter("name").orElse(""), question.number("ts"), question.number("millis"),
           outcome -> reply.accept(told(outcome)));
+  }
+
+  /**
+   * Why a barrier at this timestamp would keep nothing. It reaches the other stores with the answer to their next report, and a state that they
+   * collect before that is lost. All nodes should have the same retention, so this node's holds stand for theirs.
+   */
+  static Optional<String> barrierObjection(HistoryHolds holds, long ts, long nowMillis) {
+    String setting = "gc.retention = " + Quantities.time(holds.retentionMillis());
+    String least = "more than " + StoreReporter.STORE_MILLIS / 1000 + "s";
+    if (holds.retentionMillis() == 0)
+      return Optional.of(setting + ": replaced versions are not kept, and a barrier can only "
+          + "extend their retention. Set it on all nodes, to " + least);
+    if (holds.retentionMillis() <= StoreReporter.STORE_MILLIS)
+      return Optional
+          .of(setting + ": must be " + least + " on all nodes, because a barrier takes that long to reach all stores");
+    long keptMillis = nowMillis - holds.lagMillis(nowMillis) + StoreReporter.STORE_MILLIS;
+    if (Timestamps.millis(ts) >= keptMillis) return Optional.empty();
+    return Optional
+        .of("the state of " + Instant.ofEpochMilli(Timestamps.millis(ts)) + " is too old to be kept, with " + setting);
   }
 
   /** Before the cluster can merge, nothing is pinned: its scheduler merge then stays paused. */

@@ -1,6 +1,5 @@
 package io.vertikv.server.config;
 
-import io.vertikv.server.config.setting.Quantities;
 import io.vertikv.server.config.setting.Setting;
 import io.vertikv.server.config.setting.SettingType;
 import io.vertikv.server.config.setting.SettingValues;
@@ -30,7 +29,4 @@ public record CleaningConfig(long gcRetentionMillis, long gcIntervalMillis, long
     return new CleaningConfig(values.get(GC_RETENTION), values.get(GC_INTERVAL), values.get(SNAPSHOT_AGE_MAX),
         values.get(HISTORY_MAX), values.get(EXPIRY_INTERVAL), values.get(EXPIRY_BATCH));
   }
-
-  /** As it is written. */
-  public String gcRetention() { return Quantities.time(gcRetentionMillis); }
 }

@@ -21,6 +21,7 @@ import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.coordinate.ReadTimestamps;
+import io.vertikv.txn.mvcc.HistoryHold;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,6 +30,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -85,12 +87,13 @@ public final class StorePlacement {
     client = new PlacementClient(loop, transport,
         new PlacementClient.LeaderHints(ports.store(), oracle::leaderStore, ports.member().others()), handler);
 
-    StoreReporter.History history = ports.probe().performs(CoreProbe.Duty.HOLD_HISTORY)
-        ? new History(reads)
-        : StoreReporter.History.UNREAD;
+    boolean holds = ports.probe().performs(CoreProbe.Duty.HOLD_HISTORY);
+    LongConsumer keepFrom = holds ? ts -> regionHost.holds().put(HistoryHold.ofPlacement(ts)) : _ -> {};
+    // All history is held until placement's first answer.
+    keepFrom.accept(0);
     reporter = new StoreReporter(loop, client,
         new StoreReporter.Facts(ports.config().registration(), ports.config().name(), ports.version(), this::report,
-            history));
+            () -> holds ? reads.oldest(loop.wallMillis()) : 0, keepFrom));
     AtomicBoolean searching = new AtomicBoolean();
     for (StoreLoop each : loops.all())
       reports.add(new LoopReports(ports, each, peer, progresses, sender(each.loop()), searching));
@@ -113,22 +116,6 @@ public final class StorePlacement {
   /** Sets the handler of operators' questions. Must be called before the start. */
   public void answerWith(PlacementHandler.Questions handler) {
     questions = handler;
-  }
-
-  /** Nothing goes before placement has said for the first time who wants what. */
-  private final class History implements StoreReporter.History {
-    private final ReadTimestamps reads;
-
-    History(ReadTimestamps reads) {
-      this.reads = reads;
-      keepFrom(0);
-    }
-
-    @Override
-    public long oldestRead() { return reads.oldest(loop.wallMillis()); }
-
-    @Override
-    public void keepFrom(long ts) { regionHost.holds().keepFrom(ts); }
   }
 
   private Collection<Long> placing() {

@@ -12,7 +12,6 @@ import io.vertikv.resp.session.stats.MemoryAccount;
 import io.vertikv.server.admin.AdminBackend;
 import io.vertikv.server.admin.CheckPage;
 import io.vertikv.server.admin.ClusterAdmin;
-import io.vertikv.server.admin.HistoryRetention;
 import io.vertikv.server.admin.PlacementAdmin;
 import io.vertikv.server.admin.PlacementPages;
 import io.vertikv.server.cluster.ClientAddress;
@@ -131,7 +130,7 @@ public final class StoreService implements Service {
     StorePlacement placement = core.placement();
     departed = new DepartedStores(member, core.store().ports().links()::canAsk, placement.client());
     placement.answerWith(new PlacementAdmin(placement.host(), member.store(), placement.clusterUpgrade(),
-        new HistoryRetention(config.cleaning(), host.holds()), loop::wallMillis));
+        host.holds(), loop::wallMillis));
     core.onRegionsChanged(this::regionsChanged);
     core.routing().onRoutesLearned(this::lookAtSlots);
     dataCheck = new DataCheck(routes(), core.routing().replicas(), core.routing()::remoteLeadersReached, wire::troubles,

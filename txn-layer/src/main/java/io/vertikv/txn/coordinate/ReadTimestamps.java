@@ -134,13 +134,13 @@ public final class ReadTimestamps {
   /** What the stores are to keep for this node. The caller sends it to them, so a narrower demand ends the grant. */
   public synchronized HistoryHold demand(long nowMillis) {
     long leastTs = leastTs(nowMillis);
-    HistoryHold demand = HistoryHold.NONE;
+    HistoryHold demand = HistoryHold.NO_SNAPSHOTS;
     for (HistoryScope scope : List.of(HistoryScope.RAW, HistoryScope.ALL)) {
       Long oldest = open.get(scope).ceilingKey(leastTs);
       Long takenNanos = lastTakenNanos.get(scope);
-      if (oldest != null) demand = demand.and(new HistoryHold(scope, oldest));
+      if (oldest != null) demand = demand.and(HistoryHold.ofSnapshots(scope, oldest));
       else if (takenNanos != null && rounds.nanoTime() - takenNanos < LINGER_NANOS)
-        demand = demand.and(new HistoryHold(scope, Math.max(latestTs, leastTs)));
+        demand = demand.and(HistoryHold.ofSnapshots(scope, Math.max(latestTs, leastTs)));
     }
     if (!demand.scope().includes(demanded)) withdrawals++;
     demanded = demand.scope();

@@ -15,7 +15,7 @@ import io.vertikv.txn.mvcc.HistoryScope;
  * </pre>
  *
  * @param sequence    rises with each message of an incarnation, since requests and answers overtake each other
- * @param demand      of the sender's own snapshots
+ * @param demand      the hold of the sender's own snapshots
  * @param abandonedTs the sender's store has given up the history before this timestamp
  * @param awaited     a snapshot waits for the answer before it takes its timestamp
  */
@@ -37,7 +37,7 @@ public record DemandMessage(long incarnation, long sequence, HistoryHold demand,
     int scope = in.u8();
     if (scope >= HistoryScope.values().length) throw new MalformedBytes("unknown scope of history " + scope);
     DemandMessage message = new DemandMessage(incarnation, sequence,
-        new HistoryHold(HistoryScope.values()[scope], in.u64()), in.u64(), in.u8() != 0);
+        HistoryHold.ofSnapshots(HistoryScope.values()[scope], in.u64()), in.u64(), in.u8() != 0);
     in.expectEnd();
     return message;
   }

@@ -37,7 +37,7 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
   static final long DOUBT_NANOS = TimeUnit.SECONDS.toNanos(5);
   /** A new snapshot waits so long for a store to confirm its demand. */
   public static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(2);
-  private static final HistoryHold EVERYTHING = new HistoryHold(HistoryScope.ALL, 0);
+  private static final HistoryHold EVERYTHING = HistoryHold.ofSnapshots(HistoryScope.ALL, 0);
 
   /** What it needs of its node. */
   public interface Host {
@@ -85,7 +85,7 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
   private final Set<Long> silent = new HashSet<>();
   /** Snapshots that wait for the next round. */
   private List<Runnable> waiting = new ArrayList<>();
-  private HistoryHold own = HistoryHold.NONE;
+  private HistoryHold own = HistoryHold.NO_SNAPSHOTS;
   private boolean started;
   /** The other stores may hold a demand of this node. */
   private boolean announced;
@@ -104,7 +104,7 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
     this.holds = holds;
     if (!host.isEnabled()) return;
     unheard.addAll(host.others());
-    holds.demand(wanted());
+    holds.put(wanted());
   }
 
   @Override
@@ -188,14 +188,14 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
   private byte[] message(boolean awaited) {
     own = reads.demand(loop.wallMillis());
     announced |= own.scope() != HistoryScope.NONE;
-    holds.demand(wanted());
+    holds.put(wanted());
     return new DemandMessage(host.incarnation(), ++sequence, own, budget.abandonedTs(), awaited).encode();
   }
 
   private HistoryHold wanted() {
     HistoryHold all = unheard.isEmpty() || !host.keepsInDoubt() ? own : EVERYTHING;
     for (Heard each : heard.values()) all = all.and(each.message.demand());
-    return new HistoryHold(all.scope(), Math.max(all.fromTs(), budget.abandonedTs()));
+    return HistoryHold.ofSnapshots(all.scope(), Math.max(all.fromTs(), budget.abandonedTs()));
   }
 
   /** A batch that has run without history may keep none. Its timestamp must not be after the snapshot's. */
@@ -237,7 +237,7 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
           (last, next) -> message.isAfter(last.message) ? next : last);
       unheard.remove(store);
       reads.abandonBefore(message.abandonedTs());
-      holds.demand(wanted());
+      holds.put(wanted());
       return Optional.of(message);
     } catch (MalformedBytes malformed) {
       LOG.warn("the demand for history of store {} cannot be read: {}", store, malformed.getMessage());

@@ -7,6 +7,7 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.coordinate.ReadTimestamps;
+import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.mvcc.HistoryHold;
 import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.VirtualRegionLoop;
@@ -31,12 +32,14 @@ class HistoryDemandsTest {
       holds);
 
   private static byte[] demand(long sequence, HistoryScope scope, long fromTs, boolean awaited) {
-    return new DemandMessage(1, sequence, new HistoryHold(scope, fromTs), 0, awaited).encode();
+    return new DemandMessage(1, sequence, HistoryHold.ofSnapshots(scope, fromTs), 0, awaited).encode();
   }
 
   private void hear(long sequence, HistoryScope scope, long fromTs) {
     demands.asked(OTHER, demand(sequence, scope, fromTs, false), _ -> {});
   }
+
+  private long safePoint() { return holds.safePoint(RetentionLeases.NONE, NOW_TS, NOW_TS); }
 
   private void pass(long nanos) {
     for (long i = 0; i < TimeUnit.NANOSECONDS.toSeconds(nanos); i++) {
@@ -47,7 +50,7 @@ class HistoryDemandsTest {
 
   @Test
   void theBytesOfADemandAreThese() {
-    DemandMessage message = new DemandMessage(1, 2, new HistoryHold(HistoryScope.RAW, 3), 4, true);
+    DemandMessage message = new DemandMessage(1, 2, HistoryHold.ofSnapshots(HistoryScope.RAW, 3), 4, true);
     byte[] bytes = message.encode();
     assertEquals("12 01 0000000000000001 0000000000000002 01 0000000000000003 0000000000000004 01".replace(" ", ""),
         HexFormat.of().formatHex(bytes));
@@ -59,7 +62,7 @@ class HistoryDemandsTest {
   void aStoreThatHasStartedKeepsEverythingUntilItHasHeardFromTheOthers() {
     demands.everySecond();
     assertEquals(HistoryScope.ALL, holds.demanded());
-    assertEquals(0, holds.at(NOW_TS));
+    assertEquals(0, safePoint());
 
     asked.removeFirst().answered(demand(1, HistoryScope.NONE, Long.MAX_VALUE, false));
     assertEquals(HistoryScope.NONE, holds.demanded());
@@ -84,18 +87,18 @@ class HistoryDemandsTest {
     hear(1, HistoryScope.RAW, 7);
     pass(HistoryDemands.LEASE_NANOS / 2);
     assertEquals(HistoryScope.RAW, holds.demanded());
-    assertEquals(7, holds.at(NOW_TS));
+    assertEquals(7, safePoint());
 
     pass(HistoryDemands.LEASE_NANOS);
     assertEquals(HistoryScope.NONE, holds.demanded());
-    assertEquals(NOW_TS, holds.at(NOW_TS));
+    assertEquals(NOW_TS, safePoint());
   }
 
   @Test
   void aLateWithdrawalDoesNotEndANewerDemand() {
     hear(2, HistoryScope.ALL, 7);
     hear(1, HistoryScope.NONE, Long.MAX_VALUE);
-    assertEquals(7, holds.at(NOW_TS));
+    assertEquals(7, safePoint());
   }
 
   @Test

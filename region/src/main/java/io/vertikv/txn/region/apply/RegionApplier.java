@@ -86,7 +86,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   /** The keys whose versions the entry that is being applied keeps. */
   private HistoryScope history = HistoryScope.NONE;
   private boolean keepsDeletedRanges;
-  /** Of the versions kept since the safe point was last told. */
+  /** Of the versions kept since the holds were last told. */
   private long keptBytes;
   /** Of what is written now. */
   private long writtenTs;
@@ -163,19 +163,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   /** Any thread: up to here history may go. */
   public long safePoint(long nowTs) {
     Kept now = kept;
-    return safePoint(now.leases, now.commitTs, nowTs);
-  }
-
-  /**
-   * Never after the last commit, by which every version in the history was replaced: the clock may be ahead of the
-   * timestamps of snapshots and leases that are yet to begin.
-   */
-  private long safePoint(RetentionLeases leases, long commitTs, long nowTs) {
-    long leased = leases.at(Timestamps.millis(nowTs)).keptFrom(RetentionLease.Kind.SNAPSHOT);
-    // Readers of these leases ignore the floors, so only a log entry may end them, and not this node's clock.
-    leased = Math.min(leased, leases.keptDespiteDeletionsFrom());
-    // The clock may be behind the timestamps, and would then keep garbage until it has caught up.
-    return Math.min(commitTs, Math.min(leased, holds.at(Math.max(commitTs, nowTs))));
+    return holds.safePoint(now.leases, now.commitTs, nowTs);
   }
 
   public void apply(List<LogEntry> entries, EngineBatch batch) {
@@ -233,8 +221,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
         region);
     loseHistory(state.commitTs, true);
     // A reader that ignores deletions does not look at the floors of the history, but at that of the changes.
-    if (state.leases.keptDespiteDeletionsFrom() != Long.MAX_VALUE)
-      recorder.dropUpTo(state.commitTs, record.range(), out);
+    if (state.leases.outlastDeletions()) recorder.dropUpTo(state.commitTs, record.range(), out);
   }
 
   private void divide(DueDivision division) {
@@ -363,7 +350,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   /** Up to here history may go. */
   private long raiseFloor() {
-    long goes = safePoint(state.leases, state.commitTs, clockTs);
+    long goes = holds.safePoint(state.leases, state.commitTs, clockTs);
     state.raiseFloors(goes);
     return goes;
   }
@@ -385,7 +372,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     state.commitTs = commitTs;
     state.clockMillis = clockMillis;
     state.leases = state.leases.at(clockMillis);
-    history = state.leases.keep(RetentionLease.Kind.SNAPSHOT) ? HistoryScope.ALL : keep.scope;
+    history = HistoryHolds.keptAtApply(keep, state.leases, clockMillis);
     keepsDeletedRanges = keep.isOnDemand();
     if (history != HistoryScope.ALL) loseHistory(commitTs, history == HistoryScope.NONE);
     asOf(commitTs);

@@ -7,7 +7,6 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.RegionConfig;
@@ -212,7 +211,7 @@ public final class BatchQueue {
 
   private Bytes encodeHeld(long clockMillis) {
     long version = bounds.region().epoch().version();
-    KeptHistory kept = keptHistory();
+    KeptHistory kept = holds.keptByEntry(bounds.range(), held.commitsLate);
     long expected = held.loggedBytes();
     if (expected > ByteWriter.LARGE_BYTES)
       return Bytes.of(ByteWriter.measured(out -> RegionWrite.encode(held, version, clockMillis, kept, out)));
@@ -221,11 +220,6 @@ public final class BatchQueue {
     Bytes payload = encoder.toBytes();
     if (payload.length() > ENCODER_BYTES_KEPT) encoder = new ByteWriter();
     return payload;
-  }
-
-  private KeptHistory keptHistory() {
-    return KeptHistory.of(config.retentionMillis() > 0,
-        held.commitsLate ? HistoryScope.NONE : holds.demanded().within(bounds.range()));
   }
 
   /** False when there is no timestamp now. */

@@ -22,9 +22,7 @@ import io.vertikv.txn.StagedWrite;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.Waiter;
-import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
-import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.mvcc.MvccCursor;
 import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.mvcc.Versioned;
@@ -130,7 +128,6 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   private final MemoryReadPolicy trials = new MemoryReadPolicy();
   private final RandomGenerator random;
   private final RegionBounds bounds;
-  private final boolean keepsHistory;
   /** Smaller for a small cache. */
   private final int bulkRowsMin;
   private final HistoryHolds holds;
@@ -192,7 +189,6 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     this.turns = turns;
     this.version = parts.version();
     this.memory = memory;
-    this.keepsHistory = config.retentionMillis() > 0;
     this.bulkRowsMin = Math.clamp(config.versionCacheBytesMax() >> 13, 1, BULK_ROWS_MIN);
     this.holds = parts.holds();
     this.bounds = bounds;
@@ -622,11 +618,7 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   public long close(long since, boolean patient) { return locks.close(since, patient, uniqueId()); }
 
   @Override
-  public boolean keepsHistory() {
-    return keepsHistory || holds.demanded().within(bounds.range()) != HistoryScope.NONE
-        || leasesNow().keep(RetentionLease.Kind.SNAPSHOT)
-        || leasesNow().keep(RetentionLease.Kind.CHANGES);
-  }
+  public boolean keepsHistory() { return holds.keepsHistory(bounds.range(), leases, nowMillis); }
 
   @Override
   public boolean mayHaveDeleted(byte[] key, long afterTs) {

@@ -115,7 +115,8 @@ class ApplyMemoryTest {
   }
 
   private RegionApplier filled(ChangeFormat format) {
-    RegionApplier applier = new RegionApplier(2, withDisk(), memory, RegionConfig.defaults(), new HistoryHolds(0), format);
+    RegionApplier applier = new RegionApplier(2, withDisk(), memory, RegionConfig.defaults(), new HistoryHolds(0),
+        format);
     memory.applied().leases = RetentionLeases.NONE.with(new RetentionLease(Bytes.of(key(0)),
         Set.of(RetentionLease.Kind.CHANGES, RetentionLease.Kind.SNAPSHOT), 0, 0, Long.MAX_VALUE));
     for (int row = 0; row < ROWS; row++) apply(applier, entry(row, row + 1, new byte[MIB]));

@@ -17,6 +17,7 @@ import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.mvcc.HistoryCollector;
+import io.vertikv.txn.mvcc.HistoryHold;
 import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.mvcc.Versioned;
@@ -93,13 +94,13 @@ class VersionHistoryTest {
     write(applier, List.of(entry(Map.of("a", "1"), false)), batch);
     long wanted = state.commitTs;
     write(applier, List.of(entry(Map.of("a", "2"), false)), batch);
-    holds.keepFrom(wanted);
+    holds.put(HistoryHold.ofPlacement(wanted));
     applier.clock(Timestamps.of(millis + RETENTION_MILLIS + 1, 0));
     write(applier, List.of(), batch);
     assertEquals("1", text(MvccReader.at(engine, bytes("a"), wanted, ReadTier.DISK).value()));
     assertTrue(state.historyFloor <= wanted);
 
-    holds.keepFrom(Long.MAX_VALUE);
+    holds.put(HistoryHold.ofPlacement(Long.MAX_VALUE));
     applier.clock(Timestamps.of(millis + RETENTION_MILLIS + 1, 0));
     write(applier, List.of(), batch);
     assertEquals(0, historyEntries());

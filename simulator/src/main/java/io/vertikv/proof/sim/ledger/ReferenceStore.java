@@ -75,8 +75,8 @@ public final class ReferenceStore {
       executor = new RegionExecutor(
           new RegionExecutor.Parts(begun, idle, engine, timestamps, Runnable::run, Runnable::run, RegionTimings.NONE,
               new SplittableRandom(0), new CacheBudget(config.versionCacheBytesMax()), new RowHandovers(),
-              new WorkBudget(config.workBytesMax()), new HistoryHolds(config.retentionMillis()), ClusterVersion.newest(),
-              new CommittedChanges(), format),
+              new WorkBudget(config.workBytesMax()), new HistoryHolds(config.retentionMillis()),
+              ClusterVersion.newest(), new CommittedChanges(), format),
           config, (target, entries) -> {});
       base = RegionHost.appliedIndex(engine, region);
       look();

@@ -663,7 +663,7 @@ public enum Mutation {
   OLDEST_SNAPSHOT_IGNORED(Focus.SNAPSHOTS) {
     @Override
     public RequestDispatcher.RequestHandler historyHandler(RequestDispatcher.RequestHandler handler) {
-      return HistorySabotage.changing(handler, demand -> new HistoryHold(demand.scope(), Long.MAX_VALUE));
+      return HistorySabotage.changing(handler, demand -> HistoryHold.ofSnapshots(demand.scope(), Long.MAX_VALUE));
     }
   },
   /** A store that has restarted keeps no history until it hears of a demand. */

@@ -4,19 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.time.Timestamps;
-import io.vertikv.server.config.CleaningConfig;
+import io.vertikv.txn.mvcc.HistoryHold;
 import io.vertikv.txn.region.apply.HistoryHolds;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class HistoryRetentionTest {
+class BarrierObjectionTest {
   private static final long NOW_MILLIS = 1_800_000_000_000L;
 
   private static Optional<String> objection(long retentionMillis, long keptFromMillis, long ageMillis) {
     HistoryHolds holds = new HistoryHolds(retentionMillis);
-    holds.keepFrom(Timestamps.of(keptFromMillis, 0));
-    return new HistoryRetention(new CleaningConfig(retentionMillis, 1, 1, 1, 1, 1), holds)
-        .objection(Timestamps.of(NOW_MILLIS - ageMillis, 0), NOW_MILLIS);
+    holds.put(HistoryHold.ofPlacement(Timestamps.of(keptFromMillis, 0)));
+    return PlacementAdmin.barrierObjection(holds, Timestamps.of(NOW_MILLIS - ageMillis, 0), NOW_MILLIS);
   }
 
   @Test
