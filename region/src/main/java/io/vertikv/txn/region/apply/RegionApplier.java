@@ -356,10 +356,10 @@ public final class RegionApplier implements RegionWrite.Visitor {
   }
 
   /** The history is whole from that safe point on. What belongs to another region by now is left to its scan. */
-  public void drop(GarbageScan.Found found, EngineBatch batch) {
-    if (!found.range().equals(record.range())) return;
-    state.raiseFloors(found.safePoint());
-    batch.append(found.drops()).put(Family.META, stateKey, state.encode());
+  public void drop(KeyRange scanned, long safePoint, EngineBatch drops, EngineBatch batch) {
+    if (!scanned.equals(record.range())) return;
+    state.raiseFloors(safePoint);
+    batch.append(drops).put(Family.META, stateKey, state.encode());
   }
 
   /** Any thread: the time for the next {@link #apply} without entries, so that garbage goes when nothing is written. */

@@ -1,17 +1,21 @@
 package io.vertikv.txn.region.execute;
 
 import io.vertikv.placement.time.Timestamps;
+import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.group.ApplyTarget;
 import io.vertikv.store.loop.TimeTrust;
-import io.vertikv.txn.region.apply.GarbageScan;
+import io.vertikv.txn.mvcc.HistoryCollector;
 import io.vertikv.txn.region.apply.RegionApplier;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Sends the collection of replaced versions through the apply thread, and knows when none is under way. On the region's loop. */
 final class VersionCollector {
+  private static final int VERSIONS_PER_STEP = 4096;
+
   private final RegionExecutor.Parts parts;
   private final Supplier<RegionApplier> applier;
   private final Consumer<ApplyTarget> applyThread;
@@ -44,7 +48,7 @@ final class VersionCollector {
   /** Of those that it has forgotten. */
   void scan(KeyRange range, Runnable done) {
     collecting++;
-    new GarbageScan(parts.engine(), range, safePointTs(), parts.workers(), parts.loop(), new Scanned(done)).step();
+    new Scan(range, done).step();
   }
 
   long safePointTs() { return applier.get().safePoint(nowTs()); }
@@ -82,22 +86,54 @@ final class VersionCollector {
   /** Any thread. */
   long forgotten() { return forgottenBefore + applier.get().garbageForgotten(); }
 
-  private final class Scanned implements GarbageScan.Scanned {
+  /**
+   * One pass over the replica for replaced versions that the applier does not remember: after a restart, or when too many were replaced at once.
+   * Reads on a worker and writes on the apply thread, a bounded step at a time, the next one only after the last is in the engine.
+   */
+  private final class Scan implements ApplyTarget {
+    private final long safePoint = safePointTs();
+    private final HistoryCollector collector;
+    private final KeyRange range;
     private final Runnable done;
+    private EngineBatch found;
 
-    Scanned(Runnable done) { this.done = done; }
+    Scan(KeyRange range, Runnable done) {
+      this.collector = new HistoryCollector(parts.engine(), range);
+      this.range = range;
+      this.done = done;
+    }
+
+    void step() {
+      if (collector.done() || suspended) {
+        end();
+        return;
+      }
+      parts.workers().execute(() -> {
+        EngineBatch drops = new EngineBatch();
+        try {
+          collector.step(safePoint, VERSIONS_PER_STEP, drops);
+        } catch (RuntimeException damage) {
+          // The replica breaks, and cannot be closed and replaced while a pass is under way.
+          parts.loop().execute(this::end);
+          throw damage;
+        }
+        parts.loop().execute(() -> drop(drops));
+      });
+    }
+
+    private void drop(EngineBatch drops) {
+      found = drops;
+      if (drops.isEmpty()) step();
+      else applyThread.accept(this);
+    }
 
     @Override
-    public boolean isOpen() { return !suspended; }
+    public void apply(List<LogEntry> none, EngineBatch batch) { applier.get().drop(range, safePoint, found, batch); }
 
     @Override
-    public void submit(ApplyTarget drops) { applyThread.accept(drops); }
+    public void applied(List<LogEntry> none) { step(); }
 
-    @Override
-    public void drop(GarbageScan.Found found, EngineBatch batch) { applier.get().drop(found, batch); }
-
-    @Override
-    public void ended() {
+    private void end() {
       // Maybe before its end: another one is to go through the rest.
       if (suspended) forgottenBefore = forgottenBefore + 1;
       collected();
