@@ -57,7 +57,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   private final long region;
   private final byte[] stateKey;
-  private final SafePoint safePoint;
+  private final HistoryHolds holds;
   private final AppliedState state;
   private final RequestWindow requests;
   private final EngineReader engine;
@@ -86,7 +86,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   /** The keys whose versions the entry that is being applied keeps. */
   private HistoryScope history = HistoryScope.NONE;
   private boolean keepsDeletedRanges;
-  /** Of the versions kept since the safe point was last told. */
+  /** Of the versions kept since the holds were last told. */
   private long keptBytes;
   /** Of what is written now. */
   private long writtenTs;
@@ -95,7 +95,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   private EngineBatch out;
 
   public RegionApplier(long region, Engine engine, LoadedRegion memory, RegionConfig config,
-      SafePoint safePoint, ChangeFormat format) {
+      HistoryHolds holds, ChangeFormat format) {
     this.region = region;
     this.stateKey = RegionKeys.appliedState(region);
     this.state = memory.applied();
@@ -110,9 +110,9 @@ public final class RegionApplier implements RegionWrite.Visitor {
     this.unwritten = new UnwrittenRows(engine);
     this.historyWriter = new HistoryWriter(engine);
     this.recorder = new ChangeRecorder(region, format, state, memory.logs(), unwritten, historyWriter);
-    this.safePoint = safePoint;
+    this.holds = holds;
     this.format = format;
-    this.garbage = new HistoryGarbage(config.garbageEntriesMax(), safePoint::rememberedBytesMax);
+    this.garbage = new HistoryGarbage(config.garbageEntriesMax(), holds::rememberedBytesMax);
     this.dues = new DueIndex(region, engine, memory.partitions());
     publish();
   }
@@ -163,19 +163,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   /** Any thread: up to here history may go. */
   public long safePoint(long nowTs) {
     Kept now = kept;
-    return safePoint(now.leases, now.commitTs, nowTs);
-  }
-
-  /**
-   * Never after the last commit, by which every version in the history was replaced: the clock may be ahead of the
-   * timestamps of snapshots and leases that are yet to begin.
-   */
-  private long safePoint(RetentionLeases leases, long commitTs, long nowTs) {
-    long leased = leases.at(Timestamps.millis(nowTs)).keptFrom(RetentionLease.Kind.SNAPSHOT);
-    // Readers of these leases ignore the floors, so only a log entry may end them, and not this node's clock.
-    leased = Math.min(leased, leases.keptDespiteDeletionsFrom());
-    // The clock may be behind the timestamps, and would then keep garbage until it has caught up.
-    return Math.min(commitTs, Math.min(leased, safePoint.at(Math.max(commitTs, nowTs))));
+    return holds.safePoint(now.leases, now.commitTs, nowTs);
   }
 
   public void apply(List<LogEntry> entries, EngineBatch batch) {
@@ -195,7 +183,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     }
     if (floorsChanged) batch.put(Family.META, RegionKeys.floors(region), RequestCodec.floors(requests));
     floorsChanged = false;
-    if (keptBytes > 0) safePoint.kept(keptBytes, state.commitTs);
+    if (keptBytes > 0) holds.kept(keptBytes, state.commitTs);
     keptBytes = 0;
     boolean dropped = collectGarbage(batch);
     // A clock that was ahead must not end the leases of later entries.
@@ -233,8 +221,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
         region);
     loseHistory(state.commitTs, true);
     // A reader that ignores deletions does not look at the floors of the history, but at that of the changes.
-    if (state.leases.keptDespiteDeletionsFrom() != Long.MAX_VALUE)
-      recorder.dropUpTo(state.commitTs, record.range(), out);
+    if (state.leases.outlastDeletions()) recorder.dropUpTo(state.commitTs, record.range(), out);
   }
 
   private void divide(DueDivision division) {
@@ -363,16 +350,16 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   /** Up to here history may go. */
   private long raiseFloor() {
-    long goes = safePoint(state.leases, state.commitTs, clockTs);
+    long goes = holds.safePoint(state.leases, state.commitTs, clockTs);
     state.raiseFloors(goes);
     return goes;
   }
 
   /** The history is whole from that safe point on. What belongs to another region by now is left to its scan. */
-  public void drop(GarbageScan.Found found, EngineBatch batch) {
-    if (!found.range().equals(record.range())) return;
-    state.raiseFloors(found.safePoint());
-    batch.append(found.drops()).put(Family.META, stateKey, state.encode());
+  public void drop(KeyRange scanned, long safePoint, EngineBatch drops, EngineBatch batch) {
+    if (!scanned.equals(record.range())) return;
+    state.raiseFloors(safePoint);
+    batch.append(drops).put(Family.META, stateKey, state.encode());
   }
 
   /** Any thread: the time for the next {@link #apply} without entries, so that garbage goes when nothing is written. */
@@ -385,7 +372,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     state.commitTs = commitTs;
     state.clockMillis = clockMillis;
     state.leases = state.leases.at(clockMillis);
-    history = state.leases.keep(RetentionLease.Kind.SNAPSHOT) ? HistoryScope.ALL : keep.scope;
+    history = HistoryHolds.keptAtApply(keep, state.leases, clockMillis);
     keepsDeletedRanges = keep.isOnDemand();
     if (history != HistoryScope.ALL) loseHistory(commitTs, history == HistoryScope.NONE);
     asOf(commitTs);

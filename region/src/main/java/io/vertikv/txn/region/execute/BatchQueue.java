@@ -7,16 +7,15 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionTimings;
+import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.apply.KeptHistory;
 import io.vertikv.txn.region.apply.RegionWrite;
-import io.vertikv.txn.region.apply.SafePoint;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.batch.UnconfirmedReads;
@@ -47,7 +46,7 @@ public final class BatchQueue {
   private final RegionBounds bounds;
   private final RegionConfig config;
   private final TimestampSource timestamps;
-  private final SafePoint safePoint;
+  private final HistoryHolds holds;
   private final RegionTimings timings;
   private final ReadConfirmation reads;
   private final OutcomeNotifier outcomes;
@@ -85,7 +84,7 @@ public final class BatchQueue {
     this.loop = parts.loop();
     this.bounds = bounds;
     this.timestamps = parts.timestamps();
-    this.safePoint = parts.safePoint();
+    this.holds = parts.holds();
     this.timings = parts.timings();
     this.outcomes = parts.outcomes();
     this.config = config;
@@ -212,7 +211,7 @@ public final class BatchQueue {
 
   private Bytes encodeHeld(long clockMillis) {
     long version = bounds.region().epoch().version();
-    KeptHistory kept = keptHistory();
+    KeptHistory kept = holds.keptByEntry(bounds.range(), held.commitsLate);
     long expected = held.loggedBytes();
     if (expected > ByteWriter.LARGE_BYTES)
       return Bytes.of(ByteWriter.measured(out -> RegionWrite.encode(held, version, clockMillis, kept, out)));
@@ -221,11 +220,6 @@ public final class BatchQueue {
     Bytes payload = encoder.toBytes();
     if (payload.length() > ENCODER_BYTES_KEPT) encoder = new ByteWriter();
     return payload;
-  }
-
-  private KeptHistory keptHistory() {
-    return KeptHistory.of(config.retentionMillis() > 0,
-        held.commitsLate ? HistoryScope.NONE : safePoint.demanded().within(bounds.range()));
   }
 
   /** False when there is no timestamp now. */
