@@ -2,16 +2,18 @@ package io.vertikv.txn;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.lease.RetentionLeases;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 /** A transaction that keeps its writes to itself, over a state that does not change; whoever runs it takes them afterwards. */
-public abstract class BufferedTx implements Tx, Execution, RegionAccess {
+public abstract class BufferedTx extends AbstractTx {
   /** A moved reminder, see {@link Tx#remind}. */
   public record Reminder(byte[] key, long oldDueMillis, long newDueMillis) {}
 
@@ -28,7 +30,6 @@ public abstract class BufferedTx implements Tx, Execution, RegionAccess {
   /** Null: they stay as they are. */
   private SharedSettings settled;
   private final List<Runnable> undo = new ArrayList<>();
-  private final AccessCounts tally = new AccessCounts();
   private final List<Runnable> following = new ArrayList<>(0);
   private long spentRows;
 
@@ -96,9 +97,6 @@ public abstract class BufferedTx implements Tx, Execution, RegionAccess {
   }
 
   @Override
-  public void affectsOutside() {}
-
-  @Override
   public final void attach(byte[] key, Object derived, int heapBytes) {}
 
   @Override
@@ -120,9 +118,6 @@ public abstract class BufferedTx implements Tx, Execution, RegionAccess {
   public final List<Runnable> following() {
     return following;
   }
-
-  @Override
-  public final AccessCounts tally() { return tally; }
 
   @Override
   public void spend(long rows) { spentRows += rows; }
@@ -285,13 +280,23 @@ public abstract class BufferedTx implements Tx, Execution, RegionAccess {
   public StagedWrite.Done stage(StagedWrite write) { return null; }
 
   @Override
-  public List<StagedWrite.Done> staged() { return List.of(); }
+  public long expiryMillis() { return nowMillis(); }
 
   @Override
-  public final Execution execution() { return this; }
+  public Cursor scanBounded(KeyRange range) { return scan(range, Direction.FORWARD); }
 
   @Override
-  public final RegionAccess region() { return this; }
+  public Optional<LeaderDuties> leader() { return Optional.empty(); }
+
+  @Override
+  public RetentionLeases leases() { return RetentionLeases.NONE; }
+
+  /** It runs on a worker, unless the subclass says otherwise. */
+  @Override
+  public boolean hasTime() { return true; }
+
+  @Override
+  public void takeTime() {}
 
   /** Only the loop of a region's leader has waiters, so the operation completes. */
   @Override

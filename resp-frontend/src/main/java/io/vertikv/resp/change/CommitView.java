@@ -9,14 +9,11 @@ import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
-import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.change.CommittedWrite;
-import io.vertikv.txn.lease.RetentionLeases;
 import java.util.Arrays;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
@@ -88,48 +85,12 @@ final class CommitView extends BufferedTx {
 
   private static IllegalStateException onlyKeys() { return new IllegalStateException("a commit's keys are only read"); }
 
-  /** It only reads, so no operation waits for it. */
-  @Override
-  public void rejectWaiters(String reason) {}
-
-  @Override
-  public void seesExpiry() {}
-
-  @Override
-  public boolean isCancelled() { return false; }
-
   /** No record may be written. */
   @Override
   public boolean supports(Feature feature) { return false; }
 
-  /** Reads block here, so there are no misses. */
-  @Override
-  public void prefetch(Iterable<byte[]> keys) {}
-
-  @Override
-  public Optional<LeaderDuties> leader() { return Optional.empty(); }
-
-  @Override
-  public RetentionLeases leases() { return RetentionLeases.NONE; }
-
-  @Override
-  public boolean settingsMayBeStale() { return false; }
-
-  @Override
-  public Cursor scanBounded(KeyRange range) { return scan(range, Direction.FORWARD); }
-
-  @Override
-  public boolean hasTime() { return true; }
-
-  /** It is on a worker already. */
-  @Override
-  public void takeTime() {}
-
   @Override
   public KeyRange range() { return KeyRange.ALL; }
-
-  @Override
-  public void resetCounter(int counter) { throw onlyKeys(); }
 
   @Override
   public boolean ignoreDeletions(Bytes lease) { throw onlyKeys(); }

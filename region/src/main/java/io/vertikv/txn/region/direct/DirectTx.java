@@ -4,18 +4,15 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.version.Feature;
-import io.vertikv.txn.AccessCounts;
+import io.vertikv.txn.AbstractTx;
 import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Draft;
-import io.vertikv.txn.Execution;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.OverlayCursor;
-import io.vertikv.txn.RegionAccess;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.StagedWrite;
-import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.Waiter;
 import io.vertikv.txn.lease.RetentionLeases;
@@ -25,9 +22,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** What a direct read runs on: single rows of its {@link DirectReader}. All else throws, and the read then takes the region's queue. */
-final class DirectTx implements Tx, Execution, RegionAccess {
+final class DirectTx extends AbstractTx {
   private final DirectReader reader;
-  private final AccessCounts tally = new AccessCounts();
   private SharedRows.Region first;
   private long nowMillis;
 
@@ -44,19 +40,10 @@ final class DirectTx implements Tx, Execution, RegionAccess {
   public byte[] get(byte[] key) { return reader.get(key); }
 
   @Override
-  public void prefetch(Iterable<byte[]> keys) {}
-
-  @Override
   public long nowMillis() { return nowMillis; }
 
   @Override
   public long expiryMillis() { return nowMillis; }
-
-  @Override
-  public Execution execution() { return this; }
-
-  @Override
-  public RegionAccess region() { return this; }
 
   @Override
   public int savepoint() { return 0; }
@@ -73,13 +60,6 @@ final class DirectTx implements Tx, Execution, RegionAccess {
   @Override
   public long spentRows() { return 0; }
 
-  @Override
-  public boolean isCancelled() { return false; }
-
-  /** No exclusive operation runs beside a direct read. */
-  @Override
-  public void seesExpiry() {}
-
   /** Attachments belong to the region's loop. */
   @Override
   public Object attached(byte[] key) { return null; }
@@ -88,16 +68,10 @@ final class DirectTx implements Tx, Execution, RegionAccess {
   public void dropKept() {}
 
   @Override
-  public AccessCounts tally() { return tally; }
-
-  @Override
   public KeyRange range() { return first.range(); }
 
   @Override
   public SharedSettings settings() { return first.settings(); }
-
-  @Override
-  public boolean settingsMayBeStale() { return false; }
 
   // ---- what needs the region's loop
 
@@ -178,9 +152,6 @@ final class DirectTx implements Tx, Execution, RegionAccess {
 
   @Override
   public long counter(int counter) { throw needsQueue(); }
-
-  @Override
-  public void resetCounter(int counter) { throw needsQueue(); }
 
   @Override
   public void settle(SharedSettings next) { throw needsQueue(); }

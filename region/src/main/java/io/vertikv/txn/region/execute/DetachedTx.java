@@ -8,7 +8,6 @@ import io.vertikv.store.region.Region;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.BufferedTx;
-import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
@@ -217,9 +216,6 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   }
 
   @Override
-  public boolean hasTime() { return true; }
-
-  @Override
   public void rejectWaiters(String reason) { busy = reason; }
 
   @Override
@@ -288,36 +284,6 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
 
   @Override
   public Optional<LeaderDuties> leader() { return Optional.of(this); }
-
-  @Override
-  public long expiryMillis() { return nowMillis(); }
-
-  /** Reads block here, so there are no misses. */
-  @Override
-  public void prefetch(Iterable<byte[]> keys) {}
-
-  @Override
-  public void resetCounter(int counter) {
-    long value = counter(counter);
-    if (value != 0) count(counter, -value);
-  }
-
-  @Override
-  public boolean settingsMayBeStale() { return false; }
-
-  @Override
-  public boolean ignoreDeletions(Bytes lease) {
-    throw new IllegalStateException("only a read at a timestamp can ignore deletions");
-  }
-
-  @Override
-  public Cursor changes(ChangePosition from, long afterTs) {
-    throw new IllegalStateException("changes are read up to a timestamp");
-  }
-
-  /** It is on a worker already. */
-  @Override
-  public void takeTime() {}
 
   @Override
   public boolean keepsHistory() { return moment.keepsHistory(); }

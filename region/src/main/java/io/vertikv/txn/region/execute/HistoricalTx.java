@@ -10,18 +10,15 @@ import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
-import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.change.ChangeLog;
-import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.mvcc.PastCursor;
 import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.apply.AppliedState;
 import io.vertikv.txn.region.apply.InheritedLogs;
-import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** A region as it was at a timestamp, its clock included. Only keys have a past: counters and due times are known as of now. Blocks. */
@@ -134,48 +131,9 @@ final class HistoricalTx extends BufferedTx {
     return new IllegalStateException("a historical transaction can only read keys");
   }
 
-  /** It only reads, so no operation waits for it. */
-  @Override
-  public void rejectWaiters(String reason) {}
-
-  @Override
-  public void seesExpiry() {}
-
-  @Override
-  public boolean isCancelled() { return false; }
-
   /** No record may be written. */
   @Override
   public boolean supports(Feature feature) { return false; }
-
-  /** Reads block here, so there are no misses. */
-  @Override
-  public void prefetch(Iterable<byte[]> keys) {}
-
-  @Override
-  public Optional<LeaderDuties> leader() { return Optional.empty(); }
-
-  @Override
-  public RetentionLeases leases() { return RetentionLeases.NONE; }
-
-  @Override
-  public boolean settingsMayBeStale() { return false; }
-
-  @Override
-  public Cursor scanBounded(KeyRange range) { return scan(range, Direction.FORWARD); }
-
-  @Override
-  public boolean hasTime() { return true; }
-
-  /** It is on a worker already. */
-  @Override
-  public void takeTime() {}
-
-  @Override
-  public long expiryMillis() { return nowMillis(); }
-
-  @Override
-  public void resetCounter(int counter) { throw unknown(); }
 
   /** Only steps of transactions, backups and change feeds run here, and {@link WorkMemory} does not limit those. */
   @Override

@@ -7,19 +7,15 @@ import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
-import io.vertikv.txn.AccessCounts;
-import io.vertikv.txn.ChangePosition;
+import io.vertikv.txn.AbstractTx;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Draft;
-import io.vertikv.txn.Execution;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.Participant;
-import io.vertikv.txn.RegionAccess;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.StagedWrite;
-import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.Waiter;
 import io.vertikv.txn.lease.RetentionLease;
@@ -68,7 +64,7 @@ import java.util.random.RandomGenerator;
  * engine's memory; writes straight into the pending layer, with an undo log, so that reading one's own writes costs
  * nothing and a failed operation leaves nothing. One object serves all operations of a region, one after the other.
  */
-public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties {
+public final class RegionTx extends AbstractTx implements LeaderDuties {
   private static final int CLEAN_AT_LEAST = 64;
   /** {@link #due} reads only the engine, so a reminder that is due so soon is not written behind. */
   private static final long SOON_MILLIS = 200;
@@ -182,7 +178,6 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   private long touchedMax;
   /** Null: the operation does not wait for anybody. */
   private Waiter waiter;
-  private final AccessCounts tally = new AccessCounts();
   /** Null: nothing. */
   private List<Runnable> following;
 
@@ -720,9 +715,6 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     return stores;
   }
 
-  @Override
-  public void affectsOutside() {}
-
   /** Only to a hot row, whose earlier write the engine does not have yet: all others are better kept without an object. */
   @Override
   public void attach(byte[] key, Object derived, int heapBytes) {
@@ -778,9 +770,6 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   public StagedWrite.Done stage(StagedWrite write) { throw KeyOutsideRegion.INSTANCE; }
 
   @Override
-  public List<StagedWrite.Done> staged() { return List.of(); }
-
-  @Override
   public List<OverlayCursor.Entry> writtenIn(KeyRange range) {
     closeDrafts();
     Set<KeyState> rows = new LinkedHashSet<>();
@@ -789,9 +778,6 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
     });
     return rows.stream().map(row -> new OverlayCursor.Entry(row.key, row.value)).toList();
   }
-
-  @Override
-  public AccessCounts tally() { return tally; }
 
   @Override
   public KeyRange range() { return bounds.range(); }
@@ -1015,39 +1001,10 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   }
 
   @Override
-  public Execution execution() { return this; }
-
-  @Override
-  public RegionAccess region() { return this; }
-
-  @Override
   public Optional<LeaderDuties> leader() { return Optional.of(this); }
 
   @Override
   public long expiryMillis() { return nowMillis(); }
-
-  /** The runner loads the keys that the operation names after its first miss. */
-  @Override
-  public void prefetch(Iterable<byte[]> keys) {}
-
-  @Override
-  public void resetCounter(int counter) {
-    long value = counter(counter);
-    if (value != 0) count(counter, -value);
-  }
-
-  @Override
-  public boolean settingsMayBeStale() { return false; }
-
-  @Override
-  public boolean ignoreDeletions(Bytes lease) {
-    throw new IllegalStateException("only a read at a timestamp can ignore deletions");
-  }
-
-  @Override
-  public Cursor changes(ChangePosition from, long afterTs) {
-    throw new IllegalStateException("changes are read up to a timestamp");
-  }
 
   /** A scan on the loop reads only memory and counts its rows. */
   @Override
@@ -1059,15 +1016,8 @@ public final class RegionTx implements Tx, Execution, RegionAccess, LeaderDuties
   @Override
   public long spentRows() { return 0; }
 
-  /** No other operation can arrive while this one occupies the loop. */
-  @Override
-  public void rejectWaiters(String reason) {}
-
   @Override
   public void seesExpiry() { sawExpiry = true; }
 
   boolean sawExpiry() { return sawExpiry; }
-
-  @Override
-  public boolean isCancelled() { return false; }
 }

@@ -9,10 +9,8 @@ import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.ChainedCursor;
-import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
-import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.StageRecord;
@@ -24,7 +22,6 @@ import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.RegionScan;
 import io.vertikv.txn.action.RegionWideChange;
 import io.vertikv.txn.coordinate.step.CommitPhase;
-import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.execute.WorkMemory;
 import io.vertikv.txn.split.KeyUnits;
@@ -35,7 +32,6 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -654,9 +650,6 @@ public final class GatheredTx extends BufferedTx {
   @Override
   public void rejectWaiters(String reason) { if (supports(Feature.BUSY_TRANSACTIONS)) busy = reason; }
 
-  @Override
-  public void seesExpiry() {}
-
   /** The error that heartbeats carry for waiting operations; null: they may wait. Any thread. */
   public String busy() {
     return busy;
@@ -986,31 +979,4 @@ public final class GatheredTx extends BufferedTx {
     if (!mayClear) throw SpansUnits.INSTANCE;
     overview.all();
   }
-
-  @Override
-  public Optional<LeaderDuties> leader() { return Optional.empty(); }
-
-  @Override
-  public long expiryMillis() { return nowMillis(); }
-
-  @Override
-  public boolean ignoreDeletions(Bytes lease) {
-    throw new IllegalStateException("only a read at a timestamp can ignore deletions");
-  }
-
-  @Override
-  public Cursor changes(ChangePosition from, long afterTs) {
-    throw new IllegalStateException("changes are read up to a timestamp");
-  }
-
-  @Override
-  public RetentionLeases leases() { return RetentionLeases.NONE; }
-
-  /** Rows arrive in pages of limited size. */
-  @Override
-  public Cursor scanBounded(KeyRange range) { return scan(range, Direction.FORWARD); }
-
-  /** A run that is abandoned ends at its next miss. */
-  @Override
-  public boolean isCancelled() { return false; }
 }

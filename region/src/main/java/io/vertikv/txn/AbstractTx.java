@@ -1,0 +1,59 @@
+package io.vertikv.txn;
+
+import io.vertikv.store.bytes.Bytes;
+import java.util.List;
+
+/**
+ * A transaction that is its own {@link Execution} and {@link RegionAccess}, with the answers that most such transactions share. A wrapper
+ * must not extend it: the compiler would not find a method that the wrapper does not pass on.
+ */
+public abstract class AbstractTx implements Tx, Execution, RegionAccess {
+  private final AccessCounts tally = new AccessCounts();
+
+  @Override
+  public final Execution execution() { return this; }
+
+  @Override
+  public final RegionAccess region() { return this; }
+
+  @Override
+  public final AccessCounts tally() { return tally; }
+
+  /** Of use only where a miss costs a round trip. */
+  @Override
+  public void prefetch(Iterable<byte[]> keys) {}
+
+  @Override
+  public void affectsOutside() {}
+
+  @Override
+  public void rejectWaiters(String reason) {}
+
+  @Override
+  public void seesExpiry() {}
+
+  @Override
+  public boolean isCancelled() { return false; }
+
+  @Override
+  public List<StagedWrite.Done> staged() { return List.of(); }
+
+  @Override
+  public void resetCounter(int counter) {
+    long value = counter(counter);
+    if (value != 0) count(counter, -value);
+  }
+
+  @Override
+  public boolean settingsMayBeStale() { return false; }
+
+  @Override
+  public boolean ignoreDeletions(Bytes lease) {
+    throw new IllegalStateException("only a read at a timestamp can ignore deletions");
+  }
+
+  @Override
+  public Cursor changes(ChangePosition from, long afterTs) {
+    throw new IllegalStateException("changes are read up to a timestamp");
+  }
+}
