@@ -57,7 +57,7 @@ public final class KeyState extends LockableKey {
   public int cachedAt;
   /** The address holds as long as the cache has moved no other rows than by then. */
   public int cacheMoves;
-  /** Where {@code RegionTx} may have noted how it was before the operation that runs. */
+  /** Where {@code UndoStack} may have noted how it was before the operation that runs. */
   public int undoAt;
   public ArrayList<ParkedOperation> waiters;
   /** Null: none. A row that has one stays an object. */

@@ -79,7 +79,7 @@ final class DetachedRuns {
   void read(ParkedOperation parked, RegionTx tx, Read then) {
     List<PendingRows.Row> pending = new ArrayList<>();
     index.forEach(row -> pending.add(new PendingRows.Row(row.key, row.value, row.version())));
-    Batch seen = tx.youngest();
+    Batch seen = tx.run().youngest();
     Detached detached = detach(tx, new PendingRows(pending), tx.locks().unreadable());
     run(parked, detached, failure -> {
       if (detached.tx().held() == null) then.done(seen, detached.tx().following(), detached.tx().sawExpiry(), failure);
@@ -173,8 +173,8 @@ final class DetachedRuns {
     EngineSnapshot snapshot = parts.engine().snapshot();
     SplittableRandom random = new SplittableRandom(parts.random().nextLong());
     DetachedTx.Moment moment = new DetachedTx.Moment(bounds.region(), tx.nowMillis(), tx.uniqueId(), random,
-        tx.counters().clone(), tx.agreed(), tx.locks().closedSince(), tx.leasesNow(), tx.keepsHistory(),
-        parts.version());
+        tx.state().counters().clone(), tx.state().agreed(), tx.locks().closedSince(), tx.state().leasesNow(),
+        tx.duties().keepsHistory(), parts.version());
     DetachedTx detached = new DetachedTx(snapshot, pending, unreadable, moment, parts.work());
     detached.tally().recordUsageIn(tx.tally().usage());
     return new Detached(detached, snapshot);

@@ -74,7 +74,7 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
    * @return true: they have bypassed the region's table of rows
    */
   boolean installOn(RegionTx tx, boolean mayBypassTable) {
-    deletedRanges().forEach(tx::dropRange);
+    deletedRanges().forEach(tx.state()::dropRange);
     List<OverlayCursor.Entry> rows = written();
     boolean isLoad = gap != null && !rows.isEmpty() && gap.contains(rows.getFirst().key())
         && gap.contains(rows.getLast().key());

@@ -34,11 +34,11 @@ final class HistoricalReads {
     boolean[] named = {false};
     operation.keys(key -> {
       named[0] = true;
-      tx.expectReadable(key);
+      tx.rows().expectReadable(key);
     });
     batches.raiseMaxTs(operation.asOf());
     if (!named[0]) tx.locks().passPreparedBefore(operation.asOf());
-    batches.gate(tx.youngest(), new Barrier(operation));
+    batches.gate(tx.run().youngest(), new Barrier(operation));
   }
 
   /** Completed when all that has run is committed and applied. */

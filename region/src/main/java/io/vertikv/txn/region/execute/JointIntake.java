@@ -43,7 +43,7 @@ final class JointIntake {
       runner.releaseRows();
     }
     prepared = check;
-    return new JointRegion.Vote(Math.max(freshTs, batches.maxTs() + 1), tx.gate() != null);
+    return new JointRegion.Vote(Math.max(freshTs, batches.maxTs() + 1), tx.run().gate() != null);
   }
 
   void commit(RegionOperation writes, long commitTs, JointAppend append) {
@@ -55,11 +55,11 @@ final class JointIntake {
     // R5 also where it has only read: what replaces that must have a later timestamp.
     batches.raiseMaxTs(commitTs);
     if (append != null) {
-      tx.forceEntry();
+      tx.duties().forceEntry();
       batches.open().commitTs = commitTs;
       batches.open().joint = append;
     }
-    runner.accept(writes, tx.writtenBytes());
+    runner.accept(writes, tx.undo().writtenBytes());
     runner.endRun();
   }
 

@@ -66,7 +66,8 @@ final class LockWaiters {
     if (tx.locks().awaitOpen(parked, loop.nanoTime())) return true;
     boolean[] awaits = new boolean[1];
     parked.operation.keys(key -> {
-      if (!awaits[0] && tx.mayHave(key)) awaits[0] = tx.locks().awaitUnlocked(parked, tx.row(key), loop.nanoTime());
+      if (!awaits[0] && tx.rows().mayHave(key))
+        awaits[0] = tx.locks().awaitUnlocked(parked, tx.rows().row(key), loop.nanoTime());
     });
     return awaits[0];
   }

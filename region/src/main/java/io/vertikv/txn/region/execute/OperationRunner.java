@@ -134,9 +134,8 @@ public final class OperationRunner implements MergeIntake {
     this.memory = new WorkMemory(parts.work());
     this.waiters = new Waiters(outcomes, loop, flush);
     this.preload = new RegionPreload(parts, bounds, table, config.versionCacheBytesMax(), this::openRows);
-    this.tx = new RegionTx(parts, config, bounds, table, index, unapplied, memory, new Turns(loop, waiters::runAgain),
-        preload,
-        this::isNew);
+    this.tx = new RegionTx(new RegionTx.Layers(bounds, table, index, unapplied, parts.engine(), preload::missed),
+        config, memory, version, parts.random(), parts.safePoint(), new Turns(loop, waiters::runAgain), this::isNew);
     this.detached = new DetachedRuns(parts, bounds, index);
     this.batches = new BatchQueue(parts, bounds, config, reads, unapplied, index, flush, this::noteDeletes);
     this.once = new Deduplicator(batches, outcomes);
@@ -191,13 +190,10 @@ public final class OperationRunner implements MergeIntake {
   void begin(AppliedState state, long freshTs, EndedTransactions ended) {
     steps++;
     batches.raiseMaxTs(Math.max(freshTs, state.commitTs));
-    tx.deletes().forget(batches.maxTs());
+    tx.duties().deletes().forget(batches.maxTs());
     clockMillis = Math.max(table.shared().advanceClock(ExpiryTime.of(loop)), state.clockMillis);
     table.shared().raiseClock(clockMillis);
-    tx.restoreCounters(state.counters);
-    tx.restoreEnded(ended);
-    tx.restoreSettings(state.settings);
-    tx.restoreLeases(state.leases);
+    tx.state().restore(state, ended);
     long byClock = Timestamps.of(state.clockMillis + 1, 0);
     tx.raiseUniqueId(Math.max(Math.max(batches.maxTs(), byClock), state.lastUniqueId));
     uniqueIdMillis = byClock > batches.maxTs() ? state.clockMillis + 1 : 0;
@@ -256,7 +252,7 @@ public final class OperationRunner implements MergeIntake {
     table.grown();
     journal.stop();
     tx.locks().endEra();
-    tx.deletes().forget(batches.maxTs());
+    tx.duties().deletes().forget(batches.maxTs());
   }
 
   // ---- intake
@@ -389,11 +385,12 @@ public final class OperationRunner implements MergeIntake {
   void openRows() {
     // A joint commit may be decided already, and a region that it has only read may have served later writes.
     if (!active || turning || fenced || exclusive.busy() || waiters.hasWork() || joint.isPrepared()
-        || tx.locks().isAboutToBeCleared() || tx.settingsAreUncommitted())
+        || tx.locks().isAboutToBeCleared() || tx.state().settingsAreUncommitted())
       return;
-    if (shown == null || shown.range() != bounds.range() || shown.settings() != tx.agreed()
+    if (shown == null || shown.range() != bounds.range() || shown.settings() != tx.state().agreed()
         || shown.usage() != tx.tally().usage())
-      shown = new SharedRows.Region(bounds.range(), tx.agreed(), tx.tally().usage(), traffic, group::leaseHolds);
+      shown = new SharedRows.Region(bounds.range(), tx.state().agreed(), tx.tally().usage(), traffic,
+          group::leaseHolds);
     table.shared().open(shown);
   }
 
@@ -414,7 +411,7 @@ public final class OperationRunner implements MergeIntake {
 
   /** Others of the loop come before the next one. */
   boolean turnWasLong() {
-    return tx.rows() - turnBeganAtRows >= ROWS_PER_TURN;
+    return tx.meter().rows() - turnBeganAtRows >= ROWS_PER_TURN;
   }
 
   /** Who has waited for something that is there. */
@@ -428,12 +425,12 @@ public final class OperationRunner implements MergeIntake {
     inboxSinceNanos = startedNanos;
     beginRun(startedNanos);
     if (!readsOnly()) deferred.giveBack(inbox, parking);
-    turnBeganAtRows = tx.rows();
+    turnBeganAtRows = tx.meter().rows();
     lookAhead.beginTurn();
     int ran = 0;
     for (; ran < config.runOperationsMax() && active && !turnWasLong() && !stalled(); ran++) {
       if (!runNext()) break;
-      if (batches.full() || tx.cutAfter()) {
+      if (batches.full() || tx.run().cutAfter()) {
         if (!batches.open().deletedRanges.isEmpty()) exclusive.clear();
         cut();
         beginRun(startedNanos);
@@ -451,21 +448,21 @@ public final class OperationRunner implements MergeIntake {
     table.shared().close();
     clockMillis = table.shared().advanceClock(ExpiryTime.of(loop));
     batches.open().startedNanos = nowNanos;
-    tx.beginRun(batches.open(), batches.youngestUncommitted(), clockMillis);
+    tx.run().begin(batches.open(), batches.youngestUncommitted(), clockMillis);
     tx.locks().beginRun(nowNanos);
   }
 
   /** Proposes what was written, proves what was read, and sends both. */
   void endRun() {
-    tx.forgetUndo();
+    tx.undo().forget();
     cut();
     reads.settle();
     group.pump();
   }
 
   private void noteDeletes(Batch proposed) {
-    if (tx.keepsHistory()) tx.deletes().note(proposed);
-    else tx.deletes().forget(proposed.commitTs);
+    if (tx.duties().keepsHistory()) tx.duties().deletes().note(proposed);
+    else tx.duties().deletes().forget(proposed.commitTs);
   }
 
   /** Before entries record unique ids, they must advance a clock that stands still, or the next leader would give out the same ids. */
@@ -475,7 +472,7 @@ public final class OperationRunner implements MergeIntake {
     return Math.max(clockMillis, uniqueIdMillis);
   }
 
-  private void closeDrafts() { tx.closeDrafts(); }
+  private void closeDrafts() { tx.rows().closeDrafts(); }
 
   private void cut() {
     closeDrafts();
@@ -495,7 +492,7 @@ public final class OperationRunner implements MergeIntake {
   /** False when there is nothing to run. */
   private boolean runNext() {
     if (!readsOnly() && waiters.hasWork()) {
-      RegionOperation fed = waiters.next(tx::mayExist);
+      RegionOperation fed = waiters.next(tx.rows()::mayExist);
       if (fed != null) {
         attempt(fed, null);
         waiters.passes();
@@ -549,7 +546,7 @@ public final class OperationRunner implements MergeIntake {
         deferred.postpone(before == null ? new ParkedOperation(operation) : before);
         return false;
       }
-      if (tx.waiter() != null && waits(tx.waiter(), operation)) return true;
+      if (tx.duties().waiter() != null && waits(tx.duties().waiter(), operation)) return true;
       if (tx.locks().acts()) steps++;
     } catch (NotInMemory cold) {
       // A step of a transaction may not wait until no transaction is under way.
@@ -566,7 +563,7 @@ public final class OperationRunner implements MergeIntake {
       return false;
     } catch (KeyOutsideRegion outside) {
       tx.rollbackOperation();
-      outcomes.failed(operation, withoutUncommitted(bounds.elsewhere(tx.agreed())));
+      outcomes.failed(operation, withoutUncommitted(bounds.elsewhere(tx.state().agreed())));
       return true;
     } catch (SharedSettings.Differ differ) {
       tx.rollbackOperation();
@@ -599,7 +596,7 @@ public final class OperationRunner implements MergeIntake {
   private RegionFailure withoutUncommitted(RegionFailure failure) {
     boolean namesSettings = failure instanceof RegionFailure.OtherSettings
         || failure instanceof RegionFailure.EpochNotMatch;
-    return namesSettings && tx.settingsAreUncommitted() ? new RegionFailure.NotLeader(0) : failure;
+    return namesSettings && tx.state().settingsAreUncommitted() ? new RegionFailure.NotLeader(0) : failure;
   }
 
   private boolean waits(Waiter waiter, RegionOperation operation) {
@@ -617,7 +614,7 @@ public final class OperationRunner implements MergeIntake {
 
   /** It has run on the region's transaction: it is refused, or waits for what it rests on. */
   void finish(RegionOperation operation) {
-    long written = tx.writtenBytes();
+    long written = tx.undo().writtenBytes();
     RegionFailure refused = written == 0 ? null : refusalOf(operation, written);
     if (refused != null) {
       tx.rollbackOperation();
@@ -629,20 +626,20 @@ public final class OperationRunner implements MergeIntake {
 
   void accept(RegionOperation operation, long written) {
     RequestId request = operation.request();
-    boolean remembered = request != null && (tx.wrote() || request.again());
+    boolean remembered = request != null && (tx.undo().wrote() || request.again());
     if (request != null && !note(request, operation, remembered)) return;
     traffic.ran(operation, written);
     batches.wrote(written);
     journal.ran();
     // One that was sent again is remembered even when it wrote nothing: the earlier copy may yet come, and would write.
-    Batch gate = remembered ? batches.open() : tx.gate();
+    Batch gate = remembered ? batches.open() : tx.run().gate();
     if (tx.following() != null) batches.gate(gate, new AfterCommitTask(tx.following()));
     batches.gate(gate, operation);
     CommittedChanges.Listener told = changes.listener();
-    if (told != null && tx.wrote())
+    if (told != null && tx.undo().wrote())
       batches.gate(gate, new AfterCommitTask(List.of(tx.changes(operation.origin(), told))));
     if (tx.locks().acts()) {
-      tx.remembered().forEach(once::noteDone);
+      tx.duties().remembered().forEach(once::noteDone);
       tx.locks().settle(loop.nanoTime()).forEach(parking::wake);
     }
     if (!waiters.isEmpty()) feed(operation);
@@ -655,7 +652,8 @@ public final class OperationRunner implements MergeIntake {
     if (writtenBytes > MEMORY_OF_ENTRY * most) return new RegionFailure.TooLarge(writtenBytes, MEMORY_OF_ENTRY * most);
     // A commit must never be refused, although another node with more memory may have prepared it.
     if (operation.isOfClient()) most = Math.min(most, memory.writeBytesMax());
-    if (writtenBytes > most && tx.loggedBytes() > most) return new RegionFailure.TooLarge(tx.loggedBytes(), most);
+    if (writtenBytes > most && tx.undo().loggedBytes() > most)
+      return new RegionFailure.TooLarge(tx.undo().loggedBytes(), most);
     return group.diskFull() ? new RegionFailure.DiskFull("no space left on device") : null;
   }
 
@@ -664,13 +662,13 @@ public final class OperationRunner implements MergeIntake {
     // Names may stand for other keys from here on, and ranges be gone.
     if (tx.settled() || batches.open().bypassesTable() || operation.mode() == RegionOperation.Mode.EXCLUSIVE)
       waiters.sendBack((_, _) -> true);
-    else tx.eachWritten(row -> waiters.written(row.key, row.value == null));
+    else tx.undo().eachWritten(row -> waiters.written(row.key, row.value == null));
   }
 
   /** Those whose keys do not lie in the region any more look for them elsewhere. */
   void parted() {
     waiters.sendBack((waiter, _) -> isOutside(waiter));
-    replicationWaiters.refuse(this::isOutside, withoutUncommitted(bounds.elsewhere(tx.agreed())));
+    replicationWaiters.refuse(this::isOutside, withoutUncommitted(bounds.elsewhere(tx.state().agreed())));
   }
 
   private boolean isOutside(Waiter waiter) {
@@ -699,7 +697,7 @@ public final class OperationRunner implements MergeIntake {
     }
     long left = reign;
     boolean beside = exclusive.isRunning();
-    tx.needEngine();
+    tx.run().needEngine();
     detached.read(parked, tx, new DetachedRuns.Read() {
       @Override
       public void done(Batch seen, List<Runnable> following, boolean sawExpiry, RegionFailure failure) {
@@ -816,7 +814,8 @@ public final class OperationRunner implements MergeIntake {
 
   /** True while something waits for unapplied batches, or is about to. */
   boolean needsEngine() {
-    return fenced || exclusive.busy() || tx.needsEngine() || batches.unappliedBytes() > config.unappliedBytesMax() / 2;
+    return fenced || exclusive.busy() || tx.run().needsEngine()
+        || batches.unappliedBytes() > config.unappliedBytesMax() / 2;
   }
 
   /** True when all that was run is proposed. */

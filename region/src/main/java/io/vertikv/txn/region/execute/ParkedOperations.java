@@ -71,13 +71,13 @@ public final class ParkedOperations {
    */
   boolean park(ParkedOperation parked) {
     hold(parked.operation);
-    if (tx.missing().isEmpty() || ++parked.rounds > roundsMax || namesTooMany(parked.operation)) return false;
+    if (tx.meter().missing().isEmpty() || ++parked.rounds > roundsMax || namesTooMany(parked.operation)) return false;
     // One that goes on behind a miss may have found the row at a later try: no worker would bring that.
-    for (KeyState row : tx.missing()) if (!row.known()) await(row, parked);
+    for (KeyState row : tx.meter().missing()) if (!row.known()) await(row, parked);
     parked.operation.keys(key -> {
       // Running it again finds out.
-      if (!tx.mayHave(key)) return;
-      KeyState row = tx.row(key);
+      if (!tx.rows().mayHave(key)) return;
+      KeyState row = tx.rows().row(key);
       if (!row.known() && (row.evictedVersion() == 0 || parked.operation.needsValues())) await(row, parked);
     });
     if (parked.awaited == 0) ready.add(parked);
@@ -103,8 +103,8 @@ public final class ParkedOperations {
   }
 
   private void prefetch(byte[] key) {
-    if (!tx.mayHave(key)) return;
-    KeyState row = tx.row(key);
+    if (!tx.rows().mayHave(key)) return;
+    KeyState row = tx.rows().row(key);
     if (!row.known()) claim(row);
   }
 
@@ -130,7 +130,7 @@ public final class ParkedOperations {
       row.beingRead = false;
       if (row.knowledge == KeyState.Knowledge.LOADING) {
         if (versions.get(i) == null) row.knowledge = KeyState.Knowledge.NONE;
-        else tx.fill(row, versions.get(i));
+        else tx.rows().fill(row, versions.get(i));
       }
       wake(row);
     }

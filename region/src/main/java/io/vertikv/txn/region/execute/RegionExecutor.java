@@ -87,7 +87,7 @@ import org.slf4j.LoggerFactory;
  * The rules that hold it together (docs/internals.md, "Rules of the region"):
  * <ul>
  * <li>R1: batches are proposed in the order of their runs, and their timestamps rise.
- * <li>R2: {@link RegionTx} notes the youngest uncommitted batch that an operation read or wrote; it completes with it.
+ * <li>R2: {@link OpenRun} notes the youngest uncommitted batch that an operation read or wrote; it completes with it.
  * <li>R3: when leadership is lost, the pending layer is dropped as a whole. What was not proposed gets
  * {@link RegionFailure.NotLeader}, as do reads; what was gets {@link RegionFailure.Unknown}.
  * <li>R4: a new leader serves only after its opening entry is applied and max_ts is raised to a fresh timestamp.

@@ -48,12 +48,12 @@ public final class RegionJournal {
   /** Within an operation: makes it wait until each unit has been free once, and removes those that were. */
   public void await(Deque<byte[]> units) {
     if (tx.locks().isAboutToBeCleared()) tx.locks().passClearer();
-    for (; !units.isEmpty(); units.remove()) tx.expectReadable(units.peek());
+    for (; !units.isEmpty(); units.remove()) tx.rows().expectReadable(units.peek());
   }
 
   /** Within an operation, which completes when the view's state is committed. Later writes are noted in {@code next}. */
   public RegionView view(WrittenRows next) {
-    tx.gateOnEverything();
+    tx.run().gateOnEverything();
     List<OverlayCursor.Entry> rows = new ArrayList<>();
     index.forEach(row -> rows.add(new OverlayCursor.Entry(row.key, row.value)));
     List<Batch.Reminder> tasks = Stream.concat(unapplied.stream(), Stream.of(batches.open()))
@@ -72,6 +72,6 @@ public final class RegionJournal {
 
   /** An operation has run, and its writes stay. */
   void ran() {
-    if (written != null) tx.eachWritten(row -> written.add(row.key, row.value));
+    if (written != null) tx.undo().eachWritten(row -> written.add(row.key, row.value));
   }
 }

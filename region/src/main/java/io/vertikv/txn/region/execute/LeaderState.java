@@ -1,0 +1,192 @@
+package io.vertikv.txn.region.execute;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineReader;
+import io.vertikv.store.engine.ReadTier;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.lease.RetentionLeases;
+import io.vertikv.txn.region.RegionBounds;
+import io.vertikv.txn.region.apply.AppliedState;
+import io.vertikv.txn.region.apply.DueCursor;
+import io.vertikv.txn.region.batch.Batch;
+import io.vertikv.txn.region.batch.KeyState;
+import io.vertikv.txn.region.lock.EndedTransactions;
+import io.vertikv.txn.region.lock.LockTable;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What a leader keeps of its region beside the rows, unapplied batches included: counters, reminders, deleted ranges, settings and leases.
+ * For the region's loop.
+ */
+final class LeaderState {
+  private static final int CLEAN_AT_LEAST = 64;
+  /** {@link #due} reads only the engine, so a reminder that is due so soon is not written behind. */
+  private static final long SOON_MILLIS = 200;
+
+  private final EngineReader engine;
+  private final RegionBounds bounds;
+  private final LockTable locks;
+  private final OpenRun run;
+  private final UndoStack undo;
+  private final LeaderRows rows;
+  private final UndoStack.Counters adding = this::addToCounter;
+  private EndedTransactions ended;
+  /** Records of transactions that have ended and of which {@link #ended} may not tell yet; some more than once. */
+  private final ArrayList<KeyState> unappliedEnded = new ArrayList<>(0);
+  private int cleanEndedAt = CLEAN_AT_LEAST;
+  /** Live counters, unapplied batches included. */
+  private long[] counters = new long[64];
+  private SharedSettings settings = SharedSettings.NONE;
+  /** The batch that has changed them, while that may be uncommitted. */
+  private Batch settledIn;
+  private RetentionLeases leases = RetentionLeases.NONE;
+
+  LeaderState(RegionTx.Layers layers, LockTable locks, OpenRun run, UndoStack undo, LeaderRows rows) {
+    this.engine = layers.engine();
+    this.bounds = layers.bounds();
+    this.locks = locks;
+    this.run = run;
+    this.undo = undo;
+    this.rows = rows;
+  }
+
+  /** @param appliedEnded goes on telling what is applied */
+  void restore(AppliedState applied, EndedTransactions appliedEnded) {
+    counters = Arrays.copyOf(applied.counters, Math.max(64, applied.counters.length));
+    ended = appliedEnded;
+    unappliedEnded.clear();
+    settings = applied.settings;
+    settledIn = null;
+    leases = applied.leases;
+  }
+
+  long[] counters() { return counters; }
+
+  void count(int counter, long delta) {
+    undo.counted(adding, counter, delta);
+    addToCounter(counter, delta);
+    run.gateOnOpen();
+  }
+
+  private void addToCounter(int counter, long delta) {
+    if (counter >= counters.length) counters = Arrays.copyOf(counters, counter + 8);
+    counters[counter] += delta;
+    run.batch().count(counter, delta);
+  }
+
+  long counter(int counter) {
+    locks.passAll();
+    run.gateOnEverything();
+    return counter < counters.length ? counters[counter] : 0;
+  }
+
+  void remind(byte[] key, long oldDueMillis, long newDueMillis) {
+    undo.add(UndoStack.Kind.REMINDER);
+    run.batch().reminders.add(new Batch.Reminder(key, oldDueMillis, newDueMillis));
+    if (EndedTransactions.isOne(newDueMillis)) ends(rows.row(key));
+    if (Math.abs(newDueMillis - run.nowMillis()) < SOON_MILLIS) run.needEngine();
+    run.gateOnOpen();
+  }
+
+  private void ends(KeyState record) {
+    if (unappliedEnded.size() >= cleanEndedAt) {
+      unappliedEnded.removeIf(each -> !each.isPending());
+      cleanEndedAt = Math.max(CLEAN_AT_LEAST, 2 * unappliedEnded.size());
+    }
+    unappliedEnded.add(record);
+  }
+
+  Cursor due(long fromMillis, byte[] fromKey, long untilMillis) {
+    run.gateOnEverything();
+    return DueCursor.of(bounds.region(), engine, fromMillis, fromKey, untilMillis, ReadTier.MEMORY);
+  }
+
+  void deleteRange(KeyRange range) {
+    KeyRange here = bounds.range().intersect(range);
+    Map<byte[], byte[]> kept = new TreeMap<>(Arrays::compareUnsigned);
+    for (KeyState record : unappliedEnded)
+      if (here.contains(record.key)) kept.put(record.key, rows.get(record.key, false));
+    for (byte[] record : ended.in(here)) kept.put(record, rows.get(record, false));
+    dropRange(here);
+    kept.forEach((record, value) -> {
+      if (value != null) rows.write(record, value);
+    });
+  }
+
+  /**
+   * With all that is remembered of transactions that have ended. The batch ends with the operation: nobody may read on before the range is
+   * gone.
+   */
+  void dropRange(KeyRange range) {
+    run.cut();
+    locks.rangeDeleted();
+    undo.add(UndoStack.Kind.RANGE);
+    run.batch().deletedRanges.add(bounds.range().intersect(range));
+    run.batch().deletedAsOf = run.asOf();
+    run.gateOnOpen();
+  }
+
+  /** For an operation that has met nobody who is about to change them. */
+  SharedSettings agreed() {
+    return settings;
+  }
+
+  /** True while {@link #agreed} may still be lost with this leader. */
+  boolean settingsAreUncommitted() {
+    return settledIn != null && !settledIn.committed;
+  }
+
+  SharedSettings settings() {
+    if (locks.isAboutToBeCleared()) locks.passClearer();
+    // R2: a reply may rest on them and on no row.
+    if (settledIn != null && settledIn.committed) settledIn = null;
+    if (settledIn != null) run.gateOn(settledIn);
+    return settings;
+  }
+
+  void settle(SharedSettings next) {
+    Batch batch = run.batch();
+    SharedSettings before = settings;
+    Batch beforeIn = settledIn;
+    SharedSettings ofBatch = batch.settings;
+    long ofBatchAsOf = batch.settledAsOf;
+    undo.add(UndoStack.Kind.SETTINGS, () -> {
+      settings = before;
+      settledIn = beforeIn;
+      batch.settings = ofBatch;
+      batch.settledAsOf = ofBatchAsOf;
+    });
+    settings = next;
+    settledIn = batch;
+    batch.settings = next;
+    batch.settledAsOf = run.asOf();
+    run.gateOnOpen();
+  }
+
+  /** For an operation that leaves the loop. */
+  RetentionLeases leasesNow() { return leases.at(run.nowMillis()); }
+
+  RetentionLeases leases() {
+    if (run.batch().leases != null) run.gateOnOpen();
+    else run.gateOnEnded();
+    return leasesNow();
+  }
+
+  void retain(RetentionLeases next) {
+    Batch batch = run.batch();
+    RetentionLeases before = leases;
+    RetentionLeases ofBatch = batch.leases;
+    undo.add(UndoStack.Kind.LEASES, () -> {
+      leases = before;
+      batch.leases = ofBatch;
+    });
+    leases = next;
+    batch.leases = next;
+    run.cut();
+    run.gateOnOpen();
+  }
+}

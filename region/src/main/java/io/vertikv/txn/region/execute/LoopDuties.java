@@ -1,0 +1,145 @@
+package io.vertikv.txn.region.execute;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.LeaderDuties;
+import io.vertikv.txn.Participant;
+import io.vertikv.txn.Waiter;
+import io.vertikv.txn.lease.RetentionLease;
+import io.vertikv.txn.lease.RetentionLeases;
+import io.vertikv.txn.mvcc.HistoryScope;
+import io.vertikv.txn.region.KeyOutsideRegion;
+import io.vertikv.txn.region.RegionBounds;
+import io.vertikv.txn.region.RegionConfig;
+import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.region.apply.SafePoint;
+import io.vertikv.txn.region.batch.KeyState;
+import io.vertikv.txn.region.batch.RecentDeletes;
+import io.vertikv.txn.region.lock.LockTable;
+import io.vertikv.txn.region.wait.Turns;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/** The {@link LeaderDuties} of an operation that runs on the region's loop, and what it wants to wait for. */
+final class LoopDuties implements LeaderDuties {
+  private final RegionBounds bounds;
+  private final LockTable locks;
+  private final Turns turns;
+  private final Predicate<RequestId> isNew;
+  private final boolean keepsHistory;
+  private final SafePoint safePoint;
+  private final OpenRun run;
+  private final LeaderRows rows;
+  private final LeaderState state;
+  private final LongSupplier uniqueId;
+  private final ArrayList<Participant.Request> remembered = new ArrayList<>(0);
+  private final RecentDeletes deletes = new RecentDeletes();
+  /** Null: the operation does not wait for anybody. */
+  private Waiter waiter;
+
+  LoopDuties(RegionTx tx, RegionBounds bounds, RegionConfig config, SafePoint safePoint, Turns turns,
+      Predicate<RequestId> isNew) {
+    this.locks = tx.locks();
+    this.run = tx.run();
+    this.rows = tx.rows();
+    this.state = tx.state();
+    this.uniqueId = tx::uniqueId;
+    this.bounds = bounds;
+    this.keepsHistory = config.retentionMillis() > 0;
+    this.safePoint = safePoint;
+    this.turns = turns;
+    this.isNew = isNew;
+  }
+
+  void beginOperation() {
+    waiter = null;
+    if (!remembered.isEmpty()) remembered.clear();
+  }
+
+  @Override
+  public void actFor(Bytes name) { locks.actFor(name); }
+
+  @Override
+  public Participant participant() { return locks.participate(); }
+
+  @Override
+  public long close(long since, boolean patient) { return locks.close(since, patient, uniqueId.getAsLong()); }
+
+  @Override
+  public boolean isHeld(byte[] unit) { return locks.keepsFromChange(unit); }
+
+  @Override
+  public boolean keepsHistory() {
+    return keepsHistory || safePoint.demanded().within(bounds.range()) != HistoryScope.NONE
+        || state.leasesNow().keep(RetentionLease.Kind.SNAPSHOT)
+        || state.leasesNow().keep(RetentionLease.Kind.CHANGES);
+  }
+
+  @Override
+  public boolean mayHaveDeleted(byte[] key, long afterTs) {
+    KeyState row = rows.read(rows.row(key));
+    // Deletes are noted when their batch is proposed.
+    return row.batch != null && row.batch.index == 0 || deletes.mayHave(row.hash, afterTs);
+  }
+
+  @Override
+  public long evictedVersion(byte[] key) { return rows.row(key).evictedVersion(); }
+
+  RecentDeletes deletes() { return deletes; }
+
+  @Override
+  public void retain(RetentionLeases next) { state.retain(next); }
+
+  @Override
+  public void forceEntry() {
+    run.batch().tellsTime = true;
+    run.gateOnOpen();
+  }
+
+  @Override
+  public void writeAsOf(long commitTs) { run.writeAsOf(commitTs); }
+
+  @Override
+  public boolean isNew(Participant.Request request) {
+    return isNew.test(new RequestId(request.stream(), request.sequence(), false));
+  }
+
+  @Override
+  public void remember(Participant.Request request) { remembered.add(request); }
+
+  /** The requests of other operations that this one has done. */
+  List<Participant.Request> remembered() {
+    return remembered;
+  }
+
+  @Override
+  public boolean takeTurn(Waiter place, byte[] key, long elements) { return turns.take(key, place.kind, elements); }
+
+  @Override
+  public void passTurn(Waiter place, byte[] key) { turns.pass(key, place.kind); }
+
+  void await(Waiter place, List<byte[]> keys) {
+    waiter = place;
+    place.keys = keys.stream().map(Bytes::of).toList();
+  }
+
+  @Override
+  public Set<Long> copies(Waiter place, byte[] key, int wanted) {
+    if (!bounds.contains(key)) throw KeyOutsideRegion.INSTANCE;
+    // One that waits keeps the index that it came with, or it would run after writes that are none of its business.
+    if (!place.hasCome()) place.index = bounds.commitIndex();
+    Set<Long> stores = bounds.storesWith(place.index);
+    if (stores.size() >= wanted) return stores;
+    waiter = place;
+    place.keys = List.of(Bytes.of(key));
+    place.copies = wanted;
+    return stores;
+  }
+
+  /** Where the operation wants to wait, since it has found nothing; null: it has its outcome. */
+  Waiter waiter() {
+    return waiter;
+  }
+}

@@ -1,0 +1,92 @@
+package io.vertikv.txn.region.execute;
+
+import io.vertikv.txn.LeaderDuties;
+import io.vertikv.txn.region.batch.Batch;
+import io.vertikv.txn.region.batch.KeyState;
+import io.vertikv.txn.region.cache.UnappliedBatches;
+
+/** The batch that the current run writes into, and the batch that the reply of its current operation waits for (R2). For the region's loop. */
+final class OpenRun {
+  private final UnappliedBatches unapplied;
+  private Batch batch;
+  private Batch youngestUncommitted;
+  private long nowMillis;
+  /** The youngest uncommitted batch that the operation read or wrote: its reply waits for it. */
+  private Batch gate;
+  private boolean cutAfter;
+  /** See {@link LeaderDuties#writeAsOf}. */
+  private long asOf;
+  /** The engine is needed for the batches up to this sequence. */
+  private long neededUpTo;
+
+  OpenRun(UnappliedBatches unapplied) { this.unapplied = unapplied; }
+
+  /** @param youngestUncommitted the last batch that has ended and is not committed, or null */
+  void begin(Batch batch, Batch youngestUncommitted, long nowMillis) {
+    this.batch = batch;
+    this.youngestUncommitted = youngestUncommitted;
+    this.nowMillis = nowMillis;
+  }
+
+  void beginOperation() {
+    gate = null;
+    cutAfter = false;
+    asOf = 0;
+  }
+
+  Batch batch() { return batch; }
+
+  long nowMillis() { return nowMillis; }
+
+  long asOf() { return asOf; }
+
+  /** A backdated operation ends its batch: of what a later one overwrote in it there would be no version. */
+  void writeAsOf(long commitTs) {
+    batch.commitsLate |= commitTs == LeaderDuties.LATE;
+    asOf = commitTs == LeaderDuties.LATE ? 0 : commitTs;
+    if (asOf != 0) cutAfter = true;
+  }
+
+  void cut() { cutAfter = true; }
+
+  /** True when the run must end here, so that later writes get a later timestamp. */
+  boolean cutAfter() {
+    return cutAfter;
+  }
+
+  /** Null: nothing uncommitted was touched. */
+  Batch gate() { return gate; }
+
+  void gateOn(Batch by) {
+    if (gate == null || by.sequence > gate.sequence) gate = by;
+  }
+
+  void gateOnOpen() { gateOn(batch); }
+
+  void gateOnEnded() { if (youngestUncommitted != null) gateOn(youngestUncommitted); }
+
+  void gateOnWriter(KeyState state) {
+    if (state.batch != null && !state.batch.committed) gateOn(state.batch);
+  }
+
+  /** A scan may have seen any batch; finding out which is dearer than waiting for the youngest. */
+  void gateOnEverything() {
+    Batch youngest = youngest();
+    if (youngest != null) gateOn(youngest);
+  }
+
+  /** The youngest batch that a scan made now could see and that is not committed; null when there is none. */
+  Batch youngest() {
+    return batch.states.isEmpty() ? youngestUncommitted : batch;
+  }
+
+  /** True while operations would be faster, or more exact, if the engine had the unapplied batches. */
+  boolean needsEngine() {
+    return neededUpTo > unapplied.appliedUpTo();
+  }
+
+  /** What has been written so far, by this run too. */
+  void needEngine() {
+    neededUpTo = batch.states.isEmpty() && batch.reminders.isEmpty() ? batch.sequence - 1 : batch.sequence;
+  }
+}
