@@ -178,7 +178,8 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
 
   /** Runs the body as a direct read of these keys. False: it is not answered. */
   public boolean readNow(Consumer<Tx> body, String... keys) {
-    return TestDirectRead.run(new DirectReader(all.loop, _ -> region.sharedRows(), new Random(1)), all.loop, body,
+    return TestDirectRead.run(new DirectReader(all.loop, _ -> region.runner().sharedRows(), new Random(1)), all.loop,
+        body,
         keys);
   }
 
@@ -251,7 +252,7 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
       switch (outcome) {
         case RestoreOutcome.Restored restored -> all.loop.workers().execute(() -> restored(done));
         case RestoreOutcome.Unchanged unchanged -> {
-          region.resume();
+          region.applied().resume();
           done.restored(false);
         }
         case RestoreOutcome.Halfway halfway -> throw new AssertionError(halfway);
@@ -260,9 +261,9 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
   }
 
   private void restored(RestoreListener done) {
-    LoadedRegion memory = region.reread();
+    LoadedRegion memory = region.applied().reread();
     all.loop.execute(() -> {
-      region.replaced(memory);
+      region.applied().replaced(memory);
       done.restored(true);
     });
   }

@@ -59,7 +59,7 @@ final class RegionEviction {
   RegionEviction(RegionHost.Hosted region, RegionGateway gateway, StoreEviction.Ports store, LongAdder evictedBytes) {
     id = region.id();
     loop = region.loop();
-    journal = region.executor().journal();
+    journal = region.executor().runner().journal();
     this.gateway = gateway;
     this.store = store;
     this.evictedBytes = evictedBytes;

@@ -33,7 +33,7 @@ final class HostedLoad implements RegionLoad {
     this.busyNanosOfRun = busyNanosOfRun;
   }
 
-  private RegionTraffic traffic() { return region.executor().traffic(); }
+  private RegionTraffic traffic() { return region.executor().runner().traffic(); }
 
   @Override
   public long reads() { return traffic().reads(); }

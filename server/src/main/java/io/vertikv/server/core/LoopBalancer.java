@@ -61,7 +61,7 @@ final class LoopBalancer {
     return watch;
   }
 
-  private static long runNanos(RegionHost.Hosted region) { return region.executor().traffic().runNanos(); }
+  private static long runNanos(RegionHost.Hosted region) { return region.executor().runner().traffic().runNanos(); }
 
   /** The position of the region whose move leaves the smallest gap between the two loops; -1: no move is worth it. */
   static int bestMove(double gap, double[] regionShares) {

@@ -117,8 +117,9 @@ final class LoopReports implements RegionReporter.Regions {
     FlowMeter flow = new FlowMeter(new HostedLoad(hosted, ports.config().units(), this::busyNanosDueTo),
         TimeUnit.NANOSECONDS.toMillis(loop.nanoTime()));
     return ports.probe().placedRegion(new RaftRegion(hosted::region, hosted.group(), peer.membersOf(hosted),
-        hosted.executor()::transferLeader, progresses, () -> sizes.of(hosted.region()), flow, splits.of(hosted),
-        hosted.executor()::mergeInto));
+        hosted.executor().reconfiguration()::transferLeader, progresses, () -> sizes.of(hosted.region()), flow,
+        splits.of(hosted),
+        hosted.executor().merges()::mergeInto));
   }
 
   /** An older placement leader refuses a report that has a busy time. */

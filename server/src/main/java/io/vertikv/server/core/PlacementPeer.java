@@ -120,7 +120,7 @@ public final class PlacementPeer {
 
   /** Changes a region's members, on the region's loop. Any thread. */
   public GroupMembers membersOf(RegionHost.Hosted region) {
-    return new GroupMembers(region.group(), peerIds, region.executor()::transferLeader);
+    return new GroupMembers(region.group(), peerIds, region.executor().reconfiguration()::transferLeader);
   }
 
   public PlacementGroup oracle() { return oracle; }

@@ -67,7 +67,7 @@ public final class SplitRunner {
   }
 
   private String split(RegionHost.Hosted region, Step.Split order, RegionPeers parents) {
-    if (region.executor().isSplitting()) return "it is being split";
+    if (region.executor().reconfiguration().isSplitting()) return "it is being split";
     Wanted wanted = new Wanted(region.region().epoch(), order, parents);
     if (!order.keys().isEmpty()) {
       cut(region, wanted, order.keys().stream().map(Bytes::array).toList());
@@ -133,7 +133,8 @@ public final class SplitRunner {
       children.add(new SplitChild(part.region(), keys.get(i), peers));
     }
     region.guard()
-        .run(() -> region.executor().split(wanted.epoch, children, new SplitLogger(region.id(), children.size())));
+        .run(() -> region.executor().reconfiguration().split(wanted.epoch, children,
+            new SplitLogger(region.id(), children.size())));
   }
 
   private record SplitLogger(long region, int children) implements SplitListener {

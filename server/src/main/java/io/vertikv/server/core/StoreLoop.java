@@ -215,7 +215,7 @@ public final class StoreLoop {
     if (ports.probe().performs(CoreProbe.Duty.CREATE_PEERS)) newPeers.tick(some, reaches);
     if (ports.probe().performs(CoreProbe.Duty.REMOVE_MERGED_REPLICAS)) merged.look(due);
     if (index == 0) merged.lookAtBroken(store.quarantine().all());
-    for (RegionHost.Hosted region : due) region.guard().run(region.executor()::gatherReminders);
+    for (RegionHost.Hosted region : due) region.guard().run(region.executor().reconfiguration()::gatherReminders);
     if (ports.probe().performs(CoreProbe.Duty.SCAN_FOR_GARBAGE)) garbage.look(due, regions.size());
     return due;
   }
@@ -227,7 +227,7 @@ public final class StoreLoop {
   void collectGarbage() {
     for (RegionHost.Hosted region : regions.values()) {
       region.guard().run(region.executor()::forgetOldRequests);
-      region.guard().run(region.executor()::collectGarbage);
+      region.guard().run(region.executor().applied()::collectGarbage);
     }
   }
 
@@ -249,7 +249,8 @@ public final class StoreLoop {
 
   List<LeaderHandOver.Led> led() {
     return regions.values().stream().filter(region -> region.group().leads())
-        .map(region -> new LeaderHandOver.Led(region.group(), region.executor()::transferLeader)).toList();
+        .map(region -> new LeaderHandOver.Led(region.group(), region.executor().reconfiguration()::transferLeader))
+        .toList();
   }
 
   boolean holds(long region) { return regions.containsKey(region); }

@@ -94,7 +94,7 @@ public final class StoreReplicas implements Replicas {
   void remove(long region) {
     Held replica = held.remove(region);
     if (replica == null) return;
-    replica.hosted.executor().successor().ifPresent(successor -> remember(region, successor));
+    replica.hosted.executor().merges().successor().ifPresent(successor -> remember(region, successor));
     leaves.accept(replica.hosted);
   }
 

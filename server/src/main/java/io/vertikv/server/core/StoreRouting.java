@@ -63,7 +63,7 @@ public final class StoreRouting {
     Transport transport = ports.links().transport(loop);
     replicas = new StoreReplicas(ports.store(), routes, (hosted, leader) -> ports.probe().localReplica(hosted,
         new RoutedGateway.Replica(hosted.id(), ports.store(), hosted.loop(), hosted.executor(),
-            hosted.executor()::readHere, hosted.executor().sharedRows(), leader),
+            hosted.executor().reads()::read, hosted.executor().runner().sharedRows(), leader),
         leader));
     for (StoreLoop each : loops.all()) ofLoops.add(ofLoop(each));
     remote = new RemoteRoutes(routes, replicas, new RouteLookup(loop, transport, this::others), ports.links()::canAsk,
@@ -139,7 +139,7 @@ public final class StoreRouting {
 
   private static List<FullDisk.Led> led(StoreLoop loop) {
     return loop.regions().stream().filter(region -> region.group().leads())
-        .map(region -> new FullDisk.Led(region.group(), region.executor()::transferLeader)).toList();
+        .map(region -> new FullDisk.Led(region.group(), region.executor().reconfiguration()::transferLeader)).toList();
   }
 
   /** The leader's disk decides whether data can be added, so a full store refuses only while it leads a region; see {@link FullDisk}. */
@@ -156,8 +156,8 @@ public final class StoreRouting {
     own.fullDisk.everySecond();
     for (RegionHost.Hosted region : regions) {
       if (!region.executor().serving()) continue;
-      own.cleaner.settle(region.executor().silentTransactions(TransactionCleaner.SILENCE_NANOS_MAX));
-      own.cleaner.clean(region.id(), region.executor().steps(), own.router.whereLed(region.id()));
+      own.cleaner.settle(region.executor().runner().silentTransactions(TransactionCleaner.SILENCE_NANOS_MAX));
+      own.cleaner.clean(region.id(), region.executor().runner().steps(), own.router.whereLed(region.id()));
     }
   }
 

@@ -55,7 +55,7 @@ final class LoopCanaries {
     List<RegionHost.Hosted> targets = new ArrayList<>();
     List<RegionHost.Hosted> idle = new ArrayList<>();
     for (RegionHost.Hosted region : led())
-      (uncommitted.contains(region.id()) || region.executor().hasWaitingWork() ? targets : idle).add(region);
+      (uncommitted.contains(region.id()) || region.executor().runner().hasWaitingWork() ? targets : idle).add(region);
     for (int left = Math.min(idle.size(), IDLE_REGIONS_MAX); left > 0; left--) {
       turn = (turn + 1) % idle.size();
       targets.add(idle.get(turn));

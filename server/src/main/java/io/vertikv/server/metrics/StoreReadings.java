@@ -9,7 +9,7 @@ import io.vertikv.store.rpc.RpcCounters;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.coordinate.TransactionCounters;
 import io.vertikv.txn.history.HistoryDemands;
-import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.execute.RegionStats;
 import io.vertikv.txn.region.merge.MergeCounters;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public record StoreReadings(OfLoop loop, RegionMeters region, EngineStats engine
    * @param broken     replicas that are out of service
    * @param busyShares of each loop, from 0 to 1
    */
-  public record OfLoop(RegionExecutor.Stats region, long applyLag, long timestamps, long snapshots, int regions,
+  public record OfLoop(RegionStats region, long applyLag, long timestamps, long snapshots, int regions,
       int leaderless, int broken, List<OfGroup> groups, List<Double> busyShares) {}
 
   /**

@@ -13,7 +13,7 @@ import io.vertikv.server.metrics.StoreReadings;
 import io.vertikv.store.group.GroupSnapshots;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.execute.RegionStats;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.Arrays;
 import java.util.Collection;
@@ -36,7 +36,7 @@ final class StoreGauges {
    *
    * @param quorum of the store's first region; 0 if another loop has it
    */
-  private record Part(RegionExecutor.Stats stats, StoreReadings.OfGroup data, int snapshots, int regions, int quorum) {
+  private record Part(RegionStats stats, StoreReadings.OfGroup data, int snapshots, int regions, int quorum) {
     Part plus(Part more) {
       return new Part(stats.plus(more.stats), data.plus(more.data), snapshots + more.snapshots, regions + more.regions,
           Math.max(quorum, more.quorum));
@@ -100,8 +100,8 @@ final class StoreGauges {
     Collection<RegionHost.Hosted> regions = owner.regions();
     GroupSnapshots snapshots = snapshotsOf.apply(owner.loop());
     RegionHost.Hosted first = core.store().host().all().stream().findFirst().orElse(null);
-    RegionExecutor.Stats stats = regions.stream().map(each -> each.executor().stats())
-        .reduce(RegionExecutor.Stats.NONE, RegionExecutor.Stats::plus);
+    RegionStats stats = regions.stream().map(each -> each.executor().runner().stats())
+        .reduce(RegionStats.NONE, RegionStats::plus);
     int quorum = first != null && first.loop().equals(owner.loop()) ? quorum(first.group().membership()) : 0;
     parts.put(owner.loop(), new Part(stats, ofAll(regions, snapshots), snapshots.underWay(), regions.size(), quorum));
     if (owner.index() != 0) return;

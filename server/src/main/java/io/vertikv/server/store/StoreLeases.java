@@ -41,9 +41,9 @@ final class StoreLeases {
     if (disk.space().capacity() == 0 || !measuring.compareAndSet(false, true)) return;
     List<LeaseSizes.Replica> leased = new ArrayList<>();
     for (RegionHost.Hosted region : regions) {
-      RetentionLeases leases = region.executor().leases().at(nowMillis);
+      RetentionLeases leases = region.executor().applied().leases().at(nowMillis);
       if (!leases.isEmpty())
-        leased.add(new LeaseSizes.Replica(region.region().range(), region.executor().changeLogs(), leases));
+        leased.add(new LeaseSizes.Replica(region.region().range(), region.executor().applied().changeLogs(), leases));
     }
     disk.workers().execute(() -> measure(leased));
   }

@@ -45,7 +45,7 @@ import io.vertikv.store.snapshot.SnapshotConfig;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.check.CheckConfig;
-import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.execute.RegionStats;
 import io.vertikv.txn.region.replica.QuarantineRecord;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.route.RouteConfig;
@@ -320,7 +320,7 @@ public final class StoreService implements Service {
 
   /** For metrics; any thread. */
   public StoreReadings readings() {
-    long forgotten = host.all().stream().mapToLong(region -> region.executor().garbageForgotten()).sum();
+    long forgotten = host.all().stream().mapToLong(region -> region.executor().applied().garbage().forgotten()).sum();
     return new StoreReadings(gauges.ofLoop(), RegionMeters.sum(regionMeters.values()), disk.engineStats(),
         disk.writer().counters(),
         disk.writer().queueBytes(), disk.logBytes(), disk.syncs(), forgotten, host.mergeCounters(), wire.counters(),
@@ -335,7 +335,7 @@ public final class StoreService implements Service {
 
   /** Any thread. */
   public List<MemoryAccount> memoryAccounts() {
-    RegionExecutor.Stats held = gauges.ofLoop().region();
+    RegionStats held = gauges.ofLoop().region();
     return List.of(new MemoryAccount("writes", held.unappliedBytes(), context.config().region().pendingBytes()),
         new MemoryAccount("work", host.work().usedBytes(), context.config().memory().workBytes()),
         new MemoryAccount("cache", held.rowBytes(), context.config().memory().versionCacheBytes()));

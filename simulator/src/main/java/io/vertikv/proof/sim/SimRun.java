@@ -239,7 +239,8 @@ public final class SimRun {
     for (SimReplica each : cluster.replicas()) {
       if (cluster.ledger().isMerged(each.region()))
         wanted.append(" store ").append(each.store().id()).append(" still has merged region ").append(each.region());
-      else if (each.executor().isMerging()) wanted.append(" region ").append(each.region()).append(" is still merging");
+      else if (each.executor().merges().isMerging())
+        wanted.append(" region ").append(each.region()).append(" is still merging");
     }
     return wanted.toString();
   }
@@ -250,7 +251,7 @@ public final class SimRun {
   private boolean same() {
     for (RegionLedger region : cluster.ledger().all()) if (!isEverywhere(region)) return false;
     for (SimReplica each : cluster.replicas()) {
-      if (cluster.ledger().isMerged(each.region()) || each.executor().isMerging()) return false;
+      if (cluster.ledger().isMerged(each.region()) || each.executor().merges().isMerging()) return false;
       if (!reference().membership(each.region()).contains(each.group().peer())) return false;
     }
     return cluster.living().stream().allMatch(node -> node.up() && node.store().replicas().isSettled());

@@ -209,11 +209,11 @@ class TransactionBatchTest {
 
     assertEquals(List.of("1/1", 2), results(List.of(first, second)));
     loop.elapse(1);
-    new TransactionCleaner(regions.coordinator).settle(regions.leader.region.silentTransactions(0));
+    new TransactionCleaner(regions.coordinator).settle(regions.leader.region.runner().silentTransactions(0));
 
     assertEquals("1", at("a", TestOperation.get("a")));
     loop.elapse(50);
-    assertEquals(List.of(), regions.replicas.serving(DividedRegion.CHILD).silentTransactions(0));
+    assertEquals(List.of(), regions.replicas.serving(DividedRegion.CHILD).runner().silentTransactions(0));
   }
 
   @Test
@@ -366,7 +366,7 @@ class TransactionBatchTest {
     loop.elapse(100);
 
     assertEquals("1", read.result);
-    assertEquals(List.of(), regions.leader.region.silentTransactions(0));
+    assertEquals(List.of(), regions.leader.region.runner().silentTransactions(0));
   }
 
   @Test

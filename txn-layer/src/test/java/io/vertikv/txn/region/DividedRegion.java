@@ -121,7 +121,8 @@ public final class DividedRegion {
     Map<Long, Long> peers = leader.group.membership().peers().size() == 1
         ? Map.of(1L, 11L)
         : Map.of(1L, 11L, 2L, 12L, 3L, 13L);
-    leader.region.split(leader.region.region().epoch(), List.of(new SplitChild(CHILD, key, peers)), told);
+    leader.region.reconfiguration().split(leader.region.region().epoch(),
+        List.of(new SplitChild(CHILD, key, peers)), told);
   }
 
   public void splitKnown(String key) { splitKnown(bytes(key)); }

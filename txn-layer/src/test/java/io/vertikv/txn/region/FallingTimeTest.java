@@ -186,7 +186,7 @@ class FallingTimeTest {
 
   private void transfer() {
     TestReplica next = replicas.others(regions.leader).getFirst();
-    assertTrue(regions.leader.region.transferLeader(next.store));
+    assertTrue(regions.leader.region.reconfiguration().transferLeader(next.store));
     regions.leader = replicas.leader(List.of(next));
   }
 

@@ -146,7 +146,7 @@ class SettingsTest {
     run(settle("2"));
     replicas.loop.elapse(100);
     TestReplica old = regions.leader;
-    assertTrue(old.region.transferLeader(replicas.others(old).getFirst().store));
+    assertTrue(old.region.reconfiguration().transferLeader(replicas.others(old).getFirst().store));
     replicas.loop.until(() -> !old.serves());
     regions.leader = replicas.leader();
     assertEquals(List.of("2", "2"), at("a"));

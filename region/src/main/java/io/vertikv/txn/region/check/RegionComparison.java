@@ -4,6 +4,7 @@ import io.vertikv.raft.membership.Membership;
 import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.RegionEpoch;
+import io.vertikv.txn.region.apply.CheckEntry;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.Set;
 import java.util.SortedMap;
@@ -89,7 +90,7 @@ final class RegionComparison {
     leader.loop().execute(() -> leader.guard().run(() -> {
       long index = 0;
       try {
-        index = leader.executor().proposeCheck();
+        index = leader.executor().reconfiguration().proposeCheck();
       } finally {
         Round round = new Round(index, leader.region().epoch(), leader.group().membership(),
             leader.group().addresses());

@@ -13,7 +13,7 @@ import java.util.List;
  * Reads of what this replica has applied, whether it leads or not. They run on workers over a snapshot of the engine, those
  * that may run in the same turn of the loop a few at a time over one. Belongs to the region's loop.
  */
-final class AppliedReads {
+public final class AppliedReads {
   /** Operations that one worker runs over one snapshot. */
   private static final int CHUNK = 32;
 
@@ -52,13 +52,14 @@ final class AppliedReads {
    *
    * @param staleNanosMax 0: not old at all; Long.MAX_VALUE: however old
    */
-  void read(RegionOperation operation, long staleNanosMax) {
+  public void read(RegionOperation operation, long staleNanosMax) {
     boolean recent = staleNanosMax == Long.MAX_VALUE
         || staleNanosMax > 0 && proven && loop.nanoTime() - provenNanos <= staleNanosMax;
     read(operation, recent ? Freshness.STALE : Freshness.LINEARIZABLE);
   }
 
-  void read(RegionOperation operation, Freshness freshness) {
+  /** Fails with {@link RegionFailure.NotLeader} when no leader could be asked: try again, or elsewhere. */
+  public void read(RegionOperation operation, Freshness freshness) {
     if (operation.mode() != RegionOperation.Mode.READ) {
       throw new IllegalArgumentException("only the leader runs " + operation);
     }

@@ -171,11 +171,12 @@ public final class OperationRunner implements MergeIntake {
 
   OutcomeNotifier outcomes() { return outcomes; }
 
-  RegionJournal journal() { return journal; }
+  public RegionJournal journal() { return journal; }
 
-  RegionTraffic traffic() { return traffic; }
+  public RegionTraffic traffic() { return traffic; }
 
-  long steps() { return steps; }
+  /** Of transactions over several regions that have come here so far; a new reign counts as one. */
+  public long steps() { return steps; }
 
   void trim() { table.trim(); }
 
@@ -272,6 +273,11 @@ public final class OperationRunner implements MergeIntake {
         || waiters.hasWork() || replicationWaiters.hasWork();
   }
 
+  /** Whether an operation waits for its turn, or a batch for its commit. */
+  public boolean hasWaitingWork() {
+    return hasWork() || !quiet();
+  }
+
   /** A transaction has locked something here, or prepared it: should nothing more be heard of it, time must pass here. */
   boolean isHeld() {
     return !tx.locks().isIdle();
@@ -286,7 +292,7 @@ public final class OperationRunner implements MergeIntake {
   }
 
   /** Records of transactions over several regions of which nothing was heard for so long. */
-  List<byte[]> silentTransactions(long nanosMax) {
+  public List<byte[]> silentTransactions(long nanosMax) {
     long now = loop.nanoTime();
     return tx.locks().silentSince(now - nanosMax, now);
   }
@@ -379,7 +385,8 @@ public final class OperationRunner implements MergeIntake {
 
   void abortJointly() { joint.abort(); }
 
-  SharedRows sharedRows() { return table.shared(); }
+  /** For direct reads. Any thread. */
+  public SharedRows sharedRows() { return table.shared(); }
 
   /** At the end of a task: lets direct reads in, unless something keeps all reads waiting. */
   void openRows() {
@@ -829,8 +836,8 @@ public final class OperationRunner implements MergeIntake {
     return batches.youngestUncommitted() == null && !exclusive.busy() && !joint.isPrepared();
   }
 
-  RegionExecutor.Stats stats() {
-    return new RegionExecutor.Stats(table.count(), table.sizeBytes(), table.evictions(), batches.unappliedBytes(),
+  public RegionStats stats() {
+    return new RegionStats(table.count(), table.sizeBytes(), table.evictions(), batches.unappliedBytes(),
         inbox.size() + deferred.count(), stalls);
   }
 }

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Sends the collection of replaced versions through the apply thread, and knows when none is under way. On the region's loop. */
-final class VersionCollector {
+public final class VersionCollector {
   private final RegionExecutor.Parts parts;
   private final Supplier<RegionApplier> applier;
   private final Consumer<ApplyTarget> applyThread;
@@ -47,7 +47,8 @@ final class VersionCollector {
     new GarbageScan(parts.engine(), range, safePointTs(), parts.workers(), parts.loop(), new Scanned(done)).step();
   }
 
-  long safePointTs() { return applier.get().safePoint(nowTs()); }
+  /** Versions that were replaced up to this timestamp may go. */
+  public long safePointTs() { return applier.get().safePoint(nowTs()); }
 
   private long nowTs() {
     return parts.loop().timeTrust() == TimeTrust.UNKNOWN ? 0 : Timestamps.of(parts.loop().wallMillis(), 0);
@@ -79,8 +80,8 @@ final class VersionCollector {
     forgottenBefore = forgottenBefore + 1;
   }
 
-  /** Any thread. */
-  long forgotten() { return forgottenBefore + applier.get().garbageForgotten(); }
+  /** How many replaced versions were forgotten so far, and so are left to a scan. Any thread, a moment's view. */
+  public long forgotten() { return forgottenBefore + applier.get().garbageForgotten(); }
 
   private final class Scanned implements GarbageScan.Scanned {
     private final Runnable done;

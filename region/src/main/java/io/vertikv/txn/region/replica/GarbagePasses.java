@@ -58,8 +58,8 @@ public final class GarbagePasses {
   }
 
   private boolean isDue(RegionHost.Hosted replica) {
-    long count = replica.executor().garbageForgotten();
-    long beforeTs = replica.executor().appliedTs();
+    long count = replica.executor().applied().garbage().forgotten();
+    long beforeTs = replica.executor().applied().appliedTs();
     Forgotten known = replicas.get(replica);
     if (known == null) {
       known = new Forgotten();
@@ -73,7 +73,7 @@ public final class GarbagePasses {
     }
     long pauseNanos = host.safePoint().isOnlyOnDemand() ? ON_DEMAND_PAUSE_NANOS : PAUSE_NANOS;
     if (!known.waits || loop.nanoTime() - known.restsSinceNanos < pauseNanos) return false;
-    if (replica.executor().safePointTs() < known.beforeTs) return false;
+    if (replica.executor().applied().garbage().safePointTs() < known.beforeTs) return false;
     known.waits = false;
     return true;
   }
@@ -88,7 +88,7 @@ public final class GarbagePasses {
 
   private void scan(RegionHost.Hosted replica) {
     scanned = replica;
-    replica.guard().run(() -> replica.executor().scanForGarbage(() -> {
+    replica.guard().run(() -> replica.executor().applied().scanForGarbage(() -> {
       Forgotten known = replicas.get(replica);
       if (known != null) known.restsSinceNanos = loop.nanoTime();
       if (scanned == replica) next();

@@ -133,6 +133,6 @@ public final class MergeQuestions implements RequestDispatcher.RequestHandler {
         ? owner
         : host.before(question.start().array());
     if (left == null) answer.accept(UNKNOWN);
-    else left.loop().execute(() -> left.guard().run(() -> left.executor().asked(question, answer)));
+    else left.loop().execute(() -> left.guard().run(() -> left.executor().merges().asked(question, answer)));
   }
 }

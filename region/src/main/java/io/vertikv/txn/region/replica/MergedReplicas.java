@@ -61,14 +61,14 @@ public final class MergedReplicas {
   private static boolean isSuspect(RegionHost.Hosted replica) {
     RaftGroup group = replica.group();
     if (group.isRetired() || replica.region().range().start().length == 0) return false;
-    return replica.executor().mergeState().isFrozen() || group.leader() == 0 || group.isEmpty()
+    return replica.executor().merges().mergeState().isFrozen() || group.leader() == 0 || group.isEmpty()
         || !group.membership().isVoter(group.peer());
   }
 
   private void ask(RegionHost.Hosted replica, int attempt) {
     questions.ask(loop, MergeQuestion.look(replica.region(), replica.group()), attempt, answer -> {
       if (!(answer instanceof MergeAnswer.Merged(RegionRoute into)) || !absorber.isOpen(replica)) return;
-      replica.guard().run(() -> replica.executor().mergedInto(into));
+      replica.guard().run(() -> replica.executor().merges().mergedInto(into));
       Region region = replica.region();
       host.shared.workers().execute(() -> {
         if (!isAwaitedInEngine(region)) loop.execute(() -> bury(replica));
@@ -91,7 +91,7 @@ public final class MergedReplicas {
   /** The engine lacks the record of a replica that is taking a snapshot. */
   private void bury(RegionHost.Hosted replica) {
     RegionHost.Hosted left = host.before(replica.region().range().start());
-    if (left != null && awaits(left.region().range(), left.executor()::mergeState, replica.region())) return;
+    if (left != null && awaits(left.region().range(), left.executor().merges()::mergeState, replica.region())) return;
     if (absorber.isOpen(replica) && ReplicaAbsorber.hasCaughtUp(replica)) destroyer.bury(replica, () -> {});
   }
 

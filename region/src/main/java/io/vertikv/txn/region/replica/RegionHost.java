@@ -248,20 +248,20 @@ public final class RegionHost {
         handovers, work, safePoint, shared.version(), changes, format),
         shared.config(), (target, entries) -> apply.submit(founded.id(), target, place.loop(), entries));
     GuardedMachine machine = new GuardedMachine(shared.machine().apply(executor), guard);
-    executor.through(machine);
+    executor.applied().through(machine);
     GroupHost host = new GroupHost(loop, guard.log(shared.writer()), apply, shared.engine(), place.wire(), workers,
         shared.raft(), shared.limits());
     RaftGroup group = new RaftGroup(host, place.identity(),
-        new RaftGroup.Machine(machine, machine, place.snapshots(), executor.appliedIndex()),
+        new RaftGroup.Machine(machine, machine, place.snapshots(), executor.applied().appliedIndex()),
         shared.log().group(founded.id()), random);
     group.peers().outgrowDeparted();
     machine.bind(group);
     executor.bind(group);
     if (!group.membership().isInitialised()) executor.awaitSnapshot();
-    executor.onSplit(splitHandler);
+    executor.reconfiguration().onSplit(splitHandler);
     Hosted hosted = new Hosted(place.loop(), executor, group, guard);
-    executor.mergeThrough(mergeHosts.apply(hosted), mergeCounters);
-    executor.beforeCheck(index -> beforeCheck.accept(hosted, index));
+    executor.merges().mergeThrough(mergeHosts.apply(hosted), mergeCounters);
+    executor.reconfiguration().beforeCheck(index -> beforeCheck.accept(hosted, index));
     return hosted;
   }
 

@@ -10,6 +10,7 @@ import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.merge.MergeEntry;
+import io.vertikv.txn.region.merge.MergeHost;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -93,7 +94,7 @@ public final class ReplicaAbsorber {
       } else if (right.group().appliedIndex() < entry.freeze().index()) {
         again.run();
       } else {
-        right.executor().absorbedBy(joined(own, right.region()));
+        right.executor().merges().absorbedBy(joined(own, right.region()));
         close(right,
             () -> left.loop().execute(() -> left.guard().run(() -> then.accept(() -> release(right.id(), left)))));
       }

@@ -40,7 +40,7 @@ public final class ReplicaMover {
    */
   public void move(RegionHost.Hosted replica,
       BiFunction<Region, RaftGroup.Identity, ReplicaFactory.Assignment> target) {
-    replica.guard().run(() -> replica.executor().closeWhenQuiet(() -> close(replica, target)));
+    replica.guard().run(() -> replica.executor().reconfiguration().closeWhenQuiet(() -> close(replica, target)));
   }
 
   /** Any thread. */

@@ -57,16 +57,16 @@ public final class ReplicaRestore implements GroupSnapshots.Replica {
     KeyRange right = new KeyRange(now.end(), before.end());
     if (now.start().length > 0 && !left.isEmpty()) ReplicaData.eraseKeys(engine, left);
     if (!now.unbounded() && !right.isEmpty()) ReplicaData.eraseKeys(engine, right);
-    LoadedRegion memory = executor().reread();
+    LoadedRegion memory = executor().applied().reread();
     return () -> {
-      executor().replaced(memory);
+      executor().applied().replaced(memory);
       releaseRoom();
     };
   }
 
   @Override
   public void resume() {
-    executor().resume();
+    executor().applied().resume();
     releaseRoom();
   }
 

@@ -167,7 +167,7 @@ class HistoricalReadsTest {
     replicas.loop.elapse(RETENTION_MILLIS + 1000);
     leader = replicas.leader();
     AtomicBoolean done = new AtomicBoolean();
-    leader.region.scanForGarbage(() -> done.set(true));
+    leader.region.applied().scanForGarbage(() -> done.set(true));
     replicas.loop.until(done::get);
     Look look = look(then, "a");
     leader.run(look);

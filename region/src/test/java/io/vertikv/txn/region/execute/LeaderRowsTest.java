@@ -116,7 +116,7 @@ class LeaderRowsTest {
       return null;
     });
     replicas.loop.elapse(2 * DELAY_MILLIS);
-    assertEquals(List.of(lease), leader.region.leases().all());
+    assertEquals(List.of(lease), leader.region.applied().leases().all());
     leader.run(put("b", "new"));
     replicas.loop.elapse(DELAY_MILLIS / 2);
     for (TestReplica each : replicas.all()) assertNull(stored(each, "b"));
@@ -165,7 +165,7 @@ class LeaderRowsTest {
   @Test
   void aFollowersReadDoesNotWaitForTheDelay() {
     TestOperation read = get("a");
-    replicas.others(leader).getFirst().region.readHere(read, Freshness.LINEARIZABLE);
+    replicas.others(leader).getFirst().region.reads().read(read, Freshness.LINEARIZABLE);
     replicas.loop.elapse(500);
     assertEquals("old", read.result);
   }
@@ -181,11 +181,12 @@ class LeaderRowsTest {
   @Test
   void unappliedRowsAreNeverEvictedAndAppliedOnesAre() {
     for (int from = 0; from < 5000; from += 100) fill(from, from + 100);
-    assertEquals(0, leader.region.stats().evictions());
+    assertEquals(0, leader.region.runner().stats().evictions());
     assertEquals("old", readNow("a"));
     replicas.loop.elapse(2 * DELAY_MILLIS);
     fillAndApply(5000, 6000);
-    assertTrue(leader.region.stats().rowBytes() < 1.5 * CACHE_BYTES, leader.region.stats().toString());
+    assertTrue(leader.region.runner().stats().rowBytes() < 1.5 * CACHE_BYTES,
+        leader.region.runner().stats().toString());
     assertEquals("v".repeat(100) + 7, run(Mode.READ, tx -> text(tx.get(bytes("key 7")))));
   }
 
@@ -205,7 +206,7 @@ class LeaderRowsTest {
     assertNull(readNow("never asked for"));
     assertEquals("v".repeat(100) + 99, readNow("key 99"));
     fillAndApply(100, 4000);
-    assertTrue(leader.region.stats().evictions() > 2000);
+    assertTrue(leader.region.runner().stats().evictions() > 2000);
     long known = IntStream.range(0, 100).filter(i -> readNow("never asked for " + i) == null).count();
     assertTrue(known > 90, known + " of 100");
     for (int i = 0; i < 4000; i++) assertNotNull(readNow("key " + i), "an evicted key is not absent");
@@ -264,10 +265,10 @@ class LeaderRowsTest {
     leader.run(put("b", "other"));
     replicas.loop.elapse(2 * DELAY_MILLIS);
     assertEquals("derived", attached("a"));
-    long bytes = leader.region.stats().rowBytes();
+    long bytes = leader.region.runner().stats().rowBytes();
     leader.run(put("a", "new"));
     assertNull(attached("a"));
-    assertEquals(bytes - 10_000, leader.region.stats().rowBytes(), 1000);
+    assertEquals(bytes - 10_000, leader.region.runner().stats().rowBytes(), 1000);
   }
 
   @Test
@@ -313,7 +314,7 @@ class LeaderRowsTest {
     replicas.leader(replicas.others(leader));
     replicas.heal();
     replicas.loop.until(() -> !leader.serves());
-    assertEquals(0, leader.region.stats().rowBytes());
+    assertEquals(0, leader.region.runner().stats().rowBytes());
   }
 
   @Test
@@ -325,7 +326,8 @@ class LeaderRowsTest {
       run(Mode.WRITE, tx -> attach(tx, key, 10_000));
     }
     assertEquals("derived", attached("hot 0"));
-    assertTrue(leader.region.stats().rowBytes() < 1.5 * CACHE_BYTES, leader.region.stats().toString());
+    assertTrue(leader.region.runner().stats().rowBytes() < 1.5 * CACHE_BYTES,
+        leader.region.runner().stats().toString());
     fillAndApply(0, 4000);
     assertNull(attached("hot 0"));
     assertEquals("new", readNow("hot 0"));

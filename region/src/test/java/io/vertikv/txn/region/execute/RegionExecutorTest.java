@@ -148,7 +148,7 @@ class RegionExecutorTest {
   @Test
   void whatWasRunIsCountedAndASampleOfItsKeysIsKept() throws Exception {
     try (TestStore store = open()) {
-      RegionTraffic traffic = store.region.traffic();
+      RegionTraffic traffic = store.region.runner().traffic();
       for (int i = 0; i < 50; i++) {
         TestOperation[] some = new TestOperation[100];
         for (int j = 0; j < some.length; j++) some[j] = on("hot", j % 4 == 0 ? Mode.WRITE : Mode.READ);

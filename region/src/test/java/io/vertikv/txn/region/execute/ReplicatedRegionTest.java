@@ -278,7 +278,7 @@ class ReplicatedRegionTest {
     TestOperation before = put("a", "before");
     leader.submit(before);
     replicas.loop.elapse(0);
-    assertTrue(leader.region.transferLeader(next.store));
+    assertTrue(leader.region.reconfiguration().transferLeader(next.store));
     TestOperation after = put("a", "after");
     leader.run(after);
     assertNull(before.failure);
@@ -293,7 +293,8 @@ class ReplicatedRegionTest {
   void anOrderOfPlacementHandsNoLeadershipToAStalledStoreWhoseReplicaKeepsUp() {
     TestReplica next = follower();
     Set<Long> stalled = new HashSet<>(Set.of(next.store));
-    RaftRegion placed = new RaftRegion(leader.region::region, leader.group, null, leader.region::transferLeader,
+    RaftRegion placed = new RaftRegion(leader.region::region, leader.group, null,
+        leader.region.reconfiguration()::transferLeader,
         store -> !stalled.contains(store), null, null, null, null);
     placed.obey(new Step.TransferLeader(next.store));
     TestOperation write = put("a", "x");
@@ -309,7 +310,7 @@ class ReplicatedRegionTest {
   void aTransferThatFailsLetsWaitingOperationsRunHere() {
     TestReplica dead = follower();
     dead.crash();
-    assertTrue(leader.region.transferLeader(dead.store));
+    assertTrue(leader.region.reconfiguration().transferLeader(dead.store));
     TestOperation write = put("a", "x");
     leader.submit(write);
     replicas.loop.elapse(500);
@@ -317,7 +318,7 @@ class ReplicatedRegionTest {
     replicas.loop.elapse(1_000);
     assertTrue(write.isDone(), "Raft has given the transfer up after an election timeout");
     assertNull(write.failure);
-    assertFalse(leader.region.transferLeader(leader.store));
+    assertFalse(leader.region.reconfiguration().transferLeader(leader.store));
   }
 
   // ---- reads of a replica
@@ -328,8 +329,8 @@ class ReplicatedRegionTest {
     leader.run(put("a", "new"));
     TestOperation stale = get("a");
     TestOperation fresh = get("a");
-    follower().region.readHere(stale, Freshness.STALE);
-    follower().region.readHere(fresh, Freshness.LINEARIZABLE);
+    follower().region.reads().read(stale, Freshness.STALE);
+    follower().region.reads().read(fresh, Freshness.LINEARIZABLE);
     replicas.loop.until(stale::isDone);
     assertEquals("old", stale.result);
     replicas.loop.elapse(50);
@@ -345,7 +346,7 @@ class ReplicatedRegionTest {
     replicas.cutOff(left);
     replicas.loop.until(() -> left.group.leader() == 0);
     TestOperation read = get("a");
-    left.region.readHere(read, Freshness.LINEARIZABLE);
+    left.region.reads().read(read, Freshness.LINEARIZABLE);
     replicas.loop.until(read::isDone);
     assertEquals(new RegionFailure.NotLeader(0), read.failure);
   }
@@ -357,11 +358,11 @@ class ReplicatedRegionTest {
     leader.run(put("a", "new"));
     replicas.loop.until(() -> left.group.leader() == 0);
     TestOperation old = get("a");
-    left.region.readHere(old, Long.MAX_VALUE);
+    left.region.reads().read(old, Long.MAX_VALUE);
     replicas.loop.until(old::isDone);
     assertEquals("old", old.result);
     TestOperation unproven = get("a");
-    left.region.readHere(unproven, 1);
+    left.region.reads().read(unproven, 1);
     replicas.loop.until(unproven::isDone);
     assertEquals(new RegionFailure.NotLeader(0), unproven.failure);
   }
@@ -370,19 +371,19 @@ class ReplicatedRegionTest {
   void oneProofServesTheReadsThatMayBeAsOldAsIt() {
     TestReplica left = follower();
     TestOperation fresh = get("a");
-    left.region.readHere(fresh, FIVE_SECONDS_NANOS);
+    left.region.reads().read(fresh, FIVE_SECONDS_NANOS);
     replicas.loop.until(fresh::isDone);
     assertEquals("old", fresh.result, "asked the leader: there was no proof yet");
     replicas.cutOff(left);
     leader.run(put("a", "new"));
     replicas.loop.elapse(3_000);
     TestOperation recent = get("a");
-    left.region.readHere(recent, FIVE_SECONDS_NANOS);
+    left.region.reads().read(recent, FIVE_SECONDS_NANOS);
     replicas.loop.until(recent::isDone);
     assertEquals("old", recent.result);
     replicas.loop.elapse(2_500);
     TestOperation late = get("a");
-    left.region.readHere(late, FIVE_SECONDS_NANOS);
+    left.region.reads().read(late, FIVE_SECONDS_NANOS);
     replicas.loop.until(late::isDone);
     assertEquals(new RegionFailure.NotLeader(0), late.failure);
   }
@@ -391,7 +392,7 @@ class ReplicatedRegionTest {
   void aLeaderReadsItsOwnCommittedWritesHere() {
     leader.run(increment("n", null));
     TestOperation read = counter();
-    leader.region.readHere(read, Freshness.LINEARIZABLE);
+    leader.region.reads().read(read, Freshness.LINEARIZABLE);
     replicas.loop.until(read::isDone);
     assertEquals(1L, read.result);
   }
@@ -441,7 +442,7 @@ class ReplicatedRegionTest {
     assertEquals("3", repeated.result);
     replicas.heal();
     TestOperation old = get("n");
-    leader.region.readHere(old, Freshness.LINEARIZABLE);
+    leader.region.reads().read(old, Freshness.LINEARIZABLE);
     replicas.loop.until(old::isDone);
   }
 
@@ -580,7 +581,7 @@ class ReplicatedRegionTest {
     replicas.loop.until(() -> !leader.group.leads() && leader.group.leader() != 0);
     TestReplica interim = replicas.leader();
     replicas.loop.elapse(EVERYBODY_KNOWS_MILLIS);
-    assertTrue(interim.region.transferLeader(leader.store));
+    assertTrue(interim.region.reconfiguration().transferLeader(leader.store));
     replicas.loop.until(leader::serves);
     TestOperation behind = get("a");
     leader.submit(behind);
@@ -622,15 +623,15 @@ class ReplicatedRegionTest {
     replicas.heal();
     replicas.loop.until(() -> away.group.leader() == leader.store);
     TestOperation waiting = get("k19");
-    away.region.readHere(waiting, Freshness.LINEARIZABLE);
+    away.region.reads().read(waiting, Freshness.LINEARIZABLE);
     replicas.loop.until(waiting::isDone);
     assertEquals("v19", waiting.result, "it waited for the snapshot");
     TestOperation here = get("k19");
     replicas.loop.until(() -> away.group.status().appliedIndex() >= leader.group.commitIndex());
-    away.region.readHere(here, Freshness.STALE);
+    away.region.reads().read(here, Freshness.STALE);
     replicas.loop.until(here::isDone);
     assertEquals("v19", here.result);
-    assertTrue(leader.region.transferLeader(away.store));
+    assertTrue(leader.region.reconfiguration().transferLeader(away.store));
     replicas.loop.until(away::serves);
     assertItIsAllThere(away);
   }
@@ -645,20 +646,20 @@ class ReplicatedRegionTest {
     TestReplica idle = follower();
     boolean[] quiet = new boolean[1];
     idle.disksPaused = true;
-    idle.region.collectGarbage();
+    idle.region.applied().collectGarbage();
     idle.region.suspend(() -> quiet[0] = true);
     replicas.loop.elapse(10);
     assertFalse(quiet[0], "garbage is still on its way to the engine");
     idle.disksPaused = false;
     TestOperation read = get("a");
-    idle.region.readHere(read, Freshness.STALE);
-    idle.region.collectGarbage();
+    idle.region.reads().read(read, Freshness.STALE);
+    idle.region.applied().collectGarbage();
     replicas.loop.elapse(10);
     assertTrue(quiet[0]);
     assertInstanceOf(RegionFailure.Unavailable.class, read.failure);
-    idle.region.resume();
+    idle.region.applied().resume();
     TestOperation later = get("a");
-    idle.region.readHere(later, Freshness.STALE);
+    idle.region.reads().read(later, Freshness.STALE);
     replicas.loop.until(later::isDone);
     assertEquals("old", later.result);
   }

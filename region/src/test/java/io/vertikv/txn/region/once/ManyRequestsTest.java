@@ -53,7 +53,8 @@ class ManyRequestsTest {
   private String split(RegionExecutor region, long first, long child, String start) {
     Map<Long, Long> peers = Map.of(first, child + 1, first + 1, child + 2, first + 2, child + 3);
     SplitOutcome outcome = new SplitOutcome();
-    region.split(region.region().epoch(), List.of(new SplitChild(child, bytes(start), peers)), outcome);
+    region.reconfiguration().split(region.region().epoch(), List.of(new SplitChild(child, bytes(start), peers)),
+        outcome);
     replicas.loop.until(() -> outcome.told != null);
     return outcome.told;
   }

@@ -91,7 +91,7 @@ class MergeTest {
 
   private RegionExecutor begin(long right) {
     RegionExecutor leader = stores.leader(right).executor();
-    assertNull(leader.mergeInto(LEFT));
+    assertNull(leader.merges().mergeInto(LEFT));
     return leader;
   }
 
@@ -106,7 +106,9 @@ class MergeTest {
     for (long store : at) assertFalse(stores.store(store).hasLog(right), "store " + store + " keeps the log");
   }
 
-  private boolean isFrozen(long store) { return stores.store(store).replica(RIGHT).executor().mergeState().isFrozen(); }
+  private boolean isFrozen(long store) {
+    return stores.store(store).replica(RIGHT).executor().merges().mergeState().isFrozen();
+  }
 
   /** Returns when the right region is frozen everywhere, and its question to the left one is on the wire. */
   private RegionExecutor freeze() {
@@ -155,7 +157,7 @@ class MergeTest {
   @Test
   void aWriteWaitsForAFewRoundTripsAndIsSentOn() {
     RegionExecutor right = begin(RIGHT);
-    stores.loop.until(() -> right.mergeState().isFrozen());
+    stores.loop.until(() -> right.merges().mergeState().isFrozen());
     long frozenNanos = stores.loop.nanoTime();
     TestOperation write = submit(right, put("y", "3"));
     stores.loop.until(write::isDone);
@@ -184,7 +186,8 @@ class MergeTest {
     assertInstanceOf(ProposeOutcome.Dropped.class,
         group.proposeMembership(List.of(new PeerChange.Remove(RIGHT + 3)), group.addresses()));
     SplitOutcome split = new SplitOutcome();
-    right.split(right.region().epoch(), List.of(new SplitChild(20, bytes("t"), Map.of(11L, 21L, 12L, 22L, 13L, 23L))),
+    right.reconfiguration().split(right.region().epoch(),
+        List.of(new SplitChild(20, bytes("t"), Map.of(11L, 21L, 12L, 22L, 13L, 23L))),
         split);
     assertTrue(split.told.contains("it is being merged"), split.told);
   }
@@ -205,7 +208,7 @@ class MergeTest {
   void aSilentReplicaCancelsTheMerge() {
     stores.holdsMessages = message -> message.toPeer() == RIGHT + 3;
     RegionExecutor right = begin(RIGHT);
-    stores.loop.until(() -> right.mergeState().isFrozen());
+    stores.loop.until(() -> right.merges().mergeState().isFrozen());
     TestOperation write = submit(right, put("y", "3"));
     stores.loop.until(write::isDone);
     assertNull(write.failure);
@@ -220,7 +223,7 @@ class MergeTest {
     stores.loop.elapse(500);
     long last = stores.leader(RIGHT).group().status().lastIndex();
     RegionExecutor right = begin(RIGHT);
-    stores.loop.until(() -> !right.isMerging());
+    stores.loop.until(() -> !right.merges().isMerging());
     assertEquals(last, stores.leader(RIGHT).group().status().lastIndex());
   }
 
@@ -251,7 +254,7 @@ class MergeTest {
     stores.run(RIGHT, step("right", participant -> participant.lock(units)));
     RegionExecutor right = begin(RIGHT);
     stores.loop.elapse(500);
-    assertFalse(right.mergeState().isFrozen());
+    assertFalse(right.merges().mergeState().isFrozen());
     stores.run(RIGHT, put("y", "3"));
     stores.run(RIGHT, step("right", Participant::unlock));
     awaitMerged(RIGHT, HOLDERS);
@@ -265,7 +268,7 @@ class MergeTest {
       return LeaderDuties.of(tx).close(0, true);
     }));
     RegionExecutor right = begin(RIGHT);
-    stores.loop.until(() -> !right.isMerging());
+    stores.loop.until(() -> !right.merges().isMerging());
     assertFalse(stores.leader(LEFT).region().range().unbounded());
     stores.run(closed, step("scan", Participant::unlock));
     merge(RIGHT);
@@ -396,7 +399,7 @@ class MergeTest {
       return "OK";
     }));
     boolean[] scanned = {false};
-    stores.leader(LEFT).executor().scanForGarbage(() -> scanned[0] = true);
+    stores.leader(LEFT).executor().applied().scanForGarbage(() -> scanned[0] = true);
     stores.loop.until(() -> scanned[0]);
     split(20, "f");
     assertEquals(List.of("a", "z"), changes(LEFT, "", start));

@@ -284,7 +284,7 @@ final class PeerStore {
       quarantine.everySecond();
       merged.look(host.all());
       merged.lookAtBroken(quarantine.all());
-      for (RegionHost.Hosted each : List.copyOf(host.all())) each.executor().gatherReminders();
+      for (RegionHost.Hosted each : List.copyOf(host.all())) each.executor().reconfiguration().gatherReminders();
       newPeers.tick(groups.all(), store -> all.reaches(id, store));
       schedule(SECOND_MILLIS, this::everySecond);
     }

@@ -163,7 +163,7 @@ final class PeerStores {
   void lead(long region, long peer) {
     for (int tries = 0; leader(region).group().peer() != peer; tries++) {
       if (tries == 100) throw new AssertionError("peer " + peer + " never leads");
-      leader(region).executor().transferLeader(peer);
+      leader(region).executor().reconfiguration().transferLeader(peer);
       loop.elapse(50);
     }
   }
@@ -189,7 +189,8 @@ final class PeerStores {
   void split(long region, long child, String start, Map<Long, Long> peers) {
     SplitOutcome outcome = new SplitOutcome();
     RegionExecutor executor = leader(region).executor();
-    executor.split(executor.region().epoch(), List.of(new SplitChild(child, TestOperation.bytes(start), peers)),
+    executor.reconfiguration().split(executor.region().epoch(),
+        List.of(new SplitChild(child, TestOperation.bytes(start), peers)),
         outcome);
     loop.until(() -> outcome.told != null);
     assertEquals("split", outcome.told);
@@ -210,7 +211,7 @@ final class PeerStores {
   /** What the replica on that store has applied. */
   String readHere(long region, long store, String key) {
     TestOperation read = TestOperation.get(key);
-    store(store).replica(region).executor().readHere(read, Freshness.STALE);
+    store(store).replica(region).executor().reads().read(read, Freshness.STALE);
     loop.until(read::isDone);
     if (read.failure != null) assertInstanceOf(RegionFailure.Unavailable.class, read.failure);
     return read.failure != null ? "unavailable" : (String) read.result;

@@ -101,7 +101,7 @@ class QuarantineTest {
   void damageThatAPassOverTheHistoryMeetsIsReplacedToo() {
     byte[] key = HistoryKeys.of(new KeyRange(bytes("x"), bytes("y"))).start();
     second.engine.write(new EngineBatch().put(Family.HISTORY, key, new byte[]{99}));
-    second.replica(RIGHT).executor().scanForGarbage(() -> {});
+    second.replica(RIGHT).executor().applied().scanForGarbage(() -> {});
     stores.loop.until(() -> second.quarantine().holds(RIGHT, 12));
     assertOthersServe();
     replaceOnTheSameStore();

@@ -84,7 +84,8 @@ class SplitModelTest {
       peers.put(hosted.group().membership().voters().at(i), ++nextId);
     }
     // What becomes of it is seen in the end: the increments behind it do not wait.
-    executor.split(executor.region().epoch(), List.of(new SplitChild(++nextId, at, peers)), new SplitOutcome());
+    executor.reconfiguration().split(executor.region().epoch(), List.of(new SplitChild(++nextId, at, peers)),
+        new SplitOutcome());
   }
 
   /** Sent until it has an outcome, and perhaps once more. */

@@ -70,7 +70,7 @@ class SplitTest {
 
   private SplitOutcome begin(SplitChild... children) {
     SplitOutcome outcome = new SplitOutcome();
-    leader.region.split(leader.region.region().epoch(), List.of(children), outcome);
+    leader.region.reconfiguration().split(leader.region.region().epoch(), List.of(children), outcome);
     return outcome;
   }
 
@@ -162,7 +162,7 @@ class SplitTest {
     assertEquals(new KeyRange(bytes("p"), new byte[0]), serving(30).region().range());
     assertEquals(new RegionEpoch(3, 1), serving(30).region().epoch());
     SplitOutcome again = new SplitOutcome();
-    serving(30).split(new RegionEpoch(3, 1),
+    serving(30).reconfiguration().split(new RegionEpoch(3, 1),
         List.of(new SplitChild(40, bytes("t"), Map.of(31L, 41L, 32L, 42L, 33L, 43L))), again);
     replicas.loop.until(() -> again.told != null);
     assertEquals("split", again.told);
@@ -227,7 +227,7 @@ class SplitTest {
     run(PARENT, remindMany());
     SplitOutcome outcome = begin(child(CHILD, "m"));
     replicas.loop.elapse(4);
-    assertTrue(leader.region.transferLeader(replicas.others(leader).getFirst().store));
+    assertTrue(leader.region.reconfiguration().transferLeader(replicas.others(leader).getFirst().store));
     replicas.loop.until(() -> outcome.told != null);
     assertEquals("leadership was lost", outcome.told);
     leader = replicas.leader(replicas.others(leader));
@@ -314,7 +314,8 @@ class SplitTest {
     assertEquals("split", first.told);
     assertEquals("a child would not start within it", begin(child(20, "p")).told);
     SplitOutcome elsewhere = new SplitOutcome();
-    replicas.others(leader).getFirst().region.split(leader.region.region().epoch(), List.of(child(20, "c")), elsewhere);
+    replicas.others(leader).getFirst().region.reconfiguration().split(leader.region.region().epoch(),
+        List.of(child(20, "c")), elsewhere);
     assertEquals("it is not served here", elsewhere.told);
   }
 
@@ -324,7 +325,7 @@ class SplitTest {
     RegionEpoch before = leader.region.region().epoch();
     split();
     SplitOutcome again = new SplitOutcome();
-    leader.region.split(before, List.of(child(CHILD, "c")), again);
+    leader.region.reconfiguration().split(before, List.of(child(CHILD, "c")), again);
     assertEquals("the region has changed meanwhile", again.told);
   }
 
@@ -463,7 +464,7 @@ class SplitTest {
     everybodyHas(CHILD);
     replicas.loop.elapse(200);
     TestOperation stale = get("y");
-    victim.executor(CHILD).readHere(stale, Freshness.STALE);
+    victim.executor(CHILD).reads().read(stale, Freshness.STALE);
     replicas.loop.until(stale::isDone);
     assertEquals("1", stale.result);
   }

@@ -166,7 +166,7 @@ public final class SimNemesis {
   private boolean transfer(SimReplica leader, long store) {
     long to = leader.group().addresses().peerOn(store, leader.group().membership());
     if (to == 0) return false;
-    return chance(0.5) ? leader.executor().transferLeader(to) : leader.group().transferLeader(to);
+    return chance(0.5) ? leader.executor().reconfiguration().transferLeader(to) : leader.group().transferLeader(to);
   }
 
   private void split(SimReplica leader) {
@@ -192,7 +192,7 @@ public final class SimNemesis {
     if (children.isEmpty()) return;
     long region = leader.region();
     long store = leader.store().id();
-    leader.executor().split(leader.executor().region().epoch(), children, new SplitListener() {
+    leader.executor().reconfiguration().split(leader.executor().region().epoch(), children, new SplitListener() {
       @Override
       public void split() { cluster.trace().note(store, "splits a region", region, children.size()); }
 
@@ -209,7 +209,8 @@ public final class SimNemesis {
     long left = cluster.ledger().reference().leftOf(leader.executor().region().range());
     if (left == 0) return;
     leader.loop().execute(() -> {
-      if (leader.executor().mergeInto(left) == null) leader.store().trace("begins a merge", leader.region(), left);
+      if (leader.executor().merges().mergeInto(left) == null)
+        leader.store().trace("begins a merge", leader.region(), left);
     });
   }
 
@@ -230,7 +231,7 @@ public final class SimNemesis {
       return;
     }
     GroupMembers members = new GroupMembers(leader.group(), store -> cluster.nextId(),
-        leader.executor()::transferLeader);
+        leader.executor().reconfiguration()::transferLeader);
     long store = 1 + random.nextInt(cluster.nodes().size());
     boolean many = leader.group().membership().peers().size() > cluster.profile().founders();
     GroupMembers.Progress made = chance(0.5) || !many ? members.add(store) : members.remove(store);

@@ -96,7 +96,7 @@ public final class SimFront {
   void rollBackAll(RegionGateway router) {
     for (SimReplica replica : List.copyOf(store.replicas().all())) {
       if (!replica.executor().serving()) continue;
-      for (byte[] record : replica.executor().silentTransactions(0))
+      for (byte[] record : replica.executor().runner().silentTransactions(0))
         router.submit(new ActionOperation(new Decision(Decision.Intent.ROLLBACK, record), over -> {}));
     }
     router.flush();

@@ -252,7 +252,7 @@ final class SimProbe implements CoreProbe {
       RegionLeader leader) {
     boolean stale = mutation.freshness() == Freshness.STALE;
     return new RoutedGateway.Replica(hosted.id(), store.id(), hosted.loop(), new Checked(hosted),
-        (read, staleNanosMax) -> hosted.executor().readHere(read, stale ? Long.MAX_VALUE : staleNanosMax),
+        (read, staleNanosMax) -> hosted.executor().reads().read(read, stale ? Long.MAX_VALUE : staleNanosMax),
         mutation == Mutation.READS_WAIT_FOR_TIMESTAMPS ? null : replica.rows(), leader);
   }
 

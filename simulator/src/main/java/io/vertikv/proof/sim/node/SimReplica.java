@@ -43,7 +43,7 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
     this.store = store;
     this.executor = executor;
     region = executor.region().id();
-    appliedIndex = executor.appliedIndex();
+    appliedIndex = executor.applied().appliedIndex();
   }
 
   /** Before its group starts. */

@@ -255,7 +255,7 @@ public final class SimStore {
     if (replica == null || replica.loop() != at) {
       operation.failed(new RegionFailure.NotLeader(0));
     } else if (here) {
-      replica.executor().readHere(operation, cluster.mutation().freshness());
+      replica.executor().reads().read(operation, cluster.mutation().freshness());
     } else {
       replica.executor().submit(cluster.mutation().operation(operation, replica));
       replica.executor().flush();

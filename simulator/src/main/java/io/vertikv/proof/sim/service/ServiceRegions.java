@@ -67,7 +67,7 @@ final class ServiceRegions {
   void transfer(String tag, SimNode to) {
     leader(tag).ifPresent(leader -> {
       long peer = leader.group().addresses().peerOn(to.id(), leader.group().membership());
-      if (peer != 0) leader.executor().transferLeader(peer);
+      if (peer != 0) leader.executor().reconfiguration().transferLeader(peer);
     });
   }
 
@@ -85,7 +85,7 @@ final class ServiceRegions {
     Tenure(SimReplica leader) { this.leader = leader; }
 
     boolean lasts() {
-      over |= !leader.executor().serving() || leader.executor().isMerging() || hasOperator();
+      over |= !leader.executor().serving() || leader.executor().merges().isMerging() || hasOperator();
       return !over;
     }
 

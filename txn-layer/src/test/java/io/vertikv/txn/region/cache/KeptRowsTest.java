@@ -38,7 +38,7 @@ class KeptRowsTest {
   private static String readNow(DividedRegion regions, RegionExecutor region, String key) {
     String[] value = {NOT_CACHED};
     Loop loop = regions.replicas.loop;
-    TestDirectRead.run(new DirectReader(loop, _ -> region.sharedRows(), new SplittableRandom(1)), loop,
+    TestDirectRead.run(new DirectReader(loop, _ -> region.runner().sharedRows(), new SplittableRandom(1)), loop,
         tx -> value[0] = text(tx.get(bytes(key))), key);
     return value[0];
   }

@@ -40,7 +40,8 @@ class DirectReaderTest {
     write("a", "0");
     write("z", "0");
     reader = new DirectReader(loop,
-        key -> (key[0] < 'm' ? regions.leader.region : regions.replicas.serving(DividedRegion.CHILD)).sharedRows(),
+        key -> (key[0] < 'm' ? regions.leader.region : regions.replicas.serving(DividedRegion.CHILD)).runner()
+            .sharedRows(),
         new SplittableRandom(1));
   }
 

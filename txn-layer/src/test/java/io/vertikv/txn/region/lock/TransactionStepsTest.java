@@ -493,7 +493,7 @@ class TransactionStepsTest {
     replicas.loop.until(write::isDone);
     RegionScan second = run(regionScan(3, 0, false));
     replicas.heal();
-    assertTrue(leader.region.transferLeader(replicas.others(leader).getFirst().store));
+    assertTrue(leader.region.reconfiguration().transferLeader(replicas.others(leader).getFirst().store));
     replicas.loop.until(() -> !leader.serves());
     leader = replicas.leader();
     assertEquals(0, run(regionScan(3, second.closedSince(), false)).closedSince());
@@ -777,7 +777,7 @@ class TransactionStepsTest {
     run(prewrite(record(1), "a", "new"));
     TestReplica follower = replicas.others(leader).getFirst();
     TestOperation read = get("a");
-    follower.region.readHere(read, Freshness.LINEARIZABLE);
+    follower.region.reads().read(read, Freshness.LINEARIZABLE);
     replicas.loop.until(read::isDone);
     assertInstanceOf(RegionFailure.Unavailable.class, read.failure);
   }
@@ -851,7 +851,7 @@ class TransactionStepsTest {
   @Test
   void aCoordinatorThatWasTakenForDeadIsToldHowItsTransactionHasEnded() {
     byte[] record = endedByAnother();
-    assertTrue(leader.region.silentTransactions(0).isEmpty(), "it has ended");
+    assertTrue(leader.region.runner().silentTransactions(0).isEmpty(), "it has ended");
     assertEquals(State.COMMITTED, decide(Intent.ROLLBACK, record));
     decide(Intent.FORGET, record);
     assertNull(decide(Intent.FORGET, record));
@@ -913,7 +913,7 @@ class TransactionStepsTest {
     replicas.loop.elapse(FIVE_SECONDS_NANOS / 1_000_000);
     replicas.cutOff(leader);
     leader = replicas.leader(replicas.others(leader));
-    List<byte[]> silent = leader.region.silentTransactions(FIVE_SECONDS_NANOS);
+    List<byte[]> silent = leader.region.runner().silentTransactions(FIVE_SECONDS_NANOS);
     assertEquals(1, silent.size());
     assertEquals(TransactionRecord.idOf(record), TransactionRecord.idOf(silent.getFirst()));
   }
@@ -952,9 +952,9 @@ class TransactionStepsTest {
     leader.submit(read);
     replicas.loop.until(read::isDone);
     assertInstanceOf(RegionFailure.Busy.class, read.failure);
-    List<byte[]> silent = leader.region.silentTransactions(FIVE_SECONDS_NANOS);
+    List<byte[]> silent = leader.region.runner().silentTransactions(FIVE_SECONDS_NANOS);
     assertEquals(1, silent.size());
     assertEquals(TransactionRecord.idOf(record), TransactionRecord.idOf(silent.getFirst()));
-    assertTrue(leader.region.silentTransactions(FIVE_SECONDS_NANOS).isEmpty(), "once in so long");
+    assertTrue(leader.region.runner().silentTransactions(FIVE_SECONDS_NANOS).isEmpty(), "once in so long");
   }
 }

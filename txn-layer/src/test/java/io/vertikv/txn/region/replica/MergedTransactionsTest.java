@@ -101,7 +101,7 @@ class MergedTransactionsTest {
     routes.put(List.of(stores.leader(LEFT).executor().route(), stores.leader(right).executor().route()));
   }
 
-  private void beginMerge() { assertNull(stores.leader(right).executor().mergeInto(LEFT)); }
+  private void beginMerge() { assertNull(stores.leader(right).executor().merges().mergeInto(LEFT)); }
 
   private void awaitMerged() {
     stores.loop.until(() -> stores.all().stream().allMatch(store -> store.replica(right) == null));
@@ -204,7 +204,7 @@ class MergedTransactionsTest {
     assertNull(commit(begin(put("c", "1"), put("x", "1"))));
     beginMerge();
     stores.loop.elapse(500);
-    assertFalse(stores.leader(right).executor().mergeState().isFrozen());
+    assertFalse(stores.leader(right).executor().merges().mergeState().isFrozen());
     stores.run(right, put("y", "1"));
     release();
     awaitMerged();
