@@ -4,7 +4,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.Lock;
 import io.vertikv.txn.action.TransactionHeartbeat;
-import io.vertikv.txn.coordinate.gather.GatheredTx;
+import io.vertikv.txn.coordinate.gather.RunPlace;
 import io.vertikv.txn.coordinate.step.WaitChain;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.Arrays;
@@ -44,7 +44,7 @@ final class AcquiredLocks {
   private Loop.Cancellable timer;
   private int looks;
 
-  /** @param busy see {@link GatheredTx#busy} */
+  /** @param busy see {@link RunPlace#busy} */
   AcquiredLocks(Coordinator home, TransactionId owner, Supplier<String> busy) {
     this.busy = busy;
     this.home = home;

@@ -258,7 +258,7 @@ public final class Coordinator implements CrossRegionExecutor {
 
   /** A batch that starts from this one's units may read nothing, and must not fall behind its unique ids or its time. */
   void learnFrom(GatheredTx tx) {
-    lastUniqueId = Math.max(lastUniqueId, tx.greatestUniqueId());
+    lastUniqueId = Math.max(lastUniqueId, tx.clock().greatestUniqueId());
     lastMillis = loop.timeTrust() == TimeTrust.UNKNOWN
         ? 0
         : ExpiryTime.of(loop).after(Math.max(lastMillis, tx.nowMillis()));
@@ -326,7 +326,7 @@ public final class Coordinator implements CrossRegionExecutor {
     boolean unknown = loop.timeTrust() == TimeTrust.UNKNOWN;
     GatheredTx tx = new GatheredTx(environment.units, environment.routes.settings(),
         ExpiryTime.of(loop).after(leastMillis), random.nextLong(), environment.version);
-    if (unknown) tx.distrustClock();
+    if (unknown) tx.clock().distrust();
     return tx;
   }
 

@@ -36,8 +36,8 @@ final class InteractiveCommit implements PrewritePhase.Listener {
 
   void start() {
     if (tx.writesOnSnapshot()) {
-      tx.restOnlyOn(locks::has);
-      if (tx.touched().isEmpty()) told.accept(null);
+      tx.known().restOnlyOn(tx.written(), locks::has);
+      if (tx.known().touched().isEmpty()) told.accept(null);
       else write();
     } else if (tx.wrote()) {
       write();
@@ -49,7 +49,7 @@ final class InteractiveCommit implements PrewritePhase.Listener {
   private boolean isPatient() { return home.loop().nanoTime() - sinceNanos < home.patienceNanos(); }
 
   private void write() {
-    tx.advanceClock(home.loop());
+    tx.clock().advance(home.loop());
     PrewritePhase.of(home, tx, id, this);
   }
 
@@ -63,7 +63,7 @@ final class InteractiveCommit implements PrewritePhase.Listener {
   }
 
   private boolean adoptsSettingsOf(RegionFailure failure) {
-    return failure instanceof RegionFailure.OtherSettings(SharedSettings current) && tx.adopt(current);
+    return failure instanceof RegionFailure.OtherSettings(SharedSettings current) && tx.known().adopt(current);
   }
 
   /**
@@ -98,7 +98,8 @@ final class InteractiveCommit implements PrewritePhase.Listener {
 
   /** @param then if all is as it was read: whether a range had to be read again */
   private void check(Consumer<Boolean> then) {
-    List<ReadUnits.Wanted> units = tx.touched().stream().map(unit -> ReadUnits.Wanted.first(unit.start)).toList();
+    List<ReadUnits.Wanted> units = tx.known().touched().stream().map(unit -> ReadUnits.Wanted.first(unit.start))
+        .toList();
     ReadPhase.patiently(home, tx, listener -> {
       // The prewrite compares with the snapshot; it only needs the clocks.
       if (tx.writesOnSnapshot()) ReadPhase.clocks(home, tx, id, units, listener);

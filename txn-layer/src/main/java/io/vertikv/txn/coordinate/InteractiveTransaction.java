@@ -64,7 +64,7 @@ final class InteractiveTransaction implements OpenTransaction {
     this.home = home;
     this.tx = home.gather(0);
     this.id = new TransactionId(tx.nowMillis(), home.random().nextLong());
-    this.locks = new AcquiredLocks(home, id, tx::busy);
+    this.locks = new AcquiredLocks(home, id, tx.place()::busy);
     if (home.supports(Feature.RANGE_TRANSACTIONS)) tx.readRanges();
     if (home.work() != null) tx.stageIn(null, home.work().bytesAtOnceMax());
     tx.begin();
@@ -101,10 +101,10 @@ final class InteractiveTransaction implements OpenTransaction {
   public boolean readsRanges() { return tx.ranges() != null; }
 
   @Override
-  public long asOf() { return tx.asOf(); }
+  public long asOf() { return tx.clock().asOf(); }
 
   @Override
-  public boolean onlyReads() { return tx.asOf() != 0 && !tx.writesOnSnapshot(); }
+  public boolean onlyReads() { return tx.clock().asOf() != 0 && !tx.writesOnSnapshot(); }
 
   @Override
   public long bytes() { return bytesBeforeWorker >= 0 ? bytesBeforeWorker : tx.bytes(); }
@@ -154,15 +154,15 @@ final class InteractiveTransaction implements OpenTransaction {
   private void start() {
     if (readsRanges()) tx.ranges().expect(running.expectedRows());
     SharedSettings current = home.settings();
-    boolean isCurrent = current.number() == tx.settingsNumber() || tx.adopt(current);
+    boolean isCurrent = current.number() == tx.settingsNumber() || tx.known().adopt(current);
     // Else it says where its keys lie by now, and not where they were when the transaction began: the run will tell.
     if (isCurrent) running.routingKeys(key -> {
       // What was read before it is locked may have changed since.
-      if (locksNow() && !locks.has(home.units().startOf(key))) tx.wantAgain(key);
-      else tx.want(key);
+      if (locksNow() && !locks.has(home.units().startOf(key))) tx.access().wantAgain(key);
+      else tx.access().want(key);
     });
-    if (isCurrent && tx.wantedCount() > 0) readAhead();
-    fetch(tx.wanted());
+    if (isCurrent && tx.access().wantedCount() > 0) readAhead();
+    fetch(tx.access().wanted());
   }
 
   /** The keys of a pipeline come in one round. Locks keep their order, and a snapshot keeps nothing between operations. */
@@ -171,7 +171,7 @@ final class InteractiveTransaction implements OpenTransaction {
     Iterator<RegionOperation> later = waiting.iterator();
     for (int i = 0; i < AHEAD_MAX && later.hasNext(); i++) {
       later.next().routingKeys(key -> {
-        if (tx.wantedCount() < AHEAD_MAX) tx.want(key);
+        if (tx.access().wantedCount() < AHEAD_MAX) tx.access().want(key);
       });
     }
   }
@@ -198,7 +198,7 @@ final class InteractiveTransaction implements OpenTransaction {
   }
 
   private void refused(RegionFailure failure) {
-    if (failure instanceof RegionFailure.OtherSettings(SharedSettings current) && tx.adopt(current)) start();
+    if (failure instanceof RegionFailure.OtherSettings(SharedSettings current) && tx.known().adopt(current)) start();
     else answer(outcome(failure));
   }
 
@@ -220,7 +220,7 @@ final class InteractiveTransaction implements OpenTransaction {
     int savepoint = tx.savepoint();
     int following = tx.following().size();
     RegionFailure failure = null;
-    tx.runOnLoop(home.mayLeaveLoop(running), runs++);
+    tx.place().runOnLoop(home.mayLeaveLoop(running), runs++, tx.spentRows());
     try {
       running.run(tx);
     } catch (NotInMemory missing) {
@@ -228,7 +228,7 @@ final class InteractiveTransaction implements OpenTransaction {
       tx.following().subList(following, tx.following().size()).clear();
       if (readsRanges()) tx.ranges().undoRun();
       if (tx.leavesLoop()) runOffLoop();
-      else fetch(tx.wanted());
+      else fetch(tx.access().wanted());
       return;
     } catch (SpansUnits impossible) {
       failure = new RegionFailure.SeveralRegions();
@@ -249,7 +249,7 @@ final class InteractiveTransaction implements OpenTransaction {
   }
 
   private void fetchOffLoop(Consumer<RegionFailure> then) {
-    List<ReadUnits.Wanted> wanted = tx.wanted();
+    List<ReadUnits.Wanted> wanted = tx.access().wanted();
     lock(wanted, failure -> {
       if (failure != null) then.accept(failure);
       else gather(wanted, then);
@@ -260,7 +260,7 @@ final class InteractiveTransaction implements OpenTransaction {
   private void answer(RegionFailure failure) {
     if (failure != null) spoil(failure);
     if (readsRanges()) tx.ranges().endOperation();
-    if (onlyReads()) tx.forgetReads();
+    if (onlyReads()) tx.known().forgetReads();
     RegionOperation answered = running;
     running = null;
     if (failure == null) answered.completed();

@@ -75,7 +75,7 @@ final class LoneRun {
 
   void runOnLoop() {
     beginRun();
-    tx.runOnLoop(home.mayLeaveLoop(member.operation), runs++);
+    tx.place().runOnLoop(home.mayLeaveLoop(member.operation), runs++, tx.spentRows());
     try {
       member.operation.run(tx);
     } catch (NotInMemory _) {
@@ -94,14 +94,14 @@ final class LoneRun {
   }
 
   private void missed() {
-    if (tx.isBlind()) {
+    if (tx.access().isBlind()) {
       batch.readFirst();
     } else if (stages.hasWanted() || tx.leavesLoop()) {
       // It holds nothing while it waits for a worker: the scripts on the workers might wait for that.
       if (!stages.hasWanted()) member.place = Member.Place.WORKER;
       batch.resubmitAll();
     } else if (tx.missing() == null) {
-      batch.read(tx.wanted(), false, batch::runOn, batch::refused);
+      batch.read(tx.access().wanted(), false, batch::runOn, batch::refused);
     } else if (member.isLate(home.loop().nanoTime())) {
       batch.fail(new RegionFailure.Unavailable("scanning all keys takes too long"));
     } else {
@@ -113,8 +113,8 @@ final class LoneRun {
 
   private void runOnWorker() {
     beginRun();
-    member.declared.forEach(tx::want);
-    if (member.needed.size() <= EARLY_UNITS_MAX) member.needed.forEach(tx::want);
+    member.declared.forEach(tx.access()::want);
+    if (member.needed.size() <= EARLY_UNITS_MAX) member.needed.forEach(tx.access()::want);
     long unique = home.random().nextLong();
     List<Prewrite> plan = new ArrayList<>();
     new OffLoopRun(home, tx, member.operation, this::fetch).start(() -> {
@@ -135,10 +135,10 @@ final class LoneRun {
     } else if (tx.missing() != null) {
       batch.scans.bring(tx.missing(), then);
     } else if (batch.closures.isEmpty() && (member.losses > 0 || !member.onlyReads())) {
-      lockAndRead(tx.wanted(), then);
+      lockAndRead(tx.access().wanted(), then);
     } else {
       // As in one region, a script that cannot write first tries to keep no writer waiting.
-      read(tx.wanted(), then);
+      read(tx.access().wanted(), then);
     }
   }
 
@@ -156,10 +156,10 @@ final class LoneRun {
   private void read(List<ReadUnits.Wanted> all, Consumer<RegionFailure> then) {
     List<ReadUnits.Wanted> wanted = member.readsInParts && all.size() > 1 ? all.subList(0, 1) : all;
     member.readsInParts = false;
-    long changes = tx.changes();
+    long changes = tx.known().changes();
     batch.read(wanted, false, same -> then.accept(same ? null : TransactionBatch.CHANGED), failure -> {
       tx.evictIfFull();
-      if (tx.changes() != changes) then.accept(TransactionBatch.CHANGED);
+      if (tx.known().changes() != changes) then.accept(TransactionBatch.CHANGED);
       else if (failure instanceof RegionFailure.TooLarge && wanted.size() > 1) read(wanted.subList(0, 1), then);
       else then.accept(failure);
     });

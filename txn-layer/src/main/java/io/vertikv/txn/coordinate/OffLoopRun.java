@@ -2,6 +2,7 @@ package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.txn.coordinate.gather.GatheredTx;
+import io.vertikv.txn.coordinate.gather.RunPlace;
 import io.vertikv.txn.coordinate.gather.SpansUnits;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
@@ -15,7 +16,7 @@ import java.util.function.Consumer;
  *
  * <p>The worker and the loop take turns with the {@link GatheredTx}; they never use it at the same time.
  */
-final class OffLoopRun implements GatheredTx.Worker {
+final class OffLoopRun implements RunPlace.Worker {
   /** Brings what the transaction wants; on the loop. The first call comes before the operation starts. */
   interface Fetcher {
     /** @param then null: the run may continue */
@@ -70,16 +71,16 @@ final class OffLoopRun implements GatheredTx.Worker {
 
   private void runOperation() {
     long startedNanos = home.loop().nanoTime();
-    tx.advanceClock(home.loop());
+    tx.clock().advance(home.loop());
     long startedMillis = tx.nowMillis();
-    tx.runOffLoop(this);
+    tx.place().runOffLoop(this);
     try {
       memory.run(operation, tx);
     } finally {
-      tx.endOffLoop();
+      tx.place().endOffLoop();
     }
     // Regions refuse the prewrites of an old transaction.
-    tx.advanceClock(startedMillis + TimeUnit.NANOSECONDS.toMillis(home.loop().nanoTime() - startedNanos));
+    tx.clock().advance(startedMillis + TimeUnit.NANOSECONDS.toMillis(home.loop().nanoTime() - startedNanos));
   }
 
   @Override

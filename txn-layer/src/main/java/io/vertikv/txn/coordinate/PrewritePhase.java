@@ -2,6 +2,7 @@ package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.action.Decision;
 import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.Prewrite.Verdict;
 import io.vertikv.txn.action.TransactionRecord.State;
@@ -83,7 +84,8 @@ final class PrewritePhase {
   static List<Prewrite> plan(Coordinator home, GatheredTx tx, TransactionId locker, long unique,
       Function<GatheredUnit, CommitPhase.Part> holderOf) {
     // Regions refuse what is old by their clocks, which are known only now.
-    return new PrewritePlan(home, tx, locker, new TransactionId(tx.clockMillis(), unique), holderOf).prewrites();
+    return new PrewritePlan(home, tx, locker, new TransactionId(tx.clock().clockMillis(), unique), holderOf)
+        .prewrites();
   }
 
   private void prewrite(boolean inTurn) {

@@ -82,7 +82,7 @@ final class PrewritePlan {
     for (OverlayCursor.Entry entry : tx.written()) {
       List<Effects.Write> writes = partOf(entry.key(), byUnit).writes;
       // A region ignores the deletion of an absent key, but whoever watches this one must find that it came and went.
-      byte[] created = entry.value() == null ? tx.createdValue(entry.key()) : null;
+      byte[] created = entry.value() == null ? tx.access().createdValue(entry.key()) : null;
       if (created != null) writes.add(new Effects.Write(entry.key(), created));
       writes.add(new Effects.Write(entry.key(), entry.value()));
     }
@@ -98,7 +98,7 @@ final class PrewritePlan {
     List<GatheredUnit> elsewhere = new ArrayList<>();
     Map<ScannedKeyspace.Region, List<GatheredUnit>> through = new LinkedHashMap<>();
     for (ScannedKeyspace.Region region : tx.regions()) through.put(region, new ArrayList<>());
-    for (GatheredUnit unit : tx.touched()) through.getOrDefault(tx.regionOf(unit), elsewhere).add(unit);
+    for (GatheredUnit unit : tx.known().touched()) through.getOrDefault(tx.regionOf(unit), elsewhere).add(unit);
     through.forEach((region, units) -> {
       // What is agreed on may rest on a key beside which no transaction can be remembered.
       byte[] place = units.isEmpty() || tx.settled() != null
@@ -157,7 +157,7 @@ final class PrewritePlan {
     byte[] primary = parts.getFirst().key;
     List<byte[]> others = parts.subList(1, parts.size()).stream().map(part -> part.key).toList();
     List<Prewrite> prewrites = new ArrayList<>(parts.size());
-    long uniqueId = tx.lastUniqueId();
+    long uniqueId = tx.clock().lastUniqueId();
     for (Part part : parts) {
       boolean decides = part.key == primary;
       Effects effects = new Effects(part.writes, part.reminders, decides ? counts() : List.of(), uniqueId,
@@ -172,7 +172,7 @@ final class PrewritePlan {
       TransactionRecord record = TransactionRecord.prepared(decides ? new byte[0] : primary,
           decides ? others : List.of(), held, effects);
       if (tx.ranges() != null) {
-        Prewrite.Open open = new Prewrite.Open(parts.size() == 1, tx.asOf(), part.ranges);
+        Prewrite.Open open = new Prewrite.Open(parts.size() == 1, tx.clock().asOf(), part.ranges);
         prewrites.add(Prewrite.of(open, locker, part.key, record, expected));
         continue;
       }
@@ -203,7 +203,7 @@ final class PrewritePlan {
   private List<Effects.Count> counts() {
     List<Effects.Count> counts = new ArrayList<>();
     // Only the regions know which units of a blind transaction are new.
-    long[] deltas = tx.isBlind() ? new long[0] : tx.counts();
+    long[] deltas = tx.access().isBlind() ? new long[0] : tx.counts();
     for (int i = 0; i < deltas.length; i++) if (deltas[i] != 0) counts.add(new Effects.Count(i, deltas[i]));
     return counts;
   }

@@ -28,18 +28,18 @@ final class ProofPhase {
     List<ScannedKeyspace.Region> regions = tx.regions();
     if (regions.isEmpty()) {
       batch.succeed(this::sawOneMoment);
-      if (!batch.members.isEmpty()) readAgain(tx.touched());
-    } else if (regions.size() == 1 && tx.touched().isEmpty()) {
+      if (!batch.members.isEmpty()) readAgain(tx.known().touched());
+    } else if (regions.size() == 1 && tx.known().touched().isEmpty()) {
       batch.succeed(_ -> true);
     } else {
-      batch.scans.confirm(regions, failure -> batch.unless(failure, () -> readAgain(tx.touched())));
+      batch.scans.confirm(regions, failure -> batch.unless(failure, () -> readAgain(tx.known().touched())));
     }
   }
 
   /** The moment of one reading will not do within a pipeline: a later member may have an earlier reading. */
   private boolean sawOneMoment(Member member) {
     List<GatheredUnit> units = member.footprint.touched;
-    if (tx.areSnapshot(units)) return true;
+    if (tx.known().areSnapshot(units)) return true;
     long reading = units.getFirst().reading;
     return member.pipeline.running == 1 && reading != GatheredUnit.CARRIED
         && units.stream().allMatch(unit -> unit.reading == reading);
@@ -49,7 +49,7 @@ final class ProofPhase {
   private void readAgain(List<GatheredUnit> touched) {
     int count = inParts ? fitting(touched) : touched.size();
     if (inParts) tx.evictIfFull();
-    tx.beginPass();
+    tx.known().beginPass();
     batch.read(touched.stream().limit(count).map(unit -> ReadUnits.Wanted.first(unit.start)).toList(), false, same -> {
       if (same && count < touched.size()) {
         readAgain(touched.subList(count, touched.size()));

@@ -38,7 +38,8 @@ final class RangePhase {
     if (query == null) then.accept(null);
     else
       read(query, page -> {
-        tx.learn(page);
+        tx.ranges().learn(page);
+        tx.clock().advance(page.clockMillis());
         then.accept(null);
       }, then);
   }
@@ -49,7 +50,7 @@ final class RangePhase {
   }
 
   private void ask(Query query, byte[] at, Consumer<ReadRange> then, Consumer<RegionFailure> failed) {
-    ReadRange step = new ReadRange(home.units(), tx.asOf(), query, at);
+    ReadRange step = new ReadRange(home.units(), tx.clock().asOf(), query, at);
     home.steps().ask(step, failure -> {
       if (failure != null) failed.accept(failure);
       else if (step.fellShort()) ask(query, step.page().range().end(), then, failed);
@@ -121,7 +122,7 @@ final class RangePhase {
 
   private void reread(KeyRange rest, Span into, Consumer<Span> then, Consumer<RegionFailure> failed) {
     read(new Query(rest, Direction.FORWARD, ReadRange.ROWS_MAX), page -> {
-      tx.advanceClock(page.clockMillis());
+      tx.clock().advance(page.clockMillis());
       for (Row row : page.rows()) into.digest += tx.ranges().hash(row);
       into.parts.add(page.page());
       if (page.rest().isEmpty()) then.accept(into);

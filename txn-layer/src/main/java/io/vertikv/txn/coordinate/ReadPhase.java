@@ -83,17 +83,20 @@ final class ReadPhase {
   static void patiently(Coordinator home, GatheredTx tx, Consumer<Listener> phase, Consumer<RegionFailure> then) {
     long sinceNanos = home.loop().nanoTime();
     // One region may show a change while another has moved. The next attempt would compare with the changed unit.
-    long changes = tx.changes();
+    long changes = tx.known().changes();
     phase.accept(new Listener() {
       @Override
-      public void gathered(boolean same) { then.accept(same && tx.changes() == changes ? null : home.conflict()); }
+      public void gathered(boolean same) {
+        then.accept(same && tx.known().changes() == changes ? null : home.conflict());
+      }
 
       @Override
       public void refused(RegionFailure failure) {
         boolean patient = home.loop().nanoTime() - sinceNanos < home.patienceNanos();
         boolean again = Coordinator.hasMoved(failure)
-            || failure instanceof RegionFailure.OtherSettings(SharedSettings current) && tx.adoptSameLayout(current);
-        if (!again && tx.changes() != changes && failure instanceof RegionFailure.OtherSettings)
+            || failure instanceof RegionFailure.OtherSettings(SharedSettings current)
+                && tx.known().adoptSameLayout(current);
+        if (!again && tx.known().changes() != changes && failure instanceof RegionFailure.OtherSettings)
           then.accept(home.conflict());
         else if (!again) then.accept(failure);
         else if (patient) home.loop().schedule(Coordinator.MOVED_MILLIS, () -> phase.accept(this));
@@ -105,7 +108,7 @@ final class ReadPhase {
   private void askClock(List<ReadUnits.Wanted> part, TransactionId reader) {
     ReadUnits reading = new ReadUnits(reader, List.of(ReadUnits.Wanted.first(part.getFirst().unit())));
     home.steps().ask(reading, tx.settingsNumber(), failure -> {
-      if (failure == null) tx.learnClock(reading);
+      if (failure == null) tx.clock().learn(reading);
       else refusal = failure;
       end();
     });
@@ -126,7 +129,7 @@ final class ReadPhase {
       long region = marked ? home.regionOf(part.getFirst().unit()) : 0;
       ReadUnits reading = marked
           ? ReadUnits.marked(reader, part, home.marks().of(region))
-          : new ReadUnits(reader, tx.asOf(), part);
+          : new ReadUnits(reader, tx.clock().asOf(), part);
       askInTurn(part, () -> {
         unanswered.add(part);
         home.steps().ask(reading, tx.settingsNumber(), failure -> {
@@ -159,10 +162,10 @@ final class ReadPhase {
   private void read(ReadUnits reading, List<ReadUnits.Wanted> part, RegionFailure failure) {
     if (failure != null) refusal = failure;
     else if (reading.tooLarge()) refusal = new RegionFailure.TooLarge(ReadUnits.BYTES_MAX + 1, ReadUnits.BYTES_MAX);
-    else same &= tx.learn(reading);
-    if (tx.largestBytes() > ReadUnits.BYTES_MAX)
-      refusal = new RegionFailure.TooLarge(tx.largestBytes(), ReadUnits.BYTES_MAX);
-    if (tx.heldBytes() > bytesMax) refusal = new RegionFailure.TooLarge(tx.heldBytes(), bytesMax);
+    else same &= tx.known().learn(reading);
+    if (tx.known().largestBytes() > ReadUnits.BYTES_MAX)
+      refusal = new RegionFailure.TooLarge(tx.known().largestBytes(), ReadUnits.BYTES_MAX);
+    if (tx.known().heldBytes() > bytesMax) refusal = new RegionFailure.TooLarge(tx.known().heldBytes(), bytesMax);
     unanswered.remove(part);
     if (failure == null) home.answers().answered(part.getFirst().unit());
     askedBytes -= answerBytesMax(part);

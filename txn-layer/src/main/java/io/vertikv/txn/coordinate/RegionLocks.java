@@ -4,7 +4,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.Lock;
 import io.vertikv.txn.action.TransactionHeartbeat;
-import io.vertikv.txn.coordinate.gather.GatheredTx;
+import io.vertikv.txn.coordinate.gather.RunPlace;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableSet;
@@ -27,7 +27,7 @@ final class RegionLocks {
   private final NavigableSet<byte[]> places = new TreeSet<>(Arrays::compareUnsigned);
   private Loop.Cancellable timer;
 
-  /** @param busy see {@link GatheredTx#busy} */
+  /** @param busy see {@link RunPlace#busy} */
   RegionLocks(Coordinator home, TransactionId owner, Supplier<String> busy) {
     this.busy = busy;
     this.home = home;

@@ -42,7 +42,7 @@ final class RunPhase {
 
   /** Runs those that have to. Returns what must be read before the next call. */
   List<ReadUnits.Wanted> run() {
-    List<ReadUnits.Wanted> rows = readAhead ? List.of() : tx.rowsOfWrongGuesses();
+    List<ReadUnits.Wanted> rows = readAhead ? List.of() : tx.access().rowsOfWrongGuesses();
     readAhead = !rows.isEmpty();
     if (readAhead) return rows;
     repeatFromFirstOutdated();
@@ -52,15 +52,15 @@ final class RunPhase {
       if (at > 0 && (tx.writtenBytes() > BYTES_MAX || tx.spentRows() > rowsMax)) members.postponeFrom(at);
       else if (staysAfterRun(at)) at++;
     }
-    return misses.takeWith(tx.guesses());
+    return misses.takeWith(tx.known().guesses());
   }
 
   private void repeatFromFirstOutdated() {
     int valid = 0;
-    if (tx.keepsEarlierRuns()) while (valid < complete && !members.get(valid).footprint.isOutdated()) valid++;
+    if (tx.known().keepsEarlierRuns()) while (valid < complete && !members.get(valid).footprint.isOutdated()) valid++;
     complete = valid;
     for (int at = members.size() - 1; at >= valid; at--) undo(members.get(at));
-    tx.beginPass();
+    tx.known().beginPass();
   }
 
   /** One key leads to the next. Those before it need not wait for that, and the first member needs the larger pages of a batch of its own. */
@@ -79,7 +79,7 @@ final class RunPhase {
     Member member = members.get(at);
     RunFootprint footprint = tx.beginMember(member.seed);
     member.footprint = footprint;
-    tx.runOnLoop(home.mayLeaveLoop(member.operation), 0);
+    tx.place().runOnLoop(home.mayLeaveLoop(member.operation), 0, tx.spentRows());
     try {
       member.operation.run(tx);
     } catch (NotInMemory _) {
@@ -92,24 +92,25 @@ final class RunPhase {
       return leave(at, Member.Place.ALONE);
     tx.endMember();
     // A command may pass over a miss, if it can do without.
-    tx.wanted();
+    tx.access().wanted();
     if (complete == at) complete++;
     return true;
   }
 
   private boolean staysAfterMiss(int at) {
     Member member = members.get(at);
-    if (tx.tookTime()) return leave(at, member.footprint.guesses == 0 ? Member.Place.WORKER : Member.Place.ALONE);
+    if (tx.place().tookTime())
+      return leave(at, member.footprint.guesses == 0 ? Member.Place.WORKER : Member.Place.ALONE);
     if (tx.needsOwnBatch()) return leave(at, Member.Place.ALONE);
-    if (member.operation.mayRunLong()) member.declared.forEach(tx::wantFirstRows);
-    misses.add(tx.wanted());
+    if (member.operation.mayRunLong()) member.declared.forEach(tx.access()::wantFirstRows);
+    misses.add(tx.access().wanted());
     member.rememberNeeds(List.of(), home.units());
     undo(member);
     return true;
   }
 
   private boolean leave(int at, Member.Place place) {
-    tx.wanted();
+    tx.access().wanted();
     undo(members.get(at));
     members.dismiss(at, place);
     return false;

@@ -102,7 +102,8 @@ final class ScanPhase {
   }
 
   private void take(RegionScan regionScan, int pages) {
-    tx.learn(regionScan);
+    tx.overview().learn(regionScan);
+    tx.clock().advance(regionScan.clockMillis());
     if (tx.overview().bytes() > ReadUnits.BYTES_MAX) {
       refusal = new RegionFailure.TooLarge(tx.overview().bytes(), ReadUnits.BYTES_MAX);
       return;

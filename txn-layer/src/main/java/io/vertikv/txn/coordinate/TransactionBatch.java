@@ -13,6 +13,7 @@ import io.vertikv.txn.coordinate.gather.GatheredUnit;
 import io.vertikv.txn.coordinate.gather.RecentRows;
 import io.vertikv.txn.coordinate.step.CommitPhase;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.route.Handover;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -68,8 +69,8 @@ final class TransactionBatch {
     members = new BatchMembers(home, lineup);
     tx = home.gather(lineup.stream().mapToLong(member -> member.clockMillis).reduce(home.lastMillis(), Math::max));
     id = new TransactionId(tx.nowMillis(), home.random().nextLong());
-    locks = new AcquiredLocks(home, id, tx::busy);
-    closures = new RegionLocks(home, id, tx::busy);
+    locks = new AcquiredLocks(home, id, tx.place()::busy);
+    closures = new RegionLocks(home, id, tx.place()::busy);
     scans = new ScanPhase(home, tx, id, closures);
     rounds = new RoundTimer(home);
     lone = lineup.getFirst().place == Member.Place.SHARED ? null : new LoneRun(this, lineup.getFirst());
@@ -81,9 +82,9 @@ final class TransactionBatch {
     if (members.any(member -> member.foreign != null || member.operation.mayCloseRegions())) tx.overlook(home.clears());
     if (home.work() != null) tx.stageIn(lone == null ? null : members.get(0).stages, home.work().bytesAtOnceMax());
     // Staging writes rows and leaves their unit's version.
-    tx.inherit(members.get(0).stages.isEmpty() ? home.recentRows() : new RecentRows(), home.uniqueIdsFrom());
+    tx.known().inherit(members.get(0).stages.isEmpty() ? home.recentRows() : new RecentRows(), home.uniqueIdsFrom());
     home.counters().batches.increment();
-    if (lone == null) tx.share(this::carried);
+    if (lone == null) tx.known().share(this::carried);
     if (claim != null) claim.hurryPredecessors();
     if (lone == null || !lone.start()) lockAndRead();
   }
@@ -125,7 +126,7 @@ final class TransactionBatch {
     if (members.any(member -> member.losses > 0 || !member.operation.onlyOverwrites()
         || !home.answers().admitsBlind(member.declared)))
       return false;
-    for (Member member : members.all()) member.declared.forEach(tx::assumeAbsent);
+    for (Member member : members.all()) member.declared.forEach(tx.access()::assumeAbsent);
     return true;
   }
 
@@ -146,13 +147,13 @@ final class TransactionBatch {
   }
 
   void readFirst() {
-    tx.forgetAssumptions();
+    tx.access().forgetAssumptions();
     runs = null;
-    for (Member member : members.all()) member.units().forEach(tx::want);
-    List<ReadUnits.Wanted> wanted = tx.wanted();
+    for (Member member : members.all()) member.units().forEach(tx.access()::want);
+    List<ReadUnits.Wanted> wanted = tx.access().wanted();
     boolean marked = !members.any(member -> !member.onlyReads()) && home.supports(Feature.ONE_ROUND_READS);
     read(wanted, marked, _ -> {
-      home.scheduler().read(tx.heldBytes(), wanted.size());
+      home.scheduler().read(tx.known().heldBytes(), wanted.size());
       run();
     }, this::refused);
   }
@@ -244,7 +245,7 @@ final class TransactionBatch {
     List<ReadUnits.Wanted> missed = runs.run();
     if (members.isEmpty()) end();
     else if (missed.isEmpty() && runs.isComplete()) ran();
-    else if (tx.isBlind()) readFirst();
+    else if (tx.access().isBlind()) readFirst();
     else read(missed, false, this::runOn, this::refused);
   }
 
@@ -253,7 +254,7 @@ final class TransactionBatch {
     if (!same) {
       for (Member member : members.all()) member.losses++;
       if (members.any(member -> !member.onlyReads()))
-        home.contention().lost(tx.outdated().stream().map(unit -> Bytes.of(unit.start)).toList());
+        home.contention().lost(tx.known().outdated().stream().map(unit -> Bytes.of(unit.start)).toList());
     }
     if (same || !members.any(member -> member.locksAll() || member.place == Member.Place.WORKER)) run();
     else again(CHANGED);
@@ -267,7 +268,7 @@ final class TransactionBatch {
 
   /** All members have their outcomes. */
   void ran() {
-    if (tx.isBlind() && !tx.onlyWrotePlainValues()) readFirst();
+    if (tx.access().isBlind() && !(tx.regions().isEmpty() && tx.access().onlyWrotePlainValues(tx))) readFirst();
     else if (tx.wrote()) prewrite(plan(), false);
     else new ProofPhase(this).start();
   }
@@ -282,7 +283,7 @@ final class TransactionBatch {
       requests.computeIfAbsent(Bytes.of(member.foreign.handover().unit()), _ -> new ArrayList<>())
           .add(member.foreign.done());
     }
-    requests.keySet().forEach(tx::holdAlone);
+    requests.keySet().forEach(tx.known()::holdAlone);
     List<Prewrite> plan = PrewritePhase.plan(home, tx, id, home.random().nextLong(), this::holderOf);
     if (requests.isEmpty()) return plan;
     for (Prewrite part : plan)
@@ -310,7 +311,7 @@ final class TransactionBatch {
 
   /** If others still write a unit between two batches, the next one would lose without its lock. */
   private void renewContention() {
-    for (GatheredUnit unit : tx.touched()) {
+    for (GatheredUnit unit : tx.known().touched()) {
       Claim.Held before = locks.has(unit.start) ? claim.predecessorOf(Bytes.of(unit.start)) : null;
       if (before != null && before.unit().commitTs() != unit.commitTs()) home.contention().renew(Bytes.of(unit.start));
     }
@@ -325,10 +326,10 @@ final class TransactionBatch {
       if (!tx.isSmallAndLocal()) return;
       Map<Bytes, Claim.Held> held = new HashMap<>();
       for (int i = 0; i < parts.size(); i++) {
-        for (GatheredUnit unit : tx.unitsOf(parts.get(i)))
+        for (GatheredUnit unit : tx.known().unitsOf(parts.get(i)))
           held.put(Bytes.of(unit.start), new Claim.Held(unit, commits.get(i)));
       }
-      tx.applyWrites(start -> held.get(start).holder());
+      tx.known().applyWrites(tx.written(), start -> held.get(start).holder());
       home.answers().available(held.keySet());
       if (claim == null) return;
       committed = claim;
@@ -351,7 +352,7 @@ final class TransactionBatch {
     @Override
     public void conflictIn(Prewrite part) {
       boolean few = members.size() == 1 || part.held().size() <= SUSPECTS_MAX;
-      contend(tx.unitsOf(part).stream().filter(unit -> few || unit.reading == GatheredUnit.CARRIED));
+      contend(tx.known().unitsOf(part).stream().filter(unit -> few || unit.reading == GatheredUnit.CARRIED));
     }
 
     private void contend(Stream<GatheredUnit> units) {
@@ -362,7 +363,7 @@ final class TransactionBatch {
     public void lost(boolean conflict) {
       rounds.end();
       // Other nodes' batches probably share these too, and must choose the same coordinator.
-      if (conflict) contend(tx.touched().stream().filter(unit -> unit.touchers > 1));
+      if (conflict) contend(tx.known().touched().stream().filter(unit -> unit.touchers > 1));
       again(CONTENDED);
     }
 
@@ -386,7 +387,7 @@ final class TransactionBatch {
     members.succeed(member -> {
       if (!done.test(member)) return false;
       // One member's defect must not keep the others from their replies.
-      for (Runnable task : tx.followingOf(member.footprint)) home.runApart(task);
+      for (Runnable task : member.footprint.partOf(tx.following())) home.runApart(task);
       member.footprint.withdraw();
       return true;
     });
@@ -464,7 +465,7 @@ final class TransactionBatch {
     });
     Runnable resubmit = () -> left.forEach(home.scheduler()::resubmit);
     // A blind attempt needs no pause: the read that follows waits for what was in its way.
-    if (tx.isBlind()) resubmit.run();
+    if (tx.access().isBlind()) resubmit.run();
     else
       home.loop().schedule(home.random().nextInt(1 + Math.min(PAUSE_MILLIS_MAX, 1 << Math.min(losses, 10))), resubmit);
   }
@@ -489,7 +490,7 @@ final class TransactionBatch {
     locks.release();
     closures.open();
     home.learnFrom(tx);
-    tx.keepRows();
+    tx.known().keepRows();
     // The regions commit after the reply, and decode a copy of their own for that.
     tx.forgetWrites();
   }

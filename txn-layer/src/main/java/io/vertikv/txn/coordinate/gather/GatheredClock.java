@@ -1,0 +1,106 @@
+package io.vertikv.txn.coordinate.gather;
+
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.loop.TimeTrust;
+import io.vertikv.txn.action.ReadUnits;
+import io.vertikv.txn.split.KeyUnits;
+
+/** The time and the unique ids of a {@link GatheredTx}, which it keeps ahead of those of the regions that it has read. */
+public final class GatheredClock {
+  private long nowMillis;
+  private boolean clockMayBeWrong;
+  /** The latest of the regions' clocks; {@link #nowMillis} stands still in a snapshot. */
+  private long clockMillis;
+  /** Of the state that is read; 0: the newest. */
+  private long asOf;
+  private boolean frozen;
+  /** What {@link #nowMillis} was when the run off the loop started: it must not change within a run. */
+  private long frozenMillis;
+  private long uniqueIdsFrom;
+  private long uniqueIds;
+  private long regionsUniqueId;
+  /** As they were in the last pass over the members. */
+  private long passMillis;
+  private long passIdsFrom;
+
+  GatheredClock(long nowMillis) { this.nowMillis = nowMillis; }
+
+  long nowMillis() { return frozen ? frozenMillis : nowMillis; }
+
+  /** Names its records: regions refuse a prewrite that is old by their clocks. */
+  public long clockMillis() {
+    return Math.max(clockMillis, nowMillis());
+  }
+
+  public long asOf() { return asOf; }
+
+  void readAsOf(long ts, long millis) {
+    asOf = ts;
+    nowMillis = millis;
+  }
+
+  void freeze(boolean offLoop) {
+    frozen = offLoop;
+    frozenMillis = nowMillis;
+  }
+
+  /** Its node has not compared its clock yet, so the first time that it learns replaces the one that it began with. */
+  public void distrust() {
+    clockMayBeWrong = true;
+  }
+
+  /** To the time of its node, if that is known. */
+  public void advance(Loop loop) {
+    if (loop.timeTrust() != TimeTrust.UNKNOWN) advance(loop.wallMillis());
+  }
+
+  public void advance(long millis) {
+    if (asOf == 0) nowMillis = clockMayBeWrong ? millis : Math.max(nowMillis, millis);
+    else clockMillis = Math.max(clockMillis, millis);
+    clockMayBeWrong = false;
+  }
+
+  /** Takes up only the region's clock and unique ids. */
+  public void learn(ReadUnits reading) {
+    advance(reading.clockMillis());
+    uniqueIdsFrom = Math.max(uniqueIdsFrom, reading.uniqueId());
+    regionsUniqueId = Math.max(regionsUniqueId, reading.uniqueId());
+  }
+
+  boolean isUnexpired(KeyUnits units, GatheredUnit unit) {
+    return units.isUnexpired(unit.start, unit.value, nowMillis);
+  }
+
+  void beginPass() {
+    passMillis = nowMillis;
+    passIdsFrom = uniqueIdsFrom;
+  }
+
+  /** Since {@link #beginPass}, a region has turned out to have used ids that were given out here, or the time was set back. */
+  boolean contradictsPass() {
+    return uniqueIds > 0 && uniqueIdsFrom != passIdsFrom || nowMillis < passMillis;
+  }
+
+  boolean stoodStill() { return nowMillis == passMillis; }
+
+  void beginIdsAfter(long id) { uniqueIdsFrom = id; }
+
+  long uniqueId() { return uniqueIdsFrom + ++uniqueIds; }
+
+  long idsGiven() { return uniqueIds; }
+
+  /** Only the first so many stay given out. */
+  void keepIds(long count) { uniqueIds = count; }
+
+  boolean hasGiven(long id) { return id > uniqueIdsFrom && id <= uniqueIdsFrom + uniqueIds; }
+
+  /** The greatest that was given out; 0: none was. */
+  public long lastUniqueId() {
+    return uniqueIds == 0 ? 0 : uniqueIdsFrom + uniqueIds;
+  }
+
+  /** No unit that it has read or written has rows under a greater one. */
+  public long greatestUniqueId() {
+    return Math.max(regionsUniqueId, lastUniqueId());
+  }
+}
