@@ -26,7 +26,7 @@ import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RequestId;
-import io.vertikv.txn.region.execute.WorkBudget;
+import io.vertikv.txn.region.execute.tx.WorkBudget;
 import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.cache.RouteCache;

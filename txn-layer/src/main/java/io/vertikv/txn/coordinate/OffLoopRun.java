@@ -6,7 +6,7 @@ import io.vertikv.txn.coordinate.gather.RunPlace;
 import io.vertikv.txn.coordinate.gather.SpansUnits;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
-import io.vertikv.txn.region.execute.WorkMemory;
+import io.vertikv.txn.region.execute.tx.WorkMemory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 

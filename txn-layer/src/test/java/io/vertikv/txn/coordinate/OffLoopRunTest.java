@@ -19,7 +19,7 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.VirtualRegionLoop;
-import io.vertikv.txn.region.execute.WorkBudget;
+import io.vertikv.txn.region.execute.tx.WorkBudget;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,6 +3,8 @@ package io.vertikv.txn.region.execute;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.execute.tx.DetachedTx;
+import io.vertikv.txn.region.execute.tx.RegionTx;
 import io.vertikv.txn.region.wait.ParkedOperation;
 
 /**

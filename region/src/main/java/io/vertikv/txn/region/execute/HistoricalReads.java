@@ -4,6 +4,7 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.execute.tx.RegionTx;
 import java.util.function.Consumer;
 
 /**

@@ -5,6 +5,7 @@ import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.txn.region.JointRegion;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.execute.tx.RegionTx;
 
 /**
  * Stops a region's intake between the check of a joint commit and its writes. Whatever could refuse or delay the writes is ruled out before the vote: rows

@@ -2,6 +2,7 @@ package io.vertikv.txn.region.execute;
 
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.execute.tx.RegionTx;
 import io.vertikv.txn.region.wait.ParkedOperation;
 
 /** Operations that wait for what transactions have prepared or locked in a region: when they may go on, and when they are refused. */

@@ -32,6 +32,8 @@ import io.vertikv.txn.region.cache.PendingIndex;
 import io.vertikv.txn.region.cache.RowHandovers;
 import io.vertikv.txn.region.cache.SharedRows;
 import io.vertikv.txn.region.cache.UnappliedBatches;
+import io.vertikv.txn.region.execute.tx.RegionTx;
+import io.vertikv.txn.region.execute.tx.WorkMemory;
 import io.vertikv.txn.region.lock.EndedTransactions;
 import io.vertikv.txn.region.lock.LockTable;
 import io.vertikv.txn.region.lock.UnitLocked;

@@ -6,6 +6,7 @@ import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.batch.KeyState;
+import io.vertikv.txn.region.execute.tx.RegionTx;
 import io.vertikv.txn.region.wait.ParkedOperation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -8,6 +8,7 @@ import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.cache.PendingIndex;
 import io.vertikv.txn.region.cache.UnappliedBatches;
+import io.vertikv.txn.region.execute.tx.RegionTx;
 import io.vertikv.txn.region.journal.RegionView;
 import io.vertikv.txn.region.journal.WrittenRows;
 import java.util.ArrayDeque;

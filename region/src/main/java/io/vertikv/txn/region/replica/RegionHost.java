@@ -35,7 +35,7 @@ import io.vertikv.txn.region.cache.CacheBudget;
 import io.vertikv.txn.region.cache.RowHandovers;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.execute.SplitHandler;
-import io.vertikv.txn.region.execute.WorkBudget;
+import io.vertikv.txn.region.execute.tx.WorkBudget;
 import io.vertikv.txn.region.merge.MergeCounters;
 import io.vertikv.txn.region.merge.MergeHost;
 import java.util.ArrayList;

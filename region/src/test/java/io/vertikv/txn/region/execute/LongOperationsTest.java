@@ -1,11 +1,7 @@
 package io.vertikv.txn.region.execute;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.TestOperation;
@@ -13,9 +9,7 @@ import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,17 +71,6 @@ class LongOperationsTest {
       @Override
       public boolean mayRunLong() { return isScript; }
     };
-  }
-
-  @Test
-  void aBoundedScanSortsOnlyThePendingRowsOfItsRange() {
-    PendingRows pending = new PendingRows(IntStream.range(10_000, 20_000)
-        .mapToObj(i -> new PendingRows.Row(TestOperation.bytes("" + i), null, () -> 0)).toList());
-    assertSame(NotInMemory.TOMBSTONES, assertThrows(NotInMemory.class, () -> pending.few(KeyRange.ALL)));
-    assertThrows(NotInMemory.class, () -> pending.few(new KeyRange(new byte[0], TestOperation.bytes("15"))));
-    for (String prefix : List.of("123", "140", "190", "123"))
-      assertEquals(100, pending.few(KeyRange.prefix(TestOperation.bytes(prefix))).size());
-    assertEquals(10_000, pending.all().size());
   }
 
   private static Object where(TestReplica leader, int times, Consumer<Tx> step) {

@@ -13,6 +13,8 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestStore;
+import io.vertikv.txn.region.execute.tx.WorkBudget;
+import io.vertikv.txn.region.execute.tx.WorkMemory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;

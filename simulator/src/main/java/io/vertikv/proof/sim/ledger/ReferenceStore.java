@@ -30,7 +30,7 @@ import io.vertikv.txn.region.apply.SafePoint;
 import io.vertikv.txn.region.cache.CacheBudget;
 import io.vertikv.txn.region.cache.RowHandovers;
 import io.vertikv.txn.region.execute.RegionExecutor;
-import io.vertikv.txn.region.execute.WorkBudget;
+import io.vertikv.txn.region.execute.tx.WorkBudget;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

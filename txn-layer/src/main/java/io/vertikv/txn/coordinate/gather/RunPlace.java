@@ -1,7 +1,7 @@
 package io.vertikv.txn.coordinate.gather;
 
 import io.vertikv.store.engine.NotInMemory;
-import io.vertikv.txn.region.execute.WorkMemory;
+import io.vertikv.txn.region.execute.tx.WorkMemory;
 
 /** Whether the operation of a {@link GatheredTx} runs on the loop or on a worker, and when it has to leave the loop or its shared batch. */
 public final class RunPlace {

@@ -1,4 +1,4 @@
-package io.vertikv.txn.region.execute;
+package io.vertikv.txn.region.execute.tx;
 
 /**
  * Whether it is worth asking the engine's memory before a worker: a vain try costs the loop as much as a hit. While most

@@ -1,4 +1,4 @@
-package io.vertikv.txn.region.execute;
+package io.vertikv.txn.region.execute.tx;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineReader;
@@ -53,7 +53,7 @@ public final class RegionTx extends AbstractTx {
    *
    * @param missed runs when a key was looked up in the engine
    */
-  record Layers(RegionBounds bounds, KeyTable table, PendingIndex index, UnappliedBatches unapplied,
+  public record Layers(RegionBounds bounds, KeyTable table, PendingIndex index, UnappliedBatches unapplied,
       EngineReader engine, Runnable missed) {}
 
   private final RegionBounds bounds;
@@ -79,7 +79,7 @@ public final class RegionTx extends AbstractTx {
   /** Null: nothing. */
   private List<Runnable> following;
 
-  RegionTx(Layers layers, RegionConfig config, WorkMemory memory, ClusterVersion version, RandomGenerator random,
+  public RegionTx(Layers layers, RegionConfig config, WorkMemory memory, ClusterVersion version, RandomGenerator random,
       SafePoint safePoint, Turns turns, Predicate<RequestId> isNew) {
     this.bounds = layers.bounds();
     this.table = layers.table();
@@ -102,20 +102,20 @@ public final class RegionTx extends AbstractTx {
 
   public LockTable locks() { return locks; }
 
-  OpenRun run() { return run; }
+  public OpenRun run() { return run; }
 
-  RowMeter meter() { return meter; }
+  public RowMeter meter() { return meter; }
 
-  UndoStack undo() { return undo; }
+  public UndoStack undo() { return undo; }
 
-  LeaderRows rows() { return rows; }
+  public LeaderRows rows() { return rows; }
 
-  LeaderState state() { return state; }
+  public LeaderState state() { return state; }
 
-  LoopDuties duties() { return duties; }
+  public LoopDuties duties() { return duties; }
 
   /** @param mayLeave where it looks at many rows it is run again on a worker */
-  void beginOperation(boolean mayLeave) {
+  public void beginOperation(boolean mayLeave) {
     onlyReads = false;
     sawExpiry = false;
     operationRandom = null;
@@ -128,18 +128,18 @@ public final class RegionTx extends AbstractTx {
   }
 
   /** See {@link RowMeter#countGets}. */
-  void countGets(boolean writes) {
+  public void countGets(boolean writes) {
     onlyReads = !writes;
     meter.countGets(writes);
   }
 
-  void rollbackOperation() {
+  public void rollbackOperation() {
     rollbackTo(0);
     locks.undo();
   }
 
   /** The operation has changed what all regions agree on. */
-  boolean settled() {
+  public boolean settled() {
     return undo.count(UndoStack.Kind.SETTINGS) > 0;
   }
 
@@ -147,7 +147,7 @@ public final class RegionTx extends AbstractTx {
    * What tells of all that the operation has changed. What a transaction over several regions changes is told when it is prepared: from then on nobody reads
    * it until it is done, and its client may have his reply long before.
    */
-  Runnable changes(Origin origin, CommittedChanges.Listener told) {
+  public Runnable changes(Origin origin, CommittedChanges.Listener told) {
     List<byte[]> keys;
     List<KeyRange> ranges;
     if (locks.acts()) {
@@ -173,16 +173,16 @@ public final class RegionTx extends AbstractTx {
   }
 
   /** What is to be done once the operation is committed; null: nothing. */
-  List<Runnable> following() {
+  public List<Runnable> following() {
     return following;
   }
 
-  boolean sawExpiry() { return sawExpiry; }
+  public boolean sawExpiry() { return sawExpiry; }
 
-  long lastUniqueId() { return lastUniqueId; }
+  public long lastUniqueId() { return lastUniqueId; }
 
   /** Unique ids given out from here on are greater. */
-  void raiseUniqueId(long least) {
+  public void raiseUniqueId(long least) {
     lastUniqueId = Math.max(lastUniqueId, least);
   }
 

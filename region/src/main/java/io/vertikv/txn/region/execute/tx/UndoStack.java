@@ -1,4 +1,4 @@
-package io.vertikv.txn.region.execute;
+package io.vertikv.txn.region.execute.tx;
 
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 
 /** What the running operation has written, and how to take it back. Entries are reused, so a write allocates none. For the region's loop. */
-final class UndoStack {
+public final class UndoStack {
   private static final int UNDO_KEPT = 1024;
   /** What it takes to undo one. */
   private static final int DRAFT_CHANGE_BYTES = 112;
@@ -66,7 +66,7 @@ final class UndoStack {
   }
 
   /** What the last operation has replaced does not stay in memory until there is a next one. */
-  void forget() {
+  public void forget() {
     if (undo.size() > UNDO_KEPT) {
       undo.clear();
       undo.trimToSize();
@@ -170,7 +170,7 @@ final class UndoStack {
   }
 
   /** True when the operation has left any write. */
-  boolean wrote() { return undoCount > 0; }
+  public boolean wrote() { return undoCount > 0; }
 
   int count(Kind kind) {
     int count = 0;
@@ -179,7 +179,7 @@ final class UndoStack {
   }
 
   /** Rows that the operation has written, in the order of the writes; some more than once. */
-  void eachWritten(Consumer<KeyState> each) {
+  public void eachWritten(Consumer<KeyState> each) {
     for (int i = 0; i < undoCount; i++) {
       Undo done = undo.get(i);
       if (done.kind == Kind.ROW) each.accept(done.state);
@@ -187,12 +187,12 @@ final class UndoStack {
   }
 
   /** What the operation wrote takes in memory, roughly. */
-  long writtenBytes() {
+  public long writtenBytes() {
     return bytesOfWritten(KeyState::sizeBytes);
   }
 
   /** What the operation wrote takes in the log, roughly. */
-  long loggedBytes() {
+  public long loggedBytes() {
     return bytesOfWritten(KeyState::loggedBytes);
   }
 

@@ -1,4 +1,4 @@
-package io.vertikv.txn.region.execute;
+package io.vertikv.txn.region.execute.tx;
 
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.region.batch.Batch;
@@ -6,7 +6,7 @@ import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.cache.UnappliedBatches;
 
 /** The batch that the current run writes into, and the batch that the reply of its current operation waits for (R2). For the region's loop. */
-final class OpenRun {
+public final class OpenRun {
   private final UnappliedBatches unapplied;
   private Batch batch;
   private Batch youngestUncommitted;
@@ -22,7 +22,7 @@ final class OpenRun {
   OpenRun(UnappliedBatches unapplied) { this.unapplied = unapplied; }
 
   /** @param youngestUncommitted the last batch that has ended and is not committed, or null */
-  void begin(Batch batch, Batch youngestUncommitted, long nowMillis) {
+  public void begin(Batch batch, Batch youngestUncommitted, long nowMillis) {
     this.batch = batch;
     this.youngestUncommitted = youngestUncommitted;
     this.nowMillis = nowMillis;
@@ -50,12 +50,12 @@ final class OpenRun {
   void cut() { cutAfter = true; }
 
   /** True when the run must end here, so that later writes get a later timestamp. */
-  boolean cutAfter() {
+  public boolean cutAfter() {
     return cutAfter;
   }
 
   /** Null: nothing uncommitted was touched. */
-  Batch gate() { return gate; }
+  public Batch gate() { return gate; }
 
   void gateOn(Batch by) {
     if (gate == null || by.sequence > gate.sequence) gate = by;
@@ -70,23 +70,23 @@ final class OpenRun {
   }
 
   /** A scan may have seen any batch; finding out which is dearer than waiting for the youngest. */
-  void gateOnEverything() {
+  public void gateOnEverything() {
     Batch youngest = youngest();
     if (youngest != null) gateOn(youngest);
   }
 
   /** The youngest batch that a scan made now could see and that is not committed; null when there is none. */
-  Batch youngest() {
+  public Batch youngest() {
     return batch.states.isEmpty() ? youngestUncommitted : batch;
   }
 
   /** True while operations would be faster, or more exact, if the engine had the unapplied batches. */
-  boolean needsEngine() {
+  public boolean needsEngine() {
     return neededUpTo > unapplied.appliedUpTo();
   }
 
   /** What has been written so far, by this run too. */
-  void needEngine() {
+  public void needEngine() {
     neededUpTo = batch.states.isEmpty() && batch.reminders.isEmpty() ? batch.sequence - 1 : batch.sequence;
   }
 }

@@ -1,4 +1,4 @@
-package io.vertikv.txn.region.execute;
+package io.vertikv.txn.region.execute.tx;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineReader;
@@ -27,7 +27,7 @@ import java.util.Set;
  * Reads and writes single rows of the leader's {@link KeyTable} for the running operation: it passes locks, asks the engine's memory for
  * what the table lacks, and gates the reply on what it touches. For the region's loop.
  */
-final class LeaderRows {
+public final class LeaderRows {
   private final KeyTable table;
   private final PendingIndex index;
   private final OpenDrafts drafts;
@@ -56,7 +56,7 @@ final class LeaderRows {
   }
 
   /** The key's row, made when there is none. A key outside the region has none and never gets one. */
-  KeyState row(byte[] key) {
+  public KeyState row(byte[] key) {
     KeyState state = rowWithDraft(key);
     if (state.draft != null) drafts.close(state);
     return state;
@@ -75,10 +75,10 @@ final class LeaderRows {
     return table.insert(key, hash);
   }
 
-  boolean mayHave(byte[] key) { return bounds.contains(key); }
+  public boolean mayHave(byte[] key) { return bounds.contains(key); }
 
   /** Of a key that was written lately. False: there is certainly nothing now. Its row may have been evicted while the region waited for room. */
-  boolean mayExist(byte[] key) {
+  public boolean mayExist(byte[] key) {
     if (!bounds.contains(key)) return false;
     KeyState state = row(key);
     return !state.known() || state.value != null;
@@ -113,7 +113,7 @@ final class LeaderRows {
   }
 
   /** Waits until nobody holds the unit who may have been told that it is written. */
-  void expectReadable(byte[] unit) {
+  public void expectReadable(byte[] unit) {
     KeyState state = row(unit);
     if (locks.isAboutToBeCleared()) locks.passClearer();
     if (state.isLocked()) locks.pass(state, false);
@@ -135,7 +135,7 @@ final class LeaderRows {
     throw NotInMemory.INSTANCE;
   }
 
-  void fill(KeyState state, Versioned newest) {
+  public void fill(KeyState state, Versioned newest) {
     table.fill(state, newest);
     missed.run();
   }
@@ -194,7 +194,7 @@ final class LeaderRows {
     return state.draft == null ? null : read(state).draft;
   }
 
-  void closeDrafts() { drafts.closeAll(); }
+  public void closeDrafts() { drafts.closeAll(); }
 
   List<OverlayCursor.Entry> writtenIn(KeyRange range) {
     closeDrafts();

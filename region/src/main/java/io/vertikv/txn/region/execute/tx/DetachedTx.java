@@ -1,4 +1,4 @@
-package io.vertikv.txn.region.execute;
+package io.vertikv.txn.region.execute.tx;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -36,9 +36,9 @@ import java.util.random.RandomGenerator;
  * The transaction of an operation that runs on a worker, with reads that may block: over a snapshot of the engine and what
  * was pending when it was detached. Its writes are collected and installed by the executor, which has stood still for it.
  */
-final class DetachedTx extends BufferedTx implements LeaderDuties {
+public final class DetachedTx extends BufferedTx implements LeaderDuties {
   /** What only the region's loop can hand out; taken before the operation leaves it. */
-  record Moment(Region region, long nowMillis, long firstUniqueId, RandomGenerator random, long[] counters,
+  public record Moment(Region region, long nowMillis, long firstUniqueId, RandomGenerator random, long[] counters,
       SharedSettings settings, long closedSince, RetentionLeases leases, boolean keepsHistory,
       ClusterVersion version) {}
 
@@ -58,7 +58,7 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   private volatile boolean cancelled;
 
   /** @param unreadable first keys of units that transactions over several regions hold */
-  DetachedTx(EngineReader engine, PendingRows pending, NavigableMap<byte[], ?> unreadable,
+  public DetachedTx(EngineReader engine, PendingRows pending, NavigableMap<byte[], ?> unreadable,
       Moment moment, WorkBudget work) {
     this.memory = new WorkMemory(work);
     this.engine = engine;
@@ -73,7 +73,7 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
    * @param mayBypassTable see {@link RegionTx#putInBulk}
    * @return true: they have bypassed the region's table of rows
    */
-  boolean installOn(RegionTx tx, boolean mayBypassTable) {
+  public boolean installOn(RegionTx tx, boolean mayBypassTable) {
     deletedRanges().forEach(tx.state()::dropRange);
     List<OverlayCursor.Entry> rows = written();
     boolean isLoad = gap != null && !rows.isEmpty() && gap.contains(rows.getFirst().key())
@@ -96,7 +96,7 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   }
 
   /** The unit at which the run ended because somebody holds it; null: none. */
-  byte[] held() {
+  public byte[] held() {
     return held;
   }
 
@@ -119,7 +119,7 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   }
 
   @Override
-  protected SharedSettings agreed() { return moment.settings(); }
+  public SharedSettings agreed() { return moment.settings(); }
 
   @Override
   public RetentionLeases leases() { return moment.leases(); }
@@ -150,7 +150,7 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   @Override
   public StagedWrite.Done stage(StagedWrite write) { throw KeyOutsideRegion.INSTANCE; }
 
-  WorkMemory memory() { return memory; }
+  public WorkMemory memory() { return memory; }
 
   @Override
   public KeyRange range() { return moment.region().range(); }
@@ -221,16 +221,16 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   @Override
   public void seesExpiry() { sawExpiry = true; }
 
-  boolean sawExpiry() { return sawExpiry; }
+  public boolean sawExpiry() { return sawExpiry; }
 
   @Override
   public boolean isCancelled() { return cancelled; }
 
   /** On the region's loop: the outcome will be discarded. */
-  void cancel() { cancelled = true; }
+  public void cancel() { cancelled = true; }
 
   /** The error for operations that would wait for this one; null: they may wait. Any thread. */
-  String busy() {
+  public String busy() {
     return busy;
   }
 

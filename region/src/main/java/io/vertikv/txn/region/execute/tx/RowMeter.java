@@ -1,4 +1,4 @@
-package io.vertikv.txn.region.execute;
+package io.vertikv.txn.region.execute.tx;
 
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.txn.Cursor;
@@ -6,7 +6,7 @@ import io.vertikv.txn.region.batch.KeyState;
 import java.util.ArrayList;
 
 /** Ends an operation's run on the loop when it has looked at too many rows, or needs one that is not in memory. For the region's loop. */
-final class RowMeter {
+public final class RowMeter {
   /** So many rows a client's operation may look at while all others of the loop wait: some milliseconds. */
   private static final int ROWS_ON_LOOP_MAX = 4096;
   /** The same of single rows, for an operation that writes: on a worker it stops its region's other writes, which a bulk load should not. */
@@ -40,12 +40,12 @@ final class RowMeter {
   }
 
   /** How many rows all operations so far have looked at or written. */
-  long rows() {
+  public long rows() {
     return scanned + touched + written;
   }
 
   /** Rows that the operation needs and that are not in memory; empty after a scan that was not. */
-  ArrayList<KeyState> missing() {
+  public ArrayList<KeyState> missing() {
     return missing;
   }
 

@@ -1,4 +1,4 @@
-package io.vertikv.txn.region.execute;
+package io.vertikv.txn.region.execute.tx;
 
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
@@ -71,7 +71,7 @@ public final class WorkMemory {
     keptBytes = 0;
   }
 
-  long writeBytesMax() { return budget.writeBytesMax(); }
+  public long writeBytesMax() { return budget.writeBytesMax(); }
 
   long bytesAtOnceMax() { return budget.bytesAtOnceMax(); }
 

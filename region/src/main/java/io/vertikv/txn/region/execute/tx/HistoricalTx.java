@@ -1,4 +1,4 @@
-package io.vertikv.txn.region.execute;
+package io.vertikv.txn.region.execute.tx;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -22,9 +22,9 @@ import io.vertikv.txn.region.apply.InheritedLogs;
 import java.util.random.RandomGenerator;
 
 /** A region as it was at a timestamp, its clock included. Only keys have a past: counters and due times are known as of now. Blocks. */
-final class HistoricalTx extends BufferedTx {
+public final class HistoricalTx extends BufferedTx {
   /** What is asked for is not kept any more. Control flow: let it pass. */
-  static final class Gone extends RuntimeException {
+  public static final class Gone extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private Gone() { super("it is not kept", null, false, false); }
@@ -40,7 +40,7 @@ final class HistoricalTx extends BufferedTx {
   private boolean ignoresDeletions;
 
   /** @param state as the engine has it */
-  HistoricalTx(EngineReader engine, Region region, AppliedState state, long ts, long nowMillis,
+  public HistoricalTx(EngineReader engine, Region region, AppliedState state, long ts, long nowMillis,
       RandomGenerator random) {
     this.engine = engine;
     this.region = region.id();

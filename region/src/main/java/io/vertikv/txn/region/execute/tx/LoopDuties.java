@@ -1,4 +1,4 @@
-package io.vertikv.txn.region.execute;
+package io.vertikv.txn.region.execute.tx;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.LeaderDuties;
@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /** The {@link LeaderDuties} of an operation that runs on the region's loop, and what it wants to wait for. */
-final class LoopDuties implements LeaderDuties {
+public final class LoopDuties implements LeaderDuties {
   private final RegionBounds bounds;
   private final LockTable locks;
   private final Turns turns;
@@ -87,7 +87,7 @@ final class LoopDuties implements LeaderDuties {
   @Override
   public long evictedVersion(byte[] key) { return rows.row(key).evictedVersion(); }
 
-  RecentDeletes deletes() { return deletes; }
+  public RecentDeletes deletes() { return deletes; }
 
   @Override
   public void retain(RetentionLeases next) { state.retain(next); }
@@ -110,7 +110,7 @@ final class LoopDuties implements LeaderDuties {
   public void remember(Participant.Request request) { remembered.add(request); }
 
   /** The requests of other operations that this one has done. */
-  List<Participant.Request> remembered() {
+  public List<Participant.Request> remembered() {
     return remembered;
   }
 
@@ -139,7 +139,7 @@ final class LoopDuties implements LeaderDuties {
   }
 
   /** Where the operation wants to wait, since it has found nothing; null: it has its outcome. */
-  Waiter waiter() {
+  public Waiter waiter() {
     return waiter;
   }
 }

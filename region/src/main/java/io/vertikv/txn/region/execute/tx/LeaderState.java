@@ -1,4 +1,4 @@
-package io.vertikv.txn.region.execute;
+package io.vertikv.txn.region.execute.tx;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineReader;
@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * What a leader keeps of its region beside the rows, unapplied batches included: counters, reminders, deleted ranges, settings and leases.
  * For the region's loop.
  */
-final class LeaderState {
+public final class LeaderState {
   private static final int CLEAN_AT_LEAST = 64;
   /** {@link #due} reads only the engine, so a reminder that is due so soon is not written behind. */
   private static final long SOON_MILLIS = 200;
@@ -55,7 +55,7 @@ final class LeaderState {
   }
 
   /** @param appliedEnded goes on telling what is applied */
-  void restore(AppliedState applied, EndedTransactions appliedEnded) {
+  public void restore(AppliedState applied, EndedTransactions appliedEnded) {
     counters = Arrays.copyOf(applied.counters, Math.max(64, applied.counters.length));
     ended = appliedEnded;
     unappliedEnded.clear();
@@ -64,7 +64,7 @@ final class LeaderState {
     leases = applied.leases;
   }
 
-  long[] counters() { return counters; }
+  public long[] counters() { return counters; }
 
   void count(int counter, long delta) {
     undo.counted(adding, counter, delta);
@@ -131,12 +131,12 @@ final class LeaderState {
   }
 
   /** For an operation that has met nobody who is about to change them. */
-  SharedSettings agreed() {
+  public SharedSettings agreed() {
     return settings;
   }
 
   /** True while {@link #agreed} may still be lost with this leader. */
-  boolean settingsAreUncommitted() {
+  public boolean settingsAreUncommitted() {
     return settledIn != null && !settledIn.committed;
   }
 
@@ -168,7 +168,7 @@ final class LeaderState {
   }
 
   /** For an operation that leaves the loop. */
-  RetentionLeases leasesNow() { return leases.at(run.nowMillis()); }
+  public RetentionLeases leasesNow() { return leases.at(run.nowMillis()); }
 
   RetentionLeases leases() {
     if (run.batch().leases != null) run.gateOnOpen();

@@ -1,4 +1,4 @@
-package io.vertikv.txn.region.execute;
+package io.vertikv.txn.region.execute.tx;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.NotInMemory;
@@ -11,9 +11,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /** The rows that were not yet applied when an operation left the loop. After a mass write they are many, so they are sorted only if needed. One worker. */
-final class PendingRows {
+public final class PendingRows {
   /** @param value null: deleted */
-  record Row(byte[] key, byte[] value, Version version) {}
+  public record Row(byte[] key, byte[] value, Version version) {}
 
   /** So many searches through the list cost less than sorting it. */
   private static final int SEARCHES_MAX = 8;
@@ -26,7 +26,7 @@ final class PendingRows {
   private KeyRange crowded = KeyRange.ALL;
   private List<Row> candidates;
 
-  PendingRows(List<Row> rows) {
+  public PendingRows(List<Row> rows) {
     this.rows = rows;
     candidates = rows;
   }
