@@ -21,8 +21,8 @@ class TidyTest {
       "/vertikv/proof/"};
   private static final int PACKAGE_FILES_MAX = 32;
   private static final int FILE_LINES_LONG = 400;
-  private static final int LONG_FILES_MAX = 25;
-  private static final int FILE_LINES_MAX = 1_100;
+  private static final int LONG_FILES_MAX = 22;
+  private static final int FILE_LINES_MAX = 940;
   private static final int METHOD_LINES_LONG = 60;
   private static final int LONG_METHODS_MAX = 10;
   private static final int METHOD_LINES_MAX = 125;
