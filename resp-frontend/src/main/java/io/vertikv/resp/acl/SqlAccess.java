@@ -1,9 +1,9 @@
 package io.vertikv.resp.acl;
 
 import io.vertikv.redis.command.Args;
-import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Subject;
 import io.vertikv.redis.command.Scope;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.replay.ReplayCommand;
 import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.txn.ordered.SqlRange;
@@ -18,7 +18,7 @@ final class SqlAccess {
   /** Null: the command names no key of SQL. */
   static Denial check(CommandCatalog catalog, BoundCommand command, Args args) {
     if (catalog.line(command).subject() == Subject.REPLAYED_COMMANDS) return checkReplayed(catalog, args);
-    if (command.command.doc().group() != CommandSpec.Group.RAW) return null;
+    if (command.space != KeySpaces.RAW) return null;
     if (command.scope == Scope.RANGE)
       return SqlRange.contains(args.bytes(1), args.bytes(2)) ? new Denial(Denial.Reason.SQL_KEY, 1) : null;
     int[] denied = {0};
@@ -32,7 +32,7 @@ final class SqlAccess {
     for (Args each : ReplayCommand.inAnyDatabase(args)) {
       BoundCommand command = catalog.find(each);
       // REPLAY runs no REPLAY, and no command with a wrong number of arguments.
-      boolean runs = command != null && command.command.doc().group() == CommandSpec.Group.RAW
+      boolean runs = command != null && command.space == KeySpaces.RAW
           && command.command.accepts(each.count());
       if (runs && check(catalog, command, each) != null) return new Denial(Denial.Reason.SQL_KEY, 0);
     }

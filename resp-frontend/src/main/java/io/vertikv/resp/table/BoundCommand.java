@@ -5,10 +5,13 @@ import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Flag;
 import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.Scope;
+import io.vertikv.redis.keyspace.KeySpace;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /** A command or subcommand with everything that dispatching asks of it, worked out once. */
 public final class BoundCommand {
@@ -45,9 +48,11 @@ public final class BoundCommand {
   public final CommandSpec.Handler handler;
   public final Kind kind;
   public final Scope scope;
+  /** Redis' for a command that belongs to none. */
+  public final KeySpace space;
   public final Mode mode;
   public final List<BoundCommand> subcommands;
-  /** May add data that counts against {@code maxmemory}; raw keys do not. */
+  /** May add data that counts against {@code maxmemory}; only Redis keys do. */
   public final boolean growsKeys;
   /** Publishes, or runs commands that may. */
   public final boolean mayPublish;
@@ -68,8 +73,9 @@ public final class BoundCommand {
     this.subcommands = subcommands;
     kind = kindOf(command, handler != null);
     scope = command.scope();
+    space = Objects.requireNonNullElse(KeySpaces.ofCommand(command.name()), KeySpaces.REDIS);
     mode = command.exclusive() ? Mode.EXCLUSIVE : command.mayWrite() ? Mode.WRITE : Mode.READ;
-    growsKeys = command.is(Flag.DENYOOM) && command.doc().group() != CommandSpec.Group.RAW;
+    growsKeys = command.is(Flag.DENYOOM) && space == KeySpaces.REDIS;
     mayPublish = kind == Kind.EXEC || kind == Kind.SCRIPT || command.is(Flag.PUBSUB) && command.is(Flag.MAY_REPLICATE);
     repliesWithData = kind == Kind.EXEC || kind == Kind.SCRIPT || handler != null && mode == Mode.READ;
     onElement = command.is(Flag.FAST)

@@ -21,6 +21,11 @@ import io.vertikv.txn.region.apply.DuePartitions;
 import io.vertikv.txn.region.apply.LockRecovery;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.cache.PendingIndex;
+import io.vertikv.txn.region.execute.tx.DetachedTx;
+import io.vertikv.txn.region.execute.tx.HistoricalTx;
+import io.vertikv.txn.region.execute.tx.PendingRows;
+import io.vertikv.txn.region.execute.tx.RegionTx;
+import io.vertikv.txn.region.execute.tx.WorkMemory;
 import io.vertikv.txn.region.lock.UnitLocked;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.region.wait.ParkedOperation;
@@ -80,7 +85,7 @@ final class DetachedRuns {
   void read(ParkedOperation parked, RegionTx tx, Read then) {
     List<PendingRows.Row> pending = new ArrayList<>();
     index.forEach(row -> pending.add(new PendingRows.Row(row.key, row.value, row.version())));
-    Batch seen = tx.youngest();
+    Batch seen = tx.run().youngest();
     Detached detached = detach(tx, new PendingRows(pending), tx.locks().unreadable());
     run(parked, detached, failure -> {
       if (detached.tx().held() == null) then.done(seen, detached.tx().following(), detached.tx().sawExpiry(), failure);
@@ -174,8 +179,8 @@ final class DetachedRuns {
     EngineSnapshot snapshot = parts.engine().snapshot();
     SplittableRandom random = new SplittableRandom(parts.random().nextLong());
     DetachedTx.Moment moment = new DetachedTx.Moment(bounds.region(), tx.nowMillis(), tx.uniqueId(), random,
-        tx.counters().clone(), tx.agreed(), tx.locks().closedSince(), tx.leasesNow(), tx.keepsHistory(),
-        parts.version());
+        tx.state().counters().clone(), tx.state().agreed(), tx.locks().closedSince(), tx.state().leasesNow(),
+        tx.duties().keepsHistory(), parts.version());
     DetachedTx detached = new DetachedTx(snapshot, pending, unreadable, moment, parts.work());
     detached.tally().recordUsageIn(tx.tally().usage());
     return new Detached(detached, snapshot);

@@ -4,6 +4,7 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.execute.tx.RegionTx;
 import java.util.function.Consumer;
 
 /**
@@ -34,11 +35,11 @@ final class HistoricalReads {
     boolean[] named = {false};
     operation.keys(key -> {
       named[0] = true;
-      tx.expectReadable(key);
+      tx.rows().expectReadable(key);
     });
     batches.raiseMaxTs(operation.asOf());
     if (!named[0]) tx.locks().passPreparedBefore(operation.asOf());
-    batches.gate(tx.youngest(), new Barrier(operation));
+    batches.gate(tx.run().youngest(), new Barrier(operation));
   }
 
   /** Completed when all that has run is committed and applied. */

@@ -5,6 +5,7 @@ import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.txn.region.JointRegion;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.execute.tx.RegionTx;
 
 /**
  * Stops a region's intake between the check of a joint commit and its writes. Whatever could refuse or delay the writes is ruled out before the vote: rows
@@ -43,7 +44,7 @@ final class JointIntake {
       runner.releaseRows();
     }
     prepared = check;
-    return new JointRegion.Vote(Math.max(freshTs, batches.maxTs() + 1), tx.gate() != null);
+    return new JointRegion.Vote(Math.max(freshTs, batches.maxTs() + 1), tx.run().gate() != null);
   }
 
   void commit(RegionOperation writes, long commitTs, JointAppend append) {
@@ -55,11 +56,11 @@ final class JointIntake {
     // R5 also where it has only read: what replaces that must have a later timestamp.
     batches.raiseMaxTs(commitTs);
     if (append != null) {
-      tx.forceEntry();
+      tx.duties().forceEntry();
       batches.open().commitTs = commitTs;
       batches.open().joint = append;
     }
-    runner.accept(writes, tx.writtenBytes());
+    runner.accept(writes, tx.undo().writtenBytes());
     runner.endRun();
   }
 

@@ -2,6 +2,7 @@ package io.vertikv.txn.region.execute;
 
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.execute.tx.RegionTx;
 import io.vertikv.txn.region.wait.ParkedOperation;
 
 /** Operations that wait for what transactions have prepared or locked in a region: when they may go on, and when they are refused. */
@@ -66,7 +67,8 @@ final class LockWaiters {
     if (tx.locks().awaitOpen(parked, loop.nanoTime())) return true;
     boolean[] awaits = new boolean[1];
     parked.operation.keys(key -> {
-      if (!awaits[0] && tx.mayHave(key)) awaits[0] = tx.locks().awaitUnlocked(parked, tx.row(key), loop.nanoTime());
+      if (!awaits[0] && tx.rows().mayHave(key))
+        awaits[0] = tx.locks().awaitUnlocked(parked, tx.rows().row(key), loop.nanoTime());
     });
     return awaits[0];
   }

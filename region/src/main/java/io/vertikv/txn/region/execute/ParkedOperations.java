@@ -6,6 +6,7 @@ import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.batch.KeyState;
+import io.vertikv.txn.region.execute.tx.RegionTx;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.region.wait.ParkedOperation;
 import java.util.ArrayDeque;
@@ -72,13 +73,13 @@ public final class ParkedOperations {
    */
   boolean park(ParkedOperation parked) {
     hold(parked.operation);
-    if (tx.missing().isEmpty() || ++parked.rounds > roundsMax || namesTooMany(parked.operation)) return false;
+    if (tx.meter().missing().isEmpty() || ++parked.rounds > roundsMax || namesTooMany(parked.operation)) return false;
     // One that goes on behind a miss may have found the row at a later try: no worker would bring that.
-    for (KeyState row : tx.missing()) if (!row.known()) await(row, parked);
+    for (KeyState row : tx.meter().missing()) if (!row.known()) await(row, parked);
     parked.operation.keys(key -> {
       // Running it again finds out.
-      if (!tx.mayHave(key)) return;
-      KeyState row = tx.row(key);
+      if (!tx.rows().mayHave(key)) return;
+      KeyState row = tx.rows().row(key);
       if (!row.known() && (row.evictedVersion() == 0 || !parked.operation.is(OperationTrait.NEEDS_NO_VALUES)))
         await(row, parked);
     });
@@ -105,8 +106,8 @@ public final class ParkedOperations {
   }
 
   private void prefetch(byte[] key) {
-    if (!tx.mayHave(key)) return;
-    KeyState row = tx.row(key);
+    if (!tx.rows().mayHave(key)) return;
+    KeyState row = tx.rows().row(key);
     if (!row.known()) claim(row);
   }
 
@@ -132,7 +133,7 @@ public final class ParkedOperations {
       row.beingRead = false;
       if (row.knowledge == KeyState.Knowledge.LOADING) {
         if (versions.get(i) == null) row.knowledge = KeyState.Knowledge.NONE;
-        else tx.fill(row, versions.get(i));
+        else tx.rows().fill(row, versions.get(i));
       }
       wake(row);
     }

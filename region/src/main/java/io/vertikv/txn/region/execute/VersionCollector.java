@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Sends the collection of replaced versions through the apply thread, and knows when none is under way. On the region's loop. */
-final class VersionCollector {
+public final class VersionCollector {
   private static final int VERSIONS_PER_STEP = 4096;
 
   private final RegionExecutor.Parts parts;
@@ -51,7 +51,8 @@ final class VersionCollector {
     new Scan(range, done).step();
   }
 
-  long safePointTs() { return applier.get().safePoint(nowTs()); }
+  /** Versions that were replaced up to this timestamp may go. */
+  public long safePointTs() { return applier.get().safePoint(nowTs()); }
 
   private long nowTs() {
     return parts.loop().timeTrust() == TimeTrust.UNKNOWN ? 0 : Timestamps.of(parts.loop().wallMillis(), 0);
@@ -83,8 +84,8 @@ final class VersionCollector {
     forgottenBefore = forgottenBefore + 1;
   }
 
-  /** Any thread. */
-  long forgotten() { return forgottenBefore + applier.get().garbageForgotten(); }
+  /** How many replaced versions were forgotten so far, and so are left to a scan. Any thread, a moment's view. */
+  public long forgotten() { return forgottenBefore + applier.get().garbageForgotten(); }
 
   /**
    * One pass over the replica for replaced versions that the applier does not remember: after a restart, or when too many were replaced at once.

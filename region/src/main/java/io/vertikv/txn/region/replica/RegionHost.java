@@ -35,7 +35,7 @@ import io.vertikv.txn.region.cache.CacheBudget;
 import io.vertikv.txn.region.cache.RowHandovers;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.execute.SplitHandler;
-import io.vertikv.txn.region.execute.WorkBudget;
+import io.vertikv.txn.region.execute.tx.WorkBudget;
 import io.vertikv.txn.region.merge.MergeCounters;
 import io.vertikv.txn.region.merge.MergeHost;
 import java.util.ArrayList;
@@ -248,20 +248,20 @@ public final class RegionHost {
         handovers, work, holds, shared.version(), changes, format),
         shared.config(), (target, entries) -> apply.submit(founded.id(), target, place.loop(), entries));
     GuardedMachine machine = new GuardedMachine(shared.machine().apply(executor), guard);
-    executor.through(machine);
+    executor.applied().through(machine);
     GroupHost host = new GroupHost(loop, guard.log(shared.writer()), apply, shared.engine(), place.wire(), workers,
         shared.raft(), shared.limits());
     RaftGroup group = new RaftGroup(host, place.identity(),
-        new RaftGroup.Machine(machine, machine, place.snapshots(), executor.appliedIndex()),
+        new RaftGroup.Machine(machine, machine, place.snapshots(), executor.applied().appliedIndex()),
         shared.log().group(founded.id()), random);
     group.peers().outgrowDeparted();
     machine.bind(group);
     executor.bind(group);
     if (!group.membership().isInitialised()) executor.awaitSnapshot();
-    executor.onSplit(splitHandler);
+    executor.reconfiguration().onSplit(splitHandler);
     Hosted hosted = new Hosted(place.loop(), executor, group, guard);
-    executor.mergeThrough(mergeHosts.apply(hosted), mergeCounters);
-    executor.beforeCheck(index -> beforeCheck.accept(hosted, index));
+    executor.merges().mergeThrough(mergeHosts.apply(hosted), mergeCounters);
+    executor.reconfiguration().beforeCheck(index -> beforeCheck.accept(hosted, index));
     return hosted;
   }
 

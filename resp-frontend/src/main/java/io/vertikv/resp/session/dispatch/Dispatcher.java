@@ -3,11 +3,11 @@ package io.vertikv.resp.session.dispatch;
 import static io.vertikv.resp.session.operation.DataOperation.COMMAND_BYTES;
 
 import io.vertikv.redis.command.Args;
-import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Flag;
 import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.Scope;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.cluster.ClusterClients;
@@ -184,7 +184,7 @@ final class Dispatcher implements Dispatch {
     if (route.scope == Scope.KEYSPACE || route.scope == Scope.SLOT) return Errors.IN_TRANSACTION;
     if (route.scope == Scope.RANGE && !session.state().transaction().readsRanges()) return Errors.UNKNOWN_TO_SOME;
     if (route.mode != Mode.READ && session.state().transaction().onlyReads()) return Errors.ONLY_READS;
-    if (session.state().transaction().onlyRawKeys() && route.command.doc().group() != CommandSpec.Group.RAW)
+    if (session.state().transaction().onlyRawKeys() && route.space != KeySpaces.RAW)
       return Errors.ONLY_RAW_KEYS;
     if (session.state().transaction().bytes() > frontEnd.config().limits().blockBytesMax())
       return Errors.TRANSACTION_TOO_LARGE;

@@ -1,7 +1,7 @@
 package io.vertikv.resp.session.stats;
 
 import io.vertikv.redis.command.Args;
-import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.type.KeyHash;
 import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.txn.region.RegionOperation.Mode;
@@ -45,8 +45,8 @@ public final class KeySampler {
 
   private void sample(BoundCommand route, Args args) {
     commandsThisSecond += gap;
-    // Raw keys lie in no slot.
-    if (route.handler != null && route.command.doc().group() != CommandSpec.Group.RAW) sampled.count(route, args);
+    // Only Redis keys lie in slots.
+    if (route.handler != null && route.space == KeySpaces.REDIS) sampled.count(route, args);
     // A sudden load must not be sampled at the idle rate until the second ends.
     if (++samples > 2 * SAMPLES_PER_SECOND) {
       stride = Math.min(STRIDE_MAX, stride * 8);

@@ -1,5 +1,6 @@
-package io.vertikv.txn.region.execute;
+package io.vertikv.txn.region.execute.tx;
 
+import io.vertikv.redis.type.Reminder;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineReader;
@@ -8,7 +9,6 @@ import io.vertikv.store.region.Region;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.BufferedTx;
-import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
@@ -37,9 +37,9 @@ import java.util.random.RandomGenerator;
  * The transaction of an operation that runs on a worker, with reads that may block: over a snapshot of the engine and what
  * was pending when it was detached. Its writes are collected and installed by the executor, which has stood still for it.
  */
-final class DetachedTx extends BufferedTx implements LeaderDuties {
+public final class DetachedTx extends BufferedTx implements LeaderDuties {
   /** What only the region's loop can hand out; taken before the operation leaves it. */
-  record Moment(Region region, long nowMillis, long firstUniqueId, RandomGenerator random, long[] counters,
+  public record Moment(Region region, long nowMillis, long firstUniqueId, RandomGenerator random, long[] counters,
       SharedSettings settings, long closedSince, RetentionLeases leases, boolean keepsHistory,
       ClusterVersion version) {}
 
@@ -59,7 +59,7 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   private volatile boolean cancelled;
 
   /** @param unreadable first keys of units that transactions over several regions hold */
-  DetachedTx(EngineReader engine, PendingRows pending, NavigableMap<byte[], ?> unreadable,
+  public DetachedTx(EngineReader engine, PendingRows pending, NavigableMap<byte[], ?> unreadable,
       Moment moment, WorkBudget work) {
     this.memory = new WorkMemory(work);
     this.engine = engine;
@@ -74,8 +74,8 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
    * @param mayBypassTable see {@link RegionTx#putInBulk}
    * @return true: they have bypassed the region's table of rows
    */
-  boolean installOn(RegionTx tx, boolean mayBypassTable) {
-    deletedRanges().forEach(tx::dropRange);
+  public boolean installOn(RegionTx tx, boolean mayBypassTable) {
+    deletedRanges().forEach(tx.state()::dropRange);
     List<OverlayCursor.Entry> rows = written();
     boolean isLoad = gap != null && !rows.isEmpty() && gap.contains(rows.getFirst().key())
         && gap.contains(rows.getLast().key());
@@ -97,7 +97,7 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   }
 
   /** The unit at which the run ended because somebody holds it; null: none. */
-  byte[] held() {
+  public byte[] held() {
     return held;
   }
 
@@ -120,7 +120,7 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   }
 
   @Override
-  protected SharedSettings agreed() { return moment.settings(); }
+  public SharedSettings agreed() { return moment.settings(); }
 
   @Override
   public RetentionLeases leases() { return moment.leases(); }
@@ -151,7 +151,7 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   @Override
   public StagedWrite.Done stage(StagedWrite write) { throw KeyOutsideRegion.INSTANCE; }
 
-  WorkMemory memory() { return memory; }
+  public WorkMemory memory() { return memory; }
 
   @Override
   public KeyRange range() { return moment.region().range(); }
@@ -217,24 +217,21 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
   }
 
   @Override
-  public boolean hasTime() { return true; }
-
-  @Override
   public void rejectWaiters(String reason) { busy = reason; }
 
   @Override
   public void seesExpiry() { sawExpiry = true; }
 
-  boolean sawExpiry() { return sawExpiry; }
+  public boolean sawExpiry() { return sawExpiry; }
 
   @Override
   public boolean isCancelled() { return cancelled; }
 
   /** On the region's loop: the outcome will be discarded. */
-  void cancel() { cancelled = true; }
+  public void cancel() { cancelled = true; }
 
   /** The error for operations that would wait for this one; null: they may wait. Any thread. */
-  String busy() {
+  public String busy() {
     return busy;
   }
 
@@ -288,36 +285,6 @@ final class DetachedTx extends BufferedTx implements LeaderDuties {
 
   @Override
   public Optional<LeaderDuties> leader() { return Optional.of(this); }
-
-  @Override
-  public long expiryMillis() { return nowMillis(); }
-
-  /** Reads block here, so there are no misses. */
-  @Override
-  public void prefetch(Iterable<byte[]> keys) {}
-
-  @Override
-  public void resetCounter(int counter) {
-    long value = counter(counter);
-    if (value != 0) count(counter, -value);
-  }
-
-  @Override
-  public boolean settingsMayBeStale() { return false; }
-
-  @Override
-  public boolean ignoreDeletions(Bytes lease) {
-    throw new IllegalStateException("only a read at a timestamp can ignore deletions");
-  }
-
-  @Override
-  public Cursor changes(ChangePosition from, long afterTs) {
-    throw new IllegalStateException("changes are read up to a timestamp");
-  }
-
-  /** It is on a worker already. */
-  @Override
-  public void takeTime() {}
 
   @Override
   public boolean keepsHistory() { return moment.keepsHistory(); }
