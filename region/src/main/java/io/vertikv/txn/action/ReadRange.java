@@ -7,7 +7,6 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
-import io.vertikv.txn.Participant;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.WatchedRange;
 import io.vertikv.txn.action.ReadUnits.Row;

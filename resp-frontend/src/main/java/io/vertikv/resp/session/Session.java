@@ -6,7 +6,6 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
-import io.vertikv.resp.cluster.ClusterClients;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.replication.ReplicaConnection;
