@@ -7,6 +7,7 @@ import io.vertikv.store.bytes.OrderedBytes;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
@@ -51,6 +52,7 @@ public final class RedisKeys {
   private static final int FIXED = 1 + 2 + 2 + 4;
   /** So many bytes of a key say its place in its database. */
   static final int PLACE_BYTES = FIXED;
+  private static final byte[] NOTHING = new byte[0];
   private static final byte[] FIRST = {DATA};
   private static final byte[] LAST = {DATA, -1, -1, -1, -1, -1, -1, -1, -1};
   /** For keys that belong to the server and take part in transactions as those of clients do. */
@@ -71,42 +73,33 @@ public final class RedisKeys {
 
   /** An element of a hash, set or sorted set, at its hash position. */
   public static byte[] element(Key key, long generation, byte[] sub) {
-    int prefix = key.header().length - 1;
-    byte[] bytes = Arrays.copyOf(key.header(), prefix + 1 + GENERATION + 4 + sub.length);
-    bytes[prefix] = ELEMENT;
-    putLong(bytes, prefix + 1, generation);
-    putInt(bytes, prefix + 9, KeyHash.position(sub, 0, sub.length));
-    System.arraycopy(sub, 0, bytes, prefix + 13, sub.length);
+    byte[] bytes = row(key, ELEMENT, generation, Integer.BYTES, sub);
+    putInt(bytes, withinOffset(key), KeyHash.position(sub, 0, sub.length));
     return bytes;
   }
 
   /** Where in an element's key the field or member begins; it goes to the end. */
-  public static int subOffset(Key key) {
-    return key.header().length - 1 + 13;
-  }
+  public static int subOffset(Key key) { return withinOffset(key) + Integer.BYTES; }
 
   /** The field or member in an element's key. */
   public static byte[] subOf(Key key, byte[] element) {
-    return Arrays.copyOfRange(element, key.header().length - 1 + 13, element.length);
+    return Arrays.copyOfRange(element, subOffset(key), element.length);
   }
 
   /** Where the element lies, 0 to 2^32 - 1. */
   public static long positionOf(Key key, byte[] element) {
-    return new ByteReader(element, key.header().length + 8, 4).u32() & 0xFFFF_FFFFL;
+    return new ByteReader(element, withinOffset(key), 4).u32() & 0xFFFF_FFFFL;
   }
 
   /** A part found by number: list block, string segment. Numbers are ordered as unsigned. */
   public static byte[] numbered(Key key, long generation, long number) {
-    int prefix = key.header().length - 1;
-    byte[] bytes = Arrays.copyOf(key.header(), prefix + 1 + GENERATION + 8);
-    bytes[prefix] = ELEMENT;
-    putLong(bytes, prefix + 1, generation);
-    putLong(bytes, prefix + 9, number);
+    byte[] bytes = row(key, ELEMENT, generation, Long.BYTES, NOTHING);
+    putLong(bytes, withinOffset(key), number);
     return bytes;
   }
 
   public static long numberOf(Key key, byte[] numbered) {
-    return new ByteReader(numbered, key.header().length + 8, 8).u64();
+    return new ByteReader(numbered, withinOffset(key), 8).u64();
   }
 
   /** Where a member with a score lies. */
@@ -119,23 +112,14 @@ public final class RedisKeys {
 
   /** The members by score from a place on, which is in the key. */
   public static byte[] scoreBlock(Key key, long generation, byte[] lower) {
-    int prefix = key.header().length - 1;
-    byte[] bytes = Arrays.copyOf(key.header(), prefix + 1 + GENERATION + lower.length);
-    bytes[prefix] = SCORES;
-    putLong(bytes, prefix + 1, generation);
-    System.arraycopy(lower, 0, bytes, prefix + 9, lower.length);
-    return bytes;
+    return row(key, SCORES, generation, 0, lower);
   }
 
   /** One of the two records of a rank node: its bounds, part 0, or its counts, part 1. */
   public static byte[] rankNode(Key key, long generation, int level, boolean counts, byte[] lower) {
-    int prefix = key.header().length - 1;
-    byte[] bytes = Arrays.copyOf(key.header(), prefix + 1 + GENERATION + 2 + lower.length);
-    bytes[prefix] = RANKS;
-    putLong(bytes, prefix + 1, generation);
-    bytes[prefix + 9] = (byte) level;
-    bytes[prefix + 10] = (byte) (counts ? 1 : 0);
-    System.arraycopy(lower, 0, bytes, prefix + 11, lower.length);
+    byte[] bytes = row(key, RANKS, generation, 2, lower);
+    bytes[withinOffset(key)] = (byte) level;
+    bytes[withinOffset(key) + 1] = (byte) (counts ? 1 : 0);
     return bytes;
   }
 
@@ -176,12 +160,12 @@ public final class RedisKeys {
 
   /** Of {@link Removals.SweepProgress}: a rank node of level 0, so that it is deleted with its generation. */
   public static byte[] sweepProgress(Key key, long generation) {
-    return rankNode(key, generation, 0, false, new byte[0]);
+    return rankNode(key, generation, 0, false, NOTHING);
   }
 
   /** What follows the generation in the key of a part or a task. */
   public static byte[] withinPart(Key key, byte[] part) {
-    return Arrays.copyOfRange(part, key.header().length + GENERATION, part.length);
+    return Arrays.copyOfRange(part, withinOffset(key), part.length);
   }
 
   /** The elements whose keys end within a range of {@link #withinPart}. */
@@ -201,12 +185,20 @@ public final class RedisKeys {
   static boolean isStage(byte[] bytes) { return bytes[0] == DATA && bytes[OrderedBytes.endOf(bytes, FIXED)] == STAGE; }
 
   private static KeyRange part(Key key, byte tag, long generation) {
-    int prefix = key.header().length - 1;
-    byte[] bytes = Arrays.copyOf(key.header(), prefix + 1 + GENERATION);
-    bytes[prefix] = tag;
-    putLong(bytes, prefix + 1, generation);
-    return KeyRange.prefix(bytes);
+    return KeyRange.prefix(row(key, tag, generation, 0, NOTHING));
   }
+
+  /** A key under a generation. The caller fills the gap of so many bytes between the generation and the tail. */
+  private static byte[] row(Key key, byte tag, long generation, int gap, byte[] tail) {
+    byte[] header = key.header();
+    byte[] bytes = Arrays.copyOf(header, withinOffset(key) + gap + tail.length);
+    bytes[header.length - 1] = tag;
+    putLong(bytes, header.length, generation);
+    System.arraycopy(tail, 0, bytes, bytes.length - tail.length, tail.length);
+    return bytes;
+  }
+
+  private static int withinOffset(Key key) { return key.header().length + GENERATION; }
 
   /** Elements at or after a hash position, to the generation's end. */
   public static KeyRange elementsFrom(Key key, long generation, long position) {
@@ -215,13 +207,7 @@ public final class RedisKeys {
   }
 
   /** Names the garbage of a generation; nothing is stored under it. */
-  static byte[] garbage(Key key, long generation) {
-    int prefix = key.header().length - 1;
-    byte[] bytes = Arrays.copyOf(key.header(), prefix + 1 + GENERATION);
-    bytes[prefix] = GARBAGE;
-    putLong(bytes, prefix + 1, generation);
-    return bytes;
-  }
+  static byte[] garbage(Key key, long generation) { return row(key, GARBAGE, generation, 0, NOTHING); }
 
   /** Names the garbage in a range whose ends both lie among the elements of one generation. */
   static byte[] garbage(KeyRange elements) {
@@ -318,24 +304,18 @@ public final class RedisKeys {
   }
 
   /** All libraries of functions are in this record. */
-  public static byte[] libraries() {
-    return header(OWN_DATABASE, "libraries".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
-  }
+  public static byte[] libraries() { return header(OWN_DATABASE, "libraries".getBytes(StandardCharsets.US_ASCII)); }
 
   /** All users are in this record. */
-  public static byte[] users() {
-    return header(OWN_DATABASE, "users".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
-  }
+  public static byte[] users() { return header(OWN_DATABASE, "users".getBytes(StandardCharsets.US_ASCII)); }
 
   /** The stored directives of CONFIG are in this record. */
-  public static byte[] config() {
-    return header(OWN_DATABASE, "config".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
-  }
+  public static byte[] config() { return header(OWN_DATABASE, "config".getBytes(StandardCharsets.US_ASCII)); }
 
   /** How far the REPLAYs of a name have come. */
   public static byte[] checkpoint(byte[] name) {
     return header(OWN_DATABASE,
-        new ByteWriter().raw("replay:".getBytes(java.nio.charset.StandardCharsets.US_ASCII)).raw(name).toByteArray());
+        new ByteWriter().raw("replay:".getBytes(StandardCharsets.US_ASCII)).raw(name).toByteArray());
   }
 
   /** Everything of one database. */
@@ -385,7 +365,7 @@ public final class RedisKeys {
 
   /** A record of the keyspace itself, such as the database map that SWAPDB changes. */
   public static byte[] meta(String name) {
-    return new ByteWriter().u8(META).raw(name.getBytes(java.nio.charset.StandardCharsets.US_ASCII)).toByteArray();
+    return new ByteWriter().u8(META).raw(name.getBytes(StandardCharsets.US_ASCII)).toByteArray();
   }
 
   private static byte[] prefixed(int db, byte[] key, int more) {
