@@ -10,6 +10,7 @@ import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -289,7 +290,7 @@ public final class Elements {
     tx.execution().keep((long) count * DRAWN_BYTES);
     if (!seeks(count)) {
       List<Element> drawn = number(RandomIndices.repeated(size, count, random));
-      RandomIndices.shuffle(drawn, random);
+      Collections.shuffle(drawn, random);
       return drawn;
     }
     List<Element> drawn = new ArrayList<>(count);

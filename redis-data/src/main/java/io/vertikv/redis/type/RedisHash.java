@@ -4,7 +4,7 @@ import io.vertikv.redis.type.walk.RandomIndices;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -261,7 +261,7 @@ public final class RedisHash {
     List<Element> drawn = elements == null
         ? numbers(RandomIndices.repeated(size(), count, random))
         : repeatedLiving(count, random);
-    RandomIndices.shuffle(drawn, random);
+    Collections.shuffle(drawn, random);
     return drawn;
   }
 
@@ -287,17 +287,13 @@ public final class RedisHash {
   }
 
   private List<Element> numbers(long[] numbers) {
-    Element[] all = new Element[packed.count() / PAIR];
-    int next = 0;
-    for (int at = packed.first(); at < packed.end(); at = packed.skip(at, PAIR)) all[next++] = elementAt(at);
-    List<Element> found = new ArrayList<>(numbers.length);
-    Arrays.stream(numbers).forEach(i -> found.add(all[(int) i]));
-    return found;
+    List<Element> all = new ArrayList<>(packed.count() / PAIR);
+    each((name, value) -> all.add(new Element(name, value)));
+    return RandomIndices.pick(numbers, all);
   }
 
-  private Element number(long number) { return elementAt(packed.at((int) number * PAIR)); }
-
-  private Element elementAt(int position) {
+  private Element number(long number) {
+    int position = packed.at((int) number * PAIR);
     return new Element(packed.slice(position), packed.slice(packed.next(position)));
   }
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.type.walk.RandomIndices;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -46,12 +46,13 @@ class RandomIndicesTest {
   }
 
   @Test
-  void aShuffleGivesAnyOrder() {
+  void whatIsPickedCanBeShuffledIntoAnyOrder() {
     Random random = new Random(4);
     Set<List<Integer>> orders = new HashSet<>();
     for (int i = 0; i < 500; i++) {
-      List<Integer> things = new ArrayList<>(List.of(1, 2, 3, 4));
-      RandomIndices.shuffle(things, random);
+      List<Integer> things = RandomIndices.pick(new long[]{0, 2, 3, 5}, List.of(1, 0, 2, 3, 0, 4));
+      assertEquals(List.of(1, 2, 3, 4), things);
+      Collections.shuffle(things, random);
       orders.add(things);
     }
     assertEquals(24, orders.size());

@@ -15,6 +15,7 @@ import io.vertikv.redis.type.walk.RandomIndices;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -231,14 +232,14 @@ public final class RedisSet {
   public List<Slice> distinct(long count, RandomGenerator random) {
     int wanted = Math.toIntExact(Math.min(count, size()));
     if (elements != null) return names(elements.distinct(wanted, random));
-    return numbers(RandomIndices.distinct(size(), wanted, random));
+    return RandomIndices.pick(RandomIndices.distinct(size(), wanted, random), members());
   }
 
   /** So many members, any of them any number of times; there must be one. */
   public List<Slice> repeated(int count, RandomGenerator random) {
     if (elements != null) return names(elements.repeated(count, random));
-    List<Slice> drawn = numbers(RandomIndices.repeated(size(), count, random));
-    RandomIndices.shuffle(drawn, random);
+    List<Slice> drawn = RandomIndices.pick(RandomIndices.repeated(size(), count, random), members());
+    Collections.shuffle(drawn, random);
     return drawn;
   }
 
@@ -246,13 +247,6 @@ public final class RedisSet {
     List<Slice> names = new ArrayList<>(drawn.size());
     for (Element element : drawn) names.add(element.name());
     return names;
-  }
-
-  private List<Slice> numbers(long[] numbers) {
-    List<Slice> all = members();
-    List<Slice> found = new ArrayList<>(numbers.length);
-    for (long number : numbers) found.add(all.get((int) number));
-    return found;
   }
 
   private Slice integer(int index) { return Slice.of(Numbers.text(integers.at(index))); }

@@ -1,5 +1,6 @@
 package io.vertikv.redis.type.walk;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -25,13 +26,10 @@ public final class RandomIndices {
     return chosen;
   }
 
-  /** Puts them in any order (Fisher and Yates). */
-  public static <T> void shuffle(List<T> things, RandomGenerator random) {
-    for (int i = things.size() - 1; i > 0; i--) {
-      int other = random.nextInt(i + 1);
-      T kept = things.get(i);
-      things.set(i, things.get(other));
-      things.set(other, kept);
-    }
+  /** The things at these indices, in a list that may be changed. */
+  public static <T> List<T> pick(long[] indices, List<T> things) {
+    List<T> picked = new ArrayList<>(indices.length);
+    for (long index : indices) picked.add(things.get((int) index));
+    return picked;
   }
 }

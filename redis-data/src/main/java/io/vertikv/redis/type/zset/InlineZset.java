@@ -11,6 +11,7 @@ import io.vertikv.store.bytes.OrderedBytes;
 import io.vertikv.txn.Direction;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -155,16 +156,14 @@ final class InlineZset implements ZsetBody {
   @Override
   public List<ScoredMember> repeated(int count, RandomGenerator random) {
     List<ScoredMember> drawn = numbers(RandomIndices.repeated(size(), count, random));
-    RandomIndices.shuffle(drawn, random);
+    Collections.shuffle(drawn, random);
     return drawn;
   }
 
   private List<ScoredMember> numbers(long[] numbers) {
     List<ScoredMember> all = new ArrayList<>();
     each((member, score) -> all.add(new ScoredMember(member, score)));
-    List<ScoredMember> found = new ArrayList<>(numbers.length);
-    for (long number : numbers) found.add(all.get((int) number));
-    return found;
+    return RandomIndices.pick(numbers, all);
   }
 
   @Override
