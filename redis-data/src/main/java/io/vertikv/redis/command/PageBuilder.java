@@ -8,6 +8,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 
 /** Where one page of a {@link PagedRead} begins, and its items. A position is {@code passed varint | mark}. */
 public final class PageBuilder {
@@ -55,7 +56,7 @@ public final class PageBuilder {
   public byte[] next() { return next(new byte[0]); }
 
   /** Shows the rows of a value until the visitor has filled the page with {@link #pass}. Returns {@link PagedRead.Page#next}. */
-  public byte[] rows(Tx tx, KeyEntry entry, ValueRows.RowVisitor visitor) {
+  public byte[] rows(Tx tx, KeyEntry entry, BiPredicate<byte[], byte[]> visitor) {
     byte[] row = ValueRows.walk(tx, entry, mark, this::isFull, visitor);
     return row == null ? null : next(row);
   }

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
@@ -287,16 +288,11 @@ final class RdbDecoder {
     return RdbValue.hash(flat, times);
   }
 
-  @FunctionalInterface
-  private interface Score {
-    double read();
-  }
-
-  private List<Scored> scored(Score score) {
+  private List<Scored> scored(DoubleSupplier score) {
     long count = length();
     if (count > in.remaining() / 2) throw BadPayload.content(count + " members in fewer bytes");
     List<Scored> members = new ArrayList<>((int) count);
-    for (long i = 0; i < count; i++) members.add(new Scored(string(), score.read()));
+    for (long i = 0; i < count; i++) members.add(new Scored(string(), score.getAsDouble()));
     return members;
   }
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
@@ -26,13 +27,6 @@ final class IdTree {
   private static final int CHILDREN_MAX = 64;
   /** A longer cut leaves its blocks to the background. */
   private static final int DELETED_AT_ONCE_MAX = 1_000;
-
-  /** Is shown items one by one, and may change the tree. */
-  @FunctionalInterface
-  interface Visitor {
-    /** False: no more. */
-    boolean item(StreamId id, Slice value);
-  }
 
   private final IdNodes nodes;
   /** None is given twice: one that was abandoned may yet be deleted. */
@@ -167,34 +161,34 @@ final class IdTree {
 
   // Walking.
 
-  /** Shows the items between two ids, both included. */
-  void walk(StreamId from, StreamId to, Direction direction, Visitor visitor) {
+  /** Shows the items between two ids, both included, until the visitor says false. It may change the tree. */
+  void walk(StreamId from, StreamId to, Direction direction, BiPredicate<StreamId, Slice> visitor) {
     if (from.isAfter(to)) return;
     if (direction == Direction.FORWARD) forward(from, to, visitor);
     else backward(from, to, visitor);
   }
 
-  private void forward(StreamId from, StreamId to, Visitor visitor) {
+  private void forward(StreamId from, StreamId to, BiPredicate<StreamId, Slice> visitor) {
     for (StreamId next = from; next != null;) {
       boolean last = !isSealed(next);
       IdBlock.Reader reader = blockOf(next).block.reader();
       for (boolean more = reader.seek(next); more; more = reader.next()) {
         StreamId id = reader.id();
-        if (id.isAfter(to) || !visitor.item(id, reader.value())) return;
+        if (id.isAfter(to) || !visitor.test(id, reader.value())) return;
         next = id.next();
       }
       if (last) return;
     }
   }
 
-  private void backward(StreamId from, StreamId to, Visitor visitor) {
+  private void backward(StreamId from, StreamId to, BiPredicate<StreamId, Slice> visitor) {
     record Item(StreamId id, Slice value) {}
     for (long left = to.next() == null ? size() : rank(to.next()); left > 0;) {
       Placed placed = blockAt(left - 1);
       List<Item> items = new ArrayList<>();
       IdBlock.Reader reader = placed.block.reader();
       while (placed.before + items.size() < left && reader.next()) items.add(new Item(reader.id(), reader.value()));
-      for (Item item : items.reversed()) if (from.isAfter(item.id) || !visitor.item(item.id, item.value)) return;
+      for (Item item : items.reversed()) if (from.isAfter(item.id) || !visitor.test(item.id, item.value)) return;
       left = placed.before;
     }
   }
