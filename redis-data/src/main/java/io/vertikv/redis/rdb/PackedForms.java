@@ -1,6 +1,6 @@
 package io.vertikv.redis.rdb;
 
-import java.nio.charset.StandardCharsets;
+import io.vertikv.redis.type.Numbers;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,8 +12,6 @@ final class PackedForms {
   private static final int BIG = 254;
 
   private PackedForms() {}
-
-  private static byte[] text(long number) { return Long.toString(number).getBytes(StandardCharsets.US_ASCII); }
 
   /**
    * Redis 7's small collections.
@@ -41,16 +39,16 @@ final class PackedForms {
 
   private static byte[] listpackEntry(LittleEndian in) {
     int first = in.u8();
-    if (first < 0x80) return text(first);
+    if (first < 0x80) return Numbers.text(first);
     if (first < 0xC0) return in.raw(first & 0x3F);
-    if (first < 0xE0) return text((long) ((first & 0x1F) << 8 | in.u8()) << 51 >> 51);
+    if (first < 0xE0) return Numbers.text((long) ((first & 0x1F) << 8 | in.u8()) << 51 >> 51);
     if (first < 0xF0) return in.raw((first & 0x0F) << 8 | in.u8());
     return switch (first) {
       case 0xF0 -> in.raw(in.u32());
-      case 0xF1 -> text(in.i16());
-      case 0xF2 -> text(in.i24());
-      case 0xF3 -> text(in.i32());
-      case 0xF4 -> text(in.i64());
+      case 0xF1 -> Numbers.text(in.i16());
+      case 0xF2 -> Numbers.text(in.i24());
+      case 0xF3 -> Numbers.text(in.i32());
+      case 0xF4 -> Numbers.text(in.i64());
       default -> throw BadPayload.content("listpack entry " + first);
     };
   }
@@ -87,21 +85,18 @@ final class PackedForms {
 
   private static byte[] ziplistEntry(LittleEndian in) {
     int first = in.u8();
-    switch (first >> 6) {
-      case 0 -> { return in.raw(first & 0x3F); }
-      case 1 -> { return in.raw((first & 0x3F) << 8 | in.u8()); }
-      case 2 -> { return in.raw(in.bigEndian(4)); }
-      default -> {}
-    }
+    if (first < 0x40) return in.raw(first);
+    if (first < 0x80) return in.raw((first & 0x3F) << 8 | in.u8());
+    if (first < 0xC0) return in.raw(in.bigEndian(4));
     return switch (first) {
-      case 0xC0 -> text(in.i16());
-      case 0xD0 -> text(in.i32());
-      case 0xE0 -> text(in.i64());
-      case 0xF0 -> text(in.i24());
-      case 0xFE -> text(in.i8());
+      case 0xC0 -> Numbers.text(in.i16());
+      case 0xD0 -> Numbers.text(in.i32());
+      case 0xE0 -> Numbers.text(in.i64());
+      case 0xF0 -> Numbers.text(in.i24());
+      case 0xFE -> Numbers.text(in.i8());
       default -> {
         if (first == END) throw BadPayload.content("ziplist entry " + first);
-        yield text((first & 0x0F) - 1);
+        yield Numbers.text((first & 0x0F) - 1);
       }
     };
   }
@@ -154,7 +149,7 @@ final class PackedForms {
     for (int i = 0; i < count; i++) {
       long value = width == 2 ? in.i16() : width == 4 ? in.i32() : in.i64();
       if (i > 0 && value <= last) throw BadPayload.content("intset out of order");
-      members.add(text(value));
+      members.add(Numbers.text(value));
       last = value;
     }
     return members;

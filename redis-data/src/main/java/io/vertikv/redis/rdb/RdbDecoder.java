@@ -8,7 +8,6 @@ import io.vertikv.redis.type.ValueType;
 import io.vertikv.redis.type.stream.StreamEntry;
 import io.vertikv.redis.type.stream.StreamValue;
 import io.vertikv.redis.type.string.RedisString;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -180,9 +179,9 @@ final class RdbDecoder {
       return in.raw(allocated(length.value()));
     }
     return switch ((int) length.value()) {
-      case 0 -> text(in.i8());
-      case 1 -> text(in.i16());
-      case 2 -> text(in.i32());
+      case 0 -> Numbers.text(in.i8());
+      case 1 -> Numbers.text(in.i16());
+      case 2 -> Numbers.text(in.i32());
       case COMPRESSED -> compressed();
       default -> throw BadPayload.content("string form " + length.value());
     };
@@ -203,8 +202,6 @@ final class RdbDecoder {
     weigh.accept(bytes);
     return bytes;
   }
-
-  private static byte[] text(long number) { return Long.toString(number).getBytes(StandardCharsets.US_ASCII); }
 
   /** So many times so many strings; none is shorter than a byte. */
   private List<byte[]> strings(long count, int each) {

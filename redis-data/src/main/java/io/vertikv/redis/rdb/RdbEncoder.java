@@ -31,7 +31,11 @@ final class RdbEncoder {
       case RdbValue.ListOf(List<byte[]> elements) -> encoder.strings(RdbDecoder.LIST, elements, 1);
       case RdbValue.SetOf(List<byte[]> members) -> encoder.strings(RdbDecoder.SET, members, 1);
       case RdbValue.Hash(List<byte[]> flat) -> encoder.strings(RdbDecoder.HASH, flat, 2);
-      case RdbValue.SortedSet(List<RdbValue.Scored> members) -> encoder.sortedSet(members);
+      case RdbValue.SortedSet(List<RdbValue.Scored> members) -> {
+        encoder.code(RdbDecoder.ZSET);
+        encoder.length(members.size());
+        encoder.members(members);
+      }
       case RdbValue.ExpiringHash(List<byte[]> flat, List<Long> times) -> encoder.hash(flat, times);
       case RdbValue.OfModule(ModuleId id, byte[] body) -> encoder.module(RdbDecoder.MODULE_2, id, body);
       case RdbValue.ModulePiece(ModuleId id, byte[] bytes) -> encoder.module(RdbDecoder.MODULE_PIECE, id, bytes);
@@ -51,16 +55,6 @@ final class RdbEncoder {
     return encoder.take();
   }
 
-  /** Strings, each behind its mark. */
-  static byte[] marked(int mark, List<byte[]> strings) {
-    RdbEncoder encoder = new RdbEncoder();
-    for (byte[] each : strings) {
-      encoder.out.write(mark);
-      encoder.string(each);
-    }
-    return encoder.out.toByteArray();
-  }
-
   private void strings(int type, List<byte[]> strings, int step) {
     out.write(type);
     length(strings.size() / step);
@@ -71,12 +65,6 @@ final class RdbEncoder {
     out.write(type);
     length(id.bits());
     raw(bytes);
-  }
-
-  private void sortedSet(List<RdbValue.Scored> members) {
-    out.write(RdbDecoder.ZSET);
-    length(members.size());
-    members(members);
   }
 
   void members(List<RdbValue.Scored> members) {

@@ -16,7 +16,12 @@ public final class RdbFunctions {
   private RdbFunctions() {}
 
   public static byte[] encode(List<byte[]> libraries) {
-    return RdbPayload.framed(RdbEncoder.marked(LIBRARY, libraries), RdbPayload.VERSION_OF_7_2);
+    RdbEncoder out = new RdbEncoder();
+    for (byte[] library : libraries) {
+      out.code(LIBRARY);
+      out.string(library);
+    }
+    return RdbPayload.framed(out.take(), RdbPayload.VERSION_OF_7_2);
   }
 
   /**

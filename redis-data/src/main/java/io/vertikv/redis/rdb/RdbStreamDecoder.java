@@ -146,17 +146,13 @@ final class RdbStreamDecoder {
     byte[] name = rdb.string();
     long seenMillis = in.i64();
     long activeMillis = has(Form.WITH_ACTIVITY) ? in.i64() : seenMillis;
-    own(name, rdb.length(), unowned, owned);
-    return new StreamValue.Reader(name, seenMillis, activeMillis);
-  }
-
-  private void own(byte[] name, long count, Map<StreamId, PendingEntry> unowned, List<PendingEntry> owned) {
-    for (long left = count; left > 0; left--) {
+    for (long left = rdb.length(); left > 0; left--) {
       PendingEntry entry = unowned.remove(rawId(in));
       require(entry != null, "a consumer's pending entry that its group lacks");
       rdb.allocated(name.length);
       owned.add(new PendingEntry(entry.id(), name, entry.deliveredMillis(), entry.deliveries(), 0));
     }
+    return new StreamValue.Reader(name, seenMillis, activeMillis);
   }
 
   private Idempotency producers(List<IdempotentAdd> remembered) {
