@@ -78,10 +78,7 @@ public final class DatabaseNumbers {
   /** Swaps what is behind two numbers, in all regions. */
   public static void swap(Tx tx, int first, int second) {
     SharedSettings before = tx.region().settings();
-    DatabaseNumbers now = (before.number() == 0 ? ofRecord(tx) : of(before)).atLeast(1 + Math.max(first, second));
-    int moved = now.stored[first];
-    now.stored[first] = now.stored[second];
-    now.stored[second] = moved;
+    DatabaseNumbers now = (before.number() == 0 ? ofRecord(tx) : of(before)).swapped(first, second);
     now.since[first] = before.number() + 1;
     now.since[second] = before.number() + 1;
     tx.region().settle(before.changedTo(Bytes.of(now.encode(SETTLED))));
@@ -115,17 +112,16 @@ public final class DatabaseNumbers {
 
   /** The same in the record, for a cluster in which an older program may still run. */
   public static DatabaseNumbers swapInRecord(Tx tx, int first, int second) {
-    DatabaseNumbers now = ofRecord(tx).atLeast(1 + Math.max(first, second));
-    int moved = now.stored[first];
-    now.stored[first] = now.stored[second];
-    now.stored[second] = moved;
+    DatabaseNumbers now = ofRecord(tx).swapped(first, second);
     if (first != second) tx.put(KEY, now.encode(OF_RECORD));
     return now;
   }
 
-  private DatabaseNumbers atLeast(int count) {
-    int[] all = Arrays.copyOf(stored, Math.max(count, stored.length));
-    for (int i = stored.length; i < all.length; i++) all[i] = i;
+  private DatabaseNumbers swapped(int first, int second) {
+    int[] all = new int[Math.max(1 + Math.max(first, second), stored.length)];
+    Arrays.setAll(all, this::stored);
+    all[first] = stored(second);
+    all[second] = stored(first);
     return new DatabaseNumbers(all, Arrays.copyOf(since, all.length), libraries);
   }
 

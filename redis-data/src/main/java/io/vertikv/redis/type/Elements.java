@@ -143,29 +143,27 @@ public final class Elements {
   /** For an owner that has looked at the record that was there. */
   void put(byte[] element, byte[] record, boolean added) {
     tx.put(element, record);
-    if (added) resize(1);
+    if (added) size++;
   }
 
   /** Adds an element without a value; false when it is there already. */
   public boolean add(byte[] name) {
-    byte[] element = keyOf(name);
-    if (record(element) != null) return false;
-    tx.put(element, removals.stamped(NO_VALUE));
-    resize(1);
+    if (get(name) != null) return false;
+    append(name, NO_VALUE);
     return true;
   }
 
   /** Puts an element that is known to be new. */
   public void append(byte[] name, byte[] record) {
     tx.put(keyOf(name), removals.stamped(record));
-    resize(1);
+    size++;
   }
 
   public boolean remove(byte[] name) {
     byte[] element = keyOf(name);
     if (record(element) == null) return false;
     tx.delete(element);
-    resize(-1);
+    size--;
     worn |= size <= MOVED_MAX && isChosen(element, Math.max(DEAD_MIN, DEAD_PER_ELEMENT * size));
     return true;
   }
@@ -211,10 +209,8 @@ public final class Elements {
   /** Removes an element that is known to be there. */
   public void drop(byte[] name) {
     tx.delete(keyOf(name));
-    resize(-1);
+    size--;
   }
-
-  private void resize(int change) { size += change; }
 
   public void each(Element.Visitor visitor) {
     try (Cursor cursor = from(0)) {

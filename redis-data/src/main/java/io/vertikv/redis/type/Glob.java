@@ -35,8 +35,6 @@ public final class Glob {
 
   public boolean matches(byte[] text) { return matches(text, 0, text.length); }
 
-  public boolean matches(String text) { return matches(text.getBytes(StandardCharsets.UTF_8)); }
-
   public boolean matches(byte[] text, int offset, int length) {
     if (length < leastLength) return false;
     // Redis never looks at the pattern when there is no text: an empty text matches the empty pattern only.

@@ -3,6 +3,7 @@ package io.vertikv.redis.type;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.Tx;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -64,6 +65,12 @@ public final class Header {
   }
 
   public static Header decode(byte[] bytes) { return new Header(bytes); }
+
+  /** What is stored for the key, expired or not; null: nothing. */
+  public static Header stored(Tx tx, Key key) {
+    byte[] bytes = tx.get(key.header());
+    return bytes == null ? null : new Header(bytes);
+  }
 
   /** A header whose body is a slice. expireAtMillis 0: never. */
   public static Header of(ValueType type, Encoding encoding, long expireAtMillis, byte[] body, int offset, int length) {

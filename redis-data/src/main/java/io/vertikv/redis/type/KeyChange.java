@@ -46,12 +46,7 @@ public final class KeyChange {
     this.out = out;
     this.after = after;
     // SET replaces whatever there is, and most writes are SETs: they cost no read.
-    before = after != null && after.encoding() == Encoding.PLAIN ? null : header(was);
-  }
-
-  private Header header(Tx tx) {
-    byte[] stored = tx.get(key.header());
-    return stored == null ? null : Header.decode(stored);
+    before = after != null && after.encoding() == Encoding.PLAIN ? null : Header.stored(was, key);
   }
 
   public Key key() { return key; }

@@ -31,8 +31,7 @@ public final class KeyEntry {
 
   /** As {@link #of}, but for eviction it does not count as a use of the key. */
   public static KeyEntry inspect(Tx tx, Key key) {
-    byte[] bytes = tx.get(key.header());
-    Header stored = bytes == null ? null : Header.decode(bytes);
+    Header stored = Header.stored(tx, key);
     KeyEntry entry = new KeyEntry(tx, key, stored, stored != null && isAlive(tx, key.header(), stored));
     tx.execution().tally().looked(entry.live != null);
     if (entry.live == null) EventKind.missed(tx, key);

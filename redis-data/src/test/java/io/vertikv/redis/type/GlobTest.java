@@ -87,8 +87,9 @@ class GlobTest {
 
   @Test
   void caseCanBeIgnored() {
-    assertTrue(Glob.ignoringCase("MAX*[a-c]").matches("maxmemoryB"));
-    assertFalse(Glob.ignoringCase("MAX*[a-c]").matches("maxmemoryd"));
-    assertFalse(Glob.of("MAX*".getBytes(StandardCharsets.US_ASCII)).matches("maxmemory"));
+    assertTrue(Glob.ignoringCase("MAX*[a-c]").matches("maxmemoryB".getBytes(StandardCharsets.US_ASCII)));
+    assertFalse(Glob.ignoringCase("MAX*[a-c]").matches("maxmemoryd".getBytes(StandardCharsets.US_ASCII)));
+    assertFalse(Glob.of("MAX*".getBytes(StandardCharsets.US_ASCII))
+        .matches("maxmemory".getBytes(StandardCharsets.US_ASCII)));
   }
 }

@@ -71,11 +71,9 @@ public final class StreamType extends CoreType {
   }
 
   @Override
-  public void append(Tx tx, Key key, long offset, RdbValue part) {
-    append(tx, RedisStream.find(tx, key), offset, ((RdbValue.StreamOf) part).stream());
-  }
-
-  private static void append(Tx tx, RedisStream stream, long offset, StreamValue part) {
+  public void append(Tx tx, Key key, long offset, RdbValue value) {
+    RedisStream stream = RedisStream.find(tx, key);
+    StreamValue part = ((RdbValue.StreamOf) value).stream();
     if (stream == null) throw GAP;
     if (isMissing(stream.size(), offset, part.entries().size()) && !part.entries().isEmpty()) {
       if (!part.entries().getFirst().id().isAfter(stream.topId())) throw GAP;

@@ -59,8 +59,7 @@ public record StoredCombination(Kind kind, List<Term> terms, ZsetAlgebra.Aggrega
 
   /** Null: it is absent. The caller's look-up has counted as the access. */
   private static Header header(Tx tx, Term term) {
-    byte[] stored = tx.get(term.key.header());
-    Header header = stored == null ? null : Header.decode(stored);
+    Header header = Header.stored(tx, term.key);
     return header != null && KeyEntry.isAlive(tx, term.key.header(), header) ? header : null;
   }
 

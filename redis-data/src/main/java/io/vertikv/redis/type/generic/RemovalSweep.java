@@ -60,8 +60,7 @@ public final class RemovalSweep {
     key = RedisKeys.keyOf(task);
     generation = RedisKeys.generationOf(task);
     number = new ByteReader(RedisKeys.withinPart(key, task)).u64();
-    byte[] stored = tx.get(key.header());
-    Header found = stored == null ? null : Header.decode(stored);
+    Header found = Header.stored(tx, key);
     header = found != null && found.encoding().hasParts() && found.generation() == generation ? found : null;
     removals = header == null ? Removals.NONE : Removals.of(header);
   }

@@ -5,9 +5,6 @@ import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.ValueType;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.MalformedBytes;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 
 /**
  * A small set of integers in ascending order, all of one width, read in place. Immutable; every change makes a new one.
@@ -22,8 +19,6 @@ public final class IntSet {
   public static final int ELEMENTS_MAX = 512;
 
   public static final IntSet EMPTY = new IntSet(new byte[]{2}, 0, 1);
-
-  private static final VarHandle U64 = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
   private final byte[] bytes;
   private final int first;
@@ -114,10 +109,6 @@ public final class IntSet {
 
   private static void put(byte[] target, int wide, int index, long value) {
     int at = 1 + index * wide;
-    if (wide == 8) {
-      U64.set(target, at, value);
-      return;
-    }
     for (int i = wide - 1; i >= 0; i--, value >>= 8) target[at + i] = (byte) value;
   }
 

@@ -27,7 +27,7 @@ public final class RedisZset implements ScoredMembers {
   private final long expireAtMillis;
   private ZsetBody body;
 
-  private RedisZset(Tx tx, KeyEntry entry, Header header) {
+  RedisZset(Tx tx, KeyEntry entry, Header header) {
     this.tx = tx;
     this.entry = entry;
     expireAtMillis = header == null ? 0 : header.expireAtMillis();

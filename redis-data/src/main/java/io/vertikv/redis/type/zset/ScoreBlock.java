@@ -105,7 +105,8 @@ final class ScoreBlock implements RankPart {
   /** A member that is not there. */
   void add(byte[] place, double score) {
     dropHidden();
-    int at = find(place);
+    int at = FIRST;
+    while (at < bytes.length && compare(at, place) < 0) at = next(at);
     int member = place.length - SCORE;
     byte[] next = Arrays.copyOf(bytes, bytes.length + SCORE + ByteWriter.varintBytes(member) + member);
     U64.set(next, at, Double.doubleToRawLongBits(score));
@@ -209,13 +210,6 @@ final class ScoreBlock implements RankPart {
       if (isVisible(index)) members.add(new ScoredMember(new Slice(bytes, memberAt(at), length(at)), score(at)));
     }
     return members;
-  }
-
-  /** The first member that is not before a place, or the end. */
-  private int find(byte[] place) {
-    int at = FIRST;
-    while (at < bytes.length && compare(at, place) < 0) at = next(at);
-    return at;
   }
 
   private int compare(int at, byte[] place) {

@@ -15,17 +15,6 @@ import io.vertikv.txn.Tx;
 
 /** What ZUNION and its kin read: a sorted set, or a set, whose members all have score 1. */
 public interface ScoredMembers {
-  ScoredMembers NONE = new ScoredMembers() {
-    @Override
-    public long size() { return 0; }
-
-    @Override
-    public double score(byte[] member) { return Double.NaN; }
-
-    @Override
-    public void each(ScoredMember.Visitor visitor) {}
-  };
-
   long size();
 
   /** NaN when there is no such member. */
@@ -35,8 +24,9 @@ public interface ScoredMembers {
 
   /** @throws CommandError WRONGTYPE when the key holds neither a set nor a sorted set */
   static ScoredMembers of(Tx tx, Key key) {
-    Header header = KeyEntry.of(tx, key).header();
-    if (header == null) return NONE;
+    KeyEntry entry = KeyEntry.of(tx, key);
+    Header header = entry.header();
+    if (header == null) return new RedisZset(tx, entry, null);
     return header.type() == ValueType.SET ? new Unscored(RedisSet.of(tx, key)) : RedisZset.of(tx, key);
   }
 
