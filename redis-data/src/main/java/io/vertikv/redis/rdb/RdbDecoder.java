@@ -8,12 +8,12 @@ import io.vertikv.redis.type.ValueType;
 import io.vertikv.redis.type.stream.StreamEntry;
 import io.vertikv.redis.type.stream.StreamValue;
 import io.vertikv.redis.type.string.RedisString;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
@@ -179,9 +179,9 @@ final class RdbDecoder {
       return in.raw(allocated(length.value()));
     }
     return switch ((int) length.value()) {
-      case 0 -> text(in.i8());
-      case 1 -> text(in.i16());
-      case 2 -> text(in.i32());
+      case 0 -> Numbers.text(in.i8());
+      case 1 -> Numbers.text(in.i16());
+      case 2 -> Numbers.text(in.i32());
       case COMPRESSED -> compressed();
       default -> throw BadPayload.content("string form " + length.value());
     };
@@ -202,8 +202,6 @@ final class RdbDecoder {
     weigh.accept(bytes);
     return bytes;
   }
-
-  private static byte[] text(long number) { return Long.toString(number).getBytes(StandardCharsets.US_ASCII); }
 
   /** So many times so many strings; none is shorter than a byte. */
   private List<byte[]> strings(long count, int each) {
@@ -287,16 +285,11 @@ final class RdbDecoder {
     return RdbValue.hash(flat, times);
   }
 
-  @FunctionalInterface
-  private interface Score {
-    double read();
-  }
-
-  private List<Scored> scored(Score score) {
+  private List<Scored> scored(DoubleSupplier score) {
     long count = length();
     if (count > in.remaining() / 2) throw BadPayload.content(count + " members in fewer bytes");
     List<Scored> members = new ArrayList<>((int) count);
-    for (long i = 0; i < count; i++) members.add(new Scored(string(), score.read()));
+    for (long i = 0; i < count; i++) members.add(new Scored(string(), score.getAsDouble()));
     return members;
   }
 
