@@ -64,25 +64,24 @@ public final class ClusterCommandCodec {
       case ClusterCommand.PutStore put -> write(put, out.u8(put.gateway() ? PUT_GATEWAY : PUT_STORE));
       case ClusterCommand.PutNamedStore put -> {
         write(put.store(), out.u8(put.store().gateway() ? PUT_NAMED_GATEWAY : PUT_NAMED_STORE));
-        StoredRecords.text(put.name(), out);
-        out.u64(put.replaces());
+        out.text(put.name()).u64(put.replaces());
       }
       case ClusterCommand.ChangeLife change -> out.u8(CHANGE_LIFE).u64(change.store()).u8(change.next().code());
       case ClusterCommand.DrainStore drain -> out.u8(DRAIN_STORE).u64(drain.store()).u8(drain.drain() ? 1 : 0);
       case ClusterCommand.ForgetStore forget -> out.u8(FORGET_STORE).u64(forget.store());
       case ClusterCommand.Configure change ->
         StoredRecords.write(change.changes(), out.u8(CONFIGURE).u64(change.seenVersion()));
-      case ClusterCommand.SetLabelLevels set -> StoredRecords.write(set.levels(), out.u8(SET_LABEL_LEVELS));
+      case ClusterCommand.SetLabelLevels set -> RuleCodec.words(set.levels(), out.u8(SET_LABEL_LEVELS));
       case ClusterCommand.SwitchScheduler turn ->
         out.u8(SWITCH_SCHEDULER).u8(turn.scheduler().code()).u8(turn.runs() ? 1 : 0);
       case ClusterCommand.PutRule put -> RuleCodec.write(put.rule(), out.u8(PUT_RULE));
       case ClusterCommand.PinBoundaries pin ->
         StoredRecords.keys(pin.keys(), out.u8(PIN_BOUNDARIES)).u8(pin.pinned() ? 1 : 0);
       case ClusterCommand.EndHold end -> out.u8(END_HOLD).u64(end.number());
-      case ClusterCommand.RemoveRule remove -> StoredRecords.text(remove.id(), out.u8(REMOVE_RULE));
+      case ClusterCommand.RemoveRule remove -> out.u8(REMOVE_RULE).text(remove.id());
       case ClusterCommand.PutBarrier put ->
         StoredRecords.write(put.barrier(), out.u8(PUT_BARRIER)).u64(put.nowMillis());
-      case ClusterCommand.RemoveBarrier remove -> StoredRecords.text(remove.name(), out.u8(REMOVE_BARRIER));
+      case ClusterCommand.RemoveBarrier remove -> out.u8(REMOVE_BARRIER).text(remove.name());
       case ClusterCommand.ReserveIds reserve -> out.u8(RESERVE_IDS).u32(reserve.count());
       case ClusterCommand.ExpelStore expel -> out.u8(EXPEL_STORE).u64(expel.store());
       case ClusterCommand.RaiseVersion raise -> {
@@ -105,8 +104,7 @@ public final class ClusterCommandCodec {
 
   public static ClusterCommand decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
-    int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("cluster command of version " + version);
+    in.expectVersion(VERSION, "cluster command");
     try {
       ClusterCommand command = ofKind(in.u8(), in);
       in.expectEnd();
@@ -125,7 +123,7 @@ public final class ClusterCommandCodec {
       case DRAIN_STORE -> new ClusterCommand.DrainStore(in.u64(), StoredRecords.flag(in));
       case FORGET_STORE -> new ClusterCommand.ForgetStore(in.u64());
       case CONFIGURE -> new ClusterCommand.Configure(in.u64(), StoredRecords.settings(in));
-      case SET_LABEL_LEVELS -> new ClusterCommand.SetLabelLevels(StoredRecords.words(in));
+      case SET_LABEL_LEVELS -> new ClusterCommand.SetLabelLevels(RuleCodec.words(in));
       case SWITCH_SCHEDULER ->
         new ClusterCommand.SwitchScheduler(StoredRecords.scheduler(in.u8()), StoredRecords.flag(in));
       case PUT_RULE -> new ClusterCommand.PutRule(RuleCodec.read(in));

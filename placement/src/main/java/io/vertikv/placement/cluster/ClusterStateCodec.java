@@ -9,13 +9,13 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.version.NodeVersion;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The bytes of the state, as kept by a replica and sent in a snapshot; the parts are in {@link StoredRecords}.
@@ -52,7 +52,7 @@ public final class ClusterStateCodec {
     state.barriers().values().forEach(barrier -> StoredRecords.write(barrier, out));
     out.u64(state.config().version());
     StoredRecords.write(state.config().set(), out);
-    StoredRecords.write(state.config().labelLevels(), out);
+    RuleCodec.words(state.config().labelLevels(), out);
     out.u8(state.config().paused().size());
     state.config().paused().forEach(scheduler -> out.u8(scheduler.code()));
     out.u16(state.rules().rules().size());
@@ -60,7 +60,7 @@ public final class ClusterStateCodec {
     out.u16(state.stores().size());
     state.stores().values().forEach(store -> StoredRecords.write(store, out));
     if (version >= WITHOUT_NAMES) write(state.versions(), out);
-    if (version >= WITHOUT_PINS) state.stores().values().forEach(store -> StoredRecords.text(store.name(), out));
+    if (version >= WITHOUT_PINS) state.stores().values().forEach(store -> out.text(store.name()));
     if (version > WITHOUT_PINS) StoredRecords.keys(state.pins().keys(), out);
     if (version > WITHOUT_GATEWAYS) state.stores().values().forEach(store -> out.u8(store.gateway() ? 1 : 0));
     if (version > WITHOUT_HOLD) write(state.hold(), out.u8(state.grows() ? 1 : 0));
@@ -86,12 +86,8 @@ public final class ClusterStateCodec {
   }
 
   private static ReplicaHold hold(ByteReader in) {
-    long number = in.u64();
-    int setting = in.u8();
-    List<ReplicaHold.Range> ranges = new ArrayList<>();
-    for (int left = in.u16(); left > 0; left--)
-      ranges.add(new ReplicaHold.Range(Bytes.of(in.sized()), Bytes.of(in.sized()), in.u8()));
-    return new ReplicaHold(number, setting, ranges);
+    return new ReplicaHold(in.u64(), in.u8(),
+        in.list(in.u16(), _ -> new ReplicaHold.Range(Bytes.of(in.sized()), Bytes.of(in.sized()), in.u8())));
   }
 
   private static Versions versions(ByteReader in) {
@@ -113,8 +109,8 @@ public final class ClusterStateCodec {
       SortedMap<String, GcBarrier> barriers = version == WITHOUT_BARRIERS ? new TreeMap<>() : barriers(in);
       if (version == WITHOUT_BARRIERS) in.skip(8);
       PlacementConfig config = config(in);
-      RuleBook rules = rules(in);
-      SortedMap<Long, StoreRecord> stores = stores(in);
+      RuleBook rules = new RuleBook(byKey(in.list(in.u16(), RuleCodec::read), PlacementRule::id, "a rule"));
+      SortedMap<Long, StoreRecord> stores = byKey(in.list(in.u16(), StoredRecords::store), StoreRecord::id, "a store");
       Versions versions = version >= WITHOUT_NAMES ? versions(in) : Versions.NONE;
       if (version >= WITHOUT_PINS) stores.replaceAll((id, store) -> store.named(in.text()));
       List<Bytes> pins = version > WITHOUT_PINS ? StoredRecords.keys(in) : List.of();
@@ -130,46 +126,24 @@ public final class ClusterStateCodec {
   }
 
   private static SortedMap<String, GcBarrier> barriers(ByteReader in) {
-    int count = in.u8();
-    SortedMap<String, GcBarrier> barriers = new TreeMap<>();
-    for (int i = 0; i < count; i++) {
-      GcBarrier barrier = StoredRecords.barrier(in);
-      barriers.put(barrier.name(), barrier);
-    }
-    if (barriers.size() != count) throw new MalformedBytes("a barrier is there twice");
-    return barriers;
+    return byKey(in.list(in.u8(), StoredRecords::barrier), GcBarrier::name, "a barrier");
+  }
+
+  private static <K extends Comparable<K>, V> SortedMap<K, V> byKey(List<V> all, Function<V, K> key, String what) {
+    SortedMap<K, V> found = new TreeMap<>();
+    for (V each : all) found.put(key.apply(each), each);
+    if (found.size() != all.size()) throw new MalformedBytes(what + " is there twice");
+    return found;
   }
 
   private static PlacementConfig config(ByteReader in) {
     long version = in.u64();
     Map<PlacementSetting, Long> settings = StoredRecords.settings(in);
-    List<String> levels = StoredRecords.words(in);
+    List<String> levels = RuleCodec.words(in);
     int count = in.u8();
     Set<SchedulerName> paused = EnumSet.noneOf(SchedulerName.class);
     for (int i = 0; i < count; i++) paused.add(StoredRecords.scheduler(in.u8()));
     if (paused.size() != count) throw new MalformedBytes("a scheduler is named twice");
     return new PlacementConfig(version, settings, levels, paused);
-  }
-
-  private static RuleBook rules(ByteReader in) {
-    int count = in.u16();
-    SortedMap<String, PlacementRule> rules = new TreeMap<>();
-    for (int i = 0; i < count; i++) {
-      PlacementRule rule = RuleCodec.read(in);
-      rules.put(rule.id(), rule);
-    }
-    if (rules.size() != count) throw new MalformedBytes("a rule is there twice");
-    return new RuleBook(rules);
-  }
-
-  private static SortedMap<Long, StoreRecord> stores(ByteReader in) {
-    int count = in.u16();
-    SortedMap<Long, StoreRecord> stores = new TreeMap<>();
-    for (int i = 0; i < count; i++) {
-      StoreRecord store = StoredRecords.store(in);
-      stores.put(store.id(), store);
-    }
-    if (stores.size() != count) throw new MalformedBytes("a store is there twice");
-    return stores;
   }
 }

@@ -1,14 +1,11 @@
 package io.vertikv.placement.cluster;
 
-import io.vertikv.placement.rule.RuleCodec;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.version.NodeVersion;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
@@ -30,12 +27,8 @@ import java.util.TreeSet;
 final class StoredRecords {
   private StoredRecords() {}
 
-  static void text(String text, ByteWriter out) { out.sized(text.getBytes(StandardCharsets.UTF_8)); }
-
   static void write(StoreAddresses addresses, ByteWriter out) {
-    text(addresses.store(), out);
-    text(addresses.admin(), out);
-    text(addresses.resp(), out);
+    out.text(addresses.store()).text(addresses.admin()).text(addresses.resp());
   }
 
   static StoreAddresses addresses(ByteReader in) { return new StoreAddresses(in.text(), in.text(), in.text()); }
@@ -51,13 +44,12 @@ final class StoredRecords {
   }
 
   static ByteWriter write(GcBarrier barrier, ByteWriter out) {
-    text(barrier.name(), out);
-    return out.u64(barrier.ts()).u64(barrier.untilMillis());
+    return out.text(barrier.name()).u64(barrier.ts()).u64(barrier.untilMillis());
   }
 
   static GcBarrier barrier(ByteReader in) { return new GcBarrier(in.text(), in.u64(), in.u64()); }
 
-  static void write(NodeVersion version, ByteWriter out) { text(version.program(), out.u16(version.newest())); }
+  static void write(NodeVersion version, ByteWriter out) { out.u16(version.newest()).text(version.program()); }
 
   static NodeVersion version(ByteReader in) {
     int newest = in.u16();
@@ -66,8 +58,7 @@ final class StoredRecords {
 
   static SortedSet<Long> ids(ByteReader in) {
     int count = in.u16();
-    SortedSet<Long> ids = new TreeSet<>();
-    for (int i = 0; i < count; i++) ids.add(in.u64());
+    SortedSet<Long> ids = new TreeSet<>(in.list(count, ByteReader::u64));
     if (ids.size() != count) throw new MalformedBytes("an id is there twice");
     return ids;
   }
@@ -86,10 +77,6 @@ final class StoredRecords {
     if (settings.size() != count) throw new MalformedBytes("a setting is named twice");
     return settings;
   }
-
-  static void write(List<String> words, ByteWriter out) { RuleCodec.words(words, out); }
-
-  static List<String> words(ByteReader in) { return RuleCodec.words(in); }
 
   static StoreLife life(int code) {
     for (StoreLife life : StoreLife.values()) if (life.code() == code) return life;
@@ -121,8 +108,6 @@ final class StoredRecords {
   static List<Bytes> keys(ByteReader in) {
     int count = in.u32();
     if (count < 0) throw new MalformedBytes(count + " keys");
-    List<Bytes> keys = new ArrayList<>();
-    for (int i = 0; i < count; i++) keys.add(Bytes.of(in.sized()));
-    return keys;
+    return in.list(count, _ -> Bytes.of(in.sized()));
   }
 }

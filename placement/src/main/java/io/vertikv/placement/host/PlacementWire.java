@@ -12,8 +12,6 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.RequestKind;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -66,10 +64,8 @@ public final class PlacementWire {
     ByteWriter out = new ByteWriter(256).u8(RequestKind.PLACEMENT.code()).u8(VERSION);
     switch (request) {
       case PlacementRequest.Register register -> out.u8(REGISTER).sized(ClusterCommandCodec.encode(register.store()));
-      case PlacementRequest.RegisterNamed register -> {
-        text(register.name(), out.u8(NAMED).sized(ClusterCommandCodec.encode(register.store())));
-        out.u64(register.runningMillis());
-      }
+      case PlacementRequest.RegisterNamed register -> out.u8(NAMED)
+          .sized(ClusterCommandCodec.encode(register.store())).text(register.name()).u64(register.runningMillis());
       case PlacementRequest.OfStore of ->
         out.u8(of.stopping() ? STOPPING : STORE).sized(ReportCodec.encode(of.report())).u64(of.oldestRead());
       case PlacementRequest.OfRegions of -> {
@@ -80,7 +76,7 @@ public final class PlacementWire {
         out.u8(ORDERS).u8(of.orders().size());
         for (Order order : of.orders()) out.sized(OrderCodec.encode(order));
       }
-      case PlacementRequest.Question question -> text(question.text(), out.u8(QUESTION));
+      case PlacementRequest.Question question -> out.u8(QUESTION).text(question.text());
     }
     return out.toByteArray();
   }
@@ -88,7 +84,7 @@ public final class PlacementWire {
   public static PlacementRequest request(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     if (in.u8() != RequestKind.PLACEMENT.code()) throw new MalformedBytes("not for placement");
-    requireVersion(in);
+    in.expectVersion(VERSION, "placement message");
     int what = in.u8();
     PlacementRequest request = switch (what) {
       case REGISTER -> new PlacementRequest.Register(registration(in.sized()));
@@ -115,7 +111,7 @@ public final class PlacementWire {
       case PlacementAnswer.OfStore of -> {
         AnswerCodec.write(of.answer(), out.u8(of.waitsFor().isEmpty() ? OF_STORE : NOT_READY).u64(of.term()));
         out.u64(of.keepFrom());
-        if (!of.waitsFor().isEmpty()) text(of.waitsFor(), out);
+        if (!of.waitsFor().isEmpty()) out.text(of.waitsFor());
       }
       case PlacementAnswer.NameWanted _ -> out.u8(NAME_WANTED);
       case PlacementAnswer.OfRegions of -> {
@@ -123,17 +119,17 @@ public final class PlacementWire {
         for (RegionAnswer each : of.answers()) AnswerCodec.write(each, out);
       }
       case PlacementAnswer.Done _ -> out.u8(DONE);
-      case PlacementAnswer.Text told -> text(told.text(), out.u8(TOLD));
+      case PlacementAnswer.Text told -> out.u8(TOLD).text(told.text());
       case PlacementAnswer.Elsewhere elsewhere -> out.u8(ELSEWHERE).u64(elsewhere.leaderStore());
-      case PlacementAnswer.Refused refused -> text(refused.reason(), out.u8(REFUSED));
-      case PlacementAnswer.NotNow later -> text(later.reason(), out.u8(NOT_NOW));
+      case PlacementAnswer.Refused refused -> out.u8(REFUSED).text(refused.reason());
+      case PlacementAnswer.NotNow later -> out.u8(NOT_NOW).text(later.reason());
     }
     return out.toByteArray();
   }
 
   public static PlacementAnswer answer(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
-    requireVersion(in);
+    in.expectVersion(VERSION, "placement message");
     int what = in.u8();
     PlacementAnswer answer = switch (what) {
       case OF_STORE, NOT_READY -> new PlacementAnswer.OfStore(in.u64(), AnswerCodec.storeAnswer(in), in.u64(),
@@ -154,15 +150,6 @@ public final class PlacementWire {
   private static <T> List<T> list(ByteReader in, Function<ByteReader, T> one) {
     int count = in.u8();
     if (count > PlacementRequest.BATCH_MAX) throw new MalformedBytes(count + " in one batch");
-    List<T> all = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) all.add(one.apply(in));
-    return all;
+    return in.list(count, one);
   }
-
-  private static void requireVersion(ByteReader in) {
-    int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("placement message of version " + version);
-  }
-
-  private static void text(String text, ByteWriter out) { out.sized(text.getBytes(StandardCharsets.UTF_8)); }
 }

@@ -4,7 +4,6 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.RequestKind;
-import java.nio.charset.StandardCharsets;
 
 /**
  * How stores ask for ids.
@@ -38,7 +37,7 @@ final class IdWire {
   static RequestKey key(byte[] request) {
     ByteReader in = new ByteReader(request);
     if (in.u8() != RequestKind.IDS.code()) throw new MalformedBytes("not a request for an id");
-    requireVersion(in);
+    in.expectVersion(VERSION, "id message");
     RequestKey key = RequestKey.read(in);
     in.expectEnd();
     return key;
@@ -49,15 +48,15 @@ final class IdWire {
     return switch (outcome) {
       case IdOutcome.Allocated allocated -> out.u8(ALLOCATED).u64(allocated.id()).toByteArray();
       case IdOutcome.NotLeader elsewhere -> out.u8(NOT_LEADER).u64(elsewhere.leaderStore()).toByteArray();
-      case IdOutcome.Unavailable none -> out.u8(UNAVAILABLE).sized(utf8(none.reason())).toByteArray();
+      case IdOutcome.Unavailable none -> out.u8(UNAVAILABLE).text(none.reason()).toByteArray();
       case IdOutcome.Unknown() -> out.u8(UNKNOWN).toByteArray();
-      case IdOutcome.Refused refused -> out.u8(REFUSED).sized(utf8(refused.reason())).toByteArray();
+      case IdOutcome.Refused refused -> out.u8(REFUSED).text(refused.reason()).toByteArray();
     };
   }
 
   static IdOutcome outcome(byte[] answer) {
     ByteReader in = new ByteReader(answer);
-    requireVersion(in);
+    in.expectVersion(VERSION, "id message");
     int kind = in.u8();
     IdOutcome outcome = switch (kind) {
       case ALLOCATED -> allocated(in.u64());
@@ -75,11 +74,4 @@ final class IdWire {
     if (id < IdWindow.FIRST_ID) throw new MalformedBytes("an allocated id of " + id);
     return new IdOutcome.Allocated(id);
   }
-
-  private static void requireVersion(ByteReader in) {
-    int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("id message of version " + version);
-  }
-
-  private static byte[] utf8(String text) { return text.getBytes(StandardCharsets.UTF_8); }
 }

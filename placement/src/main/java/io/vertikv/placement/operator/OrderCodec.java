@@ -5,7 +5,6 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.region.RegionEpoch;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -67,8 +66,7 @@ public final class OrderCodec {
 
   public static Order decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
-    int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("order of version " + version);
+    in.expectVersion(VERSION, "order");
     Order order = new Order(in.u64(), in.u64(), new RegionEpoch(in.u64(), in.u64()), in.u64(), step(in.u8(), in));
     in.expectEnd();
     return order;
@@ -91,18 +89,8 @@ public final class OrderCodec {
 
   private static Step split(ByteReader in) {
     SplitBy by = SplitBy.of(in.u8());
-    int keyCount = in.u8();
-    List<Bytes> keys = new ArrayList<>();
-    for (int i = 0; i < keyCount; i++) keys.add(Bytes.of(in.sized()));
-    int partCount = in.u8();
-    List<Step.Part> parts = new ArrayList<>();
-    for (int i = 0; i < partCount; i++) {
-      long region = in.u64();
-      int peerCount = in.u8();
-      List<Long> peers = new ArrayList<>();
-      for (int p = 0; p < peerCount; p++) peers.add(in.u64());
-      parts.add(new Step.Part(region, peers));
-    }
+    List<Bytes> keys = in.list(in.u8(), _ -> Bytes.of(in.sized()));
+    List<Step.Part> parts = in.list(in.u8(), _ -> new Step.Part(in.u64(), in.list(in.u8(), ByteReader::u64)));
     return new Step.Split(by, keys, parts);
   }
 }

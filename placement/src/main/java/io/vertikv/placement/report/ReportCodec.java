@@ -6,7 +6,6 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.region.RegionEpoch;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -57,7 +56,7 @@ public final class ReportCodec {
 
   public static RegionReport regionReport(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
-    requireVersion(in, "region");
+    in.expectVersion(VERSION, "region report");
     try {
       RegionReport report = new RegionReport(descriptor(in), new Leadership(in.u64(), in.u64()),
           new RegionSize(in.varint(), in.varint()),
@@ -86,25 +85,18 @@ public final class ReportCodec {
 
   private static RegionPeers regionPeers(ByteReader in) {
     int count = limited(in.u8(), Membership.PEERS_MAX, "peers");
-    List<RegionPeer> peers = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) peers.add(new RegionPeer(in.u64(), in.u64(), role(in.u8())));
-    return new RegionPeers(peers);
+    return new RegionPeers(in.list(count, _ -> new RegionPeer(in.u64(), in.u64(), role(in.u8()))));
   }
 
   private static Traffic traffic(ByteReader in) { return new Traffic(in.varint(), in.varint()); }
 
   private static List<LoadBucket> buckets(ByteReader in) {
     int count = limited(in.u8(), RegionFlow.BUCKETS_MAX, "buckets");
-    List<LoadBucket> buckets = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) buckets.add(new LoadBucket(Bytes.of(in.sized()), in.varint()));
-    return buckets;
+    return in.list(count, _ -> new LoadBucket(Bytes.of(in.sized()), in.varint()));
   }
 
   private static List<Long> peers(ByteReader in) {
-    int count = limited(in.u8(), Membership.PEERS_MAX, "peers");
-    List<Long> peers = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) peers.add(in.u64());
-    return peers;
+    return in.list(limited(in.u8(), Membership.PEERS_MAX, "peers"), ByteReader::u64);
   }
 
   private static int limited(int count, int most, String what) {
@@ -113,14 +105,8 @@ public final class ReportCodec {
   }
 
   private static PeerRole role(int code) {
-    return switch (code) {
-      case 1 -> PeerRole.VOTER;
-      case 2 -> PeerRole.LEARNER;
-      case 3 -> PeerRole.INCOMING;
-      case 4 -> PeerRole.OUTGOING;
-      case 5 -> PeerRole.DEMOTING;
-      default -> throw new MalformedBytes("role " + code + " of a peer");
-    };
+    for (PeerRole role : PeerRole.values()) if (role.code() == code) return role;
+    throw new MalformedBytes("role " + code + " of a peer");
   }
 
   public static byte[] encode(StoreReport report) {
@@ -136,7 +122,7 @@ public final class ReportCodec {
 
   public static StoreReport storeReport(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
-    requireVersion(in, "store");
+    in.expectVersion(VERSION, "store report");
     try {
       StoreReport report = new StoreReport(in.u64(), new StoreReport.Disk(in.varint(), in.varint(), in.varint()),
           number(in), number(in), new StoreReport.Condition(in.u8(), number(in), in.remaining() > 0 ? number(in) : 1));
@@ -151,10 +137,5 @@ public final class ReportCodec {
     long value = in.varint();
     if (value < 0 || value > Integer.MAX_VALUE) throw new MalformedBytes("a count of " + value);
     return (int) value;
-  }
-
-  private static void requireVersion(ByteReader in, String what) {
-    int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes(what + " report of version " + version);
   }
 }

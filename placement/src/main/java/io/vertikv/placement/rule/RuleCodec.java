@@ -4,9 +4,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 /**
  * The bytes of rules. Text and keys have a varint length before them.
@@ -23,12 +21,12 @@ public final class RuleCodec {
   private RuleCodec() {}
 
   public static void write(PlacementRule rule, ByteWriter out) {
-    out.u8(VERSION).sized(StoreLabels.utf8(rule.id())).sized(rule.start().array()).sized(rule.end().array());
+    out.u8(VERSION).text(rule.id()).sized(rule.start().array()).sized(rule.end().array());
     out.u16(rule.priority()).u8(rule.demands().size());
     for (Demand demand : rule.demands()) {
       out.u8(demand.role().code()).u8(demand.count()).u8(demand.constraints().size());
       for (LabelConstraint constraint : demand.constraints()) {
-        out.sized(StoreLabels.utf8(constraint.label())).u8(constraint.test().code());
+        out.text(constraint.label()).u8(constraint.test().code());
         words(constraint.values(), out);
       }
       words(demand.locationLabels(), out);
@@ -36,11 +34,10 @@ public final class RuleCodec {
   }
 
   public static PlacementRule read(ByteReader in) {
-    int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("placement rule of version " + version);
+    in.expectVersion(VERSION, "placement rule");
     try {
       return new PlacementRule(in.text(), Bytes.of(in.sized()), Bytes.of(in.sized()), in.u16(),
-          list(in, RuleCodec::demand));
+          in.list(in.u8(), RuleCodec::demand));
     } catch (IllegalArgumentException notARule) {
       throw new MalformedBytes(notARule.getMessage());
     }
@@ -48,7 +45,7 @@ public final class RuleCodec {
 
   private static Demand demand(ByteReader in) {
     DemandRole role = role(in.u8());
-    return new Demand(role, in.u8(), list(in, RuleCodec::constraint), words(in));
+    return new Demand(role, in.u8(), in.list(in.u8(), RuleCodec::constraint), words(in));
   }
 
   private static LabelConstraint constraint(ByteReader in) {
@@ -57,17 +54,10 @@ public final class RuleCodec {
 
   public static void words(List<String> words, ByteWriter out) {
     out.u8(words.size());
-    for (String word : words) out.sized(StoreLabels.utf8(word));
+    for (String word : words) out.text(word);
   }
 
-  public static List<String> words(ByteReader in) { return list(in, ByteReader::text); }
-
-  private static <T> List<T> list(ByteReader in, Function<ByteReader, T> one) {
-    int count = in.u8();
-    List<T> all = new ArrayList<>();
-    for (int i = 0; i < count; i++) all.add(one.apply(in));
-    return all;
-  }
+  public static List<String> words(ByteReader in) { return in.list(in.u8(), ByteReader::text); }
 
   private static DemandRole role(int code) {
     for (DemandRole role : DemandRole.values()) if (role.code() == code) return role;

@@ -3,7 +3,6 @@ package io.vertikv.placement.rule;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -51,7 +50,7 @@ public record StoreLabels(SortedMap<String, String> values) {
 
   public void write(ByteWriter out) {
     out.u8(values.size());
-    values.forEach((name, value) -> out.sized(utf8(name)).sized(utf8(value)));
+    values.forEach((name, value) -> out.text(name).text(value));
   }
 
   public static StoreLabels read(ByteReader in) {
@@ -65,6 +64,4 @@ public record StoreLabels(SortedMap<String, String> values) {
       throw new MalformedBytes(notLabels.getMessage());
     }
   }
-
-  static byte[] utf8(String text) { return text.getBytes(StandardCharsets.UTF_8); }
 }

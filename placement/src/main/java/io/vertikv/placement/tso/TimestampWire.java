@@ -4,7 +4,6 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.RequestKind;
-import java.nio.charset.StandardCharsets;
 
 /**
  * How stores ask for timestamps.
@@ -48,7 +47,7 @@ public final class TimestampWire {
   static int count(byte[] request) {
     ByteReader in = new ByteReader(request);
     if (in.u8() != RequestKind.TIMESTAMPS.code()) throw new MalformedBytes("not a request for timestamps");
-    requireVersion(in);
+    in.expectVersion(VERSION, "timestamp message");
     int count = checked(in.u16());
     in.expectEnd();
     return count;
@@ -60,7 +59,7 @@ public final class TimestampWire {
       case Answer.Given(TimestampRun run) -> out.u8(GIVEN).u64(run.first()).u16(run.count());
       case Answer.Elsewhere elsewhere -> out.u8(ELSEWHERE).u64(elsewhere.leaderStore());
       case Answer.NotNow() -> out.u8(NOT_NOW);
-      case Answer.Refused refused -> out.u8(REFUSED).sized(refused.reason().getBytes(StandardCharsets.UTF_8));
+      case Answer.Refused refused -> out.u8(REFUSED).text(refused.reason());
     }
     return out.toByteArray();
   }
@@ -68,13 +67,13 @@ public final class TimestampWire {
   /** @throws MalformedBytes when it is none */
   public static Answer answer(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
-    requireVersion(in);
+    in.expectVersion(VERSION, "timestamp message");
     int kind = in.u8();
     Answer answer = switch (kind) {
       case GIVEN -> given(in);
       case ELSEWHERE -> new Answer.Elsewhere(in.u64());
       case NOT_NOW -> new Answer.NotNow();
-      case REFUSED -> new Answer.Refused(new String(in.sized(), StandardCharsets.UTF_8));
+      case REFUSED -> new Answer.Refused(in.text());
       default -> throw new MalformedBytes("timestamp answer of kind " + kind);
     };
     in.expectEnd();
@@ -91,10 +90,5 @@ public final class TimestampWire {
   private static int checked(int count) {
     if (count < 1 || count > TIMESTAMPS_MAX) throw new MalformedBytes(count + " timestamps");
     return count;
-  }
-
-  private static void requireVersion(ByteReader in) {
-    int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("timestamp message of version " + version);
   }
 }

@@ -38,8 +38,7 @@ record VersionPoint(int ready, int cluster) {
   }
 
   private static VersionPoint read(ByteReader in) {
-    int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("a point of version " + version);
+    in.expectVersion(VERSION, "a point");
     VersionPoint point = new VersionPoint(in.u16(), in.u16());
     in.expectEnd();
     return point;

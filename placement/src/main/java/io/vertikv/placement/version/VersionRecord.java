@@ -2,7 +2,6 @@ package io.vertikv.placement.version;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
-import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineReader;
@@ -41,8 +40,7 @@ public final class VersionRecord {
 
   static int decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
-    int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("a cluster version of version " + version);
+    in.expectVersion(VERSION, "a cluster version");
     int cluster = in.u16();
     in.expectEnd();
     return cluster;

@@ -4,7 +4,10 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
 
 /** Reads what {@link ByteWriter} wrote. Every bound is checked: short input throws {@link MalformedBytes}. */
 public final class ByteReader {
@@ -91,6 +94,19 @@ public final class ByteReader {
 
   /** {@link #sized()} bytes as UTF-8. */
   public String text() { return new String(sized(), StandardCharsets.UTF_8); }
+
+  /** The next {@code count} items. The list grows as they are read, so a false count cannot reserve memory. */
+  public <T> List<T> list(int count, Function<ByteReader, T> item) {
+    List<T> all = new ArrayList<>();
+    for (int i = 0; i < count; i++) all.add(item.apply(this));
+    return all;
+  }
+
+  /** Reads the version byte of a format that has one version; {@code what} names the format in the error. */
+  public void expectVersion(int expected, String what) {
+    int version = u8();
+    if (version != expected) throw new MalformedBytes(what + " of version " + version);
+  }
 
   public int remaining() { return end - position; }
 

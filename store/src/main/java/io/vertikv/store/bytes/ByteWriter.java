@@ -3,6 +3,7 @@ package io.vertikv.store.bytes;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
@@ -104,6 +105,9 @@ public final class ByteWriter {
   public ByteWriter sized(byte[] bytes) {
     return varint(bytes.length).raw(bytes);
   }
+
+  /** {@link #sized} bytes of UTF-8. */
+  public ByteWriter text(String text) { return sized(text.getBytes(StandardCharsets.UTF_8)); }
 
   public ByteWriter setU32(int position, int value) {
     U32.set(buffer, position, value);

@@ -46,8 +46,7 @@ final class GenerationWire {
   private static ByteReader body(byte[] message, int versionAt) {
     ByteReader in = new ByteReader(message);
     in.skip(versionAt);
-    int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("a message on generations of version " + version);
+    in.expectVersion(VERSION, "a message on generations");
     return in;
   }
 }

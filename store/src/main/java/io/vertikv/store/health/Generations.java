@@ -42,8 +42,7 @@ public record Generations(long own, SortedMap<Long, Seen> others) {
   /** @throws MalformedBytes if the bytes are damaged */
   public static Generations decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
-    int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("generations of version " + version);
+    in.expectVersion(VERSION, "generations");
     long own = in.u64();
     SortedMap<Long, Seen> others = new TreeMap<>();
     for (int left = in.u32(); left > 0; left--) others.put(in.u64(), new Seen(in.u64(), in.u64()));

@@ -38,8 +38,7 @@ final class ProbeWire {
   /** @throws MalformedBytes if it is no answer to a probe */
   static ProbedStatus decode(byte[] answer) {
     ByteReader in = new ByteReader(answer);
-    int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("a store's status of version " + version);
+    in.expectVersion(VERSION, "a store's status");
     ProbedStatus.Clocks clocks = new ProbedStatus.Clocks(in.u64(), in.u64(), in.u8() != 0);
     ProbedStatus.Pace pace = new ProbedStatus.Pace(in.u32(), in.u32(), in.u32(), in.u32(), in.u8() != 0);
     int leaders = in.u32();

@@ -3,7 +3,6 @@ package io.vertikv.store.region;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.EngineReader;
@@ -62,8 +61,7 @@ public record RegionRecord(KeyRange range, RegionEpoch epoch) {
 
   static RegionRecord decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
-    int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("region descriptor of version " + version);
+    in.expectVersion(VERSION, "region descriptor");
     RegionEpoch epoch = new RegionEpoch(in.u64(), in.u64());
     RegionRecord record = new RegionRecord(new KeyRange(in.sized(), in.sized()), epoch);
     in.expectEnd();

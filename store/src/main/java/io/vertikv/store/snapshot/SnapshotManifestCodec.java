@@ -74,8 +74,7 @@ public final class SnapshotManifestCodec {
     LogMark last = new LogMark(in.u64(), in.u64());
     Bytes membership = Bytes.of(in.sized());
     TableFormat format = TableFormat.of(in.u8());
-    List<FamilyRange> owned = new ArrayList<>();
-    for (int n = count(in, 3); n > 0; n--) owned.add(new FamilyRange(family(in), range(in)));
+    List<FamilyRange> owned = in.list(count(in, 3), _ -> new FamilyRange(family(in), range(in)));
     RegionPoint point = point(region, epoch, range, last, membership, owned);
     List<StateRecord> records = records(in, point);
     SnapshotManifest manifest = new SnapshotManifest(point, format, records, files(in, point));

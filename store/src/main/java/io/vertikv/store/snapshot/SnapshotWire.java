@@ -10,7 +10,6 @@ import io.vertikv.store.snapshot.SnapshotRequest.Abandon;
 import io.vertikv.store.snapshot.SnapshotRequest.Chunk;
 import io.vertikv.store.snapshot.SnapshotRequest.Finish;
 import io.vertikv.store.snapshot.SnapshotRequest.Offer;
-import java.nio.charset.StandardCharsets;
 
 /**
  * Requests and answers as bytes. What a newer version adds at the end is skipped.
@@ -58,7 +57,7 @@ final class SnapshotWire {
   static long regionOf(byte[] request) {
     ByteReader in = new ByteReader(request);
     in.u8();
-    requireVersion(in);
+    in.expectVersion(VERSION, "snapshot message");
     in.u8();
     return in.u64();
   }
@@ -66,7 +65,7 @@ final class SnapshotWire {
   static SnapshotRequest request(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     if (in.u8() != RequestKind.SNAPSHOT.code()) throw new MalformedBytes("not a snapshot's request");
-    requireVersion(in);
+    in.expectVersion(VERSION, "snapshot message");
     int kind = in.u8();
     SnapshotId snapshot = new SnapshotId(in.u64(), new LogMark(in.u64(), in.u64()));
     TransferId transfer = new TransferId(snapshot, in.u32());
@@ -86,21 +85,20 @@ final class SnapshotWire {
       case SnapshotAnswer.Complete() -> out.u8(COMPLETE).toByteArray();
       case SnapshotAnswer.Busy() -> out.u8(BUSY).toByteArray();
       case SnapshotAnswer.Unknown() -> out.u8(UNKNOWN).toByteArray();
-      case SnapshotAnswer.Refused refused ->
-        out.u8(REFUSED).sized(refused.reason().getBytes(StandardCharsets.UTF_8)).toByteArray();
+      case SnapshotAnswer.Refused refused -> out.u8(REFUSED).text(refused.reason()).toByteArray();
     };
   }
 
   static SnapshotAnswer answer(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
-    requireVersion(in);
+    in.expectVersion(VERSION, "snapshot message");
     int kind = in.u8();
     return switch (kind) {
       case EXPECT -> new SnapshotAnswer.Expect(in.u32(), in.u64());
       case COMPLETE -> new SnapshotAnswer.Complete();
       case BUSY -> new SnapshotAnswer.Busy();
       case UNKNOWN -> new SnapshotAnswer.Unknown();
-      case REFUSED -> new SnapshotAnswer.Refused(new String(in.sized(), StandardCharsets.UTF_8));
+      case REFUSED -> new SnapshotAnswer.Refused(in.text());
       default -> throw new MalformedBytes("snapshot answer of kind " + kind);
     };
   }
@@ -110,10 +108,5 @@ final class SnapshotWire {
     return new ByteWriter(HEAD_BYTES + bodyBytes).u8(RequestKind.SNAPSHOT.code()).u8(VERSION).u8(kind)
         .u64(snapshot.region())
         .u64(snapshot.last().index()).u64(snapshot.last().term()).u32(request.transfer().manifestCrc());
-  }
-
-  private static void requireVersion(ByteReader in) {
-    int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("snapshot message of version " + version);
   }
 }

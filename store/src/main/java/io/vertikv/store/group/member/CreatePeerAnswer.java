@@ -3,7 +3,6 @@ package io.vertikv.store.group.member;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
-import java.nio.charset.StandardCharsets;
 
 /** What a store says of a peer that it is to hold; its bytes are with {@link CreatePeer}. */
 public sealed interface CreatePeerAnswer {
@@ -32,14 +31,14 @@ public sealed interface CreatePeerAnswer {
 
   static byte[] encode(CreatePeerAnswer answer) {
     String reason = answer instanceof Refused(String why) ? why : "";
-    return new ByteWriter(16).u8(VERSION).u8(code(answer)).sized(reason.getBytes(StandardCharsets.UTF_8)).toByteArray();
+    return new ByteWriter(16).u8(VERSION).u8(code(answer)).text(reason).toByteArray();
   }
 
   static CreatePeerAnswer decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     expect(VERSION, in);
     int code = in.u8();
-    String reason = new String(in.sized(), StandardCharsets.UTF_8);
+    String reason = in.text();
     in.expectEnd();
     return switch (code) {
       case 1 -> new Empty();

@@ -8,7 +8,6 @@ import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.Family;
@@ -38,8 +37,7 @@ public record LostPeers(PeerSet peers) {
 
   static LostPeers decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
-    int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("lost peers of version " + version);
+    in.expectVersion(VERSION, "lost peers");
     long[] peers = new long[in.u8()];
     for (int i = 0; i < peers.length; i++) peers[i] = in.u64();
     in.expectEnd();

@@ -74,8 +74,7 @@ public record PeerAddresses(SortedMap<Long, Long> storeOfPeer) {
 
   public static PeerAddresses decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
-    int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("peer addresses of version " + version);
+    in.expectVersion(VERSION, "peer addresses");
     int count = in.u8();
     SortedMap<Long, Long> stores = new TreeMap<>();
     for (int i = 0; i < count; i++) stores.put(in.u64(), in.u64());

@@ -3,7 +3,6 @@ package io.vertikv.store.group.member;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.Family;
@@ -28,8 +27,7 @@ public final class ReplicaRecord {
     byte[] bytes = engine.get(Family.META, key(group), ReadTier.DISK);
     if (bytes == null) return 0;
     ByteReader in = new ByteReader(bytes);
-    int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("a replica record of version " + version);
+    in.expectVersion(VERSION, "a replica record");
     long peer = in.u64();
     in.expectEnd();
     return peer;

@@ -95,8 +95,7 @@ final class RelayWire {
   private static ByteReader afterVersion(byte[] payload) {
     ByteReader in = new ByteReader(payload);
     in.skip(1);
-    int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("a relayed request of version " + version);
+    in.expectVersion(VERSION, "a relayed request");
     return in;
   }
 }
