@@ -3,6 +3,7 @@ package io.vertikv.placement.host;
 import io.vertikv.placement.operator.Order;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.rpc.Transport;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,16 +89,10 @@ public final class PlacementClient {
   }
 
   private void send(long store, PlacementRequest request, long deadlineNanos, Consumer<PlacementAnswer> heard) {
-    transport.request(store, PlacementWire.encode(request), deadlineNanos, new Transport.ReplyTarget() {
-      @Override
-      public void answered(byte[] payload) { heard.accept(decoded(payload)); }
-
-      @Override
-      public void failed(Transport.RequestFailure failure) {
-        heard.accept(
-            new PlacementAnswer.NotNow("store " + store + " was asked for placement and did not answer: " + failure));
-      }
-    });
+    transport.request(store, PlacementWire.encode(request), deadlineNanos, new ReplyCallbacks(
+        payload -> heard.accept(decoded(payload)),
+        failure -> heard.accept(
+            new PlacementAnswer.NotNow("store " + store + " was asked for placement and did not answer: " + failure))));
     transport.flush();
   }
 

@@ -2,6 +2,7 @@ package io.vertikv.placement.ids;
 
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.rpc.Transport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -83,25 +84,17 @@ public final class IdClient {
     private void ask(long store, boolean redirected) {
       if (finished) return;
       long deadline = Math.min(deadlineNanos, loop.nanoTime() + PATIENCE_MILLIS * NANOS_PER_MILLI);
-      transport.request(store, IdWire.request(key), deadline, new Transport.ReplyTarget() {
-        @Override
-        public void answered(byte[] payload) {
-          IdOutcome outcome = decoded(payload);
-          if (outcome instanceof IdOutcome.NotLeader(long next) && next != 0 && next != store && !redirected) {
-            ask(next, true);
-          } else {
-            accept(outcome);
-          }
+      transport.request(store, IdWire.request(key), deadline, new ReplyCallbacks(payload -> {
+        IdOutcome outcome = decoded(payload);
+        if (outcome instanceof IdOutcome.NotLeader(long next) && next != 0 && next != store && !redirected) {
+          ask(next, true);
+        } else {
+          accept(outcome);
         }
-
-        @Override
-        public void failed(Transport.RequestFailure failure) {
-          accept(switch (failure) {
-            case NOT_SENT -> new IdOutcome.Unavailable("the leader is unreachable");
-            case LOST, DEADLINE -> new IdOutcome.Unknown();
-          });
-        }
-      });
+      }, failure -> accept(switch (failure) {
+        case NOT_SENT -> new IdOutcome.Unavailable("the leader is unreachable");
+        case LOST, DEADLINE -> new IdOutcome.Unknown();
+      })));
       transport.flush();
     }
 

@@ -6,6 +6,7 @@ import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.Feature;
 import io.vertikv.store.version.NodeVersion;
@@ -115,14 +116,9 @@ public final class ClusterUpgrade {
       own.reach(wanted, point -> reached.put(store, point));
       return;
     }
-    transport.request(store, wanted.request(), loop.nanoTime() + ANSWER_NANOS, new Transport.ReplyTarget() {
-      @Override
-      public void answered(byte[] payload) { heard(store, payload); }
-
-      /** It is asked again. */
-      @Override
-      public void failed(Transport.RequestFailure failure) { LOG.debug("store {}: {}", store, failure); }
-    });
+    // After a failure, the store is asked again.
+    transport.request(store, wanted.request(), loop.nanoTime() + ANSWER_NANOS,
+        new ReplyCallbacks(payload -> heard(store, payload), failure -> LOG.debug("store {}: {}", store, failure)));
     transport.flush();
   }
 

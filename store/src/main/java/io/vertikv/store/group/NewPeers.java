@@ -9,6 +9,7 @@ import io.vertikv.store.group.member.CreatePeerAnswer;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionRecord;
+import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import java.util.Collection;
@@ -104,23 +105,17 @@ public final class NewPeers implements RequestDispatcher.RequestHandler {
     if (asked.size() >= ASKED_MAX || !asked.add(question)) return;
     CreatePeer request = new CreatePeer(group.id(), peer, new RegionRecord(region.range(), region.epoch()));
     long store = group.addresses().storeOf(peer);
-    place.transport.request(store, request.encode(), place.loop.nanoTime() + ANSWER_NANOS, new Transport.ReplyTarget() {
-      @Override
-      public void answered(byte[] payload) {
-        asked.remove(question);
-        try {
-          told(group, peer, CreatePeerAnswer.decode(payload));
-        } catch (MalformedBytes unknown) {
-          LOG.warn("store {} sent a reply that this version cannot decode: {}", store, unknown.getMessage());
-        }
+    place.transport.request(store, request.encode(), place.loop.nanoTime() + ANSWER_NANOS, new ReplyCallbacks(payload -> {
+      asked.remove(question);
+      try {
+        told(group, peer, CreatePeerAnswer.decode(payload));
+      } catch (MalformedBytes unknown) {
+        LOG.warn("store {} sent a reply that this version cannot decode: {}", store, unknown.getMessage());
       }
-
-      @Override
-      public void failed(Transport.RequestFailure failure) {
-        asked.remove(question);
-        LOG.debug("store {} was not asked for peer {} of group {}: {}", store, peer, group.id(), failure);
-      }
-    });
+    }, failure -> {
+      asked.remove(question);
+      LOG.debug("store {} was not asked for peer {} of group {}: {}", store, peer, group.id(), failure);
+    }));
   }
 
   private static void told(RaftGroup group, long peer, CreatePeerAnswer answer) {

@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
@@ -109,22 +110,14 @@ public final class RemovalNotices implements RequestDispatcher.RequestHandler {
     toldNanos.put(whom, nowNanos);
     byte[] payload = new ByteWriter(18).u8(RequestKind.DEPARTURE.code()).u8(whom.what.code).u64(whom.group)
         .u64(whom.peer).toByteArray();
-    transport.request(whom.store, payload, nowNanos + ANSWER_NANOS, new Transport.ReplyTarget() {
-      @Override
-      public void answered(byte[] answer) {
-        // A stale sender may have fallen silent and come back: only what is final is not said again.
-        if (whom.what != What.YOURS_LEFT) return;
-        if (confirmed.size() < REMEMBERED_MAX) confirmed.add(whom);
-        RaftGroup group = groups.group(whom.group);
-        if (group != null) group.peers().departureKnown(whom.peer);
-      }
-
-      @Override
-      public void failed(Transport.RequestFailure failure) {
-        LOG.debug("store {} was not notified that peer {} has left group {}: {}", whom.store, whom.peer, whom.group,
-            failure);
-      }
-    });
+    transport.request(whom.store, payload, nowNanos + ANSWER_NANOS, new ReplyCallbacks(_ -> {
+      // A stale sender may have fallen silent and come back: only what is final is not said again.
+      if (whom.what != What.YOURS_LEFT) return;
+      if (confirmed.size() < REMEMBERED_MAX) confirmed.add(whom);
+      RaftGroup group = groups.group(whom.group);
+      if (group != null) group.peers().departureKnown(whom.peer);
+    }, failure -> LOG.debug("store {} was not notified that peer {} has left group {}: {}", whom.store, whom.peer,
+        whom.group, failure)));
   }
 
   @Override

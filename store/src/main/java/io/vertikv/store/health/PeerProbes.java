@@ -2,6 +2,7 @@ package io.vertikv.store.health;
 
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.ClusterVersion;
@@ -97,7 +98,10 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
   public void probe(long store) {
     if (!version.supports(Feature.PROBES)) return;
     long nowNanos = loop.nanoTime();
-    transport.request(store, ProbeWire.request(), nowNanos + TIMEOUT_NANOS, new Probe(store, nowNanos, round));
+    long sentInRound = round;
+    transport.request(store, ProbeWire.request(), nowNanos + TIMEOUT_NANOS,
+        new ReplyCallbacks(payload -> answered(store, nowNanos, sentInRound, payload),
+            failure -> LOG.debug("store {} has not answered a probe: {}", store, failure)));
     transport.flush();
   }
 
@@ -109,41 +113,23 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
   @Override
   public void disconnected(long store) { answers.remove(store); }
 
-  private final class Probe implements Transport.ReplyTarget {
-    private final long store;
-    private final long sentNanos;
-    private final long sentInRound;
-
-    Probe(long store, long sentNanos, long sentInRound) {
-      this.store = store;
-      this.sentNanos = sentNanos;
-      this.sentInRound = sentInRound;
+  private void answered(long store, long sentNanos, long sentInRound, byte[] payload) {
+    Answer last = answers.get(store);
+    if (last != null && last.sentNanos() - sentNanos > 0) return;
+    ProbedStatus status;
+    try {
+      status = ProbeWire.decode(payload);
+    } catch (MalformedBytes malformed) {
+      LOG.warn("the status of store {} cannot be decoded: {}", store, malformed.getMessage());
+      return;
     }
+    long nowNanos = loop.nanoTime();
+    answers.put(store, new Answer(status, sentNanos, nowNanos, smoothed(last, nowNanos - sentNanos), sentInRound));
+    listeners.forEach(Runnable::run);
+  }
 
-    @Override
-    public void answered(byte[] payload) {
-      Answer last = answers.get(store);
-      if (last != null && last.sentNanos() - sentNanos > 0) return;
-      ProbedStatus status;
-      try {
-        status = ProbeWire.decode(payload);
-      } catch (MalformedBytes malformed) {
-        LOG.warn("the status of store {} cannot be decoded: {}", store, malformed.getMessage());
-        return;
-      }
-      long nowNanos = loop.nanoTime();
-      answers.put(store, new Answer(status, sentNanos, nowNanos, smoothed(last, nowNanos - sentNanos), sentInRound));
-      listeners.forEach(Runnable::run);
-    }
-
-    private static long smoothed(Answer last, long nanos) {
-      if (last == null || nanos <= last.roundTripNanos()) return nanos;
-      return last.roundTripNanos() + (nanos - last.roundTripNanos()) / ROUND_TRIP_SMOOTHING;
-    }
-
-    @Override
-    public void failed(Transport.RequestFailure failure) {
-      LOG.debug("store {} has not answered a probe: {}", store, failure);
-    }
+  private static long smoothed(Answer last, long nanos) {
+    if (last == null || nanos <= last.roundTripNanos()) return nanos;
+    return last.roundTripNanos() + (nanos - last.roundTripNanos()) / ROUND_TRIP_SMOOTHING;
   }
 }

@@ -5,6 +5,7 @@ import io.vertikv.store.health.GenerationWire.Announcement;
 import io.vertikv.store.health.Generations.Seen;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.GroupMessage;
+import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.ClusterVersion;
@@ -150,21 +151,13 @@ public final class RollbackCheck implements RequestDispatcher.RequestHandler {
   public void announce(long other) {
     if (!store.version().supports(Feature.GENERATIONS)) return;
     byte[] request = GenerationWire.encode(new Announcement(store.incarnation(), atStart, saved.own()));
-    transport.request(other, request, loop.nanoTime() + TIMEOUT_NANOS, new Transport.ReplyTarget() {
-      @Override
-      public void answered(byte[] payload) {
-        try {
-          compare(other, GenerationWire.seen(payload));
-        } catch (MalformedBytes malformed) {
-          LOG.warn("the answer of store {} cannot be decoded: {}", other, malformed.getMessage());
-        }
+    transport.request(other, request, loop.nanoTime() + TIMEOUT_NANOS, new ReplyCallbacks(payload -> {
+      try {
+        compare(other, GenerationWire.seen(payload));
+      } catch (MalformedBytes malformed) {
+        LOG.warn("the answer of store {} cannot be decoded: {}", other, malformed.getMessage());
       }
-
-      @Override
-      public void failed(Transport.RequestFailure failure) {
-        LOG.debug("store {} has not confirmed the generation: {}", other, failure);
-      }
-    });
+    }, failure -> LOG.debug("store {} has not confirmed the generation: {}", other, failure)));
     transport.flush();
   }
 

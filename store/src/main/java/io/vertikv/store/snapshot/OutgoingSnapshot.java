@@ -5,7 +5,7 @@ import io.vertikv.store.bytes.Crc;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.loop.Loop.Cancellable;
-import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.snapshot.SnapshotManifest.DataFile;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -73,7 +73,8 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
     end(new SendOutcome.Cancelled());
     if (!offered) return;
     byte[] abandon = SnapshotWire.encode(new SnapshotRequest.Abandon(transfer));
-    owner.place.transport().request(task.toStore(), abandon, deadlineNanos(), new NobodyListens());
+    // The receiver forgets an abandoned transfer in time, told or not.
+    owner.place.transport().request(task.toStore(), abandon, deadlineNanos(), new ReplyCallbacks(_ -> {}, _ -> {}));
   }
 
   private void opened(RegionPoint found) {
@@ -112,17 +113,11 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
 
   private void ask(SnapshotRequest request) {
     owner.place.transport().request(task.toStore(), SnapshotWire.encode(request), deadlineNanos(),
-        new Transport.ReplyTarget() {
-          @Override
-          public void answered(byte[] payload) {
-            if (outcome == null) answer(payload, request);
-          }
-
-          @Override
-          public void failed(Transport.RequestFailure failure) {
-            if (outcome == null) again("store " + task.toStore() + ": " + failure);
-          }
-        });
+        new ReplyCallbacks(payload -> {
+          if (outcome == null) answer(payload, request);
+        }, failure -> {
+          if (outcome == null) again("store " + task.toStore() + ": " + failure);
+        }));
   }
 
   private void answer(byte[] payload, SnapshotRequest request) {
@@ -230,13 +225,4 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
   private long now() { return owner.place.loop().nanoTime(); }
 
   private long deadlineNanos() { return now() + TimeUnit.MILLISECONDS.toNanos(owner.config.requestMillis()); }
-
-  /** The receiver forgets an abandoned transfer in time, told or not. */
-  private static final class NobodyListens implements Transport.ReplyTarget {
-    @Override
-    public void answered(byte[] payload) {}
-
-    @Override
-    public void failed(Transport.RequestFailure failure) {}
-  }
 }

@@ -2,6 +2,7 @@ package io.vertikv.store.rpc.relay;
 
 import io.vertikv.store.health.PeerProbes;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.rpc.Transport;
 import java.util.List;
 import java.util.Map;
@@ -107,9 +108,10 @@ public final class RelayRoutes {
     long present = relayTo(store);
     if (candidates.isEmpty() || candidates.contains(present)) return;
     long deadlineNanos = environment.loop().nanoTime() + PING_MILLIS * NANOS_PER_MILLI;
+    // After a failure, the next round searches again.
     for (long relay : candidates) {
       environment.transport().request(relay, RelayWire.forward(store, PING_MILLIS, RelayWire.PING), deadlineNanos,
-          new Ping(store, present, relay));
+          new ReplyCallbacks(answer -> pinged(store, present, relay, answer), _ -> {}));
     }
     environment.transport().flush();
   }
@@ -123,27 +125,9 @@ public final class RelayRoutes {
     return byHealth.get(!byHealth.get(true).isEmpty());
   }
 
-  private final class Ping implements Transport.ReplyTarget {
-
-    private final long target;
-    private final long replaced;
-    private final long relay;
-
-    Ping(long target, long replaced, long relay) {
-      this.target = target;
-      this.replaced = replaced;
-      this.relay = relay;
-    }
-
-    @Override
-    public void answered(byte[] answer) {
-      if (!RelayWire.isAnswered(answer) || relayTo(target) != replaced || environment.linked().test(target)) return;
-      routes.computeIfAbsent(target, _ -> new Route(relay)).relay = relay;
-      if (replaced == 0) environment.found().accept(target);
-    }
-
-    /** The next round searches again. */
-    @Override
-    public void failed(Transport.RequestFailure failure) {}
+  private void pinged(long target, long replaced, long relay, byte[] answer) {
+    if (!RelayWire.isAnswered(answer) || relayTo(target) != replaced || environment.linked().test(target)) return;
+    routes.computeIfAbsent(target, _ -> new Route(relay)).relay = relay;
+    if (replaced == 0) environment.found().accept(target);
   }
 }
