@@ -22,8 +22,14 @@ public sealed interface Step {
     return before;
   }
 
-  /** @param before the peers when it began */
-  StepState look(RegionEntry now, RegionPeers before);
+  /**
+   * By default a step waits while the peers stay as they are.
+   *
+   * @param before the peers when it began
+   */
+  default StepState look(RegionEntry now, RegionPeers before) {
+    return now.peers().equals(before) ? StepState.WAITING : StepState.BROKEN;
+  }
 
   /** The step in words, for the log. */
   default String text() {
@@ -154,20 +160,10 @@ public sealed interface Step {
   }
 
   /** Done when the region is no more, since the target lies upon its range. */
-  record MergeInto(long target) implements Step {
-    @Override
-    public StepState look(RegionEntry now, RegionPeers before) {
-      return now.peers().equals(before) ? StepState.WAITING : StepState.BROKEN;
-    }
-  }
+  record MergeInto(long target) implements Step {}
 
   /** The other half of a merge: nothing to do for this region but to stay as it is. */
-  record AcceptMerge(long source) implements Step {
-    @Override
-    public StepState look(RegionEntry now, RegionPeers before) {
-      return now.peers().equals(before) ? StepState.WAITING : StepState.BROKEN;
-    }
-  }
+  record AcceptMerge(long source) implements Step {}
 
   /** The peers that are voters for good when this step, and a joint phase that it begins, are over. */
   default List<Long> votersAfter(RegionPeers before) {

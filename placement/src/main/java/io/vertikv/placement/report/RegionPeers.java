@@ -78,8 +78,7 @@ public record RegionPeers(List<RegionPeer> list) {
 
   /** Voters that are there to stay. */
   public int voters() {
-    return (int) list.stream().filter(peer -> peer.role() == PeerRole.VOTER || peer.role() == PeerRole.INCOMING)
-        .count();
+    return (int) list.stream().filter(peer -> peer.role().stays()).count();
   }
 
   public RegionPeers with(RegionPeer added) {

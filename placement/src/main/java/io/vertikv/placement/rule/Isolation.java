@@ -22,19 +22,13 @@ public final class Isolation {
   /** Of two places at the same levels. */
   public static long between(String[] a, String[] b) {
     for (int i = 0; i < a.length; i++) {
-      if (!a[i].equals(b[i])) return worth(a.length - 1 - i);
+      if (!a[i].equals(b[i])) return Math.powExact(BASE, a.length - 1 - i);
     }
     return 0;
   }
 
-  private static long worth(int levelsBelow) {
-    long worth = 1;
-    for (int i = 0; i < levelsBelow; i++) worth *= BASE;
-    return worth;
-  }
-
   /** What a store could be from so many others at most. */
   public static long most(int others, List<String> levels) {
-    return levels.isEmpty() ? 0 : worth(levels.size() - 1) * others;
+    return levels.isEmpty() ? 0 : Math.powExact(BASE, levels.size() - 1) * others;
   }
 }

@@ -31,7 +31,7 @@ public final class BalanceLeaders implements Scheduler {
 
   @Override
   public Proposal propose(ClusterView view, SchedulerCounts tally) {
-    if (view.operators().full(OperatorKind.LEADER, view.config())) return none(tally, Reason.OPERATOR_LIMIT);
+    if (view.operators().full(OperatorKind.LEADER, view.config())) return tally.none(name(), Reason.OPERATOR_LIMIT);
     List<StoreEntry> stores = new ArrayList<>();
     long sum = 0;
     for (StoreEntry store : view.stores()) {
@@ -39,22 +39,18 @@ public final class BalanceLeaders implements Scheduler {
       stores.add(store);
       sum += view.leaders(store);
     }
-    if (stores.size() < 2) return none(tally, Reason.NO_TARGET);
+    if (stores.size() < 2) return tally.none(name(), Reason.NO_TARGET);
     stores.sort(Comparator.comparingLong(view::leaders));
     long least = Math.max(2, sum / stores.size() * view.get(PlacementSetting.LEADER_TOLERANCE_PERMILLE) / 1000);
-    if (view.leaders(stores.getLast()) - view.leaders(stores.getFirst()) < least) return none(tally, Reason.BALANCED);
+    if (view.leaders(stores.getLast()) - view.leaders(stores.getFirst()) < least)
+      return tally.none(name(), Reason.BALANCED);
     Balance balance = new Balance(view, tally, least);
     for (int i = 0; i < Math.min(STORES_TRIED, stores.size()); i++) {
       Proposal proposal = balance.giveAway(stores.get(stores.size() - 1 - i));
       if (proposal == null) proposal = balance.takeOver(stores.get(i));
       if (proposal != null) return proposal;
     }
-    return none(tally, Reason.NO_REGION);
-  }
-
-  private static Proposal none(SchedulerCounts tally, Reason reason) {
-    tally.count(SchedulerName.BALANCE_LEADERS, reason);
-    return null;
+    return tally.none(name(), Reason.NO_REGION);
   }
 
   /** @param least the difference below which nothing happens */

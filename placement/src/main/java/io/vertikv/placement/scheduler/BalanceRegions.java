@@ -35,7 +35,7 @@ public final class BalanceRegions implements Scheduler {
 
   @Override
   public Proposal propose(ClusterView view, SchedulerCounts tally) {
-    if (view.operators().full(OperatorKind.REGION, view.config())) return none(tally, Reason.OPERATOR_LIMIT);
+    if (view.operators().full(OperatorKind.REGION, view.config())) return tally.none(name(), Reason.OPERATOR_LIMIT);
     List<Scored> stores = new ArrayList<>();
     long sum = 0;
     for (StoreEntry store : view.stores()) {
@@ -43,7 +43,7 @@ public final class BalanceRegions implements Scheduler {
       stores.add(new Scored(store, view.regionScore(store, 0)));
       sum += view.weight(store);
     }
-    if (stores.size() < 2) return none(tally, Reason.NO_TARGET);
+    if (stores.size() < 2) return tally.none(name(), Reason.NO_TARGET);
     stores.sort((a, b) -> Double.compare(a.score(), b.score()));
     long tolerance = sum / stores.size() * view.get(PlacementSetting.REGION_TOLERANCE_PERMILLE) / 1000;
     Balance balance = new Balance(view, tally, stores, tolerance);
@@ -55,12 +55,7 @@ public final class BalanceRegions implements Scheduler {
       Proposal proposal = balance.giveAway(from);
       if (proposal != null) return proposal;
     }
-    return none(tally, reason);
-  }
-
-  private static Proposal none(SchedulerCounts tally, Reason reason) {
-    tally.count(SchedulerName.BALANCE_REGIONS, reason);
-    return null;
+    return tally.none(name(), reason);
   }
 
   /** @param stores by ascending score */
@@ -125,9 +120,6 @@ public final class BalanceRegions implements Scheduler {
               + Math.round(to.score()));
     }
 
-    private Proposal count(Reason reason) {
-      tally.count(SchedulerName.BALANCE_REGIONS, reason);
-      return null;
-    }
+    private Proposal count(Reason reason) { return tally.none(SchedulerName.BALANCE_REGIONS, reason); }
   }
 }

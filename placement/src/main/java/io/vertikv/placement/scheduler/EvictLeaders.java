@@ -41,16 +41,12 @@ public final class EvictLeaders implements Scheduler {
     Reason reason = Reason.NOTHING_TO_DO;
     for (StoreEntry store : view.stores()) {
       if (!evicted.test(store) || view.leaders(store) == 0) continue;
-      if (view.operators().full(OperatorKind.EVICT, view.config())) {
-        tally.count(name, Reason.OPERATOR_LIMIT);
-        return null;
-      }
+      if (view.operators().full(OperatorKind.EVICT, view.config())) return tally.none(name, Reason.OPERATOR_LIMIT);
       reason = Reason.NO_REGION;
       Proposal proposal = evict(store, view, tally);
       if (proposal != null) return proposal;
     }
-    tally.count(name, reason);
-    return null;
+    return tally.none(name, reason);
   }
 
   private Proposal evict(StoreEntry from, ClusterView view, SchedulerCounts tally) {

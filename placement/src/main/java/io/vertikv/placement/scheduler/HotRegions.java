@@ -31,14 +31,9 @@ public final class HotRegions implements Scheduler {
 
   @Override
   public Proposal propose(ClusterView view, SchedulerCounts tally) {
-    if (view.operators().full(OperatorKind.HOT, view.config())) return none(tally, Reason.OPERATOR_LIMIT);
+    if (view.operators().full(OperatorKind.HOT, view.config())) return tally.none(name(), Reason.OPERATOR_LIMIT);
     Proposal leader = new Pass(view, tally, true).propose();
     return leader != null ? leader : new Pass(view, tally, false).propose();
-  }
-
-  private static Proposal none(SchedulerCounts tally, Reason reason) {
-    tally.count(SchedulerName.HOT_REGIONS, reason);
-    return null;
   }
 
   /** @param leaders the load of leaders; else that of replicas */
@@ -59,15 +54,15 @@ public final class HotRegions implements Scheduler {
         if (hottest == null || loadOf(store) > loadOf(hottest)) hottest = store;
         if (coolest == null || loadOf(store) < loadOf(coolest)) coolest = store;
       }
-      if (count < 2) return none(tally, Reason.NO_TARGET);
+      if (count < 2) return tally.none(SchedulerName.HOT_REGIONS, Reason.NO_TARGET);
       long bearable = sum / count + sum / count * view.get(PlacementSetting.HOT_TOLERANCE_PERMILLE) / 1000;
-      if (loadOf(hottest) <= bearable) return none(tally, Reason.BALANCED);
+      if (loadOf(hottest) <= bearable) return tally.none(SchedulerName.HOT_REGIONS, Reason.BALANCED);
       return cool(hottest, coolest);
     }
 
     private Proposal cool(StoreEntry from, StoreEntry coolest) {
       List<RegionEntry> hot = hottestOf(leaders ? from.leaders() : from.followers());
-      if (hot.isEmpty()) return none(tally, Reason.NO_REGION);
+      if (hot.isEmpty()) return tally.none(SchedulerName.HOT_REGIONS, Reason.NO_REGION);
       Proposal best = null;
       long bestPeak = Long.MAX_VALUE;
       for (RegionEntry region : hot) {
@@ -80,7 +75,7 @@ public final class HotRegions implements Scheduler {
         bestPeak = peak;
         best = proposal(region, from, to, transfer);
       }
-      return best != null ? best : none(tally, Reason.NO_GAIN);
+      return best != null ? best : tally.none(SchedulerName.HOT_REGIONS, Reason.NO_GAIN);
     }
 
     /** The load of the hotter of the two afterwards. */

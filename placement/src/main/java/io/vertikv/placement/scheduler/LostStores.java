@@ -20,10 +20,7 @@ public final class LostStores implements Scheduler {
 
   @Override
   public Proposal propose(ClusterView view, SchedulerCounts tally) {
-    if (view.operators().full(OperatorKind.REPLICA, view.config())) {
-      tally.count(name(), Reason.OPERATOR_LIMIT);
-      return null;
-    }
+    if (view.operators().full(OperatorKind.REPLICA, view.config())) return tally.none(name(), Reason.OPERATOR_LIMIT);
     for (StoreEntry store : view.stores()) {
       boolean lost = switch (view.state(store)) {
         case DOWN, REMOVING -> store.peers() > 0;

@@ -24,7 +24,7 @@ public final class MergeCheck implements RegionCheck {
   @Override
   public Proposal check(RegionEntry region, ClusterView view, SchedulerCounts tally) {
     if (!isSmall(region, view)) return null;
-    if (!isReady(region, view)) return none(tally, Reason.NOT_MERGEABLE);
+    if (!isReady(region, view)) return tally.none(name(), Reason.NOT_MERGEABLE);
     RegionEntry before = view.regions().before(region);
     RegionEntry after = view.regions().after(region);
     boolean pinnedBefore = before != null && view.record().pins().contains(region.region().start());
@@ -32,12 +32,12 @@ public final class MergeCheck implements RegionCheck {
     if (before != null && (pinnedBefore || !fit(before, region, view))) before = null;
     if (after != null && (pinnedAfter || !fit(region, after, view))) after = null;
     RegionEntry target = before == null || (after != null && after.bytes() < before.bytes()) ? after : before;
-    if (target == null) return none(tally, pinnedBefore || pinnedAfter ? Reason.PINNED : Reason.NOT_MERGEABLE);
-    if (view.operators().full(OperatorKind.MERGE, view.config())) return none(tally, Reason.OPERATOR_LIMIT);
+    if (target == null) return tally.none(name(), pinnedBefore || pinnedAfter ? Reason.PINNED : Reason.NOT_MERGEABLE);
+    if (view.operators().full(OperatorKind.MERGE, view.config())) return tally.none(name(), Reason.OPERATOR_LIMIT);
     for (RegionPeer peer : target.peers().list()) {
       if (region.peers().onStore(peer.store()) != null) continue;
       Reason refused = view.refusesReplica(view.store(peer.store()), region.bytes());
-      if (refused != null) return none(tally, refused);
+      if (refused != null) return tally.none(name(), refused);
     }
     return new Proposal(region.id(), OperatorKind.MERGE, new OperatorGoal.MergeInto(target.id()),
         "it holds " + (region.bytes() >> 20) + " MiB in " + region.keys() + " keys");
@@ -50,11 +50,6 @@ public final class MergeCheck implements RegionCheck {
     if (view.config().runs(SchedulerName.SPLIT) && exceeds(left, right, 1, view))
       return Optional.of("together they exceed split-region-bytes or split-region-keys, and would be split again");
     return Optional.empty();
-  }
-
-  private static Proposal none(SchedulerCounts tally, Reason reason) {
-    tally.count(SchedulerName.MERGE, reason);
-    return null;
   }
 
   private static boolean isSmall(RegionEntry region, ClusterView view) {

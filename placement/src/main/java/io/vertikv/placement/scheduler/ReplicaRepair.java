@@ -33,9 +33,9 @@ public final class ReplicaRepair implements RegionCheck {
 
   @Override
   public Proposal check(RegionEntry region, ClusterView view, SchedulerCounts tally) {
-    if (view.busy(region)) return none(tally, Reason.REGION_BUSY);
+    if (view.busy(region)) return tally.none(name(), Reason.REGION_BUSY);
     if (region.peers().isJoint()) return propose(region, new OperatorGoal.FinishJoint(), "in a joint phase");
-    if (sound(region, view)) return none(tally, Reason.NOTHING_TO_DO);
+    if (sound(region, view)) return tally.none(name(), Reason.NOTHING_TO_DO);
     RegionFit fit = new RegionFit(view, region);
     Targets targets = new Targets(view, tally, name());
     for (int p = 0; p < region.peers().size(); p++) {
@@ -46,11 +46,11 @@ public final class ReplicaRepair implements RegionCheck {
     if (fit.missing() != null) return fill(region, fit.missing(), extra, targets);
     // Until the split, a part of the region may be under a rule that wants the replica.
     if (!extra.isEmpty() && !fit.lost(extra.getFirst()) && view.spansRules(region))
-      return none(tally, Reason.NOTHING_TO_DO);
+      return tally.none(name(), Reason.NOTHING_TO_DO);
     if (!extra.isEmpty()) return removeExtra(region, extra.getFirst(), fit, tally);
     Proposal leader = moveLeader(region, fit, view);
     Proposal better = leader != null ? leader : isolate(region, fit, view, targets);
-    return better != null ? better : none(tally, Reason.NOTHING_TO_DO);
+    return better != null ? better : tally.none(name(), Reason.NOTHING_TO_DO);
   }
 
   /** The quick way out for nearly all regions: right in number, all whole, as far apart as can be, and no rule to read. */
@@ -69,11 +69,6 @@ public final class ReplicaRepair implements RegionCheck {
       }
     }
     return true;
-  }
-
-  private static Proposal none(SchedulerCounts tally, Reason reason) {
-    tally.count(SchedulerName.REPLICA_REPAIR, reason);
-    return null;
   }
 
   private static Proposal propose(RegionEntry region, OperatorGoal wish, String reason) {
@@ -123,9 +118,9 @@ public final class ReplicaRepair implements RegionCheck {
   private Proposal removeExtra(RegionEntry region, RegionPeer peer, RegionFit fit, SchedulerCounts tally) {
     RegionPeer next = peer.role() == PeerRole.LEARNER ? null : nextVoter(region, fit);
     if (next != null)
-      return region.health().good(next.id()) ? promote(region, next) : none(tally, Reason.REGION_UNHEALTHY);
+      return region.health().good(next.id()) ? promote(region, next) : tally.none(name(), Reason.REGION_UNHEALTHY);
     // A learner that a voter is still waited for in: it has not been assigned, or it would not be extra.
-    if (!fit.lost(peer) && !region.health().down().isEmpty()) return none(tally, Reason.REGION_UNHEALTHY);
+    if (!fit.lost(peer) && !region.health().down().isEmpty()) return tally.none(name(), Reason.REGION_UNHEALTHY);
     return propose(region, new OperatorGoal.RemoveReplica(peer.store()),
         "one replica too many, the one on store " + peer.store());
   }

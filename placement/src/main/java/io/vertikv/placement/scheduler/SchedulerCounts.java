@@ -1,6 +1,7 @@
 package io.vertikv.placement.scheduler;
 
 import io.vertikv.placement.cluster.SchedulerName;
+import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
 import java.util.EnumMap;
 import java.util.Map;
@@ -11,6 +12,12 @@ public final class SchedulerCounts {
   private final long[] proposed = new long[SchedulerName.values().length];
 
   public void count(SchedulerName scheduler, Reason reason) { reasons[scheduler.ordinal()][reason.ordinal()]++; }
+
+  /** Counts the reason and returns null, which is a scheduler's answer when it has no proposal. */
+  Proposal none(SchedulerName scheduler, Reason reason) {
+    count(scheduler, reason);
+    return null;
+  }
 
   public void countProposed(SchedulerName scheduler) { proposed[scheduler.ordinal()]++; }
 

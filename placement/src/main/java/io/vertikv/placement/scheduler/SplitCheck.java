@@ -30,8 +30,8 @@ public final class SplitCheck implements RegionCheck {
     if (wish == null && region.loadKnown() && (keepsALoopBusy(region, view) || hasMuchTraffic(region, view)))
       wish = byLoad(region, view, tally);
     if (wish == null) return null;
-    if (view.busy(region)) return none(tally, Reason.REGION_BUSY);
-    if (!region.health().good() || region.peers().isJoint()) return none(tally, Reason.REGION_UNHEALTHY);
+    if (view.busy(region)) return tally.none(name(), Reason.REGION_BUSY);
+    if (!region.health().good() || region.peers().isJoint()) return tally.none(name(), Reason.REGION_UNHEALTHY);
     return new Proposal(region.id(), OperatorKind.SPLIT, wish, reason(region, edge));
   }
 
@@ -58,11 +58,6 @@ public final class SplitCheck implements RegionCheck {
     return only != null && only.condition().loops() > 1 && keepsALoopBusy(region, view);
   }
 
-  private static Proposal none(SchedulerCounts tally, Reason reason) {
-    tally.count(SchedulerName.SPLIT, reason);
-    return null;
-  }
-
   /** Pieces are of half the size that a region may have, so that they have room to grow. */
   private static OperatorGoal bySize(RegionEntry region, ClusterView view) {
     long bytesMax = view.get(PlacementSetting.SPLIT_REGION_BYTES);
@@ -80,7 +75,7 @@ public final class SplitCheck implements RegionCheck {
 
   private static OperatorGoal byLoad(RegionEntry region, ClusterView view, SchedulerCounts tally) {
     if (!splitHelps(region, view)) {
-      none(tally, Reason.NO_GAIN);
+      tally.count(SchedulerName.SPLIT, Reason.NO_GAIN);
       return null;
     }
     List<LoadBucket> buckets = region.buckets();
@@ -101,7 +96,7 @@ public final class SplitCheck implements RegionCheck {
       key = buckets.get(i).start();
     }
     if (key == null || bestBigger > total * view.get(PlacementSetting.SPLIT_LOAD_BALANCE_PERMILLE) / 1000) {
-      none(tally, Reason.ONE_HOT_KEY);
+      tally.count(SchedulerName.SPLIT, Reason.ONE_HOT_KEY);
       return null;
     }
     return OperatorGoal.SplitRegion.at(SplitBy.LOAD, List.of(key));
