@@ -20,10 +20,9 @@ record LiveTable(String fileName, int level, long size, byte[] smallestKey, byte
   /** Within the database's folder. */
   String name() { return fileName.substring(fileName.lastIndexOf('/') + 1); }
 
-  EngineTable of(Family family) {
-    KeyRange keys = new KeyRange(smallestKey, Arrays.copyOf(largestKey, largestKey.length + 1));
-    return new EngineTable(name(), new FamilyRange(family, keys), size);
-  }
+  KeyRange range() { return new KeyRange(smallestKey, Arrays.copyOf(largestKey, largestKey.length + 1)); }
+
+  EngineTable of(Family family) { return new EngineTable(name(), new FamilyRange(family, range()), size); }
 
   static long size(List<LiveTable> tables) { return tables.stream().mapToLong(LiveTable::size).sum(); }
 

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
-import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -150,9 +149,8 @@ public final class RocksEngine implements Engine {
     flush();
     insideOrStop("ingest", () -> {
       open.pool.dropIdle();
-      ColumnFamilyHandle handle = open.handle(place.family());
       synchronized (open.reclaimer) {
-        new RocksIngest(open.db, handle, place(place.family(), place.range())).run(from, tables);
+        place(place.family(), place.range()).ingest(from, tables);
       }
     });
   }
@@ -176,14 +174,7 @@ public final class RocksEngine implements Engine {
 
   @Override
   public Optional<String> damageIn(EngineTable table) {
-    gate.enter();
-    try {
-      return open.damageIn(table);
-    } catch (RocksDBException e) {
-      throw RocksFailures.of("reading " + table.name(), e);
-    } finally {
-      gate.leave();
-    }
+    return query("reading " + table.name(), () -> open.damageIn(table));
   }
 
   @Override
@@ -248,7 +239,7 @@ public final class RocksEngine implements Engine {
     inside("end compactions", () -> options.compaction().setCanceled(true));
   }
 
-  private ReclaimOutcome insideReclaimer(ReclaimerCall call) {
+  private ReclaimOutcome insideReclaimer(RocksQuery<ReclaimOutcome> call) {
     gate.enter();
     try {
       synchronized (open.reclaimer) {
@@ -262,8 +253,8 @@ public final class RocksEngine implements Engine {
     }
   }
 
-  private interface ReclaimerCall {
-    ReclaimOutcome run() throws RocksDBException;
+  private interface RocksQuery<T> {
+    T run() throws RocksDBException;
   }
 
   /** Rewrites the range's files so that nothing deleted is left in them. Blocks, for long: workers only. */
@@ -273,24 +264,12 @@ public final class RocksEngine implements Engine {
 
   @Override
   public long approximateBytes(Family family, KeyRange range) {
-    gate.enter();
-    try {
-      return open.sizes.bytes(open.handle(family), range);
-    } finally {
-      gate.leave();
-    }
+    return query("sizes", () -> open.sizes.bytes(open.handle(family), range));
   }
 
   /** About how many keys lie in each of the ranges: by what its tables hold on average, and what memtables do. May block. */
   public long[] approximateKeys(Family family, List<KeyRange> ranges) {
-    gate.enter();
-    try {
-      return open.sizes.keys(open.handle(family), ranges);
-    } catch (RocksDBException e) {
-      throw RocksFailures.of("live tables", e);
-    } finally {
-      gate.leave();
-    }
+    return query("live tables", () -> open.sizes.keys(open.handle(family), ranges));
   }
 
   /**
@@ -298,17 +277,12 @@ public final class RocksEngine implements Engine {
    * iterators hold are let go. To be called about once a second.
    */
   public EngineStats stats() {
-    gate.enter();
-    try {
+    return query("stats", () -> {
       open.pool.dropIdle();
       EngineStats stats = open.properties.read();
       health.seen(stats, open.properties.version(Family.META));
       return stats;
-    } catch (RocksDBException e) {
-      throw RocksFailures.of("stats", e);
-    } finally {
-      gate.leave();
-    }
+    });
   }
 
   /** Does not flush: call {@link #flush} before a clean stop. May be called again after it failed. */
@@ -349,7 +323,14 @@ public final class RocksEngine implements Engine {
     }
   }
 
-  private interface RocksCall {
-    void run() throws RocksDBException;
+  private <T> T query(String what, RocksQuery<T> call) {
+    gate.enter();
+    try {
+      return call.run();
+    } catch (RocksDBException e) {
+      throw RocksFailures.of(what, e);
+    } finally {
+      gate.leave();
+    }
   }
 }

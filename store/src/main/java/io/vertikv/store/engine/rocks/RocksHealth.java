@@ -29,16 +29,11 @@ import org.slf4j.LoggerFactory;
 final class RocksHealth {
   private static final Logger LOG = LoggerFactory.getLogger(RocksHealth.class);
 
-  /** Fails as any write would. */
-  interface Probe {
-    void run() throws RocksDBException;
-  }
-
   /** There is about one look a second, and RocksDB tries again as often. */
   private static final int QUIET_LOOKS = 60;
 
   private final HealthListener listener;
-  private final Probe probe;
+  private final RocksCall probe;
   /** Background errors that are known. */
   private final AtomicLong errors = new AtomicLong();
   /** Since the last failure for want of room. */
@@ -47,8 +42,8 @@ final class RocksHealth {
   private final AtomicLong lastVersion = new AtomicLong();
   private final AtomicReference<WriteStall> lastStall = new AtomicReference<>(WriteStall.NONE);
 
-  /** @param probe may not block */
-  RocksHealth(HealthListener listener, Probe probe) {
+  /** @param probe fails as any write would, and may not block */
+  RocksHealth(HealthListener listener, RocksCall probe) {
     this.listener = listener;
     this.probe = probe;
   }

@@ -88,10 +88,7 @@ final class RocksReads implements AutoCloseable {
   }
 
   BoundedIterator iterator(Family family, KeyRange range, ReadTier tier) throws RocksDBException {
-    return pool == null ? freshIterator(family, range, tier) : pool.borrow(family, range, tier, options(tier));
-  }
-
-  BoundedIterator freshIterator(Family family, KeyRange range, ReadTier tier) {
+    if (pool != null) return pool.borrow(family, range, tier, options(tier));
     return BoundedIterator.fresh(db, families.get(family.ordinal()), options(tier), range);
   }
 

@@ -138,7 +138,7 @@ final class RocksReclaimer {
    * Drops tables without anything that lives, and returns whether there were any. Flushes in between: what is deleted only in memory would come back with a crash.
    * From the bottom up, and only where nothing lies below: a deletion that goes must not let rise what it hides.
    */
-  boolean dropDead(Flush flush) throws RocksDBException {
+  boolean dropDead(RocksCall flush) throws RocksDBException {
     stepped = false;
     boolean dropped = false;
     boolean quiet = db.getLongProperty("rocksdb.num-snapshots") == 0 && isAlone();
@@ -150,10 +150,6 @@ final class RocksReclaimer {
       db.releaseSnapshot(now);
     }
     return dropped;
-  }
-
-  interface Flush {
-    void run() throws RocksDBException;
   }
 
   private boolean dropDead(ColumnFamilyHandle family, ReadOptions then) throws RocksDBException {

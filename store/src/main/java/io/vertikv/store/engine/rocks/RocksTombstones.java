@@ -1,7 +1,6 @@
 package io.vertikv.store.engine.rocks;
 
 import io.vertikv.store.bytes.KeyRange;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -99,12 +98,7 @@ final class RocksTombstones {
   /** Roughly: the tables that the range meets, and level 0 with the level below, since its tables span all keys. */
   private List<LiveTable> rewrittenWith(KeyRange range) {
     int base = tables.stream().mapToInt(LiveTable::level).filter(level -> level > 0).min().orElse(0);
-    return tables.stream().filter(table -> table.level() <= base || range.overlaps(rangeOf(table))).toList();
-  }
-
-  private static KeyRange rangeOf(LiveTable table) {
-    byte[] last = table.largestKey();
-    return new KeyRange(table.smallestKey(), Arrays.copyOf(last, last.length + 1));
+    return tables.stream().filter(table -> table.level() <= base || range.overlaps(table.range())).toList();
   }
 
   /** As of the last look: the memtable holds many. */
@@ -121,7 +115,7 @@ final class RocksTombstones {
       long deletions = deletions(met);
       if (SHARE * deletions < entries(met) || !areMany(deletions, met) || 2 * LiveTable.size(met) > freeBytes)
         continue;
-      return Optional.of(rangeOf(table));
+      return Optional.of(table.range());
     }
     return Optional.empty();
   }
