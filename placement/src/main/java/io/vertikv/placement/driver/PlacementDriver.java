@@ -114,11 +114,6 @@ public final class PlacementDriver {
         || region.load() >= record.config().get(PlacementSetting.SPLIT_LOAD);
   }
 
-  /** Where no store has a vote in a placement group. */
-  public TickResult tick(long now) {
-    return tick(store -> false, now);
-  }
-
   /** @param votes whether a store has a voter of the placement group */
   public TickResult tick(LongPredicate votes, long now) {
     view = viewAt(now);

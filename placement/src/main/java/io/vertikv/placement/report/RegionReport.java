@@ -13,8 +13,4 @@ public record RegionReport(RegionDescriptor region, Leadership leader, RegionSiz
   public RegionReport with(RegionFlow through) {
     return new RegionReport(region, leader, size, through, health);
   }
-
-  public static RegionReport of(RegionDescriptor region, Leadership leader, RegionSize size) {
-    return new RegionReport(region, leader, size, RegionFlow.NONE, PeerHealth.GOOD);
-  }
 }

@@ -71,7 +71,8 @@ class PlacementDriverTest {
   private static RegionReport region(long id, String start, String end, long version, RegionPeer... peers) {
     RegionDescriptor region = new RegionDescriptor(id, Bytes.utf8(start), Bytes.utf8(end),
         new RegionEpoch(version, version), RegionPeers.of(peers));
-    return RegionReport.of(region, new Leadership(peers[0].id(), version), new RegionSize(1 << 20, 100));
+    return new RegionReport(region, new Leadership(peers[0].id(), version), new RegionSize(1 << 20, 100),
+        RegionFlow.NONE, PeerHealth.GOOD);
   }
 
   private static RegionPeer voter(long id, long store) { return new RegionPeer(id, store, PeerRole.VOTER); }
@@ -80,7 +81,7 @@ class PlacementDriverTest {
   private List<Order> tick(long millis) {
     now += millis;
     state.stores().keySet().forEach(store -> hear(store, 1));
-    TickResult turn = driver.tick(now);
+    TickResult turn = driver.tick(_ -> false, now);
     turn.commands().forEach(this::apply);
     return turn.orders();
   }
@@ -161,7 +162,7 @@ class PlacementDriverTest {
         "it says that it holds something");
     hear(4, 0);
     now += 20_000;
-    driver.tick(now).commands().forEach(this::apply);
+    driver.tick(_ -> false, now).commands().forEach(this::apply);
     assertEquals(StoreAnswer.REMOVED, hear(4, 0));
   }
 

@@ -11,8 +11,10 @@ import io.vertikv.placement.driver.StoreAnswer;
 import io.vertikv.placement.operator.Order;
 import io.vertikv.placement.operator.Step;
 import io.vertikv.placement.report.Leadership;
+import io.vertikv.placement.report.PeerHealth;
 import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionDescriptor;
+import io.vertikv.placement.report.RegionFlow;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.report.RegionPeers;
 import io.vertikv.placement.report.RegionReport;
@@ -75,7 +77,7 @@ class PlacementWireTest {
     pinned("08 01 03 01 48 01" + DESCRIPTOR
         + "0000000000000005 0000000000000008 09 0a 00 00 00 00 00 00 00 00",
         new PlacementRequest.OfRegions(List.of(
-            RegionReport.of(REGION, new Leadership(5, 8), new RegionSize(9, 10)))));
+            new RegionReport(REGION, new Leadership(5, 8), new RegionSize(9, 10), RegionFlow.NONE, PeerHealth.GOOD))));
     pinned("08 01 04 01" + ORDER_BYTES, new PlacementRequest.Orders(List.of(ORDER)));
     pinned("08 01 05 02 6869", new PlacementRequest.Question("hi"));
   }

@@ -361,8 +361,8 @@ class SchedulersTest {
     cluster.pass(3_600_000);
     RegionDescriptor both = new RegionDescriptor(1, left.region().start(), right.region().end(),
         new RegionEpoch(left.epoch().version() + 1, left.epoch().confVersion()), left.peers());
-    RegionEntry merged = cluster.admit(RegionReport.of(both, new Leadership(101, left.term()),
-        new RegionSize(2 * MIB, 10)));
+    RegionEntry merged = cluster.admit(new RegionReport(both, new Leadership(101, left.term()),
+        new RegionSize(2 * MIB, 10), RegionFlow.NONE, PeerHealth.GOOD));
     assertNull(cluster.regions.get(2));
     assertEquals(new OperatorGoal.MergeInto(3), wish(new MergeCheck(), merged));
   }

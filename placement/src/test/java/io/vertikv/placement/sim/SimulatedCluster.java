@@ -227,7 +227,7 @@ public final class SimulatedCluster {
       now = tickAt;
       periodic();
       long began = System.nanoTime();
-      TickResult turn = driver.tick(now);
+      TickResult turn = driver.tick(_ -> false, now);
       nanosInDriver += System.nanoTime() - began;
       turn.commands().forEach(this::apply);
       turn.orders().forEach(this::carryOut);

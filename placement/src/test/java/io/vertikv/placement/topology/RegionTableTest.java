@@ -40,7 +40,8 @@ class RegionTableTest {
     for (int store = 1; store <= 3; store++) peers.add(new RegionPeer(10 * id + store, store, PeerRole.VOTER));
     RegionDescriptor region = new RegionDescriptor(id, Bytes.utf8(ends[0]), Bytes.utf8(ends[1]), epoch,
         new RegionPeers(peers));
-    return RegionReport.of(region, new Leadership(peers.get(leader).id(), term), new RegionSize(bytes, 1));
+    return new RegionReport(region, new Leadership(peers.get(leader).id(), term), new RegionSize(bytes, 1),
+        RegionFlow.NONE, PeerHealth.GOOD);
   }
 
   private ReportOutcome.Accepted believed(RegionReport report) {

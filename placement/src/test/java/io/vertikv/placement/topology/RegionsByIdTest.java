@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.vertikv.placement.report.Leadership;
+import io.vertikv.placement.report.PeerHealth;
 import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionDescriptor;
+import io.vertikv.placement.report.RegionFlow;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.report.RegionPeers;
 import io.vertikv.placement.report.RegionReport;
@@ -21,7 +23,8 @@ class RegionsByIdTest {
   private static RegionEntry entry(long id) {
     RegionDescriptor region = new RegionDescriptor(id, Bytes.EMPTY, Bytes.EMPTY, RegionEpoch.FIRST,
         RegionPeers.of(new RegionPeer(1, 1, PeerRole.VOTER)));
-    return new RegionEntry(RegionReport.of(region, new Leadership(1, 1), RegionSize.EMPTY), 0);
+    return new RegionEntry(new RegionReport(region, new Leadership(1, 1), RegionSize.EMPTY, RegionFlow.NONE,
+        PeerHealth.GOOD), 0);
   }
 
   @Test

@@ -4,7 +4,6 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
 import io.vertikv.store.engine.TableFormat;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -37,9 +36,7 @@ public record SnapshotManifest(RegionPoint point, TableFormat format, List<State
 
   /** Names of the files that hold a family's entries. */
   List<String> tables(Family family) {
-    List<String> names = new ArrayList<>();
-    for (DataFile file : files) if (file.family() == family) names.add(file.name());
-    return names;
+    return files.stream().filter(file -> file.family() == family).map(DataFile::name).toList();
   }
 
   /** Everything but META: what comes in files. */

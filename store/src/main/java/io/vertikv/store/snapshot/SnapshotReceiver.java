@@ -5,7 +5,6 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.snapshot.SnapshotRequest.Offer;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,9 +102,7 @@ public final class SnapshotReceiver {
 
   /** What is known of each region's transfer, for operators. */
   public List<SnapshotId> snapshots() {
-    List<SnapshotId> all = new ArrayList<>();
-    for (IncomingSnapshot receiving : byRegion.values()) all.add(receiving.transfer().snapshot());
-    return all;
+    return byRegion.values().stream().map(receiving -> receiving.transfer().snapshot()).toList();
   }
 
   private void offered(long fromStore, Offer offer, IncomingSnapshot known, Consumer<SnapshotAnswer> reply) {

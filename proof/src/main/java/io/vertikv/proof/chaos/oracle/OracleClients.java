@@ -59,7 +59,8 @@ final class OracleClients implements AutoCloseable {
   private void add(StoreIdentity self, Oracles oracles, IssuedTimestamps handed) throws IOException {
     Context context = ((VertxInternal) vertx).createEventLoopContext();
     Exchange exchange = new Exchange(self, RpcConfig.defaults(), LoopPlacement.FIRST, 1);
-    StoreNetwork.Listen listen = new StoreNetwork.Listen(new StoreAddress("127.0.0.1", freePort()), Optional.empty());
+    StoreNetwork.Listen listen = new StoreNetwork.Listen(new StoreAddress("127.0.0.1", freePort()), Optional.empty(),
+        false);
     StoreNetwork network = StoreNetwork
         .create(vertx, List.of(context), exchange, listen, new SplittableRandom(self.store())).await();
     network.start(List.of(DEAF)).await();

@@ -5,12 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertikv.store.rpc.StoreIdentity;
-import io.vertikv.store.version.NodeVersion;
 import io.vertikv.store.rpc.codec.FrameKind;
 import io.vertikv.store.rpc.codec.HandshakeCodec;
 import io.vertikv.store.rpc.codec.Hello;
 import io.vertikv.store.rpc.codec.Welcome;
+import io.vertikv.store.version.NodeVersion;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -22,9 +23,11 @@ class GreetingTest {
   @Test
   void theGreetingsOfBothSidesNameTheirStores() {
     byte[] hello = frame(FrameKind.HELLO,
-        body -> HandshakeCodec.write(body, new Hello(HandshakeCodec.PROTOCOL, STORE, 3, 0, NodeVersion.UNTOLD)));
+        body -> HandshakeCodec.write(body, new Hello(HandshakeCodec.PROTOCOL, STORE, 3, 0, NodeVersion.UNTOLD,
+            Optional.empty())));
     byte[] welcome = frame(FrameKind.WELCOME,
-        body -> HandshakeCodec.write(body, new Welcome(HandshakeCodec.PROTOCOL, STORE, NodeVersion.UNTOLD)));
+        body -> HandshakeCodec.write(body, new Welcome(HandshakeCodec.PROTOCOL, STORE, NodeVersion.UNTOLD,
+            Optional.empty())));
     assertEquals(OptionalLong.of(7), Greeting.dialer(hello, hello.length));
     assertEquals(OptionalLong.of(7), Greeting.reached(welcome, welcome.length));
     assertEquals(OptionalLong.empty(), Greeting.dialer(welcome, welcome.length));
@@ -34,7 +37,8 @@ class GreetingTest {
   @Test
   void whateverElseIsSentNamesNobody() {
     byte[] hello = frame(FrameKind.HELLO,
-        body -> HandshakeCodec.write(body, new Hello(HandshakeCodec.PROTOCOL, STORE, 3, 0, NodeVersion.UNTOLD)));
+        body -> HandshakeCodec.write(body, new Hello(HandshakeCodec.PROTOCOL, STORE, 3, 0, NodeVersion.UNTOLD,
+            Optional.empty())));
     assertEquals(OptionalLong.empty(), Greeting.dialer(hello, Greeting.HELLO_BYTES - 1));
     assertEquals(OptionalLong.empty(), Greeting.dialer(hello, -1));
     byte[] other = hello.clone();

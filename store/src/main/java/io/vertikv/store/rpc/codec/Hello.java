@@ -14,9 +14,4 @@ import io.vertikv.store.version.NodeVersion;
  * @param challenge empty: it has no cluster secret
  */
 public record Hello(int protocol, StoreIdentity from, long target, int loop, NodeVersion version,
-    Optional<Challenge> challenge) {
-  /** Without a challenge. */
-  public Hello(int protocol, StoreIdentity from, long target, int loop, NodeVersion version) {
-    this(protocol, from, target, loop, version, Optional.empty());
-  }
-}
+    Optional<Challenge> challenge) {}

@@ -52,8 +52,6 @@ public final class StoreNetwork {
         throw new IllegalArgumentException("mutual TLS between stores needs a CA, and none is configured");
       if (plainToo && tls.isEmpty()) throw new IllegalArgumentException("nothing is encrypted without certificates");
     }
-
-    public Listen(StoreAddress address, Optional<TlsFiles> tls) { this(address, tls, false); }
   }
 
   private final Vertx vertx;
@@ -169,17 +167,6 @@ public final class StoreNetwork {
   public void connectTo(Map<Long, StoreAddress> stores) {
     Map<Long, StoreAddress> copy = Map.copyOf(stores);
     for (int i = 0; i < contexts.size(); i++) onLoop(i, transport -> transport.connectTo(copy));
-  }
-
-  /**
-   * Reads the certificates again, for the connections that come; those that are open go on. When the files cannot be used
-   * the old ones stay in force, and the future fails. True when something has changed.
-   */
-  public Future<Boolean> reloadCertificates() {
-    if (listen.tls().isEmpty()) return Future.succeededFuture(false);
-    return vertx.executeBlocking(() -> listen.tls().get().read(vertx)).compose(this::use)
-        .onFailure(failure -> LOG.warn("cannot use the new certificates, the old ones stay: {}",
-            SocketDialer.reason(failure)));
   }
 
   /** The same with files that have been read and checked. */

@@ -21,7 +21,7 @@ class HandshakeCodecTest {
   @Test
   void aHelloHasItsBytes() {
     ByteBuf bytes = Unpooled.buffer();
-    Hello hello = new Hello(1, STORE, 3, 4, NodeVersion.UNTOLD);
+    Hello hello = new Hello(1, STORE, 3, 4, NodeVersion.UNTOLD, Optional.empty());
     HandshakeCodec.write(bytes, hello);
     assertEquals(HandshakeCodec.HELLO_BYTES, bytes.readableBytes());
     assertEquals("56455254494b5657" + "0001" + "0000000000c0ffee" + "0000000000000002" + "0000000000000009"
@@ -33,7 +33,7 @@ class HandshakeCodecTest {
   @Test
   void aWelcomeHasItsBytes() {
     ByteBuf bytes = Unpooled.buffer();
-    Welcome welcome = new Welcome(1, STORE, NodeVersion.UNTOLD);
+    Welcome welcome = new Welcome(1, STORE, NodeVersion.UNTOLD, Optional.empty());
     HandshakeCodec.write(bytes, welcome);
     assertEquals(HandshakeCodec.WELCOME_BYTES, bytes.readableBytes());
     assertEquals("0001" + "0000000000c0ffee" + "0000000000000002" + "0000000000000009", ByteBufUtil.hexDump(bytes));
@@ -44,13 +44,13 @@ class HandshakeCodecTest {
   @Test
   void aVersionFollowsTheFieldsThatAllProgramsWrite() {
     NodeVersion version = new NodeVersion("1.2", 3);
-    Hello hello = new Hello(1, STORE, 3, 4, version);
+    Hello hello = new Hello(1, STORE, 3, 4, version, Optional.empty());
     ByteBuf bytes = Unpooled.buffer();
     HandshakeCodec.write(bytes, hello);
     assertEquals(HandshakeCodec.HELLO_BYTES + HandshakeCodec.versionBytes(version), bytes.readableBytes());
     assertEquals("0003" + "03" + "312e32", ByteBufUtil.hexDump(bytes).substring(2 * HandshakeCodec.HELLO_BYTES));
     assertEquals(hello, HandshakeCodec.readHello(reader(bytes.writeLong(77))));
-    Welcome welcome = new Welcome(1, STORE, version);
+    Welcome welcome = new Welcome(1, STORE, version, Optional.empty());
     ByteBuf answer = Unpooled.buffer();
     HandshakeCodec.write(answer, welcome);
     assertEquals("0003" + "03" + "312e32", ByteBufUtil.hexDump(answer).substring(2 * HandshakeCodec.WELCOME_BYTES));
@@ -85,7 +85,7 @@ class HandshakeCodecTest {
   @Test
   void whatIsNoGreetingIsRefused() {
     ByteBuf bytes = Unpooled.buffer();
-    HandshakeCodec.write(bytes, new Hello(1, STORE, 3, 4, NodeVersion.UNTOLD));
+    HandshakeCodec.write(bytes, new Hello(1, STORE, 3, 4, NodeVersion.UNTOLD, Optional.empty()));
     assertThrows(MalformedBytes.class, () -> HandshakeCodec.readHello(reader(bytes.copy().setByte(7, 'V'))));
     assertThrows(MalformedBytes.class, () -> HandshakeCodec.readHello(reader(bytes.copy().setLong(18, 0))));
     for (int length = 0; length < HandshakeCodec.HELLO_BYTES; length++) {

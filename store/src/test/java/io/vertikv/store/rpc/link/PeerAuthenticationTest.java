@@ -104,7 +104,7 @@ class PeerAuthenticationTest {
   @Test
   void peersWithoutAProofAreAcceptedOnlyUntilTheClusterVersionRises() {
     MemoryStore member = store(NEW, true);
-    Hello claimsToBeNew = new Hello(1, HELLO.from(), 1, 0, HELLO.version());
+    Hello claimsToBeNew = new Hello(1, HELLO.from(), 1, 0, HELLO.version(), Optional.empty());
     MemoryNet.End before = greet(member, claimsToBeNew);
     assertFalse(before.isClosed());
     member.exchange.version().raise(Feature.PEER_AUTHENTICATION.since());
@@ -115,7 +115,7 @@ class PeerAuthenticationTest {
 
   @Test
   void aNewClusterRefusesOlderProgramsBeforeItsVersionHasRisen() {
-    Hello older = new Hello(1, HELLO.from(), 1, 0, new NodeVersion("", BEFORE));
+    Hello older = new Hello(1, HELLO.from(), 1, 0, new NodeVersion("", BEFORE), Optional.empty());
     assertEquals(List.of(FrameKind.REFUSED), kinds(greet(store(NEW, false), older)));
   }
 

@@ -245,7 +245,8 @@ class RefusalTest {
   }
 
   private static Hello hello(int protocol, long cluster, long store, long life, long target) {
-    return new Hello(protocol, new StoreIdentity(cluster, store, life), target, 0, NodeVersion.UNTOLD);
+    return new Hello(protocol, new StoreIdentity(cluster, store, life), target, 0, NodeVersion.UNTOLD,
+        Optional.empty());
   }
 
   private static byte[] hello(Hello hello, int bytes) {

@@ -73,7 +73,8 @@ class SocketRefusalTest {
   void anOlderProtocolIsToldWhyAndShownTheDoor() throws Exception {
     open(Optional.empty(), Optional.empty());
     String reason = "protocol 0 is too old";
-    assertRefused(reason, hello(new Hello(0, new StoreIdentity(SocketStore.CLUSTER, 7, 1), 1, 0, NodeVersion.UNTOLD)));
+    assertRefused(reason, hello(new Hello(0, new StoreIdentity(SocketStore.CLUSTER, 7, 1), 1, 0, NodeVersion.UNTOLD,
+        Optional.empty())));
     assertOneLine(reason);
   }
 
@@ -81,7 +82,8 @@ class SocketRefusalTest {
   void aWrongClusterIsToldWhyAndShownTheDoor() throws Exception {
     open(Optional.empty(), Optional.empty());
     String reason = "store 7 belongs to cluster bad, store 1 to c0ffee";
-    assertRefused(reason, hello(new Hello(1, new StoreIdentity(0xBAD, 7, 1), 1, 0, NodeVersion.UNTOLD)));
+    assertRefused(reason, hello(new Hello(1, new StoreIdentity(0xBAD, 7, 1), 1, 0, NodeVersion.UNTOLD,
+        Optional.empty())));
     assertOneLine(reason);
   }
 
@@ -152,7 +154,7 @@ class SocketRefusalTest {
   }
 
   private static Hello member() {
-    return new Hello(1, new StoreIdentity(SocketStore.CLUSTER, 7, 1), 1, 0, NodeVersion.UNTOLD);
+    return new Hello(1, new StoreIdentity(SocketStore.CLUSTER, 7, 1), 1, 0, NodeVersion.UNTOLD, Optional.empty());
   }
 
   /** The last frame before the end says why. */

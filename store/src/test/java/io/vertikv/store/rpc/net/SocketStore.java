@@ -46,6 +46,8 @@ final class SocketStore {
   final BlockingQueue<Long> gone = new LinkedBlockingQueue<>();
   final StoreNetwork network;
   private final StoreAddress address;
+  private final Vertx vertx;
+  private final Optional<TlsFiles> tls;
 
   SocketStore(Vertx vertx, StoreIdentity self, int loopCount, Optional<TlsFiles> tls) {
     this(vertx, self, loopCount, tls, PATIENT);
@@ -63,6 +65,8 @@ final class SocketStore {
   private SocketStore(Vertx vertx, StoreIdentity self, int loopCount, Optional<TlsFiles> tls, boolean plainToo,
       RpcConfig.Intervals intervals) {
     this.self = self;
+    this.vertx = vertx;
+    this.tls = tls;
     LoopPlacement placement = new LoopPlacement() {
       @Override
       public int loopOfGroup(long group) { return Math.floorMod(group, loopCount); }
@@ -90,6 +94,11 @@ final class SocketStore {
   }
 
   StoreAddress address() { return address; }
+
+  /** As a node renews them: reads the files, and gives the contents to the network. True when something has changed. */
+  Future<Boolean> reloadCertificates() {
+    return vertx.executeBlocking(() -> tls.orElseThrow().read(vertx)).compose(network::use);
+  }
 
   private static StoreAddress freeAddress() {
     try (ServerSocket probe = new ServerSocket(0)) {

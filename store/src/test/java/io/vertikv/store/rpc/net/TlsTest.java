@@ -62,7 +62,7 @@ class TlsTest {
     // The stranger would believe us, but not we the stranger: so it shows what each side checks.
     Files.copy(oneFolder.resolve("authority.pem"), folder.resolve("3/authority.pem"),
         StandardCopyOption.REPLACE_EXISTING);
-    assertTrue(SocketStore.await(stranger.network.reloadCertificates()));
+    assertTrue(SocketStore.await(stranger.reloadCertificates()));
     friend.connectTo(one);
     stranger.connectTo(one);
     plain.connectTo(one);
@@ -112,7 +112,7 @@ class TlsTest {
     strict.connectTo(tolerant);
     assertEquals("NOT_SENT", SocketStore.await(strict.ask(0, 1, "?")));
     ours.writeTo(folder.resolve("tolerant1"), true);
-    assertTrue(SocketStore.await(tolerant.network.reloadCertificates()));
+    assertTrue(SocketStore.await(tolerant.reloadCertificates()));
     strict.awaitConnected(tolerant);
   }
 
@@ -129,10 +129,10 @@ class TlsTest {
     SocketStore two = store(2, Optional.of(ours.writeTo(twoFolder, true)));
     one.connectTo(two);
     one.awaitConnected(two);
-    assertFalse(SocketStore.await(two.network.reloadCertificates()), "nothing has changed");
+    assertFalse(SocketStore.await(two.reloadCertificates()), "nothing has changed");
     TestAuthority next = new TestAuthority("next");
     next.writeTo(twoFolder, true);
-    assertTrue(SocketStore.await(two.network.reloadCertificates()));
+    assertTrue(SocketStore.await(two.reloadCertificates()));
     assertEquals("hi", SocketStore.await(one.ask(0, 2, "hi")));
     assertTrue(one.gone.isEmpty());
     // A new connection meets the new certificate, which the old authority has not signed.
@@ -141,7 +141,7 @@ class TlsTest {
     three.awaitConnected(one);
     assertEquals("NOT_SENT", SocketStore.await(three.ask(0, 2, "?")));
     next.writeTo(folder.resolve("3"), true);
-    assertTrue(SocketStore.await(three.network.reloadCertificates()));
+    assertTrue(SocketStore.await(three.reloadCertificates()));
     three.awaitConnected(two);
   }
 
@@ -149,12 +149,12 @@ class TlsTest {
   void filesThatAreNoCertificatesLeaveTheOldOnesInForce() throws IOException {
     SocketStore one = store(1, Optional.of(ours.writeTo(oneFolder, true)));
     Files.writeString(oneFolder.resolve("store.pem"), "half a certif");
-    assertThrows(CompletionException.class, () -> SocketStore.await(one.network.reloadCertificates()));
+    assertThrows(CompletionException.class, () -> SocketStore.await(one.reloadCertificates()));
     Files.copy(ours.writeTo(twoFolder, true).certificate(), oneFolder.resolve("store.pem"),
         StandardCopyOption.REPLACE_EXISTING);
-    assertThrows(CompletionException.class, () -> SocketStore.await(one.network.reloadCertificates()), "another's");
+    assertThrows(CompletionException.class, () -> SocketStore.await(one.reloadCertificates()), "another's");
     Files.delete(oneFolder.resolve("store.pem"));
-    assertThrows(CompletionException.class, () -> SocketStore.await(one.network.reloadCertificates()));
+    assertThrows(CompletionException.class, () -> SocketStore.await(one.reloadCertificates()));
     SocketStore two = store(2, Optional.of(ours.writeTo(twoFolder, true)));
     one.connectTo(two);
     two.connectTo(one);
