@@ -105,7 +105,8 @@ public final class NewPeers implements RequestDispatcher.RequestHandler {
     if (asked.size() >= ASKED_MAX || !asked.add(question)) return;
     CreatePeer request = new CreatePeer(group.id(), peer, new RegionRecord(region.range(), region.epoch()));
     long store = group.addresses().storeOf(peer);
-    place.transport.request(store, request.encode(), place.loop.nanoTime() + ANSWER_NANOS, new ReplyCallbacks(payload -> {
+    long deadlineNanos = place.loop.nanoTime() + ANSWER_NANOS;
+    place.transport.request(store, request.encode(), deadlineNanos, new ReplyCallbacks(payload -> {
       asked.remove(question);
       try {
         told(group, peer, CreatePeerAnswer.decode(payload));

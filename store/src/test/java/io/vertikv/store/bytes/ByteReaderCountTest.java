@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ByteReaderCountTest {
@@ -18,7 +19,22 @@ class ByteReaderCountTest {
   }
 
   @Test
+  void aListReadsItsItemsInOrderAndAFalseCountEndsWithTheBytes() {
+    assertEquals(List.of(7, 8), new ByteReader(new byte[]{7, 8, 9}).list(2, ByteReader::u8));
+    assertThrows(MalformedBytes.class, () -> new ByteReader(new byte[2]).list(Integer.MAX_VALUE, ByteReader::u8));
+  }
+
+  @Test
+  void anotherVersionIsRefusedWithTheNameOfTheFormat() {
+    ByteReader in = new ByteReader(new byte[]{1, (byte) 200});
+    in.expectVersion(1, "order");
+    assertEquals("order of version 200",
+        assertThrows(MalformedBytes.class, () -> in.expectVersion(1, "order")).getMessage());
+  }
+
+  @Test
   void aTextIsUtf8() {
+    assertEquals("größe", new ByteReader(new ByteWriter().text("größe").toByteArray()).text());
     assertEquals("größe", new ByteReader(new ByteWriter().sized("größe".getBytes(UTF_8)).toByteArray()).text());
   }
 }
