@@ -169,7 +169,10 @@ public final class StoreNetwork {
     for (int i = 0; i < contexts.size(); i++) onLoop(i, transport -> transport.connectTo(copy));
   }
 
-  /** The same with files that have been read and checked. */
+  /**
+   * Uses certificates that have been read and checked, for the connections that come; those that are open go on. True when
+   * something has changed.
+   */
   public Future<Boolean> use(TlsFiles.Contents contents) {
     if (certificates.filter(contents::equals).isPresent()) return Future.succeededFuture(false);
     List<Future<Boolean>> updates = new ArrayList<>(List.of(client.updateSSLOptions(contents.forClient())));
