@@ -52,8 +52,6 @@ public final class StoreNetwork {
         throw new IllegalArgumentException("mutual TLS between stores needs a CA, and none is configured");
       if (plainToo && tls.isEmpty()) throw new IllegalArgumentException("nothing is encrypted without certificates");
     }
-
-    public Listen(StoreAddress address, Optional<TlsFiles> tls) { this(address, tls, false); }
   }
 
   private final Vertx vertx;
@@ -172,17 +170,9 @@ public final class StoreNetwork {
   }
 
   /**
-   * Reads the certificates again, for the connections that come; those that are open go on. When the files cannot be used
-   * the old ones stay in force, and the future fails. True when something has changed.
+   * Uses certificates that have been read and checked, for the connections that come; those that are open go on. True when
+   * something has changed.
    */
-  public Future<Boolean> reloadCertificates() {
-    if (listen.tls().isEmpty()) return Future.succeededFuture(false);
-    return vertx.executeBlocking(() -> listen.tls().get().read(vertx)).compose(this::use)
-        .onFailure(failure -> LOG.warn("cannot use the new certificates, the old ones stay: {}",
-            SocketDialer.reason(failure)));
-  }
-
-  /** The same with files that have been read and checked. */
   public Future<Boolean> use(TlsFiles.Contents contents) {
     if (certificates.filter(contents::equals).isPresent()) return Future.succeededFuture(false);
     List<Future<Boolean>> updates = new ArrayList<>(List.of(client.updateSSLOptions(contents.forClient())));
