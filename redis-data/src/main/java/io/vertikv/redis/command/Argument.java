@@ -64,35 +64,4 @@ public record Argument(String name, Type type, String token, boolean optional, b
   Argument asOptional() { return new Argument(name, type, token, true, multiple, repeatsToken, arguments); }
 
   Argument repeated() { return new Argument(name, type, token, optional, true, !token.isEmpty(), arguments); }
-
-  /** As the command reference of Redis writes it: {@code [EX seconds | PX milliseconds]}, {@code key [key ...]}. */
-  @Override
-  public String toString() {
-    String text = optional ? '[' + bare() + ']' : bracketed() ? '<' + bare() + '>' : bare();
-    return optional && multiple && !repeatsToken && token.isEmpty() ? '[' + repeating() + ']' : text;
-  }
-
-  private boolean bracketed() { return type == Type.ONEOF && token.isEmpty() && !multiple; }
-
-  /** Without what says that it may be left out. */
-  private String bare() {
-    if (!multiple) return token.isEmpty() ? value() : type == Type.PURE_TOKEN ? token : token + ' ' + grouped();
-    if (token.isEmpty()) return repeating();
-    if (!repeatsToken) return token + ' ' + grouped() + " [" + grouped() + " ...]";
-    String once = token + ' ' + grouped();
-    return once + " [" + once + " ...]";
-  }
-
-  private String repeating() { return grouped() + " [" + grouped() + " ...]"; }
-
-  private String grouped() { return type == Type.ONEOF ? '<' + value() + '>' : value(); }
-
-  private String value() {
-    return switch (type) {
-      case ONEOF -> arguments.stream().map(Argument::toString).collect(Collectors.joining(" | "));
-      case BLOCK -> arguments.stream().map(Argument::toString).collect(Collectors.joining(" "));
-      case PURE_TOKEN -> token;
-      case STRING, INTEGER, DOUBLE, KEY, PATTERN, UNIX_TIME -> name;
-    };
-  }
 }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * What may follow a command's name, from one line of text in the command table. From it come COMMAND DOCS, with it the hints
@@ -39,11 +38,6 @@ public final class Syntax {
     List<Argument> arguments = syntax.sequence();
     if (syntax.at < syntax.words.size()) throw syntax.broken();
     return arguments;
-  }
-
-  /** As the command reference of Redis writes it. */
-  public static String shown(List<Argument> arguments) {
-    return arguments.stream().map(Argument::toString).collect(Collectors.joining(" "));
   }
 
   private List<Argument> sequence() {

@@ -23,7 +23,7 @@ class SyntaxTest {
           "<ip:port | (ID id | TYPE <A | B>)...>; <ip:port | <ID id | TYPE <A | B>> [<ID id | TYPE <A | B>> ...]>",
           "[LIMIT offset count]; [LIMIT offset count]"})
   void whatIsWrittenIsShownAsInTheCommandReference(String text, String shown) {
-    assertEquals(shown, Syntax.shown(Syntax.parse(text)));
+    assertEquals(shown, ReferenceSyntax.of(Syntax.parse(text)));
   }
 
   @Test

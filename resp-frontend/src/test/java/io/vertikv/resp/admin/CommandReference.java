@@ -3,7 +3,7 @@ package io.vertikv.resp.admin;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Group;
 import io.vertikv.redis.command.MissingCommands;
-import io.vertikv.redis.command.Syntax;
+import io.vertikv.redis.command.ReferenceSyntax;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -69,7 +69,7 @@ public final class CommandReference {
   }
 
   private static String arguments(CommandSpec.Doc doc) {
-    return doc.arguments().isEmpty() ? "" : '`' + cell(Syntax.shown(doc.arguments())) + '`';
+    return doc.arguments().isEmpty() ? "" : '`' + cell(ReferenceSyntax.of(doc.arguments())) + '`';
   }
 
   private static String cell(String text) { return text.replace("|", "\\|"); }
