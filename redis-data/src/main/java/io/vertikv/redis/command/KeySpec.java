@@ -48,18 +48,19 @@ public record KeySpec(KeyUse use, String keyword, int start, Find find, boolean 
 
   /** Empty if the keys have no fixed positions and no count. */
   static List<KeySpec> derive(Keys keys, KeyUse first, KeyUse others) {
+    Keys.Fixed fixed = keys.fixed();
     if (keys.countAt() != 0) {
       KeySpec counted = counted(others, keys.countAt(), 1);
-      return keys.first() == 0 ? List.of(counted) : List.of(at(first, keys.first()), counted);
+      return fixed.first() == 0 ? List.of(counted) : List.of(at(first, fixed.first()), counted);
     }
-    if (keys.first() == 0) return List.of();
-    if (first == others) return List.of(run(first, keys.first(), keys));
-    return List.of(at(first, keys.first()), run(others, keys.first() + keys.step(), keys));
+    if (fixed.first() == 0) return List.of();
+    if (first == others) return List.of(run(first, fixed.first(), fixed));
+    return List.of(at(first, fixed.first()), run(others, fixed.first() + fixed.step(), fixed));
   }
 
-  private static KeySpec run(KeyUse use, int from, Keys keys) {
-    int last = keys.last() < 0 ? keys.last() : keys.last() - from;
-    return new KeySpec(use, null, from, new KeyRun(last, keys.step(), 0), false, null);
+  private static KeySpec run(KeyUse use, int from, Keys.Fixed fixed) {
+    int last = fixed.last() < 0 ? fixed.last() : fixed.last() - from;
+    return new KeySpec(use, null, from, new KeyRun(last, fixed.step(), 0), false, null);
   }
 
   KeySpec varying(Function<Args, KeyUse> actual) { return new KeySpec(use, keyword, start, find, incomplete, actual); }

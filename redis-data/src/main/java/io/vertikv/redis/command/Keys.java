@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 
-/** Which of a command's arguments are keys. {@code first}, {@code last} and {@code step} are COMMAND's own notation. */
+/** Which of a command's arguments are keys. */
 public interface Keys {
   /** Calls back with the position of each key; positions that the arguments do not have are left out. */
   void each(Args args, IntConsumer position);
@@ -25,11 +25,8 @@ public interface Keys {
     places(args, each);
   }
 
-  default int first() { return 0; }
-
-  default int last() { return 0; }
-
-  default int step() { return 0; }
+  /** The keys whose positions do not depend on the arguments. */
+  default Fixed fixed() { return Fixed.NO_KEYS; }
 
   /** The position of the count of keys; 0: there is none. */
   default int countAt() { return 0; }
@@ -46,27 +43,23 @@ public interface Keys {
 
   Keys NONE = (args, position) -> {};
 
-  static Keys at(int position) { return range(position, position, 1); }
+  /** COMMAND's own notation: from first to last (negative: counted from the end, -1 is the last argument), every step. */
+  record Fixed(int first, int last, int step) implements Keys {
+    private static final Fixed NO_KEYS = new Fixed(0, 0, 0);
 
-  /** From first to last (negative: counted from the end, -1 is the last argument), every step. */
-  static Keys range(int first, int last, int step) {
-    return new Keys() {
-      @Override
-      public void each(Args args, IntConsumer position) {
-        int end = last < 0 ? args.count() + last : Math.min(last, args.count() - 1);
-        for (int i = first; i <= end; i += step) position.accept(i);
-      }
+    @Override
+    public void each(Args args, IntConsumer position) {
+      int end = last < 0 ? args.count() + last : Math.min(last, args.count() - 1);
+      for (int i = first; step > 0 && i <= end; i += step) position.accept(i);
+    }
 
-      @Override
-      public int first() { return first; }
-
-      @Override
-      public int last() { return last; }
-
-      @Override
-      public int step() { return step; }
-    };
+    @Override
+    public Fixed fixed() { return this; }
   }
+
+  static Fixed at(int position) { return range(position, position, 1); }
+
+  static Fixed range(int first, int last, int step) { return new Fixed(first, last, step); }
 
   /** The same for a command that also touches a key of another database when the arguments say so: its place is not told. */
   static Keys alsoElsewhere(Keys named, Predicate<Args> elsewhere) {
@@ -78,13 +71,7 @@ public interface Keys {
       public boolean areAll(Args args) { return !elsewhere.test(args); }
 
       @Override
-      public int first() { return named.first(); }
-
-      @Override
-      public int last() { return named.last(); }
-
-      @Override
-      public int step() { return named.step(); }
+      public Fixed fixed() { return named.fixed(); }
     };
   }
 
@@ -111,13 +98,7 @@ public interface Keys {
       public int countAt() { return countAt; }
 
       @Override
-      public int first() { return also; }
-
-      @Override
-      public int last() { return also; }
-
-      @Override
-      public int step() { return also > 0 ? 1 : 0; }
+      public Fixed fixed() { return also > 0 ? at(also) : Fixed.NO_KEYS; }
 
       @Override
       public boolean movable() { return true; }

@@ -19,7 +19,7 @@ final class CommandDescription {
 
   /** Name, arity, flags, first key, last key, step, categories, tips, key specifications, subcommands. */
   RespReply info(CommandSpec container, CommandSpec command) {
-    Keys keys = command.keys();
+    Keys.Fixed keys = command.keys().fixed();
     return RespReply.array(RespReply.bulk(name(container, command)), RespReply.integer(command.arity()),
         RespReply.set(flags(command).stream().map(RespReply::simple).toList()), RespReply.integer(keys.first()),
         RespReply.integer(keys.last()), RespReply.integer(keys.step()),

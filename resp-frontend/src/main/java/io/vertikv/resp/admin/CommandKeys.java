@@ -48,7 +48,7 @@ final class CommandKeys {
       command = sub.command();
     }
     boolean channels = command.useOfAllKeys() == KeyUse.CHANNEL;
-    if (channels || command.keys().first() == 0 && !command.keys().movable()) throw NO_KEYS;
+    if (channels || command.keys().fixed().first() == 0 && !command.keys().movable()) throw NO_KEYS;
     if (!command.accepts(inner.count())) throw BAD_ARITY;
     return keys(command, inner);
   }

@@ -4,6 +4,7 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Flag;
 import io.vertikv.redis.command.CommandSpec.Trait;
+import io.vertikv.redis.command.Keys;
 import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.keyspace.KeySpace;
 import io.vertikv.redis.keyspace.KeySpaces;
@@ -91,9 +92,10 @@ public final class BoundCommand {
     if (command.is(Trait.LOCKS_KEYS)) return Kind.LOCKING;
     if (command.is(Trait.AGGREGATES)) return Kind.AGGREGATE;
     boolean readsFast = command.is(Flag.FAST) && !command.mayWrite() && !command.exclusive();
-    if (!readsFast || command.scope() != Scope.KEYS || command.keys().first() != 1) return Kind.DATA;
-    if (command.keys().last() == 1) return Kind.READ_OF_KEY;
-    return command.keys().last() == -1 && command.keys().step() == 1 ? Kind.READ_OF_KEYS : Kind.DATA;
+    Keys.Fixed keys = command.keys().fixed();
+    if (!readsFast || command.scope() != Scope.KEYS || keys.first() != 1) return Kind.DATA;
+    if (keys.last() == 1) return Kind.READ_OF_KEY;
+    return keys.last() == -1 && keys.step() == 1 ? Kind.READ_OF_KEYS : Kind.DATA;
   }
 
   public boolean is(Flag flag) { return command.is(flag); }

@@ -41,7 +41,7 @@ class CommandReferenceTest {
     List<String> differing = new ArrayList<>();
     for (CommandSpec top : TestServer.table().all()) {
       for (CommandSpec command : top.subcommands().isEmpty() ? List.of(top) : top.subcommands()) {
-        boolean hasKeys = command.keys().first() != 0 || command.keys().movable();
+        boolean hasKeys = command.keys().fixed().first() != 0 || command.keys().movable();
         if (command.keySpecs().isEmpty() == hasKeys) differing.add(top.name() + " " + command.name());
       }
     }

@@ -140,7 +140,7 @@ class ScriptCoverageTest {
   void everyCommandWithKeysMeetsOneThatDoesNotExist() {
     assertEquals(List.of(),
         without("absent", each -> each.command().doc().group() != Group.PUBSUB
-            && (each.command().keys().first() != 0 || each.command().keys().movable())));
+            && (each.command().keys().fixed().first() != 0 || each.command().keys().movable())));
   }
 
   @Test
@@ -148,7 +148,7 @@ class ScriptCoverageTest {
     List<String> silent = table.all().stream().flatMap(command -> command.subcommands().isEmpty()
         ? java.util.stream.Stream.of(command)
         : command.subcommands().stream())
-        .filter(command -> command.arity() != 1 && !(command.arity() == 2 && command.keys().first() == 0))
+        .filter(command -> command.arity() != 1 && !(command.arity() == 2 && command.keys().fixed().first() == 0))
         .filter(command -> command.doc().arguments().isEmpty()).map(command -> command.name().toLowerCase(Locale.ROOT))
         .collect(Collectors.toCollection(ArrayList::new));
     assertEquals(List.of("quit"), silent);

@@ -81,13 +81,7 @@ final class GeoSearchCommands {
     }
 
     @Override
-    public int first() { return 1; }
-
-    @Override
-    public int last() { return 1; }
-
-    @Override
-    public int step() { return 1; }
+    public Fixed fixed() { return Keys.at(1); }
 
     @Override
     public boolean movable() { return true; }

@@ -67,13 +67,7 @@ public final class SortCommands {
       public boolean areAll(Args args) { return !SortOptions.looksUp(args); }
 
       @Override
-      public int first() { return 1; }
-
-      @Override
-      public int last() { return 1; }
-
-      @Override
-      public int step() { return 1; }
+      public Fixed fixed() { return Keys.at(1); }
 
       @Override
       public boolean movable() { return true; }

@@ -74,13 +74,7 @@ public final class RawCommands {
       public byte[] place(Args args, int position) { return OrderedKeys.RAW.place(args.bytes(position)); }
 
       @Override
-      public int first() { return keys.first(); }
-
-      @Override
-      public int last() { return keys.last(); }
-
-      @Override
-      public int step() { return keys.step(); }
+      public Fixed fixed() { return keys.fixed(); }
     };
   }
 

@@ -5,6 +5,7 @@ import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Group;
 import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.command.Keys;
 import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.command.raw.RawRangeCommands;
 import io.vertikv.redis.reply.CommandError;
@@ -127,7 +128,8 @@ final class CommandRun implements OperationRun, ReplyMeter {
   public byte[] firstKey(Databases databases) {
     if (!databases.usual()) return null;
     if (route.kind == Kind.SCRIPT) return firstKeyOfScript();
-    return args.hasShortKey() && route.command.keys().first() == 1 ? route.command.keys().place(args, 1) : null;
+    Keys keys = route.command.keys();
+    return args.hasShortKey() && keys.fixed().first() == 1 ? keys.place(args, 1) : null;
   }
 
   private byte[] firstKeyOfScript() {
@@ -182,7 +184,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
       case MAY_NEED_OTHER_KEYS -> !command.keys().areAll(args);
       case COVERS_RANGE -> route.scope == Scope.RANGE;
       case MAY_COMPUTE_MUCH -> command.doc().group() == Group.MODULE || command.is(Trait.READS_MANY);
-      case ONLY_OVERWRITES -> command.is(Trait.OVERWRITES) && (args.count() == 3 || command.keys().step() == 2);
+      case ONLY_OVERWRITES -> command.is(Trait.OVERWRITES) && (args.count() == 3 || command.keys().fixed().step() == 2);
       case NEEDS_NO_PROOF, NEEDS_NO_VALUES, MAY_CLOSE_REGIONS -> false;
     };
   }

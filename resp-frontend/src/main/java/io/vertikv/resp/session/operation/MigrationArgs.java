@@ -34,13 +34,7 @@ record MigrationArgs(String host, int port, int timeoutMillis, boolean copies, b
     }
 
     @Override
-    public int first() { return KEY_AT; }
-
-    @Override
-    public int last() { return KEY_AT; }
-
-    @Override
-    public int step() { return 1; }
+    public Fixed fixed() { return Keys.at(KEY_AT); }
 
     @Override
     public boolean movable() { return true; }
