@@ -6,6 +6,7 @@ import io.vertikv.redis.reply.ReplyMeter;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.Numbers;
+import io.vertikv.redis.type.Slice;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -175,6 +176,9 @@ public final class Args {
 
   /** A copy. */
   public byte[] bytes(int i) { return Arrays.copyOfRange(buffer, bounds[2 * i], bounds[2 * i + 1]); }
+
+  /** Not a copy: read only. */
+  public Slice slice(int i) { return new Slice(buffer, offset(i), length(i)); }
 
   /** The array that holds argument i from {@link #offset} on: read only. */
   public byte[] buffer() { return buffer; }

@@ -58,9 +58,7 @@ public final class DatabaseMap {
   }
 
   private static int index(Args args, int at, CommandError otherwise) {
-    long number = args.integer(at, otherwise);
-    if (number != (int) number) throw otherwise;
-    return (int) number;
+    return (int) Parse.between(args, at, Integer.MIN_VALUE, Integer.MAX_VALUE, otherwise);
   }
 
   /** False where the data cannot say: one of several regions, and then no databases are swapped any more. */

@@ -1,5 +1,6 @@
 package io.vertikv.redis.command;
 
+import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Numbers;
 import java.util.ArrayList;
@@ -104,9 +105,8 @@ public record KeySpec(KeyUse use, String keyword, int start, Find find, boolean 
 
   /** As in COMMAND INFO. */
   public RespReply reply() {
-    return RespReply
-        .map(List.of(RespReply.bulk("flags"), RespReply.set(flags().stream().map(RespReply::simple).toList()),
-            RespReply.bulk("begin_search"), beginReply(), RespReply.bulk("find_keys"), findReply()));
+    return new ReplyFields().put("flags", RespReply.set(flags().stream().map(RespReply::simple).toList()))
+        .put("begin_search", beginReply()).put("find_keys", findReply()).map();
   }
 
   private RespReply beginReply() {
@@ -127,7 +127,6 @@ public record KeySpec(KeyUse use, String keyword, int start, Find find, boolean 
     List<RespReply> spec = new ArrayList<>();
     for (Object field : fields)
       spec.add(field instanceof Integer n ? RespReply.integer(n) : RespReply.bulk((String) field));
-    return RespReply
-        .map(List.of(RespReply.bulk("type"), RespReply.bulk(type), RespReply.bulk("spec"), RespReply.map(spec)));
+    return new ReplyFields().put("type", type).put("spec", RespReply.map(spec)).map();
   }
 }

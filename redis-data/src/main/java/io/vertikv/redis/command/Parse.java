@@ -1,30 +1,34 @@
 package io.vertikv.redis.command;
 
 import io.vertikv.redis.reply.CommandError;
-import java.util.Locale;
 
 /** Arguments that several families read alike. */
 public final class Parse {
   public static final CommandError MUST_BE_POSITIVE = new CommandError("ERR value is out of range, must be positive");
+  public static final CommandError NOT_NEGATABLE = new CommandError(
+      "ERR value is out of range, value must between " + -Long.MAX_VALUE + " and " + Long.MAX_VALUE);
 
   private Parse() {}
 
   /** What a command answers that takes arguments up to a number, and got more. */
-  public static CommandError wrongArity(Args args) {
-    return new CommandError(
-        "ERR wrong number of arguments for '" + args.text(0).toLowerCase(Locale.ROOT) + "' command");
+  public static CommandError wrongArity(Args args) { return Errors.arity(args.text(0)); }
+
+  public static long within(long value, long min, long max, CommandError otherwise) {
+    if (value < min || value > max) throw otherwise;
+    return value;
+  }
+
+  /** Here and below, what is no integer gives the same error. */
+  public static long between(Args args, int at, long min, long max, CommandError otherwise) {
+    return within(args.integer(at, otherwise), min, max, otherwise);
   }
 
   public static long atLeastZero(Args args, int at, CommandError otherwise) {
-    long value = args.integer(at, otherwise);
-    if (value < 0) throw otherwise;
-    return value;
+    return between(args, at, 0, Long.MAX_VALUE, otherwise);
   }
 
   public static long atLeastOne(Args args, int at, CommandError otherwise) {
-    long value = args.integer(at, otherwise);
-    if (value < 1) throw otherwise;
-    return value;
+    return between(args, at, 1, Long.MAX_VALUE, otherwise);
   }
 
   /** The first index of a range over so many elements; negative ones count from the end. */

@@ -13,7 +13,8 @@ public final class ValueReplies {
 
   private ValueReplies() {}
 
+  /** @param slice null gives nil */
   public static RespReply bulk(Slice slice) {
-    return new RespReply.Bulk(slice.array(), slice.offset(), slice.length());
+    return slice == null ? RespReply.NIL : new RespReply.Bulk(slice.array(), slice.offset(), slice.length());
   }
 }

@@ -23,7 +23,7 @@ final class BloomOptions {
     BloomOptions options = new BloomOptions();
     options.errorRate = rate(args.decimal(2, new CommandError("ERR bad error rate")),
         new CommandError("ERR error rate must be in the range (0.000000, 1.000000)"));
-    options.capacity = FilterArgs.within(args.integer(3, new CommandError("ERR bad capacity")), 1,
+    options.capacity = Parse.within(args.integer(3, new CommandError("ERR bad capacity")), 1,
         FilterArgs.CAPACITY_MAX, FilterArgs.rangeError("ERR capacity", 1, FilterArgs.CAPACITY_MAX));
     options.nonScaling = FilterArgs.after(args, "NONSCALING") != 0;
     int at = FilterArgs.after(args, "EXPANSION");
@@ -31,7 +31,7 @@ final class BloomOptions {
     if (at == args.count()) throw new CommandError("ERR no expansion");
     long expansion = args.integer(at, new CommandError("ERR bad expansion"));
     if (expansion != 0 && options.nonScaling) throw new CommandError("Nonscaling filters cannot expand");
-    options.expansion = FilterArgs.within(expansion, 0, BloomShape.EXPANSION_MAX,
+    options.expansion = Parse.within(expansion, 0, BloomShape.EXPANSION_MAX,
         FilterArgs.rangeError("ERR expansion", 0, BloomShape.EXPANSION_MAX));
     return options;
   }
@@ -59,7 +59,7 @@ final class BloomOptions {
   }
 
   private static long number(Args args, int at, long min, long max, CommandError otherwise) {
-    return FilterArgs.within(args.integer(FilterArgs.present(args, at), otherwise), min, max, otherwise);
+    return Parse.between(args, FilterArgs.present(args, at), min, max, otherwise);
   }
 
   private static double rate(double rate, CommandError otherwise) {

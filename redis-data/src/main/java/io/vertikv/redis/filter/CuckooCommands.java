@@ -102,13 +102,13 @@ final class CuckooCommands extends FilterCommands<CuckooShape> {
 
   private RespReply count(Tx tx, Args args) {
     StoredFilter<CuckooShape> stored = find(tx, args);
-    return integer(stored == null ? 0 : filter(stored).count(FilterArgs.item(args, 2)));
+    return integer(stored == null ? 0 : filter(stored).count(args.slice(2)));
   }
 
   private RespReply delete(Tx tx, Args args) {
     StoredFilter<CuckooShape> stored = find(tx, args);
     if (stored == null) throw new CommandError("Not found");
-    boolean deleted = filter(stored).delete(FilterArgs.item(args, 2));
+    boolean deleted = filter(stored).delete(args.slice(2));
     if (deleted) {
       CuckooCompaction.afterDelete(tx, stored);
       stored.save(args);

@@ -52,7 +52,7 @@ record CuckooOptions(long capacity, boolean creates, int firstItem) {
     int at = FilterArgs.after(args, name);
     if (at == 0) return absent;
     long value = args.integer(FilterArgs.present(args, at), new CommandError("Couldn't parse " + name));
-    return FilterArgs.within(value, min, max, FilterArgs.rangeError(name + ": value", min, max));
+    return Parse.within(value, min, max, FilterArgs.rangeError(name + ": value", min, max));
   }
 
   /** Rounds up; 0 stays. */

@@ -15,13 +15,11 @@ final class FilterArgs {
 
   private FilterArgs() {}
 
-  static Slice item(Args args, int at) { return new Slice(args.buffer(), args.offset(at), args.length(at)); }
-
   /** A view of the arguments from a position on. */
   static List<Slice> rest(Args args, int from) {
     return new AbstractList<>() {
       @Override
-      public Slice get(int index) { return item(args, from + index); }
+      public Slice get(int index) { return args.slice(from + index); }
 
       @Override
       public int size() { return args.count() - from; }
@@ -43,11 +41,6 @@ final class FilterArgs {
   /** A letter of an argument in upper case; 0 beyond its end. */
   static int letter(Args args, int at, int index) {
     return index < args.length(present(args, at)) ? Character.toUpperCase(args.byteAt(at, index) & 0xFF) : 0;
-  }
-
-  static long within(long value, long min, long max, CommandError otherwise) {
-    if (value < min || value > max) throw otherwise;
-    return value;
   }
 
   static CommandError rangeError(String subject, Object min, long max) {

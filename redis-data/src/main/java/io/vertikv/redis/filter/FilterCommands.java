@@ -109,7 +109,7 @@ abstract sealed class FilterCommands<S extends FilterShape> permits BloomCommand
   }
 
   final RespReply load(StoredFilter<S> filter, long offset, Args args) {
-    filter.bytes().write(offset, FilterArgs.item(args, 3));
+    filter.bytes().write(offset, args.slice(3));
     filter.save(args);
     return RespReply.OK;
   }

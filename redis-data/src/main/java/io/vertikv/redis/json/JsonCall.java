@@ -70,7 +70,7 @@ record JsonCall(Tx tx, Args args, JsonWork work) {
 
   long integer(int at) { return args.integer(at, NOT_AN_INTEGER); }
 
-  Slice slice(int at) { return new Slice(args.buffer(), args.offset(require(at)), args.length(at)); }
+  Slice slice(int at) { return args.slice(require(at)); }
 
   String word(int at) { return args.text(require(at)); }
 

@@ -1,5 +1,6 @@
 package io.vertikv.redis.json;
 
+import io.vertikv.redis.command.ValueReplies;
 import io.vertikv.redis.json.value.JsonLayout;
 import io.vertikv.redis.json.value.JsonValue;
 import io.vertikv.redis.json.value.JsonValue.Kind;
@@ -38,9 +39,7 @@ record JsonReplies(JsonCall call, JsonLayout layout) {
   RespReply text(Slice canonical) {
     Slice text = layout.apply(canonical, call.work());
     // A reply may wait for its client, and must not hold much more memory than its length.
-    if (2L * text.length() >= text.array().length)
-      return new RespReply.Bulk(text.array(), text.offset(), text.length());
-    return bulk(text.toByteArray());
+    return 2L * text.length() >= text.array().length ? ValueReplies.bulk(text) : bulk(text.toByteArray());
   }
 
   RespReply in(Format format, JsonValue value) {

@@ -7,6 +7,7 @@ import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.ExpireTime;
 import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Keys;
+import io.vertikv.redis.command.ValueReplies;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.EventKind;
@@ -85,7 +86,7 @@ public final class ExpiringFieldCommands {
     List<RespReply> values = args.replyItems();
     boolean any = false;
     for (int i = fields.from(); i < fields.until(); i++) {
-      values.add(HashCommands.bulk(hash.get(args.bytes(i))));
+      values.add(ValueReplies.bulk(hash.get(args.bytes(i))));
       any |= hash.remove(args.bytes(i));
     }
     if (any) hash.save("hdel");
@@ -100,7 +101,7 @@ public final class ExpiringFieldCommands {
     for (int i = options.fields.from(); i < options.fields.until(); i++) {
       byte[] field = args.bytes(i);
       Slice value = hash.get(field);
-      values.add(HashCommands.bulk(value));
+      values.add(ValueReplies.bulk(value));
       if (value == null || options.expireAtMillis < 0 && !(options.untimed && hash.expireAtMillis(field) > 0)) continue;
       if (options.isOver(tx)) hash.remove(field);
       else hash.expire(field, Math.max(0, options.expireAtMillis));

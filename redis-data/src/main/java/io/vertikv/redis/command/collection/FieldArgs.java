@@ -47,8 +47,7 @@ final class FieldArgs {
     if (from != 0) throw TWICE;
     if (at + 2 >= args.count() && !args.is(0, "HGETEX") && !args.is(0, "HSETEX")) throw NO_FIELD;
     if (at + 1 >= args.count()) throw TOO_FEW;
-    long count = Parse.atLeastOne(args, at + 1, badCount);
-    if (count > Integer.MAX_VALUE) throw badCount;
+    long count = Parse.between(args, at + 1, 1, Integer.MAX_VALUE, badCount);
     from = at + 2;
     if (count * step > args.count() - from) throw TOO_FEW;
     until = from + (int) count * step;

@@ -7,6 +7,7 @@ import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.KeySpec;
 import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Keys;
+import io.vertikv.redis.command.ValueReplies;
 import io.vertikv.redis.command.collection.GeoSearchArgs.Form;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.EventKind;
@@ -113,7 +114,7 @@ final class GeoSearchCommands {
   }
 
   private static RespReply described(Found found, GeoSearchArgs wanted) {
-    RespReply name = SortedSetCommands.bulk(found.member());
+    RespReply name = ValueReplies.bulk(found.member());
     if (!wanted.hasDetails()) return name;
     List<RespReply> details = new ArrayList<>(List.of(name));
     if (wanted.withDistance) details.add(GeoNumbers.distance(found.meters() / wanted.metersPerUnit));

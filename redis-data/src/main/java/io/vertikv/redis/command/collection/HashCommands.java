@@ -1,9 +1,11 @@
 package io.vertikv.redis.command.collection;
 
 import static io.vertikv.redis.command.CommandSpec.Group.HASH;
+import static io.vertikv.redis.command.ValueReplies.bulk;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Keys;
 import io.vertikv.redis.command.ScanArgs;
@@ -80,12 +82,12 @@ public final class HashCommands {
   }
 
   private static int set(Tx tx, Args args, String name) {
-    if (args.count() % 2 != 0) throw new CommandError("ERR wrong number of arguments for '" + name + "' command");
+    if (args.count() % 2 != 0) throw Errors.arity(name);
     RedisHash hash = RedisHash.of(tx, args.key(1));
     hash.expect((args.count() - 2) / 2);
     int added = 0;
     for (int i = 2; i < args.count(); i += 2) {
-      if (hash.put(args.bytes(i), new Slice(args.buffer(), args.offset(i + 1), args.length(i + 1)), 0)) added++;
+      if (hash.put(args.bytes(i), args.slice(i + 1), 0)) added++;
     }
     hash.save("hset");
     return added;
@@ -221,9 +223,5 @@ public final class HashCommands {
   private static void addPair(List<RespReply> items, Slice field, Slice value) {
     items.add(bulk(field));
     items.add(bulk(value));
-  }
-
-  static RespReply bulk(Slice slice) {
-    return slice == null ? RespReply.NIL : new RespReply.Bulk(slice.array(), slice.offset(), slice.length());
   }
 }

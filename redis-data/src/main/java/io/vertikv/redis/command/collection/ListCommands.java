@@ -89,8 +89,6 @@ public final class ListCommands {
   private static final CommandError RANK_ZERO = new CommandError(
       "ERR RANK can't be zero: use 1 to start from the first "
           + "match, 2 from the second ... or use negative to start from the end of the list");
-  private static final CommandError RANK_RANGE = new CommandError(
-      "ERR value is out of range, value must between -9223372036854775807 and 9223372036854775807");
   private static final CommandError COUNT_NEGATIVE = new CommandError("ERR COUNT can't be negative");
   private static final CommandError MAXLEN_NEGATIVE = new CommandError("ERR MAXLEN can't be negative");
 
@@ -228,7 +226,7 @@ public final class ListCommands {
 
   private static long rank(Args args, int at) {
     long rank = args.integer(at);
-    if (rank == Long.MIN_VALUE) throw RANK_RANGE;
+    if (rank == Long.MIN_VALUE) throw Parse.NOT_NEGATABLE;
     if (rank == 0) throw RANK_ZERO;
     return rank;
   }

@@ -21,13 +21,10 @@ record MultiPopArgs(int keys, boolean second, long count) {
     boolean second = args.is(at, other);
     if (!second && !args.is(at, one)) throw CommandError.SYNTAX;
     if (at + 1 == args.count()) return new MultiPopArgs((int) keys, second, 1);
-    if (at + 3 < args.count() || !args.is(at + 1, "COUNT") || at + 2 == args.count()) throw countOrSyntax(args, at + 1);
-    return new MultiPopArgs((int) keys, second, Parse.atLeastOne(args, at + 2, COUNT));
-  }
-
-  /** Options are read one by one: a bad count is told before what stands behind it. */
-  private static CommandError countOrSyntax(Args args, int at) {
-    if (args.is(at, "COUNT") && at + 1 < args.count()) Parse.atLeastOne(args, at + 1, COUNT);
-    return CommandError.SYNTAX;
+    if (!args.is(at + 1, "COUNT") || at + 2 == args.count()) throw CommandError.SYNTAX;
+    // Options are read one by one: a bad count is told before what stands behind it.
+    long count = Parse.atLeastOne(args, at + 2, COUNT);
+    if (at + 3 < args.count()) throw CommandError.SYNTAX;
+    return new MultiPopArgs((int) keys, second, count);
   }
 }

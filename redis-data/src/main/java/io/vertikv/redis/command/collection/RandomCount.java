@@ -1,6 +1,7 @@
 package io.vertikv.redis.command.collection;
 
 import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Parse;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.txn.Tx;
@@ -18,13 +19,8 @@ record RandomCount(long value) {
 
   private static final int QUICK_MAX = 10_000;
 
-  private static final CommandError NEGATED_OVERFLOW = new CommandError("ERR value is out of range, value must between "
-      + -Long.MAX_VALUE + " and " + Long.MAX_VALUE);
-
   static RandomCount of(Args args, int position) {
-    long value = args.integer(position);
-    if (value == Long.MIN_VALUE) throw NEGATED_OVERFLOW;
-    return new RandomCount(value);
+    return new RandomCount(Parse.within(args.integer(position), -Long.MAX_VALUE, Long.MAX_VALUE, Parse.NOT_NEGATABLE));
   }
 
   /** Many repetitions take long, however few elements there are. */

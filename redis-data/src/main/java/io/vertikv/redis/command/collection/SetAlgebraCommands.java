@@ -6,7 +6,9 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Keys;
+import io.vertikv.redis.command.Parse;
 import io.vertikv.redis.command.Tip;
+import io.vertikv.redis.command.ValueReplies;
 import io.vertikv.redis.datatype.large.StoredCombination;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
@@ -88,15 +90,13 @@ public final class SetAlgebraCommands {
   }
 
   private static RespReply sintercard(Tx tx, Args args) {
-    long keys = args.integer(1, NO_KEYS);
-    if (keys < 1) throw NO_KEYS;
+    long keys = Parse.atLeastOne(args, 1, NO_KEYS);
     if (keys > args.count() - 2) throw TOO_FEW_KEYS;
     int end = 2 + (int) keys;
     long limit = 0;
     for (int i = end; i < args.count(); i += 2) {
       if (!args.is(i, "LIMIT") || i + 1 == args.count()) throw CommandError.SYNTAX;
-      limit = args.integer(i + 1, NEGATIVE_LIMIT);
-      if (limit < 0) throw NEGATIVE_LIMIT;
+      limit = Parse.atLeastZero(args, i + 1, NEGATIVE_LIMIT);
     }
     List<RedisSet> sets = sets(tx, args, 2, end);
     return RespReply.integer(SetAlgebra.intersection(sets, limit == 0 ? Long.MAX_VALUE : limit, member -> {}));
@@ -116,7 +116,7 @@ public final class SetAlgebraCommands {
 
   private static RespReply reply(Tx tx, Args args, Combination combination) {
     List<RespReply> members = args.replyItems();
-    combination.show(tx, from(tx, args, 1), member -> members.add(SetCommands.bulk(member)));
+    combination.show(tx, from(tx, args, 1), member -> members.add(ValueReplies.bulk(member)));
     return RespReply.set(members);
   }
 

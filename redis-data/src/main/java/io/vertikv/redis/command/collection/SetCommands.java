@@ -1,12 +1,14 @@
 package io.vertikv.redis.command.collection;
 
 import static io.vertikv.redis.command.CommandSpec.Group.SET;
+import static io.vertikv.redis.command.ValueReplies.bulk;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Keys;
+import io.vertikv.redis.command.Parse;
 import io.vertikv.redis.command.ScanArgs;
 import io.vertikv.redis.command.Tip;
 import io.vertikv.redis.reply.CommandError;
@@ -22,7 +24,6 @@ import java.util.List;
 
 /** Sets one by one; {@link SetAlgebraCommands} has what combines them. */
 public final class SetCommands {
-  private static final CommandError NEGATIVE = new CommandError("ERR value is out of range, must be positive");
   private static final RespReply NO_MEMBERS = RespReply.set(List.of());
   private static final String PER_SCAN = "O(1) for every call, O(N) for a complete iteration with N members.";
 
@@ -111,8 +112,7 @@ public final class SetCommands {
   }
 
   private static RespReply spopMany(Tx tx, Args args) {
-    long count = args.integer(2, NEGATIVE);
-    if (count < 0) throw NEGATIVE;
+    long count = Parse.atLeastZero(args, 2, Parse.MUST_BE_POSITIVE);
     RedisSet set = RedisSet.of(tx, args.key(1));
     if (count == 0 || set.size() == 0) return NO_MEMBERS;
     if (count >= set.size()) {
@@ -174,9 +174,5 @@ public final class SetCommands {
     List<RespReply> items = args.replyItems();
     for (Slice member : members) items.add(bulk(member));
     return items;
-  }
-
-  static RespReply bulk(Slice slice) {
-    return new RespReply.Bulk(slice.array(), slice.offset(), slice.length());
   }
 }

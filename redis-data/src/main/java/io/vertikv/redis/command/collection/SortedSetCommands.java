@@ -1,6 +1,7 @@
 package io.vertikv.redis.command.collection;
 
 import static io.vertikv.redis.command.CommandSpec.Group.SORTED_SET;
+import static io.vertikv.redis.command.ValueReplies.bulk;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
@@ -250,6 +251,4 @@ public final class SortedSetCommands {
     items.add(bulk(member));
     items.add(RespReply.decimal(score));
   }
-
-  static RespReply bulk(Slice slice) { return new RespReply.Bulk(slice.array(), slice.offset(), slice.length()); }
 }

@@ -8,6 +8,7 @@ import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Keys;
 import io.vertikv.redis.command.Parse;
+import io.vertikv.redis.command.ValueReplies;
 import io.vertikv.redis.command.collection.ZrangeArgs.By;
 import io.vertikv.redis.command.collection.ZrangeArgs.Shape;
 import io.vertikv.redis.reply.RespReply;
@@ -81,7 +82,7 @@ final class SortedSetRangeCommands {
       wanted.show(zset, (member, score) -> SortedSetCommands.addPair(items, member, score));
       return RespReply.pairs(items);
     }
-    wanted.show(zset, (member, score) -> items.add(SortedSetCommands.bulk(member)));
+    wanted.show(zset, (member, score) -> items.add(ValueReplies.bulk(member)));
     return RespReply.array(items);
   }
 

@@ -57,23 +57,13 @@ record ZrangeArgs(ZsetRange range, long from, long to, Direction direction, long
     if (direction == null) direction = Direction.FORWARD;
     if (limit != -1 && by == By.RANK) throw LIMIT;
     if (withScores && by == By.MEMBER) throw WITHSCORES;
-    return bounds(args, shape.keyAt() + 1, by, new ZrangeArgs(null, 0, 0, direction, offset, limit, withScores));
-  }
-
-  /** Reads the two bounds, which stand the other way round in a reverse range that is not of ranks. */
-  private static ZrangeArgs bounds(Args args, int first, By by, ZrangeArgs rest) {
-    boolean swapped = rest.direction == Direction.BACKWARD;
-    int min = swapped ? first + 1 : first;
-    int max = swapped ? first : first + 1;
-    return switch (by) {
-      case RANK -> new ZrangeArgs(null, args.integer(first), args.integer(first + 1), rest.direction, 0, -1,
-          rest.withScores);
-      case SCORE -> rest.within(ScoreBounds.byScore(args, min, max));
-      case MEMBER -> rest.within(ScoreBounds.byMember(args, min, max));
-    };
-  }
-
-  private ZrangeArgs within(ZsetRange range) {
+    int first = shape.keyAt() + 1;
+    if (by == By.RANK)
+      return new ZrangeArgs(null, args.integer(first), args.integer(first + 1), direction, 0, -1, withScores);
+    // The two bounds stand the other way round in a reverse range that is not of ranks.
+    int min = direction == Direction.BACKWARD ? first + 1 : first;
+    int max = direction == Direction.BACKWARD ? first : first + 1;
+    ZsetRange range = by == By.SCORE ? ScoreBounds.byScore(args, min, max) : ScoreBounds.byMember(args, min, max);
     return new ZrangeArgs(range, 0, 0, direction, offset, limit, withScores);
   }
 

@@ -7,6 +7,7 @@ import io.vertikv.redis.command.Category;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Keys;
+import io.vertikv.redis.command.Parse;
 import io.vertikv.redis.command.Tip;
 import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.rdb.RdbDialect;
@@ -84,20 +85,13 @@ public final class DumpCommands {
       int frequency = -1;
       for (int i = 4; i < args.count(); i++) {
         boolean more = i + 1 < args.count();
-        if (args.is(i, "REPLACE")) {
-          replace = true;
-        } else if (args.is(i, "ABSTTL")) {
-          absolute = true;
-        } else if (args.is(i, "IDLETIME") && more && frequency < 0) {
-          idle = args.integer(++i);
-          if (idle < 0) throw BAD_IDLE_TIME;
-        } else if (args.is(i, "FREQ") && more && idle < 0) {
-          long value = args.integer(++i);
-          if (value < 0 || value > FREQUENCY_MAX) throw BAD_FREQUENCY;
-          frequency = (int) value;
-        } else {
-          throw CommandError.SYNTAX;
-        }
+        if (args.is(i, "REPLACE")) replace = true;
+        else if (args.is(i, "ABSTTL")) absolute = true;
+        else if (args.is(i, "IDLETIME") && more && frequency < 0)
+          idle = Parse.within(args.integer(++i), 0, Long.MAX_VALUE, BAD_IDLE_TIME);
+        else if (args.is(i, "FREQ") && more && idle < 0)
+          frequency = (int) Parse.within(args.integer(++i), 0, FREQUENCY_MAX, BAD_FREQUENCY);
+        else throw CommandError.SYNTAX;
       }
       return new Options(replace, absolute, idle, frequency);
     }

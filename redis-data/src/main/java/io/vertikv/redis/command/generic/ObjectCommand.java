@@ -5,6 +5,7 @@ import static io.vertikv.redis.command.CommandSpec.Group.GENERIC;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Flag;
+import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Keys;
 import io.vertikv.redis.command.Tip;
@@ -16,7 +17,6 @@ import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.txn.KeyUsage;
 import io.vertikv.txn.Tx;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.IntConsumer;
 
 /** OBJECT: what Redis would tell of its memory, as far as it means something here. */
@@ -80,10 +80,7 @@ public final class ObjectCommand {
   private static RespReply object(Tx tx, Args args) {
     for (CommandSpec subcommand : SUBCOMMANDS) {
       if (!args.is(1, subcommand.name())) continue;
-      if (!subcommand.accepts(args.count())) {
-        String name = subcommand.name().toLowerCase(Locale.ROOT);
-        throw new CommandError("ERR wrong number of arguments for 'object|" + name + "' command");
-      }
+      if (!subcommand.accepts(args.count())) throw Errors.arity("object|" + subcommand.name());
       return subcommand.handler().run(tx, args);
     }
     throw new CommandError("ERR unknown subcommand '" + args.text(1) + "'. Try OBJECT HELP.");

@@ -64,7 +64,7 @@ public final class SortCommands {
       }
 
       @Override
-      public boolean areAll(Args args) { return !SortOptions.looksUp(args); }
+      public boolean areAll(Args args) { return patternOption(args) == null; }
 
       @Override
       public Fixed fixed() { return Keys.at(1); }
@@ -157,7 +157,7 @@ public final class SortCommands {
 
   private static RespReply reply(Args args, List<Slice> values) {
     List<RespReply> replies = args.replyItems();
-    for (Slice value : values) replies.add(value == null ? RespReply.NIL : ValueReplies.bulk(value));
+    for (Slice value : values) replies.add(ValueReplies.bulk(value));
     return RespReply.array(replies);
   }
 

@@ -6,7 +6,6 @@ import io.vertikv.redis.type.Numbers;
 import io.vertikv.redis.type.Slice;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
@@ -61,8 +60,6 @@ record SortOptions(SortPattern by, boolean descending, boolean alphabetic, long 
     return found;
   }
 
-  static boolean looksUp(Args args) { return patternOption(args) != null; }
-
   /** BY or GET, whichever names keys by the elements first; null: neither does. The options need not be valid. */
   static String patternOption(Args args) {
     for (int i = 2; i + 1 < args.count(); i++) {
@@ -106,18 +103,13 @@ record SortOptions(SortPattern by, boolean descending, boolean alphabetic, long 
       weighed.add(new Weighed(element, alphabetic || weight == null ? 0 : number(weight), weight));
     }
     Comparator<Weighed> order = alphabetic
-        ? Comparator.comparing(Weighed::text, Comparator.nullsFirst(SortOptions::compare))
-        : Comparator.comparingDouble(Weighed::score).thenComparing(Weighed::element, SortOptions::compare);
+        ? Comparator.comparing(Weighed::text, Comparator.nullsFirst(Slice::compareTo))
+        : Comparator.comparingDouble(Weighed::score).thenComparing(Weighed::element, Slice::compareTo);
     weighed.sort(descending ? order.reversed() : order);
     Range range = range(weighed.size());
     List<Slice> sorted = new ArrayList<>();
     for (Weighed w : weighed.subList((int) range.start(), (int) range.end())) sorted.add(w.element());
     return sorted;
-  }
-
-  private static int compare(Slice one, Slice other) {
-    return Arrays.compareUnsigned(one.array(), one.offset(), one.offset() + one.length(), other.array(), other.offset(),
-        other.offset() + other.length());
   }
 
   /**

@@ -12,13 +12,13 @@ import io.vertikv.redis.command.Tip;
 import io.vertikv.redis.command.ValueReplies;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Slice;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.ordered.OrderedKeys;
 import io.vertikv.txn.ordered.RawEntry;
 import io.vertikv.txn.ordered.RawValue;
 import io.vertikv.txn.ordered.SqlRange;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
 
@@ -117,7 +117,9 @@ public final class RawCommands {
     long expireAt = expireAtMillis(tx, args, valueAt + 1, "raw.cas");
     RawEntry entry = RawEntry.of(tx, args.bytes(1));
     RawValue before = entry.value();
-    boolean as = absent ? before == null : before != null && isAt(before, args, 3);
+    boolean as = before == null
+        ? absent
+        : !absent && args.slice(3).equals(new Slice(before.array(), before.offset(), before.length()));
     if (as) entry.put(value(args, valueAt, expireAt));
     return RespReply.array(RespReply.integer(as ? 1 : 0), reply(before));
   }
@@ -136,11 +138,6 @@ public final class RawCommands {
 
   private static RawValue value(Args args, int at, long expireAtMillis) {
     return new RawValue(args.buffer(), args.offset(at), args.length(at), expireAtMillis);
-  }
-
-  private static boolean isAt(RawValue value, Args args, int at) {
-    return Arrays.equals(value.array(), value.offset(), value.offset() + value.length(), args.buffer(), args.offset(at),
-        args.offset(at) + args.length(at));
   }
 
   /** What stands there to the end of the arguments; 0: nothing. */

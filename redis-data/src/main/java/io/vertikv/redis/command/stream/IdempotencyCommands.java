@@ -36,14 +36,8 @@ final class IdempotencyCommands {
 
   private IdempotencyCommands() {}
 
-  private static RedisStream existing(Tx tx, Args args) {
-    RedisStream stream = RedisStream.find(tx, args.key(1));
-    if (stream == null) throw CommandError.NO_SUCH_KEY;
-    return stream;
-  }
-
   private static RespReply xcfgset(Tx tx, Args args) {
-    RedisStream stream = existing(tx, args);
+    RedisStream stream = StreamReplies.existing(tx, args.key(1), CommandError.NO_SUCH_KEY);
     if (args.count() == 2) throw NO_PARAMETER;
     long seconds = 0;
     long ids = 0;
@@ -72,7 +66,7 @@ final class IdempotencyCommands {
     IdempotentAdd add = new IdempotentAdd(args.bytes(2), args.bytes(3), StreamIds.of(args, 4));
     if (args.length(2) == 0) throw NO_PRODUCER;
     if (args.length(3) == 0) throw NO_ID;
-    RedisStream stream = existing(tx, args);
+    RedisStream stream = StreamReplies.existing(tx, args.key(1), CommandError.NO_SUCH_KEY);
     // In REPLAY the other server has decided: its XADD may have trimmed the entry, and its clock may have expired the id.
     boolean replayed = tx.expiryMillis() == 0;
     if (!replayed && stream.get(add.entry()) == null) throw NO_ENTRY;

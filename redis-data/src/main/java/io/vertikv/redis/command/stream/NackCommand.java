@@ -44,10 +44,8 @@ final class NackCommand {
     for (int i = 4; i < args.count(); i++) {
       boolean more = i + 1 < args.count();
       if (more && args.is(i, "IDS")) {
-        long announced = Parse.atLeastOne(args, ++i, NO_COUNT);
-        if (announced > Integer.MAX_VALUE) throw NO_COUNT;
+        count = (int) Parse.between(args, ++i, 1, Integer.MAX_VALUE, NO_COUNT);
         idsAt = i + 1;
-        count = (int) announced;
         if (count > args.count() - idsAt) throw TOO_FEW;
         i += count;
       } else if (more && args.is(i, "RETRYCOUNT")) {

@@ -175,10 +175,9 @@ final class PendingEntryCommands {
     long count = CLAIMED;
     boolean justId = false;
     for (int i = 6; i < args.count(); i++) {
-      if (args.is(i, "COUNT") && i + 1 < args.count()) count = Parse.atLeastOne(args, ++i, BAD_COUNT);
+      if (args.is(i, "COUNT") && i + 1 < args.count()) count = Parse.between(args, ++i, 1, CLAIMED_MAX, BAD_COUNT);
       else if (args.is(i, "JUSTID")) justId = true;
       else throw CommandError.SYNTAX;
-      if (count > CLAIMED_MAX) throw BAD_COUNT;
     }
     return claimIdle(tx, args, from, idleMin, count, justId);
   }

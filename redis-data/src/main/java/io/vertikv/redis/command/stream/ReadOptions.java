@@ -2,6 +2,7 @@ package io.vertikv.redis.command.stream;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Keys;
+import io.vertikv.redis.command.Parse;
 import io.vertikv.redis.command.Timeout;
 import io.vertikv.redis.reply.CommandError;
 import java.util.function.IntConsumer;
@@ -52,8 +53,7 @@ record ReadOptions(long count, long timeoutMillis, long claimMillis, int groupAt
         count = args.integer(++i);
       } else if (more > 0 && args.is(i, "CLAIM")) {
         if (!ofGroup) throw onlyOfGroup("CLAIM");
-        claimMillis = args.integer(++i, NO_IDLE);
-        if (claimMillis < 0) throw NEGATIVE_IDLE;
+        claimMillis = Parse.within(args.integer(++i, NO_IDLE), 0, Long.MAX_VALUE, NEGATIVE_IDLE);
       } else if (more > 0 && args.is(i, "STREAMS")) {
         if (more % 2 != 0) throw unbalanced(ofGroup);
         if (ofGroup && groupAt == 0) throw NO_GROUP;

@@ -155,8 +155,7 @@ public final class StreamCommands {
         throw CommandError.SYNTAX;
       }
     }
-    RedisStream stream = RedisStream.find(tx, args.key(1));
-    if (stream == null) throw CommandError.NO_SUCH_KEY;
+    RedisStream stream = StreamReplies.existing(tx, args.key(1), CommandError.NO_SUCH_KEY);
     if (stream.maxDeletedId().isAfter(id)) throw smallerThan("current max_deleted_entry_id");
     if (stream.topId().isAfter(id)) throw smallerThan("the target stream top item");
     if (added >= 0 && added < stream.size()) throw TOO_FEW_ADDED;

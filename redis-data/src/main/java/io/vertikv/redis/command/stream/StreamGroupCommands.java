@@ -92,7 +92,7 @@ final class StreamGroupCommands {
 
   private static RespReply setId(Tx tx, Args args) {
     Options options = Options.of(args, false);
-    RedisStream stream = existing(tx, args);
+    RedisStream stream = StreamReplies.existing(tx, args.key(2), NO_KEY);
     StreamGroup group = StreamReplies.groupOfSubcommand(stream, args);
     if (args.count() > OPTIONS_AT + 2) throw Errors.subcommandSyntax(args);
     group.moveTo(args.is(4, "$") ? stream.lastId() : StreamIds.orEdge(args, 4), options.entriesRead);
@@ -100,7 +100,7 @@ final class StreamGroupCommands {
   }
 
   private static RespReply destroy(Tx tx, Args args) {
-    RedisStream stream = existing(tx, args);
+    RedisStream stream = StreamReplies.existing(tx, args.key(2), NO_KEY);
     StreamGroup group = stream.group(args.bytes(3));
     if (group == null) return RespReply.integer(0);
     stream.removeGroup(group);
@@ -108,7 +108,7 @@ final class StreamGroupCommands {
   }
 
   private static RespReply createConsumer(Tx tx, Args args) {
-    RedisStream stream = existing(tx, args);
+    RedisStream stream = StreamReplies.existing(tx, args.key(2), NO_KEY);
     StreamGroup group = StreamReplies.groupOfSubcommand(stream, args);
     if (group.consumer(args.bytes(4)) != null) return RespReply.integer(0);
     group.addConsumer(args.bytes(4));
@@ -116,7 +116,7 @@ final class StreamGroupCommands {
   }
 
   private static RespReply deleteConsumer(Tx tx, Args args) {
-    RedisStream stream = existing(tx, args);
+    RedisStream stream = StreamReplies.existing(tx, args.key(2), NO_KEY);
     StreamGroup group = StreamReplies.groupOfSubcommand(stream, args);
     StreamConsumer consumer = group.consumer(args.bytes(4));
     if (consumer == null) return RespReply.integer(0);
@@ -134,12 +134,6 @@ final class StreamGroupCommands {
     }
     group.see(consumer);
     return consumer;
-  }
-
-  private static RedisStream existing(Tx tx, Args args) {
-    RedisStream stream = RedisStream.find(tx, args.key(2));
-    if (stream == null) throw NO_KEY;
-    return stream;
   }
 
   private static RespReply saved(RedisStream stream, String event, RespReply reply) {

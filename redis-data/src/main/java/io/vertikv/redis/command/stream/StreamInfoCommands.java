@@ -50,15 +50,10 @@ final class StreamInfoCommands {
 
   private StreamInfoCommands() {}
 
-  private static RedisStream existing(Tx tx, Args args) {
-    RedisStream stream = RedisStream.find(tx, args.key(2));
-    if (stream == null) throw CommandError.NO_SUCH_KEY;
-    return stream;
-  }
-
   private static RespReply consumers(Tx tx, Args args) {
     List<RespReply> all = args.replyItems();
-    StreamReplies.groupOfSubcommand(existing(tx, args), args).eachConsumer(consumer -> {
+    RedisStream stream = StreamReplies.existing(tx, args.key(2), CommandError.NO_SUCH_KEY);
+    StreamReplies.groupOfSubcommand(stream, args).eachConsumer(consumer -> {
       boolean never = consumer.activeMillis() == StreamConsumer.NEVER;
       all.add(new ReplyFields().put("name", RespReply.bulk(consumer.name())).put("pending", consumer.pendingCount())
           .put("idle", Math.max(0, tx.nowMillis() - consumer.seenMillis()))
@@ -68,7 +63,7 @@ final class StreamInfoCommands {
   }
 
   private static RespReply groups(Tx tx, Args args) {
-    RedisStream stream = existing(tx, args);
+    RedisStream stream = StreamReplies.existing(tx, args.key(2), CommandError.NO_SUCH_KEY);
     List<RespReply> all = args.replyItems();
     for (StreamGroup group : stream.groups()) {
       ReplyFields fields = new ReplyFields().put("name", RespReply.bulk(group.name()))
@@ -88,7 +83,7 @@ final class StreamInfoCommands {
   }
 
   private static RespReply stream(Tx tx, Args args) {
-    RedisStream stream = existing(tx, args);
+    RedisStream stream = StreamReplies.existing(tx, args.key(2), CommandError.NO_SUCH_KEY);
     long blocks = RedisStream.blocks(stream.size());
     ReplyFields fields = new ReplyFields().put("length", stream.size()).put("radix-tree-keys", blocks)
         .put("radix-tree-nodes", blocks + 1)

@@ -5,16 +5,18 @@ import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.Packed;
 import io.vertikv.redis.type.stream.RedisStream;
 import io.vertikv.redis.type.stream.StreamEntry;
 import io.vertikv.redis.type.stream.StreamGroup;
 import io.vertikv.redis.type.stream.StreamId;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How ids and entries look in replies, and what is said of a group that is not there. */
+/** How ids and entries look in replies, and what is said of a stream or group that is not there. */
 final class StreamReplies {
   private static final int NAME_BYTES_MAX = 512;
 
@@ -43,6 +45,12 @@ final class StreamReplies {
     List<RespReply> items = args.replyItems();
     stream.range(from, to, direction, count, entry -> items.add(entry(entry)));
     return items;
+  }
+
+  static RedisStream existing(Tx tx, Key key, CommandError otherwise) {
+    RedisStream stream = RedisStream.find(tx, key);
+    if (stream == null) throw otherwise;
+    return stream;
   }
 
   /** @param stream null: there is none */

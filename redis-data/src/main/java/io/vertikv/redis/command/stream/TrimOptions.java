@@ -1,6 +1,7 @@
 package io.vertikv.redis.command.stream;
 
 import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Parse;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.type.Packed;
 import io.vertikv.redis.type.stream.IdempotentAdd;
@@ -38,7 +39,8 @@ final class TrimOptions {
       boolean more = end + 1 < args.count();
       if (args.is(end, "*")) return;
       if (more && (args.is(end, "MAXLEN") || args.is(end, "MINID"))) threshold(args);
-      else if (more && args.is(end, "LIMIT")) limit = notNegative(args.integer(++end), NEGATIVE_LIMIT);
+      else if (more && args.is(end, "LIMIT"))
+        limit = Parse.within(args.integer(++end), 0, Long.MAX_VALUE, NEGATIVE_LIMIT);
       else if (adds && args.is(end, "NOMKSTREAM")) makesStream = false;
       else if (adds && more && args.is(end, "IDMPAUTO")) producer(args, "IDMPAUTO");
       else if (adds && end + 2 < args.count() && args.is(end, "IDMP")) producer(args, "IDMP");
@@ -54,7 +56,7 @@ final class TrimOptions {
     boolean byLength = args.is(end++, "MAXLEN");
     roughly = end + 1 < args.count() && args.is(end, "~");
     if (roughly || end + 1 < args.count() && args.is(end, "=")) end++;
-    if (byLength) maxLength = notNegative(args.integer(end), NEGATIVE_LENGTH);
+    if (byLength) maxLength = Parse.within(args.integer(end), 0, Long.MAX_VALUE, NEGATIVE_LENGTH);
     else minId = StreamIds.of(args, end);
   }
 
@@ -63,11 +65,6 @@ final class TrimOptions {
     idempotentAt = end;
     if (args.length(++end) == 0) throw syntax(option + " requires a non-empty producer ID");
     if (option.equals("IDMP") && args.length(++end) == 0) throw syntax("IDMP requires a non-empty idempotent ID");
-  }
-
-  private static long notNegative(long value, CommandError otherwise) {
-    if (value < 0) throw otherwise;
-    return value;
   }
 
   /** @throws CommandError when they do not go together */

@@ -6,6 +6,7 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Keys;
+import io.vertikv.redis.command.Parse;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.EventKind;
@@ -44,8 +45,7 @@ public final class BitmapCommands {
 
   private static RespReply setBit(Tx tx, Args args) {
     long bit = offset(args, 2);
-    long on = args.integer(3, BIT);
-    if (on != 0 && on != 1) throw BIT;
+    long on = Parse.between(args, 3, 0, 1, BIT);
     return bit(Bitmap.of(tx, args.key(1)).set(bit, on == 1));
   }
 
@@ -56,11 +56,7 @@ public final class BitmapCommands {
 
   private static RespReply bit(boolean one) { return RespReply.integer(one ? 1 : 0); }
 
-  private static long offset(Args args, int at) {
-    long bit = args.integer(at, OFFSET);
-    if (bit < 0 || bit >= BITS_MAX) throw OFFSET;
-    return bit;
-  }
+  private static long offset(Args args, int at) { return Parse.between(args, at, 0, BITS_MAX - 1, OFFSET); }
 
   /** An absent key is answered before its range is looked at, as Redis does it. */
   private static RespReply count(Tx tx, Args args) {
@@ -76,8 +72,7 @@ public final class BitmapCommands {
   }
 
   private static RespReply position(Tx tx, Args args) {
-    long wanted = args.integer(2);
-    if (wanted != 0 && wanted != 1) throw BIT_TO_FIND;
+    long wanted = Parse.within(args.integer(2), 0, 1, BIT_TO_FIND);
     Bitmap bitmap = Bitmap.of(tx, args.key(1));
     if (!bitmap.exists()) return wanted == 1 ? NOT_FOUND : RespReply.integer(0);
     if (args.count() > 6) throw CommandError.SYNTAX;

@@ -73,8 +73,7 @@ public final class ConditionalStringCommands {
   }
 
   private static RespReply setMany(Tx tx, Args args) {
-    long count = Parse.atLeastOne(args, 1, NO_COUNT);
-    if (count > Integer.MAX_VALUE) throw NO_COUNT;
+    long count = Parse.between(args, 1, 1, Integer.MAX_VALUE, NO_COUNT);
     if (2 + 2 * count > args.count()) throw TOO_FEW;
     int end = 2 + 2 * (int) count;
     SetOptions options = SetOptions.of(args, end);

@@ -61,7 +61,7 @@ public final class CounterCommands {
   private static RespReply addDecimal(Tx tx, Args args) {
     RedisString string = RedisString.of(tx, args.key(1));
     LongDouble value = string.exists() ? decimal(numeric(string, CommandError.NOT_A_FLOAT)) : LongDouble.ZERO;
-    LongDouble increment = decimal(new Slice(args.buffer(), args.offset(2), args.length(2)));
+    LongDouble increment = decimal(args.slice(2));
     LongDouble sum = value.plus(increment);
     if (!sum.isFinite()) throw NOT_FINITE;
     byte[] text = sum.text();

@@ -6,6 +6,7 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.Keys;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.redis.type.ValueType;
@@ -63,9 +64,7 @@ public final class LcsCommand {
     if (!options.indexes()) return RespReply.bulk(common.text());
     List<RespReply> matches = new ArrayList<>();
     for (Match match : common.matches(options.leastLength())) matches.add(reply(match, options.withLengths()));
-    return RespReply.map(
-        List.of(RespReply.bulk("matches"), RespReply.array(matches), RespReply.bulk("len"),
-            RespReply.integer(common.length())));
+    return new ReplyFields().put("matches", RespReply.array(matches)).put("len", common.length()).map();
   }
 
   private static RedisString string(Tx tx, KeyEntry entry) {

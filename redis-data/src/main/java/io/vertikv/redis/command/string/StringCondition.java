@@ -33,7 +33,7 @@ enum StringCondition {
   }
 
   private boolean equal(Slice value, Args args, int at) {
-    if (this == IFEQ || this == IFNE) return value.equals(new Slice(args.buffer(), args.offset(at), args.length(at)));
+    if (this == IFEQ || this == IFNE) return value.equals(args.slice(at));
     if (args.length(at) != DIGEST_CHARS) throw NO_DIGEST;
     return digest(value).equalsIgnoreCase(args.text(at));
   }
