@@ -204,6 +204,19 @@ public final class Args {
     return true;
   }
 
+  /** The constant that argument i names, or null. */
+  public <E extends Enum<E>> E option(int i, E[] constants) {
+    for (E each : constants) if (is(i, each.name())) return each;
+    return null;
+  }
+
+  /** As {@link #option(int, Enum[])}, where it must name one. */
+  public <E extends Enum<E>> E option(int i, E[] constants, CommandError otherwise) {
+    E named = option(i, constants);
+    if (named == null) throw otherwise;
+    return named;
+  }
+
   /** Whether {@link #key(int)} keeps the first argument as a key. */
   public boolean hasShortKey() {
     return count > 1 && length(1) <= KEPT_KEY_BYTES_MAX;

@@ -16,10 +16,7 @@ public enum ExpireTime {
   }
 
   /** The option that stands at this position, or null. */
-  public static ExpireTime option(Args args, int at) {
-    for (ExpireTime time : VALUES) if (args.is(at, time.name())) return time;
-    return null;
-  }
+  public static ExpireTime option(Args args, int at) { return args.option(at, VALUES); }
 
   private static final ExpireTime[] VALUES = values();
 

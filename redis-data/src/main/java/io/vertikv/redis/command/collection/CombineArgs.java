@@ -55,7 +55,7 @@ record CombineArgs(List<Input> inputs, Aggregate aggregate, boolean withScores, 
           inputs.set(k, new Input(inputs.get(k).members(), args.decimal(++i, WEIGHT)));
         }
       } else if (operation.weighs() && behind >= 1 && args.is(i, "AGGREGATE")) {
-        aggregate = aggregate(args, ++i);
+        aggregate = args.option(++i, Aggregate.values(), CommandError.SYNTAX);
       } else if (!stores && operation != Operation.CARDINALITY && args.is(i, "WITHSCORES")) {
         withScores = true;
       } else if (operation == Operation.CARDINALITY && behind >= 1 && args.is(i, "LIMIT")) {
@@ -70,10 +70,5 @@ record CombineArgs(List<Input> inputs, Aggregate aggregate, boolean withScores, 
   /** Whether it has AGGREGATE COUNT. */
   static boolean counts(Args args) {
     return IntStream.range(4, args.count()).anyMatch(i -> args.is(i - 1, "AGGREGATE") && args.is(i, "COUNT"));
-  }
-
-  private static Aggregate aggregate(Args args, int at) {
-    for (Aggregate aggregate : Aggregate.values()) if (args.is(at, aggregate.name())) return aggregate;
-    throw CommandError.SYNTAX;
   }
 }

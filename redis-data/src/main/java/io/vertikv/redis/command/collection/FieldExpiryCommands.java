@@ -4,6 +4,7 @@ import static io.vertikv.redis.command.CommandSpec.Group.HASH;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.ExpireCondition;
 import io.vertikv.redis.command.ExpireTime;
 import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Keys;
@@ -42,25 +43,6 @@ final class FieldExpiryCommands {
           .syntax("key " + FIELDS).fast()
           .doc(HASH, "7.4.0", COST, "Removes the TTL of fields."));
 
-  private enum Condition {
-    NX, XX, GT, LT;
-
-    /** @param before 0: never, which is later than any time */
-    boolean holds(long before, long wanted) {
-      return switch (this) {
-        case NX -> before == 0;
-        case XX -> before != 0;
-        case GT -> before != 0 && wanted > before;
-        case LT -> before == 0 || wanted < before;
-      };
-    }
-
-    static Condition at(Args args, int at) {
-      for (Condition each : values()) if (args.is(at, each.name())) return each;
-      throw FieldArgs.unknown(args, at);
-    }
-  }
-
   private FieldExpiryCommands() {}
 
   private static CommandSpec setter(String name, ExpireTime form, String time, String summary) {
@@ -78,10 +60,12 @@ final class FieldExpiryCommands {
     RedisHash hash = RedisHash.of(tx, args.key(1));
     long wanted = FieldArgs.time(tx, args, 2, form);
     FieldArgs fields = new FieldArgs();
-    EnumSet<Condition> conditions = EnumSet.noneOf(Condition.class);
+    EnumSet<ExpireCondition> conditions = EnumSet.noneOf(ExpireCondition.class);
     for (int i = 3; i < args.count(); i++) {
-      if (args.is(i, "FIELDS")) i = fields.read(args, i, 1, NO_FIELDS);
-      else conditions.add(Condition.at(args, i));
+      ExpireCondition condition = ExpireCondition.option(args, i);
+      if (condition != null) conditions.add(condition);
+      else if (args.is(i, "FIELDS")) i = fields.read(args, i, 1, NO_FIELDS);
+      else throw FieldArgs.unknown(args, i);
     }
     fields.requireRead();
     if (conditions.size() > 1) throw CONDITIONS;

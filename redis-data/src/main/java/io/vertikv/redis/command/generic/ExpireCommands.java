@@ -4,6 +4,7 @@ import static io.vertikv.redis.command.CommandSpec.Group.GENERIC;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.ExpireCondition;
 import io.vertikv.redis.command.ExpireTime;
 import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Keys;
@@ -13,8 +14,11 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.EventKind;
 import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.txn.Tx;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** When keys die: EXPIRE, TTL, PERSIST and their variants. */
 public final class ExpireCommands {
@@ -25,10 +29,6 @@ public final class ExpireCommands {
   private static final RespReply NO_KEY = RespReply.integer(-2);
   private static final RespReply NO_TIME = RespReply.integer(-1);
 
-  private static final int NX = 1;
-  private static final int XX = 2;
-  private static final int GT = 4;
-  private static final int LT = 8;
 
   public static final List<CommandSpec> TABLE = List.of(
       expire("EXPIRE", ExpireTime.EX, "1.0.0", "Sets the TTL of a key in seconds.").uses(KeyUse.UPDATE)
@@ -66,10 +66,11 @@ public final class ExpireCommands {
   }
 
   private static RespReply expire(Tx tx, Args args, ExpireTime time, String command) {
-    int conditions = conditions(args);
+    Set<ExpireCondition> conditions = args.count() == 3 ? Collections.emptySet() : conditions(args);
     long when = time.any(tx, args, 2, command);
     KeyEntry entry = KeyEntry.of(tx, args.key(1));
-    if (!entry.exists() || !allowed(conditions, entry.expireAtMillis(), when)) return RespReply.integer(0);
+    if (!entry.exists()) return RespReply.integer(0);
+    for (ExpireCondition each : conditions) if (!each.holds(entry.expireAtMillis(), when)) return RespReply.integer(0);
     if (when <= tx.expiryMillis()) {
       entry.delete();
       return RespReply.integer(1);
@@ -79,29 +80,16 @@ public final class ExpireCommands {
     return RespReply.integer(1);
   }
 
-  private static int conditions(Args args) {
-    int given = 0;
-    for (int i = 3; i < args.count(); i++) given |= condition(args, i);
-    if ((given & NX) != 0 && given != NX) throw NX_ALONE;
-    if ((given & GT) != 0 && (given & LT) != 0) throw GT_OR_LT;
+  private static Set<ExpireCondition> conditions(Args args) {
+    Set<ExpireCondition> given = EnumSet.noneOf(ExpireCondition.class);
+    for (int i = 3; i < args.count(); i++) {
+      ExpireCondition condition = ExpireCondition.option(args, i);
+      if (condition == null) throw new CommandError("ERR Unsupported option " + args.text(i));
+      given.add(condition);
+    }
+    if (given.contains(ExpireCondition.NX) && given.size() > 1) throw NX_ALONE;
+    if (given.contains(ExpireCondition.GT) && given.contains(ExpireCondition.LT)) throw GT_OR_LT;
     return given;
-  }
-
-  private static int condition(Args args, int i) {
-    if (args.is(i, "NX")) return NX;
-    if (args.is(i, "XX")) return XX;
-    if (args.is(i, "GT")) return GT;
-    if (args.is(i, "LT")) return LT;
-    throw new CommandError("ERR Unsupported option " + args.text(i));
-  }
-
-  /** A key without a time to die counts as one that lives for ever. */
-  private static boolean allowed(int conditions, long current, long when) {
-    boolean forEver = current == 0;
-    if ((conditions & NX) != 0 && !forEver) return false;
-    if ((conditions & XX) != 0 && forEver) return false;
-    if ((conditions & GT) != 0 && (forEver || when <= current)) return false;
-    return (conditions & LT) == 0 || forEver || when < current;
   }
 
   private static RespReply remaining(Tx tx, Args args, boolean fromNow, long unitMillis) {

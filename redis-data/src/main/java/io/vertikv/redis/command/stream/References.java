@@ -16,10 +16,7 @@ enum References {
   ACKED;
 
   /** The option that stands at this position, or null. */
-  static References option(Args args, int at) {
-    for (References each : values()) if (args.is(at, each.name())) return each;
-    return null;
-  }
+  static References option(Args args, int at) { return args.option(at, values()); }
 
   /** The groups that have a say. */
   List<StreamGroup> groups(RedisStream stream) {

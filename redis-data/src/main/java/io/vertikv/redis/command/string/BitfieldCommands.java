@@ -79,7 +79,7 @@ public final class BitfieldCommands {
     for (int i = 2; i < args.count();) {
       int behind = args.count() - i - 1;
       if (args.is(i, "OVERFLOW") && behind >= 1) {
-        overflow = overflow(args, i + 1);
+        overflow = args.option(i + 1, Overflow.values(), OVERFLOW);
         i += 2;
         continue;
       }
@@ -98,11 +98,6 @@ public final class BitfieldCommands {
     if (args.is(at, "SET") && behind >= 3) return Kind.SET;
     if (args.is(at, "INCRBY") && behind >= 3) return Kind.INCRBY;
     throw CommandError.SYNTAX;
-  }
-
-  private static Overflow overflow(Args args, int at) {
-    for (Overflow known : Overflow.values()) if (args.is(at, known.name())) return known;
-    throw OVERFLOW;
   }
 
   private static Form form(Args args, int at) {

@@ -105,9 +105,7 @@ public final class BitmapCommands {
   }
 
   private static RespReply operation(Tx tx, Args args) {
-    BitOperation operation = null;
-    for (BitOperation known : BitOperation.values()) if (args.is(1, known.name())) operation = known;
-    if (operation == null) throw CommandError.SYNTAX;
+    BitOperation operation = args.option(1, BitOperation.values(), CommandError.SYNTAX);
     if (operation == BitOperation.NOT && args.count() != 4) throw ONE_SOURCE;
     if (operation.contrasts() && args.count() < 5)
       throw new CommandError("ERR BITOP " + operation + " must be called with at least two source keys.");

@@ -60,8 +60,7 @@ public final class ConditionalStringCommands {
     KeyEntry entry = KeyEntry.of(tx, args.key(1));
     if (entry.exists() && args.count() == 4) {
       if (entry.header().type() != ValueType.STRING) throw NO_STRING;
-      StringCondition condition = StringCondition.option(args, 2);
-      if (condition == null) throw NO_CONDITION;
+      StringCondition condition = args.option(2, StringCondition.values(), NO_CONDITION);
       if (!condition.holds(RedisString.of(tx, entry), args, 3)) return RespReply.integer(0);
     }
     return RespReply.integer(entry.delete() ? 1 : 0);
