@@ -200,7 +200,8 @@ public final class CommandSpec {
   }
 
   /** The subcommand HELP of a container of data commands. */
-  public static CommandSpec help(RespReply text) {
+  public static CommandSpec help(List<String> lines) {
+    RespReply text = RespReply.array(lines.stream().map(RespReply::simple).toList());
     return read("HELP", 2, Keys.NONE, (tx, args) -> text).without(Flag.READONLY).with(Flag.LOADING, Flag.STALE);
   }
 

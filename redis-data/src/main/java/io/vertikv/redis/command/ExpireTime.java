@@ -20,6 +20,9 @@ public enum ExpireTime {
 
   private static final ExpireTime[] VALUES = values();
 
+  /** What the command reference calls such a time. */
+  public String argument() { return (fromNow ? "" : "unix-time-") + (unitMillis == 1 ? "milliseconds" : "seconds"); }
+
   /** For EXPIRE and its like: any time, past or future, in milliseconds since 1970. */
   public long any(Tx tx, Args args, int at, String command) {
     long given = args.integer(at);

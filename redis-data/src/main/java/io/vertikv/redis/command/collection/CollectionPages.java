@@ -19,13 +19,9 @@ import io.vertikv.txn.Tx;
 
 /** The {@link PagedRead}s of hashes, sets, lists and sorted sets. */
 final class CollectionPages {
-  static final PagedRead HGETALL = hash(true, true);
-  static final PagedRead HKEYS = hash(true, false);
-  static final PagedRead HVALS = hash(false, true);
-
   private CollectionPages() {}
 
-  private static PagedRead hash(boolean names, boolean values) {
+  static PagedRead hash(boolean names, boolean values) {
     return (tx, args, page) -> {
       KeyEntry entry = KeyEntry.of(tx, args.key(1), ValueType.HASH);
       byte[] next = page.rows(tx, entry, (name, record) -> {

@@ -29,12 +29,10 @@ final class FieldExpiryCommands {
   static final String COST = "O(N) with N fields named.";
 
   static final List<CommandSpec> TABLE = List.of(
-      setter("HEXPIRE", ExpireTime.EX, "seconds", "Sets the TTL of fields in seconds.").uses(KeyUse.UPDATE),
-      setter("HPEXPIRE", ExpireTime.PX, "milliseconds", "Sets the TTL of fields in milliseconds.").uses(KeyUse.UPDATE),
-      setter("HEXPIREAT", ExpireTime.EXAT, "unix-time-seconds",
-          "Sets the expiry time of fields as a Unix time in seconds.").uses(KeyUse.UPDATE),
-      setter("HPEXPIREAT", ExpireTime.PXAT, "unix-time-milliseconds",
-          "Sets the expiry time of fields as a Unix time in milliseconds.").uses(KeyUse.UPDATE),
+      setter("HEXPIRE", ExpireTime.EX, "Sets the TTL of fields in seconds."),
+      setter("HPEXPIRE", ExpireTime.PX, "Sets the TTL of fields in milliseconds."),
+      setter("HEXPIREAT", ExpireTime.EXAT, "Sets the expiry time of fields as a Unix time in seconds."),
+      setter("HPEXPIREAT", ExpireTime.PXAT, "Sets the expiry time of fields as a Unix time in milliseconds."),
       getter("HTTL", true, 1000, "Returns the TTL of fields in seconds.").tips(Tip.NONDETERMINISTIC),
       getter("HPTTL", true, 1, "Returns the TTL of fields in milliseconds.").tips(Tip.NONDETERMINISTIC),
       getter("HEXPIRETIME", false, 1000, "Returns the expiry time of fields as a Unix time in seconds."),
@@ -45,9 +43,9 @@ final class FieldExpiryCommands {
 
   private FieldExpiryCommands() {}
 
-  private static CommandSpec setter(String name, ExpireTime form, String time, String summary) {
-    return CommandSpec.write(name, -6, Keys.at(1), (tx, args) -> expire(tx, args, form))
-        .syntax("key " + time + " [NX | XX | GT | LT] " + FIELDS).fast().doc(HASH, "7.4.0", COST, summary);
+  private static CommandSpec setter(String name, ExpireTime form, String summary) {
+    return CommandSpec.write(name, -6, Keys.at(1), (tx, args) -> expire(tx, args, form)).uses(KeyUse.UPDATE).fast()
+        .syntax("key " + form.argument() + " [NX | XX | GT | LT] " + FIELDS).doc(HASH, "7.4.0", COST, summary);
   }
 
   private static CommandSpec getter(String name, boolean fromNow, long unitMillis, String summary) {

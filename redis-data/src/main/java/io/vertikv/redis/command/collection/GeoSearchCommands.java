@@ -43,17 +43,11 @@ final class GeoSearchCommands {
           .syntax("destination source " + AREA + "[STOREDIST]").denyOom()
           .needing(Feature.REDIS_8, GeoSearchArgs::hasPolygon)
           .doc(GEO, "6.2.0", COST, "Stores the places in a circle, box or polygon, or their distances."),
-      storing("GEORADIUS", Form.AROUND_POINT)
-          .locating(KeySpec.at(KeyUse.READ, 1), KeySpec.after(KeyUse.OVERWRITE, "STORE", 6, 0, 0),
-              KeySpec.after(KeyUse.OVERWRITE, "STOREDIST", 6, 0, 0))
-          .syntax("key longitude latitude" + RADIUS + STORE)
+      storing("GEORADIUS", Form.AROUND_POINT).syntax("key longitude latitude" + RADIUS + STORE)
           .doc(GEO, "3.2.0", COST, "Returns or stores the places around a point."),
       reading("GEORADIUS_RO", Form.AROUND_POINT).syntax("key longitude latitude" + RADIUS)
           .doc(GEO, "3.2.10", COST, "Returns the places around a point."),
-      storing("GEORADIUSBYMEMBER", Form.AROUND_MEMBER)
-          .locating(KeySpec.at(KeyUse.READ, 1), KeySpec.after(KeyUse.OVERWRITE, "STORE", 5, 0, 0),
-              KeySpec.after(KeyUse.OVERWRITE, "STOREDIST", 5, 0, 0))
-          .syntax("key member" + RADIUS + STORE)
+      storing("GEORADIUSBYMEMBER", Form.AROUND_MEMBER).syntax("key member" + RADIUS + STORE)
           .doc(GEO, "3.2.0", COST, "Returns or stores the places around a member."),
       reading("GEORADIUSBYMEMBER_RO", Form.AROUND_MEMBER).syntax("key member" + RADIUS)
           .doc(GEO, "3.2.10", COST, "Returns the places around a member."));
@@ -67,6 +61,8 @@ final class GeoSearchCommands {
   private static CommandSpec storing(String name, Form form) {
     return CommandSpec
         .write(name, -form.optionsAt, new SourceAndTarget(form.optionsAt), (tx, args) -> search(tx, args, form, true))
+        .locating(KeySpec.at(KeyUse.READ, 1), KeySpec.after(KeyUse.OVERWRITE, "STORE", form.optionsAt, 0, 0),
+            KeySpec.after(KeyUse.OVERWRITE, "STOREDIST", form.optionsAt, 0, 0))
         .denyOom();
   }
 

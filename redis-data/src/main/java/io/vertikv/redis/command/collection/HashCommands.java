@@ -51,15 +51,9 @@ public final class HashCommands {
           .doc(HASH, "3.2.0", "O(1)", "Returns the length of a field's value in bytes."),
       CommandSpec.read("HEXISTS", 3, Keys.at(1), HashCommands::hexists).uses(KeyUse.INSPECT).syntax("key field").fast()
           .doc(HASH, "2.0.0", "O(1)", "Checks whether a hash has a field."),
-      CommandSpec.read("HKEYS", 2, Keys.at(1), HashCommands::hkeys).tips(Tip.UNORDERED).syntax("key")
-          .paged(CollectionPages.HKEYS)
-          .doc(HASH, "2.0.0", "O(N) with N fields in the hash.", "Lists the fields of a hash."),
-      CommandSpec.read("HVALS", 2, Keys.at(1), HashCommands::hvals).tips(Tip.UNORDERED).syntax("key")
-          .paged(CollectionPages.HVALS)
-          .doc(HASH, "2.0.0", "O(N) with N fields in the hash.", "Lists the values of a hash."),
-      CommandSpec.read("HGETALL", 2, Keys.at(1), HashCommands::hgetall).tips(Tip.UNORDERED).syntax("key")
-          .paged(CollectionPages.HGETALL)
-          .doc(HASH, "2.0.0", "O(N) with N fields in the hash.", "Returns all fields and values of a hash."),
+      listing("HKEYS", true, false, "Lists the fields of a hash."),
+      listing("HVALS", false, true, "Lists the values of a hash."),
+      listing("HGETALL", true, true, "Returns all fields and values of a hash."),
       CommandSpec.write("HINCRBY", 4, Keys.at(1), HashCommands::hincrby).syntax("key field increment").denyOom().fast()
           .doc(HASH, "2.0.0", "O(1)", "Increments the integer value of a field; an absent field counts as 0."),
       CommandSpec.write("HINCRBYFLOAT", 4, Keys.at(1), HashCommands::hincrbyfloat).syntax("key field increment:double")
@@ -73,6 +67,12 @@ public final class HashCommands {
           .doc(HASH, "6.2.0", "O(N) with N fields returned.", "Returns random fields of a hash."));
 
   private HashCommands() {}
+
+  private static CommandSpec listing(String name, boolean names, boolean values, String summary) {
+    return CommandSpec.read(name, 2, Keys.at(1), (tx, args) -> all(tx, args, names, values)).tips(Tip.UNORDERED)
+        .syntax("key").paged(CollectionPages.hash(names, values))
+        .doc(HASH, "2.0.0", "O(N) with N fields in the hash.", summary);
+  }
 
   private static RespReply hset(Tx tx, Args args) { return RespReply.integer(set(tx, args, "hset")); }
 
@@ -130,22 +130,13 @@ public final class HashCommands {
     return RespReply.integer(RedisHash.of(tx, args.key(1)).has(args.bytes(2)) ? 1 : 0);
   }
 
-  private static RespReply hkeys(Tx tx, Args args) {
-    List<RespReply> fields = args.replyItems();
-    RedisHash.of(tx, args.key(1)).each((field, value) -> fields.add(bulk(field)));
-    return RespReply.array(fields);
-  }
-
-  private static RespReply hvals(Tx tx, Args args) {
-    List<RespReply> values = args.replyItems();
-    RedisHash.of(tx, args.key(1)).each((field, value) -> values.add(bulk(value)));
-    return RespReply.array(values);
-  }
-
-  private static RespReply hgetall(Tx tx, Args args) {
-    List<RespReply> pairs = args.replyItems();
-    RedisHash.of(tx, args.key(1)).each((field, value) -> addPair(pairs, field, value));
-    return RespReply.map(pairs);
+  private static RespReply all(Tx tx, Args args, boolean names, boolean values) {
+    List<RespReply> items = args.replyItems();
+    RedisHash.of(tx, args.key(1)).each((field, value) -> {
+      if (names) items.add(bulk(field));
+      if (values) items.add(bulk(value));
+    });
+    return names && values ? RespReply.map(items) : RespReply.array(items);
   }
 
   private static RespReply hincrby(Tx tx, Args args) {
@@ -213,15 +204,10 @@ public final class HashCommands {
         : hash.distinct(count.value(), tx.random());
     List<RespReply> items = args.replyItems();
     for (Element element : drawn) {
-      if (withValues) addPair(items, element.name(), element.value());
-      else items.add(bulk(element.name()));
+      items.add(bulk(element.name()));
+      if (withValues) items.add(bulk(element.value()));
     }
     if (count.repeats()) RandomCount.bounded(items);
     return withValues ? RespReply.pairs(items) : RespReply.array(items);
-  }
-
-  private static void addPair(List<RespReply> items, Slice field, Slice value) {
-    items.add(bulk(field));
-    items.add(bulk(value));
   }
 }

@@ -22,30 +22,12 @@ import java.util.List;
 /** Lists. The commands that wait for elements are in {@link BlockingCommands}. */
 public final class ListCommands {
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.write("LPUSH", -3, Keys.at(1), (tx, args) -> push(tx, args, ListEnd.HEAD, false)).uses(KeyUse.INSERT)
-          .syntax("key element...")
-          .denyOom().fast()
-          .doc(LIST, "1.0.0", "O(1) for each element", "Prepends elements to a list; creates the list if needed."),
-      CommandSpec.write("RPUSH", -3, Keys.at(1), (tx, args) -> push(tx, args, ListEnd.TAIL, false)).uses(KeyUse.INSERT)
-          .syntax("key element...")
-          .denyOom().fast()
-          .doc(LIST, "1.0.0", "O(1) for each element", "Appends elements to a list; creates the list if needed."),
-      CommandSpec.write("LPUSHX", -3, Keys.at(1), (tx, args) -> push(tx, args, ListEnd.HEAD, true)).uses(KeyUse.INSERT)
-          .syntax("key element...")
-          .denyOom().fast()
-          .doc(LIST, "2.2.0", "O(1) for each element", "Prepends elements to a list that exists."),
-      CommandSpec.write("RPUSHX", -3, Keys.at(1), (tx, args) -> push(tx, args, ListEnd.TAIL, true)).uses(KeyUse.INSERT)
-          .syntax("key element...")
-          .denyOom().fast()
-          .doc(LIST, "2.2.0", "O(1) for each element", "Appends elements to a list that exists."),
-      CommandSpec.write("LPOP", -2, Keys.at(1), (tx, args) -> pop(tx, args, ListEnd.HEAD)).uses(KeyUse.READ_DELETE)
-          .syntax("key [count]").fast()
-          .with(Trait.READS_MANY)
-          .doc(LIST, "1.0.0", "O(N) with N elements popped", "Removes and returns the first elements."),
-      CommandSpec.write("RPOP", -2, Keys.at(1), (tx, args) -> pop(tx, args, ListEnd.TAIL)).uses(KeyUse.READ_DELETE)
-          .syntax("key [count]").fast()
-          .with(Trait.READS_MANY)
-          .doc(LIST, "1.0.0", "O(N) with N elements popped", "Removes and returns the last elements."),
+      pushing("LPUSH", ListEnd.HEAD, false, "1.0.0", "Prepends elements to a list; creates the list if needed."),
+      pushing("RPUSH", ListEnd.TAIL, false, "1.0.0", "Appends elements to a list; creates the list if needed."),
+      pushing("LPUSHX", ListEnd.HEAD, true, "2.2.0", "Prepends elements to a list that exists."),
+      pushing("RPUSHX", ListEnd.TAIL, true, "2.2.0", "Appends elements to a list that exists."),
+      popping("LPOP", ListEnd.HEAD, "Removes and returns the first elements."),
+      popping("RPOP", ListEnd.TAIL, "Removes and returns the last elements."),
       CommandSpec.read("LLEN", 2, Keys.at(1), ListCommands::length).uses(KeyUse.INSPECT).syntax("key").fast()
           .doc(LIST, "1.0.0", "O(1)", "Returns the number of elements."),
       CommandSpec.read("LINDEX", 3, Keys.at(1), ListCommands::index).syntax("key index")
@@ -93,6 +75,16 @@ public final class ListCommands {
   private static final CommandError MAXLEN_NEGATIVE = new CommandError("ERR MAXLEN can't be negative");
 
   private ListCommands() {}
+
+  private static CommandSpec pushing(String name, ListEnd end, boolean onlyExisting, String since, String summary) {
+    return CommandSpec.write(name, -3, Keys.at(1), (tx, args) -> push(tx, args, end, onlyExisting)).uses(KeyUse.INSERT)
+        .syntax("key element...").denyOom().fast().doc(LIST, since, "O(1) for each element", summary);
+  }
+
+  private static CommandSpec popping(String name, ListEnd end, String summary) {
+    return CommandSpec.write(name, -2, Keys.at(1), (tx, args) -> pop(tx, args, end)).uses(KeyUse.READ_DELETE)
+        .syntax("key [count]").fast().with(Trait.READS_MANY).doc(LIST, "1.0.0", "O(N) with N elements popped", summary);
+  }
 
   private static RespReply push(Tx tx, Args args, ListEnd end, boolean onlyExisting) {
     RedisList list = RedisList.of(tx, args.key(1));

@@ -10,6 +10,7 @@ import io.vertikv.redis.command.Parse;
 import io.vertikv.redis.command.Tip;
 import io.vertikv.redis.command.ValueReplies;
 import io.vertikv.redis.datatype.large.StoredCombination;
+import io.vertikv.redis.datatype.large.StoredCombination.Kind;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.EventKind;
@@ -21,6 +22,7 @@ import io.vertikv.redis.type.set.SetAlgebra;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -35,58 +37,39 @@ public final class SetAlgebraCommands {
   private static final String OF_SMALLEST = "O(N*M) at worst, with N members in the smallest of M sets.";
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.read("SDIFF", -2, Keys.range(1, -1, 1), SetAlgebraCommands::sdiff).tips(Tip.UNORDERED)
-          .syntax("key...")
-          .doc(SET, "1.0.0", OF_ALL, "Returns the difference of several sets."),
-      CommandSpec.write("SDIFFSTORE", -3, Keys.range(1, -1, 1), SetAlgebraCommands::sdiffstore)
-          .uses(KeyUse.OVERWRITE, KeyUse.READ)
-          .syntax("destination key...")
-          .denyOom()
+      answers("SDIFF", Kind.DIFF).doc(SET, "1.0.0", OF_ALL, "Returns the difference of several sets."),
+      stores("SDIFFSTORE", Kind.DIFF).uses(KeyUse.OVERWRITE, KeyUse.READ)
           .doc(SET, "1.0.0", OF_ALL, "Stores the difference of several sets."),
-      CommandSpec.read("SINTER", -2, Keys.range(1, -1, 1), SetAlgebraCommands::sinter).tips(Tip.UNORDERED)
-          .syntax("key...")
-          .doc(SET, "1.0.0", OF_SMALLEST, "Returns the intersection of several sets."),
-      CommandSpec.write("SINTERSTORE", -3, Keys.range(1, -1, 1), SetAlgebraCommands::sinterstore)
-          .uses(KeyUse.UPDATE, KeyUse.READ)
-          .syntax("destination key...").denyOom()
+      answers("SINTER", Kind.INTER).doc(SET, "1.0.0", OF_SMALLEST, "Returns the intersection of several sets."),
+      stores("SINTERSTORE", Kind.INTER).uses(KeyUse.UPDATE, KeyUse.READ)
           .doc(SET, "1.0.0", OF_SMALLEST, "Stores the intersection of several sets."),
       CommandSpec.read("SINTERCARD", -3, Keys.counted(1, 0), SetAlgebraCommands::sintercard)
           .syntax("numkeys key... [LIMIT limit]")
           .doc(SET, "7.0.0", OF_SMALLEST,
               "Counts the members of the intersection of several sets, optionally up to a limit."),
-      CommandSpec.read("SUNION", -2, Keys.range(1, -1, 1), SetAlgebraCommands::sunion).tips(Tip.UNORDERED)
-          .syntax("key...")
-          .doc(SET, "1.0.0", OF_ALL, "Returns the union of several sets."),
-      CommandSpec.write("SUNIONSTORE", -3, Keys.range(1, -1, 1), SetAlgebraCommands::sunionstore)
-          .uses(KeyUse.OVERWRITE, KeyUse.READ)
-          .syntax("destination key...").denyOom()
+      answers("SUNION", Kind.UNION).doc(SET, "1.0.0", OF_ALL, "Returns the union of several sets."),
+      stores("SUNIONSTORE", Kind.UNION).uses(KeyUse.OVERWRITE, KeyUse.READ)
           .doc(SET, "1.0.0", OF_ALL, "Stores the union of several sets."));
 
   private SetAlgebraCommands() {}
 
-  private interface Combination {
-    void show(Tx tx, List<RedisSet> sets, Consumer<Slice> result);
+  private static CommandSpec answers(String name, Kind kind) {
+    return CommandSpec.read(name, -2, Keys.range(1, -1, 1), (tx, args) -> reply(tx, args, kind)).tips(Tip.UNORDERED)
+        .syntax("key...");
   }
 
-  private static final Combination INTERSECTION = (_, sets, result) -> SetAlgebra.intersection(sets, Long.MAX_VALUE,
-      result);
-
-  private static RespReply sdiff(Tx tx, Args args) { return reply(tx, args, SetAlgebra::difference); }
-
-  private static RespReply sinter(Tx tx, Args args) { return reply(tx, args, INTERSECTION); }
-
-  private static RespReply sunion(Tx tx, Args args) { return reply(tx, args, SetAlgebra::union); }
-
-  private static RespReply sdiffstore(Tx tx, Args args) {
-    return store(tx, args, StoredCombination.Kind.DIFF, SetAlgebra::difference, "sdiffstore");
+  private static CommandSpec stores(String name, Kind kind) {
+    String event = name.toLowerCase(Locale.ROOT);
+    return CommandSpec.write(name, -3, Keys.range(1, -1, 1), (tx, args) -> store(tx, args, kind, event))
+        .syntax("destination key...").denyOom();
   }
 
-  private static RespReply sinterstore(Tx tx, Args args) {
-    return store(tx, args, StoredCombination.Kind.INTER, INTERSECTION, "sinterstore");
-  }
-
-  private static RespReply sunionstore(Tx tx, Args args) {
-    return store(tx, args, StoredCombination.Kind.UNION, SetAlgebra::union, "sunionstore");
+  private static void combine(Tx tx, Kind kind, List<RedisSet> sets, Consumer<Slice> result) {
+    switch (kind) {
+      case DIFF -> SetAlgebra.difference(tx, sets, result);
+      case INTER -> SetAlgebra.intersection(sets, Long.MAX_VALUE, result);
+      case UNION -> SetAlgebra.union(tx, sets, result);
+    }
   }
 
   private static RespReply sintercard(Tx tx, Args args) {
@@ -102,10 +85,6 @@ public final class SetAlgebraCommands {
     return RespReply.integer(SetAlgebra.intersection(sets, limit == 0 ? Long.MAX_VALUE : limit, member -> {}));
   }
 
-  private static List<RedisSet> from(Tx tx, Args args, int first) {
-    return sets(tx, args, first, args.count());
-  }
-
   private static List<RedisSet> sets(Tx tx, Args args, int first, int end) {
     List<RedisSet> sets = new ArrayList<>(end - first);
     EventKind.tellMisses(tx, true);
@@ -114,20 +93,20 @@ public final class SetAlgebraCommands {
     return sets;
   }
 
-  private static RespReply reply(Tx tx, Args args, Combination combination) {
+  private static RespReply reply(Tx tx, Args args, Kind kind) {
     List<RespReply> members = args.replyItems();
-    combination.show(tx, from(tx, args, 1), member -> members.add(ValueReplies.bulk(member)));
+    combine(tx, kind, sets(tx, args, 1, args.count()), member -> members.add(ValueReplies.bulk(member)));
     return RespReply.set(members);
   }
 
-  private static RespReply store(Tx tx, Args args, StoredCombination.Kind kind, Combination combination, String event) {
-    List<RedisSet> sets = from(tx, args, 2);
+  private static RespReply store(Tx tx, Args args, Kind kind, String event) {
+    List<RedisSet> sets = sets(tx, args, 2, args.count());
     List<StoredCombination.Term> terms = IntStream.range(2, args.count())
         .mapToObj(i -> new StoredCombination.Term(args.key(i), 1)).toList();
     OptionalLong stored = new StoredCombination(kind, terms, null, args.key(1)).storeIfLarge(tx);
     if (stored.isPresent()) return RespReply.integer(stored.getAsLong());
     List<Slice> members = new ArrayList<>();
-    combination.show(tx, sets, member -> {
+    combine(tx, kind, sets, member -> {
       tx.execution().keep(member.keptBytes());
       members.add(member);
     });

@@ -57,19 +57,8 @@ public final class SortedSetCommands {
           .syntax("key member [WITHSCORE]").fast()
           .doc(SORTED_SET, "2.0.0", "O(log N) with N members.",
               "Returns the rank of a member, highest score first."),
-      CommandSpec.write("ZPOPMIN", -2, Keys.at(1), (tx, args) -> pop(tx, args, Direction.FORWARD))
-          .uses(KeyUse.READ_DELETE).syntax("key [count]")
-          .fast()
-          .with(Trait.READS_MANY)
-          .doc(SORTED_SET, "5.0.0", "O(M*log N) with N members, M of them popped.",
-              "Removes and returns the members with the lowest scores."),
-      CommandSpec.write("ZPOPMAX", -2, Keys.at(1), (tx, args) -> pop(tx, args, Direction.BACKWARD))
-          .uses(KeyUse.READ_DELETE)
-          .syntax("key [count]")
-          .fast()
-          .with(Trait.READS_MANY)
-          .doc(SORTED_SET, "5.0.0", "O(M*log N) with N members, M of them popped.",
-              "Removes and returns the members with the highest scores."),
+      popping("ZPOPMIN", Direction.FORWARD, "Removes and returns the members with the lowest scores."),
+      popping("ZPOPMAX", Direction.BACKWARD, "Removes and returns the members with the highest scores."),
       CommandSpec.write("ZMPOP", -4, Keys.counted(1, 0), (tx, args) -> zmpop(tx, args, 1)).uses(KeyUse.READ_DELETE)
           .syntax("numkeys key... <MIN | MAX> [COUNT count]")
           .with(Trait.READS_MANY)
@@ -86,6 +75,12 @@ public final class SortedSetCommands {
       .of(ONE_BY_ONE, SortedSetRangeCommands.TABLE, SortedSetAlgebraCommands.TABLE).flatMap(List::stream).toList();
 
   private SortedSetCommands() {}
+
+  private static CommandSpec popping(String name, Direction direction, String summary) {
+    return CommandSpec.write(name, -2, Keys.at(1), (tx, args) -> pop(tx, args, direction)).uses(KeyUse.READ_DELETE)
+        .syntax("key [count]").fast().with(Trait.READS_MANY)
+        .doc(SORTED_SET, "5.0.0", "O(M*log N) with N members, M of them popped.", summary);
+  }
 
   static RespReply zadd(Tx tx, Args args) {
     ScoreUpdate update = ScoreUpdate.of(args);

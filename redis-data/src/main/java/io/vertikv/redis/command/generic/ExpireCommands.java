@@ -31,24 +31,14 @@ public final class ExpireCommands {
 
 
   public static final List<CommandSpec> TABLE = List.of(
-      expire("EXPIRE", ExpireTime.EX, "1.0.0", "Sets the TTL of a key in seconds.").uses(KeyUse.UPDATE)
-          .syntax("key seconds [NX | XX | GT | LT]"),
-      expire("PEXPIRE", ExpireTime.PX, "2.6.0", "Sets the TTL of a key in milliseconds.").uses(KeyUse.UPDATE)
-          .syntax("key milliseconds [NX | XX | GT | LT]"),
-      expire("EXPIREAT", ExpireTime.EXAT, "1.2.0", "Sets the expiry time of a key as a Unix time in seconds.")
-          .uses(KeyUse.UPDATE)
-          .syntax("key unix-time-seconds [NX | XX | GT | LT]"),
-      expire("PEXPIREAT", ExpireTime.PXAT, "2.6.0", "Sets the expiry time of a key as a Unix time in milliseconds.")
-          .uses(KeyUse.UPDATE)
-          .syntax("key unix-time-milliseconds [NX | XX | GT | LT]"),
-      remaining("TTL", true, 1000, "1.0.0", "Returns the TTL of a key in seconds.").tips(Tip.NONDETERMINISTIC)
-          .syntax("key"),
-      remaining("PTTL", true, 1, "2.6.0", "Returns the TTL of a key in milliseconds.").tips(Tip.NONDETERMINISTIC)
-          .syntax("key"),
-      remaining("EXPIRETIME", false, 1000, "7.0.0", "Returns the expiry time of a key as a Unix time in seconds.")
-          .syntax("key"),
-      remaining("PEXPIRETIME", false, 1, "7.0.0", "Returns the expiry time of a key as a Unix time in milliseconds.")
-          .syntax("key"),
+      expire("EXPIRE", ExpireTime.EX, "1.0.0", "Sets the TTL of a key in seconds."),
+      expire("PEXPIRE", ExpireTime.PX, "2.6.0", "Sets the TTL of a key in milliseconds."),
+      expire("EXPIREAT", ExpireTime.EXAT, "1.2.0", "Sets the expiry time of a key as a Unix time in seconds."),
+      expire("PEXPIREAT", ExpireTime.PXAT, "2.6.0", "Sets the expiry time of a key as a Unix time in milliseconds."),
+      remaining("TTL", true, 1000, "1.0.0", "Returns the TTL of a key in seconds.").tips(Tip.NONDETERMINISTIC),
+      remaining("PTTL", true, 1, "2.6.0", "Returns the TTL of a key in milliseconds.").tips(Tip.NONDETERMINISTIC),
+      remaining("EXPIRETIME", false, 1000, "7.0.0", "Returns the expiry time of a key as a Unix time in seconds."),
+      remaining("PEXPIRETIME", false, 1, "7.0.0", "Returns the expiry time of a key as a Unix time in milliseconds."),
       CommandSpec.write("PERSIST", 2, Keys.at(1), ExpireCommands::persist).uses(KeyUse.UPDATE).syntax("key").fast()
           .doc(GENERIC, "2.2.0", "O(1)", "Removes the TTL of a key."));
 
@@ -56,13 +46,13 @@ public final class ExpireCommands {
 
   private static CommandSpec expire(String name, ExpireTime time, String since, String summary) {
     String inErrors = name.toLowerCase(Locale.ROOT);
-    return CommandSpec.write(name, -3, Keys.at(1), (tx, args) -> expire(tx, args, time, inErrors)).fast()
-        .doc(GENERIC, since, "O(1)", summary);
+    return CommandSpec.write(name, -3, Keys.at(1), (tx, args) -> expire(tx, args, time, inErrors)).uses(KeyUse.UPDATE)
+        .syntax("key " + time.argument() + " [NX | XX | GT | LT]").fast().doc(GENERIC, since, "O(1)", summary);
   }
 
   private static CommandSpec remaining(String name, boolean fromNow, long unitMillis, String since, String summary) {
     return CommandSpec.read(name, 2, Keys.at(1), (tx, args) -> remaining(tx, args, fromNow, unitMillis)).fast()
-        .doc(GENERIC, since, "O(1)", summary);
+        .syntax("key").doc(GENERIC, since, "O(1)", summary);
   }
 
   private static RespReply expire(Tx tx, Args args, ExpireTime time, String command) {

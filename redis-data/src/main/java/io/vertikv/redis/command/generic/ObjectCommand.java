@@ -17,6 +17,7 @@ import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.txn.KeyUsage;
 import io.vertikv.txn.Tx;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.IntConsumer;
 
 /** OBJECT: what Redis would tell of its memory, as far as it means something here. */
@@ -46,30 +47,19 @@ public final class ObjectCommand {
       "    Print this help.");
 
   private static final List<CommandSpec> SUBCOMMANDS = List.of(
-      CommandSpec.read("ENCODING", 3, Keys.at(2), (tx, args) -> ofKey(tx, args, ObjectCommand::encoding))
-          .uses(KeyUse.INSPECT).tips(Tip.NONDETERMINISTIC).syntax("key")
-          .doc(GENERIC, "2.2.3", "O(1)", "Returns the encoding that Redis would use for the value."),
-      CommandSpec.read("FREQ", 3, Keys.at(2), (tx, args) -> ofKey(tx, args, entry -> frequency(tx, entry)))
-          .uses(KeyUse.INSPECT).tips(Tip.NONDETERMINISTIC).syntax("key")
-          .doc(GENERIC, "4.0.0", "O(1)", "Returns the key's logarithmic access counter, under an LFU policy."),
-      CommandSpec.read("IDLETIME", 3, Keys.at(2), (tx, args) -> ofKey(tx, args, entry -> idleTime(tx, entry)))
-          .uses(KeyUse.INSPECT)
-          .tips(Tip.NONDETERMINISTIC).syntax("key")
-          .doc(GENERIC, "2.2.3", "O(1)", "Returns the seconds since the key was used; 0 while eviction is off."),
-      CommandSpec.read("REFCOUNT", 3, Keys.at(2), (tx, args) -> ofKey(tx, args, entry -> ONE_REFERENCE))
-          .uses(KeyUse.INSPECT).tips(Tip.NONDETERMINISTIC).syntax("key")
-          .doc(GENERIC, "2.2.3", "O(1)", "Values are never shared: 1 for every key."),
-      CommandSpec.read("HELP", 2, Keys.NONE, (tx, args) -> help()).without(Flag.READONLY).with(Flag.LOADING, Flag.STALE)
-          .doc(GENERIC, "6.2.0", "O(1)", "Lists the subcommands."));
+      ofKey("ENCODING", (_, entry) -> encoding(entry), "2.2.3",
+          "Returns the encoding that Redis would use for the value."),
+      ofKey("FREQ", ObjectCommand::frequency, "4.0.0",
+          "Returns the key's logarithmic access counter, under an LFU policy."),
+      ofKey("IDLETIME", ObjectCommand::idleTime, "2.2.3",
+          "Returns the seconds since the key was used; 0 while eviction is off."),
+      ofKey("REFCOUNT", (_, _) -> ONE_REFERENCE, "2.2.3", "Values are never shared: 1 for every key."),
+      CommandSpec.help(HELP).doc(GENERIC, "6.2.0", "O(1)", "Lists the subcommands."));
 
   public static final List<CommandSpec> TABLE = List.of(
       CommandSpec.read("OBJECT", -2, ObjectCommand::keyPosition, ObjectCommand::object).without(Flag.READONLY)
           .containing(SUBCOMMANDS)
           .doc(GENERIC, "2.2.3", "Depends on subcommand.", "Commands on how values are kept."));
-
-  private interface Question {
-    RespReply answer(KeyEntry entry);
-  }
 
   private ObjectCommand() {}
 
@@ -86,10 +76,13 @@ public final class ObjectCommand {
     throw new CommandError("ERR unknown subcommand '" + args.text(1) + "'. Try OBJECT HELP.");
   }
 
-  private static RespReply ofKey(Tx tx, Args args, Question question) {
-    EventKind.tellMisses(tx, false);
-    KeyEntry entry = KeyEntry.inspect(tx, args.key(2));
-    return entry.exists() ? question.answer(entry) : RespReply.NIL;
+  private static CommandSpec ofKey(String name, BiFunction<Tx, KeyEntry, RespReply> answer, String since,
+      String summary) {
+    return CommandSpec.read(name, 3, Keys.at(2), (tx, args) -> {
+      EventKind.tellMisses(tx, false);
+      KeyEntry entry = KeyEntry.inspect(tx, args.key(2));
+      return entry.exists() ? answer.apply(tx, entry) : RespReply.NIL;
+    }).uses(KeyUse.INSPECT).tips(Tip.NONDETERMINISTIC).syntax("key").doc(GENERIC, since, "O(1)", summary);
   }
 
   private static RespReply encoding(KeyEntry entry) {
@@ -105,9 +98,5 @@ public final class ObjectCommand {
     KeyUsage usage = tx.execution().tally().usage();
     if (usage.frequency(entry.key().header()).isPresent()) throw NO_IDLE_TIME;
     return RespReply.integer(usage.idleMillis(entry.key().header()) / 1000);
-  }
-
-  private static RespReply help() {
-    return RespReply.array(HELP.stream().map(RespReply::simple).toList());
   }
 }

@@ -27,7 +27,7 @@ final class StreamGroupCommands {
   private static final CommandError BAD_COUNT = new CommandError("ERR value for ENTRIESREAD must be positive or -1");
   private static final String READ = "[ENTRIESREAD entries-read:integer]";
   private static final int OPTIONS_AT = 5;
-  private static final RespReply HELP = StreamReplies.help(List.of(
+  private static final List<String> HELP = List.of(
       "XGROUP <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "CREATE <key> <group> <id|$> [MKSTREAM] [ENTRIESREAD <count>]",
       "    Create a group that reads the entries after the id. MKSTREAM also creates the stream.",
@@ -40,7 +40,7 @@ final class StreamGroupCommands {
       "SETID <key> <group> <id|$> [ENTRIESREAD <count>]",
       "    Set the last delivered id of the group.",
       "HELP",
-      "    Print this help."));
+      "    Print this help.");
 
   static final List<CommandSpec> TABLE = List.of(CommandSpec.session("XGROUP", -2).containing(List.of(
       CommandSpec.write("CREATE", -5, Keys.at(2), StreamGroupCommands::create).uses(KeyUse.INSERT)

@@ -25,7 +25,7 @@ import java.util.OptionalLong;
 final class StreamInfoCommands {
   /** Of each list in the full description. */
   private static final long SHOWN = 10;
-  private static final RespReply HELP = StreamReplies.help(List.of(
+  private static final List<String> HELP = List.of(
       "XINFO <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "CONSUMERS <key> <group>",
       "    Describe the consumers of a group.",
@@ -34,7 +34,7 @@ final class StreamInfoCommands {
       "STREAM <key> [FULL [COUNT <count>]]",
       "    Describe a stream; FULL adds its entries, groups and consumers.",
       "HELP",
-      "    Print this help."));
+      "    Print this help.");
 
   static final List<CommandSpec> TABLE = List.of(CommandSpec.session("XINFO", -2).containing(List.of(
       CommandSpec.read("CONSUMERS", 4, Keys.at(2), StreamInfoCommands::consumers).tips(Tip.NONDETERMINISTIC)

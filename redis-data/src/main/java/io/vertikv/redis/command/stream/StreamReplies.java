@@ -70,6 +70,4 @@ final class StreamReplies {
   }
 
   static String shown(Args args, int at) { return Errors.shown(args, at, NAME_BYTES_MAX); }
-
-  static RespReply help(List<String> lines) { return RespReply.array(lines.stream().map(RespReply::simple).toList()); }
 }
