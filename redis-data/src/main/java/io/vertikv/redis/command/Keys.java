@@ -45,6 +45,7 @@ public interface Keys {
 
   /** COMMAND's own notation: from first to last (negative: counted from the end, -1 is the last argument), every step. */
   record Fixed(int first, int last, int step) implements Keys {
+    /** As COMMAND reports it where no key has a fixed position. */
     private static final Fixed NO_KEYS = new Fixed(0, 0, 0);
 
     @Override

@@ -88,7 +88,7 @@ final class BloomCommands extends FilterCommands<BloomShape> {
   }
 
   @Override
-  BloomFilter filter(StoredFilter<BloomShape> stored) { return new BloomFilter(stored); }
+  BloomFilter filter(StoredFilter<BloomShape> stored) { return new BloomFilter(stored.shape(), stored.bytes()); }
 
   private RespReply card(Tx tx, Args args) {
     StoredFilter<BloomShape> filter = StoredFilter.find(tx, KeyEntry.of(tx, args.key(1), type.tag()), type);

@@ -17,8 +17,6 @@ record BloomFilter(BloomShape shape, FilterBytes bytes) implements ItemFilter {
     }
   }
 
-  BloomFilter(StoredFilter<BloomShape> stored) { this(stored.shape(), stored.bytes()); }
-
   @Override
   public Iterable<Slice> prefetching(List<Slice> items) {
     int rows = shape.layers() * shape.layer(shape.layers() - 1).hashes();

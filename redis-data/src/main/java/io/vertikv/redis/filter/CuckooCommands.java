@@ -98,7 +98,7 @@ final class CuckooCommands extends FilterCommands<CuckooShape> {
   }
 
   @Override
-  CuckooFilter filter(StoredFilter<CuckooShape> stored) { return new CuckooFilter(stored); }
+  CuckooFilter filter(StoredFilter<CuckooShape> stored) { return new CuckooFilter(stored.shape(), stored.bytes()); }
 
   private RespReply count(Tx tx, Args args) {
     StoredFilter<CuckooShape> stored = find(tx, args);

@@ -12,8 +12,6 @@ record CuckooFilter(CuckooShape shape, FilterBytes bytes) implements ItemFilter 
 
   private record Eviction(long slot, int value) {}
 
-  CuckooFilter(StoredFilter<CuckooShape> stored) { this(stored.shape(), stored.bytes()); }
-
   /** A bucket may reach into the next row. */
   @Override
   public Iterable<Slice> prefetching(List<Slice> items) {

@@ -74,7 +74,7 @@ record JsonCall(Tx tx, Args args, JsonWork work) {
 
   String word(int at) { return args.text(require(at)); }
 
-  private int require(int at) {
+  int require(int at) {
     if (at >= args.count()) throw Parse.wrongArity(args);
     return at;
   }

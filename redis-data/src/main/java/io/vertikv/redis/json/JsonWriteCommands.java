@@ -15,7 +15,6 @@ import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Slice;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -27,6 +26,7 @@ import java.util.function.BiConsumer;
 /** The commands that set, merge and delete values of any kind. */
 final class JsonWriteCommands {
   private static final CommandError NOT_AT_ROOT = new CommandError("ERR new objects must be created at the root");
+  private static final CommandError BAD_PRECISION = new CommandError("ERR invalid FPHA type");
 
   /** @param targets null: the root */
   private record Assignment(JsonDocument document, List<Target> targets, JsonValue value) {
@@ -48,7 +48,7 @@ final class JsonWriteCommands {
     for (int i = 4; i < args.count(); i++) {
       if (args.is(i, "NX") && replaces && adds) replaces = false;
       else if (args.is(i, "XX") && replaces && adds) adds = false;
-      else if (args.is(i, "FPHA")) precision = precision(call.word(++i));
+      else if (args.is(i, "FPHA")) precision = args.option(call.require(++i), FloatPrecision.values(), BAD_PRECISION);
       else checkFormat(call, i++);
     }
     JsonDocument document = call.document(1);
@@ -160,11 +160,6 @@ final class JsonWriteCommands {
       changed = true;
     }
     return changed;
-  }
-
-  private static FloatPrecision precision(String word) {
-    return Arrays.stream(FloatPrecision.values()).filter(each -> each.name().equalsIgnoreCase(word)).findFirst()
-        .orElseThrow(() -> new CommandError("ERR invalid FPHA type"));
   }
 
   private static void checkFormat(JsonCall call, int at) {

@@ -110,7 +110,7 @@ public final class BlockingCommands {
       RedisZset zset = RedisZset.of(tx, args.key(i));
       if (zset.size() == 0) continue;
       List<RespReply> reply = new ArrayList<>(List.of(RespReply.bulk(args.bytes(i))));
-      SortedSetCommands.take(zset, direction, 1, (member, score) -> SortedSetCommands.addPair(reply, member, score));
+      SortedSetCommands.take(zset, direction, 1, (member, score) -> SortedSetCommands.add(reply, member, score, true));
       return RespReply.array(reply);
     }
     return RespReply.NIL_ARRAY;

@@ -73,8 +73,7 @@ final class CollectionPages {
     long end = byRank ? Parse.last(wanted.to(), zset.size()) + 1 : zset.count(range);
     long count = first < 0 || first >= end ? 0 : Math.min(end - first, wanted.limit() < 0 ? end : wanted.limit());
     if (count > 0) zset.rangeWhile(range, wanted.direction(), first + page.passed(), (member, score) -> {
-      if (wanted.withScores()) SortedSetCommands.addPair(page.items(), member, score);
-      else page.items().add(ValueReplies.bulk(member));
+      SortedSetCommands.add(page.items(), member, score, wanted.withScores());
       page.pass(1, member.length());
       return !page.isFull() && page.passed() < count;
     });

@@ -1,6 +1,7 @@
 package io.vertikv.redis.command.collection;
 
 import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Parse;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.type.geo.CircleOrBox;
 import io.vertikv.redis.type.geo.GeoArea;
@@ -122,8 +123,7 @@ final class GeoSearchArgs {
   }
 
   private int polygon(int at) {
-    long size = args.integer(at, NO_VERTICES);
-    if (size != (int) size) throw NO_VERTICES;
+    long size = Parse.between(args, at, Integer.MIN_VALUE, Integer.MAX_VALUE, NO_VERTICES);
     if (size < 3 || size > (args.count() - at - 1) / 2) throw FEW_VERTICES;
     if (size > GeoPolygon.VERTICES_MAX) throw MANY_VERTICES;
     polygon = new GeoPolygon(

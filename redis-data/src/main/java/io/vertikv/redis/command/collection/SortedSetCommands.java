@@ -172,7 +172,7 @@ public final class SortedSetCommands {
     RedisZset zset = RedisZset.of(tx, args.key(1));
     if (zset.size() == 0 || count == 0) return RespReply.EMPTY_ARRAY;
     List<RespReply> taken = args.replyItems();
-    take(zset, direction, count, (member, score) -> addPair(taken, member, score));
+    take(zset, direction, count, (member, score) -> add(taken, member, score, true));
     return counted ? RespReply.pairs(taken) : RespReply.array(taken);
   }
 
@@ -235,15 +235,12 @@ public final class SortedSetCommands {
   /** Members, with or without their scores. */
   static RespReply members(Args args, List<ScoredMember> members, boolean withScores) {
     List<RespReply> items = args.replyItems();
-    for (ScoredMember m : members) {
-      if (withScores) addPair(items, m.member(), m.score());
-      else items.add(bulk(m.member()));
-    }
+    for (ScoredMember m : members) add(items, m.member(), m.score(), withScores);
     return withScores ? RespReply.pairs(items) : RespReply.array(items);
   }
 
-  static void addPair(List<RespReply> items, Slice member, double score) {
+  static void add(List<RespReply> items, Slice member, double score, boolean withScore) {
     items.add(bulk(member));
-    items.add(RespReply.decimal(score));
+    if (withScore) items.add(RespReply.decimal(score));
   }
 }

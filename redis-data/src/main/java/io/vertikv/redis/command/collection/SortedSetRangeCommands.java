@@ -8,7 +8,6 @@ import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Keys;
 import io.vertikv.redis.command.Parse;
-import io.vertikv.redis.command.ValueReplies;
 import io.vertikv.redis.command.collection.ZrangeArgs.By;
 import io.vertikv.redis.command.collection.ZrangeArgs.Shape;
 import io.vertikv.redis.reply.RespReply;
@@ -78,12 +77,8 @@ final class SortedSetRangeCommands {
     ZrangeArgs wanted = ZrangeArgs.of(args, shape);
     RedisZset zset = RedisZset.of(tx, args.key(1));
     List<RespReply> items = args.replyItems();
-    if (wanted.withScores()) {
-      wanted.show(zset, (member, score) -> SortedSetCommands.addPair(items, member, score));
-      return RespReply.pairs(items);
-    }
-    wanted.show(zset, (member, score) -> items.add(ValueReplies.bulk(member)));
-    return RespReply.array(items);
+    wanted.show(zset, (member, score) -> SortedSetCommands.add(items, member, score, wanted.withScores()));
+    return wanted.withScores() ? RespReply.pairs(items) : RespReply.array(items);
   }
 
   private static RespReply zrangestore(Tx tx, Args args) {

@@ -87,12 +87,8 @@ public final class ExpireCommands {
     if (!entry.exists()) return NO_KEY;
     if (entry.expireAtMillis() == 0) return NO_TIME;
     long millis = fromNow ? Math.max(0, entry.expireAtMillis() - tx.nowMillis()) : entry.expireAtMillis();
-    return RespReply.integer(unitMillis == 1 ? millis : rounded(millis, unitMillis));
-  }
-
-  private static long rounded(long millis, long unitMillis) {
-    long half = unitMillis / 2;
-    return millis / unitMillis + (millis % unitMillis >= half ? 1 : 0);
+    boolean roundsUp = 2 * (millis % unitMillis) >= unitMillis;
+    return RespReply.integer(millis / unitMillis + (roundsUp ? 1 : 0));
   }
 
   private static RespReply persist(Tx tx, Args args) {

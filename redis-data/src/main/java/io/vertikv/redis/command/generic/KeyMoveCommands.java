@@ -6,6 +6,7 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Keys;
+import io.vertikv.redis.command.Parse;
 import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.datatype.large.ValueCopy;
 import io.vertikv.redis.reply.CommandError;
@@ -112,9 +113,7 @@ public final class KeyMoveCommands {
   }
 
   private static int database(Args args, int at) {
-    long number = args.integer(at);
-    if (number != (int) number) throw NOT_AN_INT;
-    if (number < 0 || number >= args.databaseCount()) throw CommandError.NO_DATABASE;
-    return args.stored((int) number);
+    long number = Parse.within(args.integer(at), Integer.MIN_VALUE, Integer.MAX_VALUE, NOT_AN_INT);
+    return args.stored((int) Parse.within(number, 0, args.databaseCount() - 1, CommandError.NO_DATABASE));
   }
 }
