@@ -6,6 +6,7 @@ import io.vertikv.redis.reply.ReplyMeter;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.Numbers;
+import io.vertikv.redis.type.Slice;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -176,6 +177,9 @@ public final class Args {
   /** A copy. */
   public byte[] bytes(int i) { return Arrays.copyOfRange(buffer, bounds[2 * i], bounds[2 * i + 1]); }
 
+  /** Not a copy: read only. */
+  public Slice slice(int i) { return new Slice(buffer, offset(i), length(i)); }
+
   /** The array that holds argument i from {@link #offset} on: read only. */
   public byte[] buffer() { return buffer; }
 
@@ -198,6 +202,19 @@ public final class Args {
       if (b != option.charAt(k)) return false;
     }
     return true;
+  }
+
+  /** The constant that argument i names, or null. */
+  public <E extends Enum<E>> E option(int i, E[] constants) {
+    for (E each : constants) if (is(i, each.name())) return each;
+    return null;
+  }
+
+  /** As {@link #option(int, Enum[])}, where it must name one. */
+  public <E extends Enum<E>> E option(int i, E[] constants, CommandError otherwise) {
+    E named = option(i, constants);
+    if (named == null) throw otherwise;
+    return named;
   }
 
   /** Whether {@link #key(int)} keeps the first argument as a key. */

@@ -16,12 +16,12 @@ public enum ExpireTime {
   }
 
   /** The option that stands at this position, or null. */
-  public static ExpireTime option(Args args, int at) {
-    for (ExpireTime time : VALUES) if (args.is(at, time.name())) return time;
-    return null;
-  }
+  public static ExpireTime option(Args args, int at) { return args.option(at, VALUES); }
 
   private static final ExpireTime[] VALUES = values();
+
+  /** What the command reference calls such a time. */
+  public String argument() { return (fromNow ? "" : "unix-time-") + (unitMillis == 1 ? "milliseconds" : "seconds"); }
 
   /** For EXPIRE and its like: any time, past or future, in milliseconds since 1970. */
   public long any(Tx tx, Args args, int at, String command) {

@@ -1,5 +1,6 @@
 package io.vertikv.redis.command;
 
+import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Numbers;
 import java.util.ArrayList;
@@ -48,18 +49,19 @@ public record KeySpec(KeyUse use, String keyword, int start, Find find, boolean 
 
   /** Empty if the keys have no fixed positions and no count. */
   static List<KeySpec> derive(Keys keys, KeyUse first, KeyUse others) {
+    Keys.Fixed fixed = keys.fixed();
     if (keys.countAt() != 0) {
       KeySpec counted = counted(others, keys.countAt(), 1);
-      return keys.first() == 0 ? List.of(counted) : List.of(at(first, keys.first()), counted);
+      return fixed.first() == 0 ? List.of(counted) : List.of(at(first, fixed.first()), counted);
     }
-    if (keys.first() == 0) return List.of();
-    if (first == others) return List.of(run(first, keys.first(), keys));
-    return List.of(at(first, keys.first()), run(others, keys.first() + keys.step(), keys));
+    if (fixed.first() == 0) return List.of();
+    if (first == others) return List.of(run(first, fixed.first(), fixed));
+    return List.of(at(first, fixed.first()), run(others, fixed.first() + fixed.step(), fixed));
   }
 
-  private static KeySpec run(KeyUse use, int from, Keys keys) {
-    int last = keys.last() < 0 ? keys.last() : keys.last() - from;
-    return new KeySpec(use, null, from, new KeyRun(last, keys.step(), 0), false, null);
+  private static KeySpec run(KeyUse use, int from, Keys.Fixed fixed) {
+    int last = fixed.last() < 0 ? fixed.last() : fixed.last() - from;
+    return new KeySpec(use, null, from, new KeyRun(last, fixed.step(), 0), false, null);
   }
 
   KeySpec varying(Function<Args, KeyUse> actual) { return new KeySpec(use, keyword, start, find, incomplete, actual); }
@@ -103,9 +105,8 @@ public record KeySpec(KeyUse use, String keyword, int start, Find find, boolean 
 
   /** As in COMMAND INFO. */
   public RespReply reply() {
-    return RespReply
-        .map(List.of(RespReply.bulk("flags"), RespReply.set(flags().stream().map(RespReply::simple).toList()),
-            RespReply.bulk("begin_search"), beginReply(), RespReply.bulk("find_keys"), findReply()));
+    return new ReplyFields().put("flags", RespReply.set(flags().stream().map(RespReply::simple).toList()))
+        .put("begin_search", beginReply()).put("find_keys", findReply()).map();
   }
 
   private RespReply beginReply() {
@@ -126,7 +127,6 @@ public record KeySpec(KeyUse use, String keyword, int start, Find find, boolean 
     List<RespReply> spec = new ArrayList<>();
     for (Object field : fields)
       spec.add(field instanceof Integer n ? RespReply.integer(n) : RespReply.bulk((String) field));
-    return RespReply
-        .map(List.of(RespReply.bulk("type"), RespReply.bulk(type), RespReply.bulk("spec"), RespReply.map(spec)));
+    return new ReplyFields().put("type", type).put("spec", RespReply.map(spec)).map();
   }
 }

@@ -70,11 +70,11 @@ record JsonCall(Tx tx, Args args, JsonWork work) {
 
   long integer(int at) { return args.integer(at, NOT_AN_INTEGER); }
 
-  Slice slice(int at) { return new Slice(args.buffer(), args.offset(require(at)), args.length(at)); }
+  Slice slice(int at) { return args.slice(require(at)); }
 
   String word(int at) { return args.text(require(at)); }
 
-  private int require(int at) {
+  int require(int at) {
     if (at >= args.count()) throw Parse.wrongArity(args);
     return at;
   }

@@ -19,13 +19,9 @@ import io.vertikv.txn.Tx;
 
 /** The {@link PagedRead}s of hashes, sets, lists and sorted sets. */
 final class CollectionPages {
-  static final PagedRead HGETALL = hash(true, true);
-  static final PagedRead HKEYS = hash(true, false);
-  static final PagedRead HVALS = hash(false, true);
-
   private CollectionPages() {}
 
-  private static PagedRead hash(boolean names, boolean values) {
+  static PagedRead hash(boolean names, boolean values) {
     return (tx, args, page) -> {
       KeyEntry entry = KeyEntry.of(tx, args.key(1), ValueType.HASH);
       byte[] next = page.rows(tx, entry, (name, record) -> {
@@ -77,8 +73,7 @@ final class CollectionPages {
     long end = byRank ? Parse.last(wanted.to(), zset.size()) + 1 : zset.count(range);
     long count = first < 0 || first >= end ? 0 : Math.min(end - first, wanted.limit() < 0 ? end : wanted.limit());
     if (count > 0) zset.rangeWhile(range, wanted.direction(), first + page.passed(), (member, score) -> {
-      if (wanted.withScores()) SortedSetCommands.addPair(page.items(), member, score);
-      else page.items().add(ValueReplies.bulk(member));
+      SortedSetCommands.add(page.items(), member, score, wanted.withScores());
       page.pass(1, member.length());
       return !page.isFull() && page.passed() < count;
     });

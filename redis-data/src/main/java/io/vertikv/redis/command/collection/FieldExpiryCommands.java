@@ -4,6 +4,7 @@ import static io.vertikv.redis.command.CommandSpec.Group.HASH;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.ExpireCondition;
 import io.vertikv.redis.command.ExpireTime;
 import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Keys;
@@ -28,12 +29,10 @@ final class FieldExpiryCommands {
   static final String COST = "O(N) with N fields named.";
 
   static final List<CommandSpec> TABLE = List.of(
-      setter("HEXPIRE", ExpireTime.EX, "seconds", "Sets the TTL of fields in seconds.").uses(KeyUse.UPDATE),
-      setter("HPEXPIRE", ExpireTime.PX, "milliseconds", "Sets the TTL of fields in milliseconds.").uses(KeyUse.UPDATE),
-      setter("HEXPIREAT", ExpireTime.EXAT, "unix-time-seconds",
-          "Sets the expiry time of fields as a Unix time in seconds.").uses(KeyUse.UPDATE),
-      setter("HPEXPIREAT", ExpireTime.PXAT, "unix-time-milliseconds",
-          "Sets the expiry time of fields as a Unix time in milliseconds.").uses(KeyUse.UPDATE),
+      setter("HEXPIRE", ExpireTime.EX, "Sets the TTL of fields in seconds."),
+      setter("HPEXPIRE", ExpireTime.PX, "Sets the TTL of fields in milliseconds."),
+      setter("HEXPIREAT", ExpireTime.EXAT, "Sets the expiry time of fields as a Unix time in seconds."),
+      setter("HPEXPIREAT", ExpireTime.PXAT, "Sets the expiry time of fields as a Unix time in milliseconds."),
       getter("HTTL", true, 1000, "Returns the TTL of fields in seconds.").tips(Tip.NONDETERMINISTIC),
       getter("HPTTL", true, 1, "Returns the TTL of fields in milliseconds.").tips(Tip.NONDETERMINISTIC),
       getter("HEXPIRETIME", false, 1000, "Returns the expiry time of fields as a Unix time in seconds."),
@@ -42,30 +41,11 @@ final class FieldExpiryCommands {
           .syntax("key " + FIELDS).fast()
           .doc(HASH, "7.4.0", COST, "Removes the TTL of fields."));
 
-  private enum Condition {
-    NX, XX, GT, LT;
-
-    /** @param before 0: never, which is later than any time */
-    boolean holds(long before, long wanted) {
-      return switch (this) {
-        case NX -> before == 0;
-        case XX -> before != 0;
-        case GT -> before != 0 && wanted > before;
-        case LT -> before == 0 || wanted < before;
-      };
-    }
-
-    static Condition at(Args args, int at) {
-      for (Condition each : values()) if (args.is(at, each.name())) return each;
-      throw FieldArgs.unknown(args, at);
-    }
-  }
-
   private FieldExpiryCommands() {}
 
-  private static CommandSpec setter(String name, ExpireTime form, String time, String summary) {
-    return CommandSpec.write(name, -6, Keys.at(1), (tx, args) -> expire(tx, args, form))
-        .syntax("key " + time + " [NX | XX | GT | LT] " + FIELDS).fast().doc(HASH, "7.4.0", COST, summary);
+  private static CommandSpec setter(String name, ExpireTime form, String summary) {
+    return CommandSpec.write(name, -6, Keys.at(1), (tx, args) -> expire(tx, args, form)).uses(KeyUse.UPDATE).fast()
+        .syntax("key " + form.argument() + " [NX | XX | GT | LT] " + FIELDS).doc(HASH, "7.4.0", COST, summary);
   }
 
   private static CommandSpec getter(String name, boolean fromNow, long unitMillis, String summary) {
@@ -78,10 +58,12 @@ final class FieldExpiryCommands {
     RedisHash hash = RedisHash.of(tx, args.key(1));
     long wanted = FieldArgs.time(tx, args, 2, form);
     FieldArgs fields = new FieldArgs();
-    EnumSet<Condition> conditions = EnumSet.noneOf(Condition.class);
+    EnumSet<ExpireCondition> conditions = EnumSet.noneOf(ExpireCondition.class);
     for (int i = 3; i < args.count(); i++) {
-      if (args.is(i, "FIELDS")) i = fields.read(args, i, 1, NO_FIELDS);
-      else conditions.add(Condition.at(args, i));
+      ExpireCondition condition = ExpireCondition.option(args, i);
+      if (condition != null) conditions.add(condition);
+      else if (args.is(i, "FIELDS")) i = fields.read(args, i, 1, NO_FIELDS);
+      else throw FieldArgs.unknown(args, i);
     }
     fields.requireRead();
     if (conditions.size() > 1) throw CONDITIONS;

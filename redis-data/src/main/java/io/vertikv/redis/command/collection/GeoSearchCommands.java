@@ -7,6 +7,7 @@ import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.KeySpec;
 import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Keys;
+import io.vertikv.redis.command.ValueReplies;
 import io.vertikv.redis.command.collection.GeoSearchArgs.Form;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.EventKind;
@@ -42,17 +43,11 @@ final class GeoSearchCommands {
           .syntax("destination source " + AREA + "[STOREDIST]").denyOom()
           .needing(Feature.REDIS_8, GeoSearchArgs::hasPolygon)
           .doc(GEO, "6.2.0", COST, "Stores the places in a circle, box or polygon, or their distances."),
-      storing("GEORADIUS", Form.AROUND_POINT)
-          .locating(KeySpec.at(KeyUse.READ, 1), KeySpec.after(KeyUse.OVERWRITE, "STORE", 6, 0, 0),
-              KeySpec.after(KeyUse.OVERWRITE, "STOREDIST", 6, 0, 0))
-          .syntax("key longitude latitude" + RADIUS + STORE)
+      storing("GEORADIUS", Form.AROUND_POINT).syntax("key longitude latitude" + RADIUS + STORE)
           .doc(GEO, "3.2.0", COST, "Returns or stores the places around a point."),
       reading("GEORADIUS_RO", Form.AROUND_POINT).syntax("key longitude latitude" + RADIUS)
           .doc(GEO, "3.2.10", COST, "Returns the places around a point."),
-      storing("GEORADIUSBYMEMBER", Form.AROUND_MEMBER)
-          .locating(KeySpec.at(KeyUse.READ, 1), KeySpec.after(KeyUse.OVERWRITE, "STORE", 5, 0, 0),
-              KeySpec.after(KeyUse.OVERWRITE, "STOREDIST", 5, 0, 0))
-          .syntax("key member" + RADIUS + STORE)
+      storing("GEORADIUSBYMEMBER", Form.AROUND_MEMBER).syntax("key member" + RADIUS + STORE)
           .doc(GEO, "3.2.0", COST, "Returns or stores the places around a member."),
       reading("GEORADIUSBYMEMBER_RO", Form.AROUND_MEMBER).syntax("key member" + RADIUS)
           .doc(GEO, "3.2.10", COST, "Returns the places around a member."));
@@ -66,6 +61,8 @@ final class GeoSearchCommands {
   private static CommandSpec storing(String name, Form form) {
     return CommandSpec
         .write(name, -form.optionsAt, new SourceAndTarget(form.optionsAt), (tx, args) -> search(tx, args, form, true))
+        .locating(KeySpec.at(KeyUse.READ, 1), KeySpec.after(KeyUse.OVERWRITE, "STORE", form.optionsAt, 0, 0),
+            KeySpec.after(KeyUse.OVERWRITE, "STOREDIST", form.optionsAt, 0, 0))
         .denyOom();
   }
 
@@ -81,13 +78,7 @@ final class GeoSearchCommands {
     }
 
     @Override
-    public int first() { return 1; }
-
-    @Override
-    public int last() { return 1; }
-
-    @Override
-    public int step() { return 1; }
+    public Fixed fixed() { return Keys.at(1); }
 
     @Override
     public boolean movable() { return true; }
@@ -119,7 +110,7 @@ final class GeoSearchCommands {
   }
 
   private static RespReply described(Found found, GeoSearchArgs wanted) {
-    RespReply name = SortedSetCommands.bulk(found.member());
+    RespReply name = ValueReplies.bulk(found.member());
     if (!wanted.hasDetails()) return name;
     List<RespReply> details = new ArrayList<>(List.of(name));
     if (wanted.withDistance) details.add(GeoNumbers.distance(found.meters() / wanted.metersPerUnit));

@@ -1,6 +1,7 @@
 package io.vertikv.redis.command.collection;
 
 import static io.vertikv.redis.command.CommandSpec.Group.SORTED_SET;
+import static io.vertikv.redis.command.ValueReplies.bulk;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
@@ -56,19 +57,8 @@ public final class SortedSetCommands {
           .syntax("key member [WITHSCORE]").fast()
           .doc(SORTED_SET, "2.0.0", "O(log N) with N members.",
               "Returns the rank of a member, highest score first."),
-      CommandSpec.write("ZPOPMIN", -2, Keys.at(1), (tx, args) -> pop(tx, args, Direction.FORWARD))
-          .uses(KeyUse.READ_DELETE).syntax("key [count]")
-          .fast()
-          .with(Trait.READS_MANY)
-          .doc(SORTED_SET, "5.0.0", "O(M*log N) with N members, M of them popped.",
-              "Removes and returns the members with the lowest scores."),
-      CommandSpec.write("ZPOPMAX", -2, Keys.at(1), (tx, args) -> pop(tx, args, Direction.BACKWARD))
-          .uses(KeyUse.READ_DELETE)
-          .syntax("key [count]")
-          .fast()
-          .with(Trait.READS_MANY)
-          .doc(SORTED_SET, "5.0.0", "O(M*log N) with N members, M of them popped.",
-              "Removes and returns the members with the highest scores."),
+      popping("ZPOPMIN", Direction.FORWARD, "Removes and returns the members with the lowest scores."),
+      popping("ZPOPMAX", Direction.BACKWARD, "Removes and returns the members with the highest scores."),
       CommandSpec.write("ZMPOP", -4, Keys.counted(1, 0), (tx, args) -> zmpop(tx, args, 1)).uses(KeyUse.READ_DELETE)
           .syntax("numkeys key... <MIN | MAX> [COUNT count]")
           .with(Trait.READS_MANY)
@@ -85,6 +75,12 @@ public final class SortedSetCommands {
       .of(ONE_BY_ONE, SortedSetRangeCommands.TABLE, SortedSetAlgebraCommands.TABLE).flatMap(List::stream).toList();
 
   private SortedSetCommands() {}
+
+  private static CommandSpec popping(String name, Direction direction, String summary) {
+    return CommandSpec.write(name, -2, Keys.at(1), (tx, args) -> pop(tx, args, direction)).uses(KeyUse.READ_DELETE)
+        .syntax("key [count]").fast().with(Trait.READS_MANY)
+        .doc(SORTED_SET, "5.0.0", "O(M*log N) with N members, M of them popped.", summary);
+  }
 
   static RespReply zadd(Tx tx, Args args) {
     ScoreUpdate update = ScoreUpdate.of(args);
@@ -176,7 +172,7 @@ public final class SortedSetCommands {
     RedisZset zset = RedisZset.of(tx, args.key(1));
     if (zset.size() == 0 || count == 0) return RespReply.EMPTY_ARRAY;
     List<RespReply> taken = args.replyItems();
-    take(zset, direction, count, (member, score) -> addPair(taken, member, score));
+    take(zset, direction, count, (member, score) -> add(taken, member, score, true));
     return counted ? RespReply.pairs(taken) : RespReply.array(taken);
   }
 
@@ -239,17 +235,12 @@ public final class SortedSetCommands {
   /** Members, with or without their scores. */
   static RespReply members(Args args, List<ScoredMember> members, boolean withScores) {
     List<RespReply> items = args.replyItems();
-    for (ScoredMember m : members) {
-      if (withScores) addPair(items, m.member(), m.score());
-      else items.add(bulk(m.member()));
-    }
+    for (ScoredMember m : members) add(items, m.member(), m.score(), withScores);
     return withScores ? RespReply.pairs(items) : RespReply.array(items);
   }
 
-  static void addPair(List<RespReply> items, Slice member, double score) {
+  static void add(List<RespReply> items, Slice member, double score, boolean withScore) {
     items.add(bulk(member));
-    items.add(RespReply.decimal(score));
+    if (withScore) items.add(RespReply.decimal(score));
   }
-
-  static RespReply bulk(Slice slice) { return new RespReply.Bulk(slice.array(), slice.offset(), slice.length()); }
 }

@@ -77,12 +77,8 @@ final class SortedSetRangeCommands {
     ZrangeArgs wanted = ZrangeArgs.of(args, shape);
     RedisZset zset = RedisZset.of(tx, args.key(1));
     List<RespReply> items = args.replyItems();
-    if (wanted.withScores()) {
-      wanted.show(zset, (member, score) -> SortedSetCommands.addPair(items, member, score));
-      return RespReply.pairs(items);
-    }
-    wanted.show(zset, (member, score) -> items.add(SortedSetCommands.bulk(member)));
-    return RespReply.array(items);
+    wanted.show(zset, (member, score) -> SortedSetCommands.add(items, member, score, wanted.withScores()));
+    return wanted.withScores() ? RespReply.pairs(items) : RespReply.array(items);
   }
 
   private static RespReply zrangestore(Tx tx, Args args) {

@@ -4,6 +4,7 @@ import static io.vertikv.redis.command.CommandSpec.Group.GENERIC;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.ExpireCondition;
 import io.vertikv.redis.command.ExpireTime;
 import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Keys;
@@ -13,8 +14,11 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.EventKind;
 import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.txn.Tx;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** When keys die: EXPIRE, TTL, PERSIST and their variants. */
 public final class ExpireCommands {
@@ -25,30 +29,16 @@ public final class ExpireCommands {
   private static final RespReply NO_KEY = RespReply.integer(-2);
   private static final RespReply NO_TIME = RespReply.integer(-1);
 
-  private static final int NX = 1;
-  private static final int XX = 2;
-  private static final int GT = 4;
-  private static final int LT = 8;
 
   public static final List<CommandSpec> TABLE = List.of(
-      expire("EXPIRE", ExpireTime.EX, "1.0.0", "Sets the TTL of a key in seconds.").uses(KeyUse.UPDATE)
-          .syntax("key seconds [NX | XX | GT | LT]"),
-      expire("PEXPIRE", ExpireTime.PX, "2.6.0", "Sets the TTL of a key in milliseconds.").uses(KeyUse.UPDATE)
-          .syntax("key milliseconds [NX | XX | GT | LT]"),
-      expire("EXPIREAT", ExpireTime.EXAT, "1.2.0", "Sets the expiry time of a key as a Unix time in seconds.")
-          .uses(KeyUse.UPDATE)
-          .syntax("key unix-time-seconds [NX | XX | GT | LT]"),
-      expire("PEXPIREAT", ExpireTime.PXAT, "2.6.0", "Sets the expiry time of a key as a Unix time in milliseconds.")
-          .uses(KeyUse.UPDATE)
-          .syntax("key unix-time-milliseconds [NX | XX | GT | LT]"),
-      remaining("TTL", true, 1000, "1.0.0", "Returns the TTL of a key in seconds.").tips(Tip.NONDETERMINISTIC)
-          .syntax("key"),
-      remaining("PTTL", true, 1, "2.6.0", "Returns the TTL of a key in milliseconds.").tips(Tip.NONDETERMINISTIC)
-          .syntax("key"),
-      remaining("EXPIRETIME", false, 1000, "7.0.0", "Returns the expiry time of a key as a Unix time in seconds.")
-          .syntax("key"),
-      remaining("PEXPIRETIME", false, 1, "7.0.0", "Returns the expiry time of a key as a Unix time in milliseconds.")
-          .syntax("key"),
+      expire("EXPIRE", ExpireTime.EX, "1.0.0", "Sets the TTL of a key in seconds."),
+      expire("PEXPIRE", ExpireTime.PX, "2.6.0", "Sets the TTL of a key in milliseconds."),
+      expire("EXPIREAT", ExpireTime.EXAT, "1.2.0", "Sets the expiry time of a key as a Unix time in seconds."),
+      expire("PEXPIREAT", ExpireTime.PXAT, "2.6.0", "Sets the expiry time of a key as a Unix time in milliseconds."),
+      remaining("TTL", true, 1000, "1.0.0", "Returns the TTL of a key in seconds.").tips(Tip.NONDETERMINISTIC),
+      remaining("PTTL", true, 1, "2.6.0", "Returns the TTL of a key in milliseconds.").tips(Tip.NONDETERMINISTIC),
+      remaining("EXPIRETIME", false, 1000, "7.0.0", "Returns the expiry time of a key as a Unix time in seconds."),
+      remaining("PEXPIRETIME", false, 1, "7.0.0", "Returns the expiry time of a key as a Unix time in milliseconds."),
       CommandSpec.write("PERSIST", 2, Keys.at(1), ExpireCommands::persist).uses(KeyUse.UPDATE).syntax("key").fast()
           .doc(GENERIC, "2.2.0", "O(1)", "Removes the TTL of a key."));
 
@@ -56,20 +46,21 @@ public final class ExpireCommands {
 
   private static CommandSpec expire(String name, ExpireTime time, String since, String summary) {
     String inErrors = name.toLowerCase(Locale.ROOT);
-    return CommandSpec.write(name, -3, Keys.at(1), (tx, args) -> expire(tx, args, time, inErrors)).fast()
-        .doc(GENERIC, since, "O(1)", summary);
+    return CommandSpec.write(name, -3, Keys.at(1), (tx, args) -> expire(tx, args, time, inErrors)).uses(KeyUse.UPDATE)
+        .syntax("key " + time.argument() + " [NX | XX | GT | LT]").fast().doc(GENERIC, since, "O(1)", summary);
   }
 
   private static CommandSpec remaining(String name, boolean fromNow, long unitMillis, String since, String summary) {
     return CommandSpec.read(name, 2, Keys.at(1), (tx, args) -> remaining(tx, args, fromNow, unitMillis)).fast()
-        .doc(GENERIC, since, "O(1)", summary);
+        .syntax("key").doc(GENERIC, since, "O(1)", summary);
   }
 
   private static RespReply expire(Tx tx, Args args, ExpireTime time, String command) {
-    int conditions = conditions(args);
+    Set<ExpireCondition> conditions = args.count() == 3 ? Collections.emptySet() : conditions(args);
     long when = time.any(tx, args, 2, command);
     KeyEntry entry = KeyEntry.of(tx, args.key(1));
-    if (!entry.exists() || !allowed(conditions, entry.expireAtMillis(), when)) return RespReply.integer(0);
+    if (!entry.exists()) return RespReply.integer(0);
+    for (ExpireCondition each : conditions) if (!each.holds(entry.expireAtMillis(), when)) return RespReply.integer(0);
     if (when <= tx.expiryMillis()) {
       entry.delete();
       return RespReply.integer(1);
@@ -79,29 +70,16 @@ public final class ExpireCommands {
     return RespReply.integer(1);
   }
 
-  private static int conditions(Args args) {
-    int given = 0;
-    for (int i = 3; i < args.count(); i++) given |= condition(args, i);
-    if ((given & NX) != 0 && given != NX) throw NX_ALONE;
-    if ((given & GT) != 0 && (given & LT) != 0) throw GT_OR_LT;
+  private static Set<ExpireCondition> conditions(Args args) {
+    Set<ExpireCondition> given = EnumSet.noneOf(ExpireCondition.class);
+    for (int i = 3; i < args.count(); i++) {
+      ExpireCondition condition = ExpireCondition.option(args, i);
+      if (condition == null) throw new CommandError("ERR Unsupported option " + args.text(i));
+      given.add(condition);
+    }
+    if (given.contains(ExpireCondition.NX) && given.size() > 1) throw NX_ALONE;
+    if (given.contains(ExpireCondition.GT) && given.contains(ExpireCondition.LT)) throw GT_OR_LT;
     return given;
-  }
-
-  private static int condition(Args args, int i) {
-    if (args.is(i, "NX")) return NX;
-    if (args.is(i, "XX")) return XX;
-    if (args.is(i, "GT")) return GT;
-    if (args.is(i, "LT")) return LT;
-    throw new CommandError("ERR Unsupported option " + args.text(i));
-  }
-
-  /** A key without a time to die counts as one that lives for ever. */
-  private static boolean allowed(int conditions, long current, long when) {
-    boolean forEver = current == 0;
-    if ((conditions & NX) != 0 && !forEver) return false;
-    if ((conditions & XX) != 0 && forEver) return false;
-    if ((conditions & GT) != 0 && (forEver || when <= current)) return false;
-    return (conditions & LT) == 0 || forEver || when < current;
   }
 
   private static RespReply remaining(Tx tx, Args args, boolean fromNow, long unitMillis) {
@@ -109,12 +87,8 @@ public final class ExpireCommands {
     if (!entry.exists()) return NO_KEY;
     if (entry.expireAtMillis() == 0) return NO_TIME;
     long millis = fromNow ? Math.max(0, entry.expireAtMillis() - tx.nowMillis()) : entry.expireAtMillis();
-    return RespReply.integer(unitMillis == 1 ? millis : rounded(millis, unitMillis));
-  }
-
-  private static long rounded(long millis, long unitMillis) {
-    long half = unitMillis / 2;
-    return millis / unitMillis + (millis % unitMillis >= half ? 1 : 0);
+    boolean roundsUp = 2 * (millis % unitMillis) >= unitMillis;
+    return RespReply.integer(millis / unitMillis + (roundsUp ? 1 : 0));
   }
 
   private static RespReply persist(Tx tx, Args args) {

@@ -64,16 +64,10 @@ public final class SortCommands {
       }
 
       @Override
-      public boolean areAll(Args args) { return !SortOptions.looksUp(args); }
+      public boolean areAll(Args args) { return patternOption(args) == null; }
 
       @Override
-      public int first() { return 1; }
-
-      @Override
-      public int last() { return 1; }
-
-      @Override
-      public int step() { return 1; }
+      public Fixed fixed() { return Keys.at(1); }
 
       @Override
       public boolean movable() { return true; }
@@ -163,7 +157,7 @@ public final class SortCommands {
 
   private static RespReply reply(Args args, List<Slice> values) {
     List<RespReply> replies = args.replyItems();
-    for (Slice value : values) replies.add(value == null ? RespReply.NIL : ValueReplies.bulk(value));
+    for (Slice value : values) replies.add(ValueReplies.bulk(value));
     return RespReply.array(replies);
   }
 

@@ -27,7 +27,7 @@ final class StreamGroupCommands {
   private static final CommandError BAD_COUNT = new CommandError("ERR value for ENTRIESREAD must be positive or -1");
   private static final String READ = "[ENTRIESREAD entries-read:integer]";
   private static final int OPTIONS_AT = 5;
-  private static final RespReply HELP = StreamReplies.help(List.of(
+  private static final List<String> HELP = List.of(
       "XGROUP <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "CREATE <key> <group> <id|$> [MKSTREAM] [ENTRIESREAD <count>]",
       "    Create a group that reads the entries after the id. MKSTREAM also creates the stream.",
@@ -40,7 +40,7 @@ final class StreamGroupCommands {
       "SETID <key> <group> <id|$> [ENTRIESREAD <count>]",
       "    Set the last delivered id of the group.",
       "HELP",
-      "    Print this help."));
+      "    Print this help.");
 
   static final List<CommandSpec> TABLE = List.of(CommandSpec.session("XGROUP", -2).containing(List.of(
       CommandSpec.write("CREATE", -5, Keys.at(2), StreamGroupCommands::create).uses(KeyUse.INSERT)
@@ -92,7 +92,7 @@ final class StreamGroupCommands {
 
   private static RespReply setId(Tx tx, Args args) {
     Options options = Options.of(args, false);
-    RedisStream stream = existing(tx, args);
+    RedisStream stream = StreamReplies.existing(tx, args.key(2), NO_KEY);
     StreamGroup group = StreamReplies.groupOfSubcommand(stream, args);
     if (args.count() > OPTIONS_AT + 2) throw Errors.subcommandSyntax(args);
     group.moveTo(args.is(4, "$") ? stream.lastId() : StreamIds.orEdge(args, 4), options.entriesRead);
@@ -100,7 +100,7 @@ final class StreamGroupCommands {
   }
 
   private static RespReply destroy(Tx tx, Args args) {
-    RedisStream stream = existing(tx, args);
+    RedisStream stream = StreamReplies.existing(tx, args.key(2), NO_KEY);
     StreamGroup group = stream.group(args.bytes(3));
     if (group == null) return RespReply.integer(0);
     stream.removeGroup(group);
@@ -108,7 +108,7 @@ final class StreamGroupCommands {
   }
 
   private static RespReply createConsumer(Tx tx, Args args) {
-    RedisStream stream = existing(tx, args);
+    RedisStream stream = StreamReplies.existing(tx, args.key(2), NO_KEY);
     StreamGroup group = StreamReplies.groupOfSubcommand(stream, args);
     if (group.consumer(args.bytes(4)) != null) return RespReply.integer(0);
     group.addConsumer(args.bytes(4));
@@ -116,7 +116,7 @@ final class StreamGroupCommands {
   }
 
   private static RespReply deleteConsumer(Tx tx, Args args) {
-    RedisStream stream = existing(tx, args);
+    RedisStream stream = StreamReplies.existing(tx, args.key(2), NO_KEY);
     StreamGroup group = StreamReplies.groupOfSubcommand(stream, args);
     StreamConsumer consumer = group.consumer(args.bytes(4));
     if (consumer == null) return RespReply.integer(0);
@@ -134,12 +134,6 @@ final class StreamGroupCommands {
     }
     group.see(consumer);
     return consumer;
-  }
-
-  private static RedisStream existing(Tx tx, Args args) {
-    RedisStream stream = RedisStream.find(tx, args.key(2));
-    if (stream == null) throw NO_KEY;
-    return stream;
   }
 
   private static RespReply saved(RedisStream stream, String event, RespReply reply) {

@@ -25,7 +25,7 @@ import java.util.OptionalLong;
 final class StreamInfoCommands {
   /** Of each list in the full description. */
   private static final long SHOWN = 10;
-  private static final RespReply HELP = StreamReplies.help(List.of(
+  private static final List<String> HELP = List.of(
       "XINFO <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "CONSUMERS <key> <group>",
       "    Describe the consumers of a group.",
@@ -34,7 +34,7 @@ final class StreamInfoCommands {
       "STREAM <key> [FULL [COUNT <count>]]",
       "    Describe a stream; FULL adds its entries, groups and consumers.",
       "HELP",
-      "    Print this help."));
+      "    Print this help.");
 
   static final List<CommandSpec> TABLE = List.of(CommandSpec.session("XINFO", -2).containing(List.of(
       CommandSpec.read("CONSUMERS", 4, Keys.at(2), StreamInfoCommands::consumers).tips(Tip.NONDETERMINISTIC)
@@ -50,15 +50,10 @@ final class StreamInfoCommands {
 
   private StreamInfoCommands() {}
 
-  private static RedisStream existing(Tx tx, Args args) {
-    RedisStream stream = RedisStream.find(tx, args.key(2));
-    if (stream == null) throw CommandError.NO_SUCH_KEY;
-    return stream;
-  }
-
   private static RespReply consumers(Tx tx, Args args) {
     List<RespReply> all = args.replyItems();
-    StreamReplies.groupOfSubcommand(existing(tx, args), args).eachConsumer(consumer -> {
+    RedisStream stream = StreamReplies.existing(tx, args.key(2), CommandError.NO_SUCH_KEY);
+    StreamReplies.groupOfSubcommand(stream, args).eachConsumer(consumer -> {
       boolean never = consumer.activeMillis() == StreamConsumer.NEVER;
       all.add(new ReplyFields().put("name", RespReply.bulk(consumer.name())).put("pending", consumer.pendingCount())
           .put("idle", Math.max(0, tx.nowMillis() - consumer.seenMillis()))
@@ -68,7 +63,7 @@ final class StreamInfoCommands {
   }
 
   private static RespReply groups(Tx tx, Args args) {
-    RedisStream stream = existing(tx, args);
+    RedisStream stream = StreamReplies.existing(tx, args.key(2), CommandError.NO_SUCH_KEY);
     List<RespReply> all = args.replyItems();
     for (StreamGroup group : stream.groups()) {
       ReplyFields fields = new ReplyFields().put("name", RespReply.bulk(group.name()))
@@ -88,7 +83,7 @@ final class StreamInfoCommands {
   }
 
   private static RespReply stream(Tx tx, Args args) {
-    RedisStream stream = existing(tx, args);
+    RedisStream stream = StreamReplies.existing(tx, args.key(2), CommandError.NO_SUCH_KEY);
     long blocks = RedisStream.blocks(stream.size());
     ReplyFields fields = new ReplyFields().put("length", stream.size()).put("radix-tree-keys", blocks)
         .put("radix-tree-nodes", blocks + 1)

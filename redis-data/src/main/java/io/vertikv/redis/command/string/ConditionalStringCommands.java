@@ -60,8 +60,7 @@ public final class ConditionalStringCommands {
     KeyEntry entry = KeyEntry.of(tx, args.key(1));
     if (entry.exists() && args.count() == 4) {
       if (entry.header().type() != ValueType.STRING) throw NO_STRING;
-      StringCondition condition = StringCondition.option(args, 2);
-      if (condition == null) throw NO_CONDITION;
+      StringCondition condition = args.option(2, StringCondition.values(), NO_CONDITION);
       if (!condition.holds(RedisString.of(tx, entry), args, 3)) return RespReply.integer(0);
     }
     return RespReply.integer(entry.delete() ? 1 : 0);
@@ -73,8 +72,7 @@ public final class ConditionalStringCommands {
   }
 
   private static RespReply setMany(Tx tx, Args args) {
-    long count = Parse.atLeastOne(args, 1, NO_COUNT);
-    if (count > Integer.MAX_VALUE) throw NO_COUNT;
+    long count = Parse.between(args, 1, 1, Integer.MAX_VALUE, NO_COUNT);
     if (2 + 2 * count > args.count()) throw TOO_FEW;
     int end = 2 + 2 * (int) count;
     SetOptions options = SetOptions.of(args, end);
