@@ -2,10 +2,10 @@ package io.vertikv.txn.action;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.txn.BufferedTx.Reminder;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Tx;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -26,8 +26,6 @@ public record Effects(List<Write> writes, List<Reminder> reminders, List<Count> 
 
   /** @param value null: deleted */
   public record Write(byte[] key, byte[] value) {}
-
-  public record Reminder(byte[] key, long oldDueMillis, long newDueMillis) {}
 
   public record Count(int counter, long delta) {}
 
@@ -91,25 +89,16 @@ public record Effects(List<Write> writes, List<Reminder> reminders, List<Count> 
       out.sized(write.key()).u8(write.value() == null ? 0 : 1);
       if (write.value() != null) out.sized(write.value());
     }
-    out.varint(reminders.size());
-    for (Reminder reminder : reminders) {
-      out.sized(reminder.key()).u64(reminder.oldDueMillis()).u64(reminder.newDueMillis());
-    }
-    out.varint(counts.size());
-    for (Count count : counts) out.varint(count.counter()).u64(count.delta());
+    ActionCodec.list(reminders, out,
+        (each, to) -> to.sized(each.key()).u64(each.oldDueMillis()).u64(each.newDueMillis()));
+    ActionCodec.list(counts, out, (each, to) -> to.varint(each.counter()).u64(each.delta()));
   }
 
   static Effects readFrom(ByteReader in) {
     long uniqueId = in.u64();
-    int count = in.count();
-    List<Write> writes = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) writes.add(new Write(in.sized(), in.u8() == 0 ? null : in.sized()));
-    count = in.count();
-    List<Reminder> reminders = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) reminders.add(new Reminder(in.sized(), in.u64(), in.u64()));
-    count = in.count();
-    List<Count> counts = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) counts.add(new Count((int) in.varint(), in.u64()));
+    List<Write> writes = ActionCodec.list(in, from -> new Write(from.sized(), from.u8() == 0 ? null : from.sized()));
+    List<Reminder> reminders = ActionCodec.list(in, from -> new Reminder(from.sized(), from.u64(), from.u64()));
+    List<Count> counts = ActionCodec.list(in, from -> new Count((int) from.varint(), from.u64()));
     return new Effects(writes, reminders, counts, uniqueId);
   }
 }

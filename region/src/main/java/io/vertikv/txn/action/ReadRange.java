@@ -156,16 +156,13 @@ public final class ReadRange extends Action {
   @Override
   public void writeOutcome(ByteWriter out) {
     page.writeTo(out.u64(clockMillis));
-    out.varint(rows.size());
-    for (Row row : rows) out.sized(row.key()).sized(row.value());
+    ActionCodec.rows(rows, out);
   }
 
   @Override
   public void readOutcome(ByteReader in) {
     clockMillis = in.u64();
     page = WatchedRange.readFrom(in);
-    int count = in.count();
-    rows = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) rows.add(new Row(in.sized(), in.sized()));
+    rows = ActionCodec.rows(in);
   }
 }

@@ -245,12 +245,9 @@ public final class ReadUnits extends Action {
   static ReadUnits readFrom(ByteReader in, boolean pages) {
     TransactionId reader = TransactionId.read(in);
     long asOf = in.u64();
-    int count = in.count();
-    List<Wanted> wanted = new ArrayList<>(count);
-    for (int i = 0; i < count; i++)
-      wanted.add(pages
-          ? new Wanted(in.sized(), in.sized(), in.sized(), (int) in.varint())
-          : Wanted.whole(in.sized(), in.sized()));
+    List<Wanted> wanted = ActionCodec.list(in, from -> pages
+        ? new Wanted(from.sized(), from.sized(), from.sized(), (int) from.varint())
+        : Wanted.whole(from.sized(), from.sized()));
     return new ReadUnits(reader, asOf, wanted);
   }
 
@@ -264,8 +261,7 @@ public final class ReadUnits extends Action {
       out.u64(unit.version().commitTs());
       if (unit.value() != null) out.sized(unit.value());
       if (unit.rows() == null) continue;
-      out.varint(unit.rows().size());
-      for (Row row : unit.rows()) out.sized(row.key()).sized(row.value());
+      ActionCodec.rows(unit.rows(), out);
       if (pages) out.sized(unit.covered().end());
     }
   }
@@ -290,12 +286,7 @@ public final class ReadUnits extends Action {
     if (flags > (PRESENT | ROWS)) throw new MalformedBytes("unknown flags " + flags);
     long commitTs = in.u64();
     byte[] value = (flags & PRESENT) == 0 ? null : in.sized();
-    List<Row> rows = null;
-    if ((flags & ROWS) != 0) {
-      int count = in.count();
-      rows = new ArrayList<>(count);
-      for (int i = 0; i < count; i++) rows.add(new Row(in.sized(), in.sized()));
-    }
+    List<Row> rows = (flags & ROWS) == 0 ? null : ActionCodec.rows(in);
     byte[] until = rows != null && pages ? in.sized() : unit.end();
     return new Seen(unit.unit(), value, () -> commitTs, rows, new KeyRange(unit.from(), until));
   }

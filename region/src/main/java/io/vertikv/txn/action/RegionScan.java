@@ -162,9 +162,8 @@ public final class RegionScan extends Action {
 
   @Override
   public void writeOutcome(ByteWriter out) {
-    out.u64(closedSince).u64(clockMillis).sized(region.start()).sized(region.end()).u64(count).sized(pageEnd)
-        .varint(heads.size());
-    for (Head head : heads) out.sized(head.unit).sized(head.outline);
+    out.u64(closedSince).u64(clockMillis).sized(region.start()).sized(region.end()).u64(count).sized(pageEnd);
+    ActionCodec.list(heads, out, (head, to) -> to.sized(head.unit).sized(head.outline));
   }
 
   @Override
@@ -174,8 +173,6 @@ public final class RegionScan extends Action {
     region = new KeyRange(in.sized(), in.sized());
     count = in.u64();
     pageEnd = in.sized();
-    int all = in.count();
-    heads = new ArrayList<>(all);
-    for (int i = 0; i < all; i++) heads.add(new Head(in.sized(), in.sized()));
+    heads = ActionCodec.list(in, from -> new Head(from.sized(), from.sized()));
   }
 }

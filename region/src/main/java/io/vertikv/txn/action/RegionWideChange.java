@@ -5,7 +5,6 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -34,16 +33,13 @@ public record RegionWideChange(List<KeyRange> ranges, List<Integer> counters, Sh
 
   void writeTo(ByteWriter out) {
     ActionCodec.ranges(ranges, out);
-    out.varint(counters.size());
-    for (int counter : counters) out.varint(counter);
+    ActionCodec.list(counters, out, (counter, to) -> to.varint(counter));
     settings.writeTo(out);
   }
 
   static RegionWideChange readFrom(ByteReader in) {
     List<KeyRange> ranges = ActionCodec.ranges(in);
-    int count = in.count();
-    List<Integer> counters = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) counters.add((int) in.varint());
+    List<Integer> counters = ActionCodec.list(in, from -> (int) from.varint());
     return new RegionWideChange(ranges, counters, SharedSettings.readFrom(in));
   }
 }

@@ -95,7 +95,7 @@ public final class TransactionHeartbeat extends Action {
 
   static TransactionHeartbeat readFrom(ByteReader in, boolean busy) {
     return new TransactionHeartbeat(TransactionId.read(in), in.sized(), readWaits(in), ActionCodec.keys(in),
-        busy ? new String(in.sized(), StandardCharsets.UTF_8) : null);
+        busy ? in.text() : null);
   }
 
   @Override
@@ -113,20 +113,15 @@ public final class TransactionHeartbeat extends Action {
   }
 
   private static void write(List<Wait> waits, ByteWriter out) {
-    out.varint(waits.size());
-    for (Wait wait : waits) {
-      out.raw(wait.transaction().toByteArray()).sized(wait.key().getBytes(StandardCharsets.UTF_8))
-          .varint(wait.number());
-    }
+    ActionCodec.list(waits, out, (wait, to) -> to.raw(wait.transaction().toByteArray())
+        .sized(wait.key().getBytes(StandardCharsets.UTF_8)).varint(wait.number()));
   }
 
   private static List<Wait> readWaits(ByteReader in) {
     int count = in.count();
     if (count > WAITS_MAX) throw new MalformedBytes(count + " transactions that wait for each other");
     List<Wait> waits = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      waits.add(new Wait(TransactionId.read(in), new String(in.sized(), StandardCharsets.UTF_8), in.varint()));
-    }
+    for (int i = 0; i < count; i++) waits.add(new Wait(TransactionId.read(in), in.text(), in.varint()));
     return waits;
   }
 }

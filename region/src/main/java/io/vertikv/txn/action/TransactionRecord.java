@@ -9,7 +9,6 @@ import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.Participant.Reach;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -183,8 +182,7 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
     ActionCodec.keys(others, out);
     if (state == State.COMMITTED) out.u64(commitTs);
     if (state != State.PREPARED) return;
-    out.varint(held.size());
-    for (Held unit : held) out.sized(unit.key()).u8(unit.alone() ? 1 : 0);
+    ActionCodec.list(held, out, (unit, to) -> to.sized(unit.key()).u8(unit.alone() ? 1 : 0));
     out.u8(all ? 1 : 0);
     effects.writeTo(out);
     if (clears()) effects.clearance().writeTo(out);
@@ -204,9 +202,7 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
       long commitTs = state == State.COMMITTED && version != WITHOUT_COMMIT_TS ? in.u64() : 0;
       return new TransactionRecord(state, primary, others, List.of(), false, null, List.of(), commitTs);
     }
-    int count = in.count();
-    List<Held> held = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) held.add(new Held(in.sized(), in.u8() != 0));
+    List<Held> held = ActionCodec.list(in, from -> new Held(from.sized(), from.u8() != 0));
     boolean all = version > WITHOUT_ALL && in.u8() != 0;
     Effects effects = Effects.readFrom(in);
     if (version == CLEARING) effects = effects.after(RegionWideChange.readFrom(in));

@@ -54,7 +54,7 @@ final class PrewritePlan {
     final RegionWideChange clearance;
     final List<WatchedRange> ranges = new ArrayList<>(0);
     final List<Effects.Write> writes = new ArrayList<>();
-    final List<Effects.Reminder> reminders = new ArrayList<>();
+    final List<BufferedTx.Reminder> reminders = new ArrayList<>();
 
     Part(byte[] key, List<GatheredUnit> units, long closedSince, RegionWideChange clearance) {
       this.clearance = clearance;
@@ -86,10 +86,7 @@ final class PrewritePlan {
       if (created != null) writes.add(new Effects.Write(entry.key(), created));
       writes.add(new Effects.Write(entry.key(), entry.value()));
     }
-    for (BufferedTx.Reminder reminder : tx.reminders()) {
-      partOf(reminder.key(), byUnit).reminders
-          .add(new Effects.Reminder(reminder.key(), reminder.oldDueMillis(), reminder.newDueMillis()));
-    }
+    for (BufferedTx.Reminder reminder : tx.reminders()) partOf(reminder.key(), byUnit).reminders.add(reminder);
   }
 
   /** What lies in a region that the operation has gone through goes there in one part, and it has one even when it has nothing. */

@@ -1,6 +1,7 @@
 package io.vertikv.txn.stage;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.StagedWrite;
 import io.vertikv.txn.action.Effects;
@@ -28,7 +29,7 @@ final class StageRun implements StagedWrite.Rows {
   private final ArrayDeque<PagedInput> drained = new ArrayDeque<>();
   private StagedWrite.Builder builder;
   private List<Effects.Write> writes = new ArrayList<>();
-  private List<Effects.Reminder> reminders = new ArrayList<>();
+  private List<BufferedTx.Reminder> reminders = new ArrayList<>();
   private long writeBytes;
   private long readBytes;
   private long writtenNanos;
@@ -126,7 +127,7 @@ final class StageRun implements StagedWrite.Rows {
   }
 
   @Override
-  public void remind(byte[] key, long dueMillis) { reminders.add(new Effects.Reminder(key, 0, dueMillis)); }
+  public void remind(byte[] key, long dueMillis) { reminders.add(new BufferedTx.Reminder(key, 0, dueMillis)); }
 
   private final class PagedInput implements StagedWrite.Input {
     private final ArrayDeque<ReadUnits.Row> page = new ArrayDeque<>();

@@ -52,7 +52,7 @@ record CheckAnswer(Kind kind, String text) {
     int kind = in.u8();
     if (version != VERSION || kind >= Kind.values().length)
       throw new MalformedBytes("an answer of version " + version + " and kind " + kind);
-    CheckAnswer answer = new CheckAnswer(Kind.values()[kind], new String(in.sized(), StandardCharsets.UTF_8));
+    CheckAnswer answer = new CheckAnswer(Kind.values()[kind], in.text());
     in.expectEnd();
     return answer;
   }

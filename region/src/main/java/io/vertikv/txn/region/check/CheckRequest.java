@@ -5,6 +5,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.txn.region.apply.CheckEntry;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -46,8 +47,7 @@ sealed interface CheckRequest {
     int form = in.u8();
     CheckRequest request = switch (form) {
       case READ -> new Read(in.u64(), in.u64(), in.u64());
-      case REPLACE -> new Replace(in.u64(), in.u64(), new RegionEpoch(in.u64(), in.u64()),
-          new String(in.sized(), StandardCharsets.UTF_8));
+      case REPLACE -> new Replace(in.u64(), in.u64(), new RegionEpoch(in.u64(), in.u64()), in.text());
       default -> throw new MalformedBytes("a request of a check in form " + form);
     };
     in.expectEnd();

@@ -60,7 +60,7 @@ public sealed interface MergeAnswer {
     MergeAnswer answer = switch (kind) {
       case 0 -> new Unknown(in.u64());
       case 1 -> new Ready(new RegionEpoch(in.u64(), in.u64()));
-      case 2 -> new Declined(new String(in.sized(), StandardCharsets.UTF_8));
+      case 2 -> new Declined(in.text());
       case 3 -> new Merged(RouteCodec.decode(in).stream().findFirst()
           .orElseThrow(() -> new MalformedBytes("a merged region without a route")));
       case 4 -> new Cancelled();
