@@ -43,12 +43,8 @@ public final class TransactionHeartbeat extends Action {
    * @param place  any key of the region
    * @param waits  first its own, then those that it rests on; empty: it waits for nobody
    * @param wanted what it waits for in this region
+   * @param busy   see {@link Participant#hear}; needs {@link io.vertikv.store.version.Feature#BUSY_TRANSACTIONS}
    */
-  public TransactionHeartbeat(TransactionId transaction, byte[] place, List<Wait> waits, List<byte[]> wanted) {
-    this(transaction, place, waits, wanted, null);
-  }
-
-  /** @param busy see {@link Participant#hear}; needs {@link io.vertikv.store.version.Feature#BUSY_TRANSACTIONS} */
   public TransactionHeartbeat(TransactionId transaction, byte[] place, List<Wait> waits, List<byte[]> wanted,
       String busy) {
     this.busy = busy;

@@ -42,6 +42,8 @@ import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.replica.RegionSnapshotSource;
 import io.vertikv.txn.region.replica.ReplicaFactory;
+import io.vertikv.txn.region.replica.ReplicaGuard;
+import io.vertikv.txn.region.replica.TestHosts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -107,9 +109,9 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
     receiver = new SnapshotReceiver(
         new SnapshotReceiver.Environment(all.loop, all.loop.workers(), engine, snapshots, this),
         new SnapshotBudget(SNAPSHOTS));
-    host = new RegionHost(new RegionHost.Shared(engine, log, writer, apply, this::work,
-        TestReplicas.raft(), LIMITS, all.config, ClusterVersion.newest()).withScriptWorkers(scriptJobs::add),
-        ChangeFormat.NOTHING);
+    host = new RegionHost(new RegionHost.Shared(engine, log, writer, _ -> apply, this::work, scriptJobs::add,
+        TestReplicas.raft(), LIMITS, all.config, executor -> executor, ReplicaGuard.Breakdown.NOBODY,
+        ClusterVersion.newest()), ChangeFormat.NOTHING);
     RaftGroup.Identity identity = new RaftGroup.Identity(TestReplicas.REGION, store, all.region.membership(),
         all.addresses);
     wire = new GroupWire(all.loop, this);
@@ -127,7 +129,7 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
 
   private RegionHost.Hosted open(Region founded, RaftGroup.Identity identity) {
     Assignment assignment = assign(founded, identity);
-    return host.open(founded, assignment.place(), assignment.timings(), assignment.random(), this);
+    return TestHosts.open(host, founded, assignment, this);
   }
 
   @Override

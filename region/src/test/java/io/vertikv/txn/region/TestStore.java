@@ -30,6 +30,9 @@ import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.replica.RegionHost;
+import io.vertikv.txn.region.replica.ReplicaFactory;
+import io.vertikv.txn.region.replica.ReplicaGuard;
+import io.vertikv.txn.region.replica.TestHosts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
@@ -83,12 +86,13 @@ public final class TestStore implements AutoCloseable {
     placementGroup = new RaftGroup(oracleHost, RaftGroup.Identity.alone(ORACLE, PEER),
         new RaftGroup.Machine(oracle, oracle, SnapshotPort.NONE, found.index()), log.group(ORACLE), new Random(1));
     oracle.bind(new PlacementRaft(placementGroup));
-    RegionHost host = new RegionHost(new RegionHost.Shared(engine, log, writer, apply, workers, RaftConfig.defaults(),
-        GroupLimits.defaults(), config, ClusterVersion.newest()), ChangeFormat.NOTHING);
+    RegionHost host = new RegionHost(new RegionHost.Shared(engine, log, writer, _ -> apply, workers, workers,
+        RaftConfig.defaults(), GroupLimits.defaults(), config, executor -> executor, ReplicaGuard.Breakdown.NOBODY,
+        ClusterVersion.newest()), ChangeFormat.NOTHING);
     RegionHost.Environment place = new RegionHost.Environment(RaftGroup.Identity.alone(REGION, PEER), loop,
         new GroupWire(loop, new NoTransport(loop)), SnapshotPort.NONE, oracle);
-    RegionHost.Hosted hosted = host.open(new Region(REGION, range, RegionEpoch.FIRST, alone), place, RegionTimings.NONE,
-        new Random(2));
+    RegionHost.Hosted hosted = TestHosts.open(host, new Region(REGION, range, RegionEpoch.FIRST, alone),
+        new ReplicaFactory.Assignment(place, RegionTimings.NONE, new Random(2)));
     region = hosted.executor();
     regionGroup = hosted.group();
     if (elected) elect();

@@ -33,12 +33,10 @@ public final class ActionOperation implements PortableOperation {
   private final long settings;
   private final Consumer<RegionFailure> end;
 
-  /** @param end told once; null: the action has its outcome */
-  public ActionOperation(Action action, Consumer<RegionFailure> end) {
-    this(action, 0, end);
-  }
-
-  /** @param settings the number of those by which it was made */
+  /**
+   * @param settings the number of those by which it was made
+   * @param end      told once; null: the action has its outcome
+   */
   public ActionOperation(Action action, long settings, Consumer<RegionFailure> end) {
     this.action = action;
     this.settings = settings;

@@ -52,8 +52,4 @@ public record RouteConfig(boolean requestIds, long leaderWaitNanos, long answerW
   public RouteConfig withRequestIds(boolean wanted) {
     return new RouteConfig(wanted, leaderWaitNanos, answerWaitNanos, retryMillis, limits);
   }
-
-  public RouteConfig withLimits(Limits others) {
-    return new RouteConfig(requestIds, leaderWaitNanos, answerWaitNanos, retryMillis, others);
-  }
 }

@@ -1,8 +1,6 @@
 package io.vertikv.txn.route;
 
-import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.Lane;
@@ -14,7 +12,6 @@ import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.region.cache.SharedRows;
 import io.vertikv.txn.region.role.OperationTrait;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
@@ -104,19 +101,6 @@ public final class RoutedGateway implements RegionGateway {
   private boolean turning;
   private Loop.Cancellable timer;
 
-  /**
-   * For a region that is the whole key space and always has a replica here.
-   *
-   * @param transport of the same loop
-   */
-  public RoutedGateway(Loop loop, Transport transport, Replica replica, RouteConfig config, RandomGenerator random) {
-    this(
-        new Environment(loop, transport, region -> replica, config, random,
-            new InFlightOperations(loop, config, told -> {}), new HashMap<>()),
-        new RegionRoute(replica.region(), KeyRange.ALL, RegionEpoch.FIRST, 0, List.of()), null);
-  }
-
-  /** For one of several regions. */
   RoutedGateway(Environment environment, RegionRoute route, RegionMoves moves) {
     this.environment = environment;
     this.loop = environment.loop();

@@ -658,9 +658,9 @@ class RegionRouterTest {
   void whatWaitsInALaneCountsAsUnderWay() {
     RouteConfig config = RouteConfig.defaults();
     RouteConfig.Limits limits = config.limits();
-    RegionsCluster small = new RegionsCluster(config.withLimits(new RouteConfig.Limits(3, limits.waitingBytesMax(),
-        limits.windowBytes(), limits.operationBytesMax(), limits.outcomeBytesMax(), limits.servedOperationsMax(),
-        limits.servedBytesMax(), limits.streamsMax())));
+    RegionsCluster small = new RegionsCluster(RouteCluster.withLimits(config,
+        new RouteConfig.Limits(3, limits.waitingBytesMax(), limits.windowBytes(), limits.operationBytesMax(),
+            limits.outcomeBytesMax(), limits.servedOperationsMax(), limits.servedBytesMax(), limits.streamsMax())));
     small.runWide();
     small.split("m");
     small.hear("a");

@@ -1,10 +1,14 @@
 package io.vertikv.txn.route;
 
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.route.remote.OperationServer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
@@ -32,9 +36,12 @@ public final class RouteCluster {
           new OperationServer(new RoutedGateway.Replica(REGION, store, region, replica, replica, null, view),
               Note::decode, new SingleKeys(), wire, config.limits(), null));
     }
-    gateway = new RoutedGateway(home, wire,
-        new RoutedGateway.Replica(REGION, 1, region, replicas.get(1L), replicas.get(1L), null, views.get(1L)), config,
-        new Random(7));
+    RoutedGateway.Replica own = new RoutedGateway.Replica(REGION, 1, region, replicas.get(1L), replicas.get(1L), null,
+        views.get(1L));
+    gateway = new RoutedGateway(
+        new RoutedGateway.Environment(home, wire, _ -> own, config, new Random(7),
+            new InFlightOperations(home, config, _ -> {}), new HashMap<>()),
+        new RegionRoute(REGION, KeyRange.ALL, RegionEpoch.FIRST, 0, List.of()), null);
   }
 
   public static RouteCluster ledBy(long store) { return ledBy(store, RouteConfig.defaults()); }
@@ -44,6 +51,11 @@ public final class RouteCluster {
     cluster.lead(store);
     cluster.time.settle();
     return cluster;
+  }
+
+  static RouteConfig withLimits(RouteConfig config, RouteConfig.Limits limits) {
+    return new RouteConfig(config.requestIds(), config.leaderWaitNanos(), config.answerWaitNanos(),
+        config.retryMillis(), limits);
   }
 
   /** Everybody knows. */

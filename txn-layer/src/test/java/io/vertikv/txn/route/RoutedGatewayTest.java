@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class RoutedGatewayTest {
   private static RouteConfig limited(int operationsMax, long windowBytes) {
-    return RouteConfig.defaults().withLimits(
+    return RouteCluster.withLimits(RouteConfig.defaults(),
         new RouteConfig.Limits(operationsMax, 1000, windowBytes, 100, 100, 4, 1000, 8));
   }
 

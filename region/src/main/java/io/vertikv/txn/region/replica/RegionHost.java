@@ -66,19 +66,7 @@ public final class RegionHost {
   public record Shared(Engine engine, SegmentedLog log, LogSink writer, Function<Loop, ApplyWorker> apply,
       Executor workers, Executor scriptWorkers, RaftConfig raft, GroupLimits limits, RegionConfig config,
       Function<RegionExecutor, RegionMachine> machine,
-      ReplicaGuard.Breakdown breakdown, ClusterVersion version) {
-    public Shared(Engine engine, SegmentedLog log, LogSink writer, ApplyWorker apply, Executor workers, RaftConfig raft,
-        GroupLimits limits, RegionConfig config, ClusterVersion version) {
-      this(engine, log, writer, loop -> apply, workers, workers, raft, limits, config, executor -> executor,
-          ReplicaGuard.Breakdown.NOBODY, version);
-    }
-
-    /** The same, with other threads for operations that may run long: they must not delay cold reads. */
-    public Shared withScriptWorkers(Executor threads) {
-      return new Shared(engine, log, writer, apply, workers, threads, raft, limits, config, machine, breakdown,
-          version);
-    }
-  }
+      ReplicaGuard.Breakdown breakdown, ClusterVersion version) {}
 
   /**
    * A replica's place in its group and on its store.
@@ -207,35 +195,13 @@ public final class RegionHost {
     return peer;
   }
 
-  /**
-   * Opens this store's replica of the region; reads the disk, so call it where blocking is allowed.
-   *
-   * @param founded what it is unless the engine knows better, which then is told
-   */
-  public Hosted open(Region founded, Environment place, RegionTimings timings, RandomGenerator random) {
-    return open(founded, place, timings, random, SplitHandler.NONE);
-  }
-
-  /** @param replicaFactory where the regions go that split off this one, and theirs */
-  public Hosted open(Region founded, Environment place, RegionTimings timings, RandomGenerator random,
-      ReplicaFactory replicaFactory) {
-    return open(founded, place, timings, random, new ChildOpener(this, shared, replicaFactory));
-  }
-
-  private Hosted open(Region founded, Environment place, RegionTimings timings, RandomGenerator random,
-      SplitHandler splitHandler) {
-    Hosted hosted = build(founded, place, timings, random, splitHandler);
-    index.add(hosted);
-    return hosted;
-  }
-
   /** Blocks. */
   Hosted build(Region founded, ReplicaFactory.Assignment assignment, ReplicaFactory replicaFactory) {
     return build(founded, assignment.place(), assignment.timings(), assignment.random(),
         new ChildOpener(this, shared, replicaFactory));
   }
 
-  /** Blocks. */
+  /** Blocks. @param founded what it is unless the engine knows better, which then is told */
   Hosted build(Region founded, Environment place, RegionTimings timings, RandomGenerator random,
       SplitHandler splitHandler) {
     if (RegionRecord.read(shared.engine(), founded.id()).isEmpty()) record(founded);

@@ -36,11 +36,6 @@ public final class RouteCache {
     return map.get().find(key);
   }
 
-  /** Where the region is; null: nobody has told, or it is no more. Goes through all of them. */
-  public RegionRoute region(long id) {
-    return map.get().region(id);
-  }
-
   /** In the order of their keys; there may be gaps. The same object until something changes. */
   public List<RegionRoute> routes() {
     return map.get().all();
@@ -49,11 +44,6 @@ public final class RouteCache {
   /** Those that have some of the range, in the order of their keys, but no more than so many. */
   public List<RegionRoute> within(KeyRange range, int max) {
     return map.get().within(range, max);
-  }
-
-  /** The range around the key of which nobody has told; only for a key that is not found. */
-  public KeyRange gap(byte[] key) {
-    return map.get().gap(key);
   }
 
   /** The first range of which nobody has told; null: there is none. Goes through all routes. */

@@ -272,7 +272,8 @@ class TransactionStepsTest {
   }
 
   private static TransactionHeartbeat heartbeat(TransactionId locker, List<Wait> waits, String... wanted) {
-    return new TransactionHeartbeat(locker, bytes("a"), waits, Stream.of(wanted).map(TestOperation::bytes).toList());
+    return new TransactionHeartbeat(locker, bytes("a"), waits, Stream.of(wanted).map(TestOperation::bytes).toList(),
+        null);
   }
 
   private Prewrite prewrite(TransactionId locker, byte[] record, String key, String value) {

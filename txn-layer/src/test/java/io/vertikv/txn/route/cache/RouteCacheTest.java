@@ -46,16 +46,16 @@ class RouteCacheTest {
   @Test
   void whatNobodyToldOfIsAGap() {
     assertNull(cache.find(key("a")));
-    assertEquals(KeyRange.ALL, cache.gap(key("a")));
+    assertEquals(KeyRange.ALL, cache.map().gap(key("a")));
     assertEquals(KeyRange.ALL, cache.unknown());
     put(route(1, "", "c", 2), route(2, "m", "", 2));
     assertEquals(new KeyRange(key("c"), key("m")), cache.unknown());
     assertEquals(1, regionOf("b"));
     assertEquals(0, regionOf("c"));
     assertEquals(2, regionOf("m"));
-    assertEquals(new KeyRange(key("c"), key("m")), cache.gap(key("f")));
+    assertEquals(new KeyRange(key("c"), key("m")), cache.map().gap(key("f")));
     put(route(2, "m", "x", 3));
-    assertEquals(new KeyRange(key("x"), key("")), cache.gap(key("z")));
+    assertEquals(new KeyRange(key("x"), key("")), cache.map().gap(key("z")));
     put(route(3, "c", "m", 3), route(4, "x", "", 3));
     assertNull(cache.unknown());
   }
@@ -143,7 +143,7 @@ class RouteCacheTest {
       assertEquals(wanted + 1, cache.find(inside).region());
     }
     cache.put(List.of(numbered(500, 8)));
-    assertEquals(8, cache.region(501).epoch().version());
+    assertEquals(8, cache.map().region(501).epoch().version());
     assertEquals(MANY, cache.routes().size());
   }
 

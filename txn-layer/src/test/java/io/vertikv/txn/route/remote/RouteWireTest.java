@@ -121,8 +121,8 @@ class RouteWireTest {
   @Test
   void aStepSaysByWhichSettingsItWasMade() {
     TransactionHeartbeat step = new TransactionHeartbeat(new TransactionId(1, 2), new byte[]{'k'}, List.of(),
-        List.of());
-    String plain = written(new ActionOperation(step, failure -> {}));
+        List.of(), null);
+    String plain = written(new ActionOperation(step, 0, failure -> {}));
     String settled = written(new ActionOperation(step, 300, failure -> {}));
     assertEquals("a704", plain.substring(0, 4));
     assertEquals("a705ac02" + plain.substring(4), settled);
