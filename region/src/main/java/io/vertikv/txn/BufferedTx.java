@@ -205,7 +205,7 @@ public abstract class BufferedTx extends AbstractTx {
   }
 
   /** The entries whose keys lie in the range. */
-  protected static <V> NavigableMap<byte[], V> part(NavigableMap<byte[], V> map, KeyRange range) {
+  public static <V> NavigableMap<byte[], V> part(NavigableMap<byte[], V> map, KeyRange range) {
     if (range.unbounded()) return map.tailMap(range.start(), true);
     return map.subMap(range.start(), true, range.isEmpty() ? range.start() : range.end(), false);
   }

@@ -29,7 +29,7 @@ public final class OutcomeNotifier {
     try {
       operation.completed();
     } catch (RuntimeException defect) {
-      refused(defect);
+      throwLater(loop, new Refused(defect));
     }
   }
 
@@ -37,13 +37,14 @@ public final class OutcomeNotifier {
     try {
       operation.failed(why);
     } catch (RuntimeException defect) {
-      refused(defect);
+      throwLater(loop, new Refused(defect));
     }
   }
 
-  private void refused(RuntimeException defect) {
+  /** Throws it in a task of its own, so that the present task goes on. Any thread. */
+  public static void throwLater(Loop loop, RuntimeException failure) {
     loop.execute(() -> {
-      throw new Refused(defect);
+      throw failure;
     });
   }
 }

@@ -21,6 +21,7 @@ import io.vertikv.txn.coordinate.step.TransactionResolver;
 import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OpenTransaction;
+import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
@@ -271,9 +272,7 @@ public final class Coordinator implements CrossRegionExecutor {
     try {
       task.run();
     } catch (RuntimeException defect) {
-      loop.execute(() -> {
-        throw defect;
-      });
+      OutcomeNotifier.throwLater(loop, defect);
     }
   }
 
@@ -310,11 +309,6 @@ public final class Coordinator implements CrossRegionExecutor {
   void snapshot(HistoryScope scope, long moment, Consumer<ReadTimestamps.Snapshot> told,
       Consumer<RegionFailure> failed) {
     snapshots.await(taken -> environment.reads.take(this, scope, moment, taken), told, failed);
-  }
-
-  /** Transactions may delete ranges in all regions that they have closed. */
-  boolean clears() {
-    return environment.version.supports(Feature.CLEARING_TRANSACTIONS);
   }
 
   RandomGenerator random() { return random; }

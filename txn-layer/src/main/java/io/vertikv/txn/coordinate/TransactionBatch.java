@@ -81,7 +81,7 @@ final class TransactionBatch {
     long deadlineNanos = home.loop().nanoTime() + home.patienceNanos();
     for (Member member : members.all()) if (member.deadlineNanos == 0) member.deadlineNanos = deadlineNanos;
     if (members.any(member -> member.foreign != null || member.operation.is(OperationTrait.MAY_CLOSE_REGIONS)))
-      tx.overlook(home.clears());
+      tx.overlook(home.supports(Feature.CLEARING_TRANSACTIONS));
     if (home.work() != null) tx.stageIn(lone == null ? null : members.get(0).stages, home.work().bytesAtOnceMax());
     // Staging writes rows and leaves their unit's version.
     tx.known().inherit(members.get(0).stages.isEmpty() ? home.recentRows() : new RecentRows(), home.uniqueIdsFrom());

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Ends transactions over several regions whose coordinator is silent, and forgets what nobody can ask for any more: for the
@@ -77,18 +78,14 @@ public final class TransactionCleaner {
     gateway.flush();
   }
 
-  private interface Work {
-    EndedRecords on(Tx tx);
-  }
-
   /** What fails is found again. */
   private static final class CleanupOperation implements RegionOperation {
     private final Mode mode;
-    private final Work work;
+    private final Function<Tx, EndedRecords> work;
     private final Consumer<EndedRecords> then;
     private EndedRecords found;
 
-    CleanupOperation(Mode mode, Work work, Consumer<EndedRecords> then) {
+    CleanupOperation(Mode mode, Function<Tx, EndedRecords> work, Consumer<EndedRecords> then) {
       this.mode = mode;
       this.work = work;
       this.then = then;
@@ -101,7 +98,7 @@ public final class TransactionCleaner {
     public void keys(Consumer<byte[]> each) {}
 
     @Override
-    public void run(Tx tx) { found = work.on(tx); }
+    public void run(Tx tx) { found = work.apply(tx); }
 
     @Override
     public boolean is(OperationTrait trait) { return trait == OperationTrait.NEEDS_NO_PROOF; }

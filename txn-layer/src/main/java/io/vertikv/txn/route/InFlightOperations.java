@@ -1,6 +1,7 @@
 package io.vertikv.txn.route;
 
 import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import java.util.function.Consumer;
@@ -85,9 +86,6 @@ public final class InFlightOperations {
   /** @param defect what it has thrown then, or null: its own affair, from which nobody else is to suffer */
   void told(PendingOperation pending, RuntimeException defect) {
     ended.accept(pending);
-    if (defect == null) return;
-    loop.execute(() -> {
-      throw defect;
-    });
+    if (defect != null) OutcomeNotifier.throwLater(loop, defect);
   }
 }

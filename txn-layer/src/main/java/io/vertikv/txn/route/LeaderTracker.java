@@ -84,7 +84,7 @@ final class LeaderTracker {
    * @param patient some time has passed since the last refusal, or there is news
    * @param view what the replica here knows; null: there is none here
    */
-  boolean set(boolean patient, LeaderView view, RegionRoute route) {
+  boolean set(boolean patient, RegionLeader view, RegionRoute route) {
     target = 0;
     // Before the guess: one that is not used would skip a store.
     if (!patient && hops >= HOPS_AT_ONCE) return false;

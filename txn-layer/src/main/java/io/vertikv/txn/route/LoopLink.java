@@ -1,6 +1,7 @@
 package io.vertikv.txn.route;
 
 import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.region.OutcomeNotifier;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,7 +40,8 @@ final class LoopLink {
         sender.arrive(together.get(i).pending);
         if (i == together.size() - 1 || together.get(i + 1).sender != sender) sender.letRun();
       } catch (RuntimeException defect) {
-        throwLater(other, defect);
+        // The operations of other regions must not be lost with the task.
+        OutcomeNotifier.throwLater(other, defect);
       }
     }
   }
@@ -61,15 +63,8 @@ final class LoopLink {
       try {
         together.get(i).sender.deliver(together.get(i).pending);
       } catch (RuntimeException defect) {
-        throwLater(home, defect);
+        OutcomeNotifier.throwLater(home, defect);
       }
     }
-  }
-
-  /** The operations of other regions must not be lost with the task. */
-  private static void throwLater(Loop loop, RuntimeException defect) {
-    loop.execute(() -> {
-      throw defect;
-    });
   }
 }

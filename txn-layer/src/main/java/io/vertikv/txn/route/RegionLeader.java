@@ -4,8 +4,8 @@ import io.vertikv.store.loop.Loop;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The view of a replica that is told by its Raft group; the replica's loop and the home loop write, all loops read. */
-public final class RegionLeader implements LeaderView {
+/** Who leads a region, as far as this store's replica knows. The replica's loop and the home loop write, all loops read. */
+public final class RegionLeader {
   private record Listener(Loop loop, Runnable changed) {}
 
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
@@ -30,19 +30,19 @@ public final class RegionLeader implements LeaderView {
     for (Listener each : listeners) each.loop().execute(each.changed());
   }
 
-  @Override
+  /** Where the leader lives, at this moment; 0 when that is not known. Any thread. */
   public long leaderStore() {
     long known = leaderStore;
     return known == 0 ? relayedStore : known;
   }
 
-  @Override
+  /** Whether the leader is reached only through a relay, so that the replica gets no entries. Any thread. */
   public boolean isRelayed() {
     long relayed = relayedStore;
     return relayed != 0 && relayed == leaderStore();
   }
 
-  @Override
+  /** Tells the listener of every change from now on, on its loop, until what comes back is run. */
   public Runnable listen(Loop loop, Runnable changed) {
     Listener listener = new Listener(loop, changed);
     listeners.add(listener);

@@ -59,7 +59,7 @@ public final class RoutedGateway implements RegionGateway {
    * @param rows for direct reads on any loop; null: there are none
    */
   public record Replica(long region, long store, Loop loop, RegionGateway gateway, LocalReads reads,
-      SharedRows rows, LeaderView leader) {}
+      SharedRows rows, RegionLeader leader) {}
 
   /** What all gateways of a front-end loop share. */
   record Environment(Loop loop, Transport transport, Replicas replicas, RouteConfig config, RandomGenerator random,

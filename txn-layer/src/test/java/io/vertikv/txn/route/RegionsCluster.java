@@ -115,7 +115,7 @@ final class RegionsCluster implements Replicas, RouteSource {
     RoutedGateway.Replica before = replicas.get(place);
     replicas.put(place, new RoutedGateway.Replica(region, store, time.loop(), books.get(place), books.get(place), null,
         new RegionLeader()));
-    return (RegionLeader) before.leader();
+    return before.leader();
   }
 
   /** The replica is destroyed. */
@@ -128,14 +128,14 @@ final class RegionsCluster implements Replicas, RouteSource {
     regions.get(region).leader = store;
     for (long each = 1; each <= 3; each++) {
       if (!replicas.containsKey(new Place(region, each))) continue;
-      ((RegionLeader) replicas.get(new Place(region, each)).leader()).is(store);
+      replicas.get(new Place(region, each)).leader().is(store);
     }
   }
 
   /** The replica of store 1 is no member any more, and has not been told. */
   void leadUnheard(long region, long store) {
     regions.get(region).leader = store;
-    ((RegionLeader) replicas.get(new Place(region, store)).leader()).is(store);
+    replicas.get(new Place(region, store)).leader().is(store);
   }
 
   /** The region of the key has the keys below from now on, and the rest is another one's, whose number comes back. */

@@ -7,6 +7,7 @@ import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.ChainedCursor;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
@@ -94,14 +95,9 @@ final class UnwrittenRows implements CommittedWrite.Rows {
     @Override
     public void deleteRange(Family family, KeyRange range) {
       if (family != Family.WRITE) return;
-      within(range).clear();
+      BufferedTx.part(records, range).clear();
       deleted.add(range);
     }
-  }
-
-  private NavigableMap<byte[], byte[]> within(KeyRange range) {
-    if (range.unbounded()) return records.tailMap(range.start(), true);
-    return records.subMap(range.start(), true, range.isEmpty() ? range.start() : range.end(), false);
   }
 
   /** Null: absent. */
@@ -134,7 +130,7 @@ final class UnwrittenRows implements CommittedWrite.Rows {
         }
       }
     }
-    within(range).forEach((key, record) -> {
+    BufferedTx.part(records, range).forEach((key, record) -> {
       if (record == GONE) found.remove(Bytes.of(key));
       else found.put(Bytes.of(key), record);
     });
@@ -167,7 +163,7 @@ final class UnwrittenRows implements CommittedWrite.Rows {
   public Cursor scan(KeyRange range, Direction direction) {
     index();
     List<OverlayCursor.Entry> above = new ArrayList<>();
-    within(range).forEach(
+    BufferedTx.part(records, range).forEach(
         (key, record) -> above.add(new OverlayCursor.Entry(key, record == GONE ? null : CommitRecord.value(record))));
     Cursor below = ChainedCursor.without(deleted, range, direction,
         piece -> new MvccCursor(engine, piece, direction, ReadTier.DISK));

@@ -5,7 +5,6 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.rpc.RequestKind;
-import io.vertikv.txn.region.apply.CheckEntry;
 import java.nio.charset.StandardCharsets;
 
 /**

@@ -207,9 +207,7 @@ final class DetachedRuns {
 
   /** The replica is to fail of it, and not an operation, which may do better elsewhere. */
   private RegionFailure unreadable(RuntimeException damage) {
-    parts.loop().execute(() -> {
-      throw damage;
-    });
+    OutcomeNotifier.throwLater(parts.loop(), damage);
     return new RegionFailure.NotLeader(0);
   }
 

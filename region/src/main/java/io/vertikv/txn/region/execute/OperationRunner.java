@@ -589,9 +589,7 @@ public final class OperationRunner implements MergeIntake {
     } catch (EngineFailure damage) {
       tx.rollbackOperation();
       // The replica is to fail of it, once this turn is over, and not the operation, which may do better elsewhere.
-      loop.execute(() -> {
-        throw damage;
-      });
+      OutcomeNotifier.throwLater(loop, damage);
       outcomes.failed(operation, new RegionFailure.NotLeader(0));
       return true;
     } catch (RuntimeException defect) {
