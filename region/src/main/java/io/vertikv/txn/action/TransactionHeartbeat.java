@@ -43,12 +43,8 @@ public final class TransactionHeartbeat extends Action {
    * @param place  any key of the region
    * @param waits  first its own, then those that it rests on; empty: it waits for nobody
    * @param wanted what it waits for in this region
+   * @param busy   see {@link Participant#hear}; needs {@link io.vertikv.store.version.Feature#BUSY_TRANSACTIONS}
    */
-  public TransactionHeartbeat(TransactionId transaction, byte[] place, List<Wait> waits, List<byte[]> wanted) {
-    this(transaction, place, waits, wanted, null);
-  }
-
-  /** @param busy see {@link Participant#hear}; needs {@link io.vertikv.store.version.Feature#BUSY_TRANSACTIONS} */
   public TransactionHeartbeat(TransactionId transaction, byte[] place, List<Wait> waits, List<byte[]> wanted,
       String busy) {
     this.busy = busy;
@@ -67,9 +63,6 @@ public final class TransactionHeartbeat extends Action {
   public Obstacle obstacle() {
     return obstacle;
   }
-
-  @Override
-  public boolean writes() { return false; }
 
   @Override
   public void keys(Consumer<byte[]> each) {
@@ -95,7 +88,7 @@ public final class TransactionHeartbeat extends Action {
 
   static TransactionHeartbeat readFrom(ByteReader in, boolean busy) {
     return new TransactionHeartbeat(TransactionId.read(in), in.sized(), readWaits(in), ActionCodec.keys(in),
-        busy ? new String(in.sized(), StandardCharsets.UTF_8) : null);
+        busy ? in.text() : null);
   }
 
   @Override
@@ -113,20 +106,15 @@ public final class TransactionHeartbeat extends Action {
   }
 
   private static void write(List<Wait> waits, ByteWriter out) {
-    out.varint(waits.size());
-    for (Wait wait : waits) {
-      out.raw(wait.transaction().toByteArray()).sized(wait.key().getBytes(StandardCharsets.UTF_8))
-          .varint(wait.number());
-    }
+    ActionCodec.list(waits, out, (wait, to) -> to.raw(wait.transaction().toByteArray())
+        .sized(wait.key().getBytes(StandardCharsets.UTF_8)).varint(wait.number()));
   }
 
   private static List<Wait> readWaits(ByteReader in) {
     int count = in.count();
     if (count > WAITS_MAX) throw new MalformedBytes(count + " transactions that wait for each other");
     List<Wait> waits = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      waits.add(new Wait(TransactionId.read(in), new String(in.sized(), StandardCharsets.UTF_8), in.varint()));
-    }
+    for (int i = 0; i < count; i++) waits.add(new Wait(TransactionId.read(in), in.text(), in.varint()));
     return waits;
   }
 }

@@ -46,8 +46,7 @@ sealed interface CheckRequest {
     int form = in.u8();
     CheckRequest request = switch (form) {
       case READ -> new Read(in.u64(), in.u64(), in.u64());
-      case REPLACE -> new Replace(in.u64(), in.u64(), new RegionEpoch(in.u64(), in.u64()),
-          new String(in.sized(), StandardCharsets.UTF_8));
+      case REPLACE -> new Replace(in.u64(), in.u64(), new RegionEpoch(in.u64(), in.u64()), in.text());
       default -> throw new MalformedBytes("a request of a check in form " + form);
     };
     in.expectEnd();
