@@ -41,7 +41,7 @@ public abstract sealed class Action
   static final int PREWRITE_AFTER = 16;
 
   /** False: it only reads. */
-  public boolean writes() { return false; }
+  public abstract boolean writes();
 
   /** The region must have the settings by which the action was made; else it goes on whatever is agreed on meanwhile. */
   public boolean restsOnSettings() {

@@ -29,6 +29,9 @@ public final class CheckRanges extends Action {
   public boolean isUnchanged(int index) { return unchanged.get(index); }
 
   @Override
+  public boolean writes() { return false; }
+
+  @Override
   public void keys(Consumer<byte[]> each) { each.accept(ranges.getFirst().range().start()); }
 
   @Override

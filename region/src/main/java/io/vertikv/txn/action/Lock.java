@@ -43,6 +43,9 @@ public final class Lock extends Action {
   }
 
   @Override
+  public boolean writes() { return false; }
+
+  @Override
   public void keys(Consumer<byte[]> each) { units.forEach(each); }
 
   @Override

@@ -79,6 +79,9 @@ public final class ReadRange extends Action {
   }
 
   @Override
+  public boolean writes() { return false; }
+
+  @Override
   public long asOf() { return asOf; }
 
   @Override

@@ -99,6 +99,9 @@ public final class ReadUnits extends Action {
   public boolean restsOnSettings() { return true; }
 
   @Override
+  public boolean writes() { return false; }
+
+  @Override
   public long asOf() { return asOf; }
 
   @Override

@@ -93,6 +93,9 @@ public final class RegionScan extends Action {
   public boolean restsOnSettings() { return true; }
 
   @Override
+  public boolean writes() { return false; }
+
+  @Override
   public void keys(Consumer<byte[]> each) { each.accept(wish.range.start()); }
 
   @Override

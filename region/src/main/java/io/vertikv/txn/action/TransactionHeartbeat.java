@@ -65,6 +65,9 @@ public final class TransactionHeartbeat extends Action {
   }
 
   @Override
+  public boolean writes() { return false; }
+
+  @Override
   public void keys(Consumer<byte[]> each) {
     each.accept(place);
     wanted.forEach(each);
