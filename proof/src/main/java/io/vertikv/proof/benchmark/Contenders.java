@@ -4,6 +4,7 @@ import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.Executables;
 import io.vertikv.proof.run.NodeProcess;
+import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.RedisProcess;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
@@ -13,11 +14,11 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Starts and stops the servers of a run, on loopback and on new data. A node's output stays in the run's folder. All methods block. */
@@ -32,11 +33,6 @@ final class Contenders {
   private static final int WAIT_MINUTES = 5;
   /** The most that etcd advises. It keeps every revision, so a run may pass its default of 2 GiB. */
   private static final long ETCD_QUOTA_BYTES = 8L << 30;
-
-  @FunctionalInterface
-  interface Condition {
-    boolean holds() throws IOException, InterruptedException;
-  }
 
   private final Path folder;
   private final int firstPort;
@@ -251,12 +247,9 @@ final class Contenders {
     return new ChaosPorts(first, first + 1, first + 4);
   }
 
-  static void await(String what, Condition condition) throws IOException, InterruptedException {
-    long untilNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(WAIT_MINUTES);
-    while (!condition.holds()) {
-      if (System.nanoTime() - untilNanos > 0) throw new TrialFailed("waited " + WAIT_MINUTES + " minutes for " + what);
-      Thread.sleep(POLL_MILLIS);
-    }
+  static void await(String what, Poll.Condition<IOException> condition) throws IOException, InterruptedException {
+    if (!Poll.until(Duration.ofMinutes(WAIT_MINUTES), POLL_MILLIS, condition))
+      throw new TrialFailed("waited " + WAIT_MINUTES + " minutes for " + what);
   }
 
   /** Stops the newest node cleanly, so that its next start has no log to replay. */

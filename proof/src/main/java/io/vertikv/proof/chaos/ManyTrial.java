@@ -7,6 +7,7 @@ import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
 import io.vertikv.proof.run.Credentials;
+import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.wire.WireReply;
@@ -17,13 +18,13 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 /**
  * What thousands of regions on three stores cost: memory and CPU while nothing is done, how long until all of them are served
@@ -132,26 +133,21 @@ public final class ManyTrial {
     }
   }
 
-  private static void change(AdminPort admin, String page) {
+  private static void change(AdminPort admin, String page) throws InterruptedException {
     try {
       admin.change(page);
     } catch (IOException failed) {
       throw new ChaosFailed(page + " failed", failed);
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
     }
   }
 
-  private long known() { return of("regions").map(said -> said.getLong("known")).orElse(0L); }
+  private long known() throws InterruptedException { return of("regions").map(said -> said.getLong("known")).orElse(0L); }
 
-  private Optional<JsonObject> of(String page) {
+  private Optional<JsonObject> of(String page) throws InterruptedException {
     try (AdminPort admin = cluster.node(0).admin()) {
       JsonObject said = new JsonObject(admin.page("/placement/" + page));
       return said.containsKey(page) ? Optional.of(said) : Optional.empty();
     } catch (IOException failed) {
-      return Optional.empty();
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
       return Optional.empty();
     }
   }
@@ -162,7 +158,7 @@ public final class ManyTrial {
     say("leaders are spread over the stores after %.1f s", seconds(beganNanos));
   }
 
-  private boolean isSpread() {
+  private boolean isSpread() throws InterruptedException {
     JsonObject said = of("stores").orElse(null);
     if (said == null) return false;
     double mean = (double) regions / NODES;
@@ -173,13 +169,10 @@ public final class ManyTrial {
     return true;
   }
 
-  private static void await(String goal, int minutes, BooleanSupplier reached) throws InterruptedException {
-    long beganNanos = System.nanoTime();
-    while (!reached.getAsBoolean()) {
-      if (System.nanoTime() - beganNanos > TimeUnit.MINUTES.toNanos(minutes))
-        throw new ChaosFailed("not reached in " + minutes + " minutes: " + goal);
-      Thread.sleep(LOOK_MILLIS);
-    }
+  private static void await(String goal, int minutes, Poll.Condition<RuntimeException> reached)
+      throws InterruptedException {
+    if (!Poll.until(Duration.ofMinutes(minutes), LOOK_MILLIS, reached))
+      throw new ChaosFailed("not reached in " + minutes + " minutes: " + goal);
   }
 
   /** Seconds until a write to each region was acknowledged; what is refused is tried again. */

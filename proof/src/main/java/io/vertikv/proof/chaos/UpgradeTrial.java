@@ -4,6 +4,7 @@ import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
@@ -14,8 +15,8 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
@@ -239,16 +240,8 @@ final class UpgradeTrial {
     await(goal, () -> PlacementView.of(stage.cluster().nodes(), REPLICAS).map(reached::test).orElse(false));
   }
 
-  private interface Goal {
-    boolean reached() throws InterruptedException;
-  }
-
-  private static void await(String what, Goal goal) throws InterruptedException {
-    long untilNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(GOAL_MINUTES);
-    while (!goal.reached()) {
-      if (System.nanoTime() - untilNanos > 0)
-        throw new ChaosFailed("not reached in " + GOAL_MINUTES + " minutes: " + what);
-      Thread.sleep(LOOK_MILLIS);
-    }
+  private static void await(String what, Poll.Condition<RuntimeException> goal) throws InterruptedException {
+    if (!Poll.until(Duration.ofMinutes(GOAL_MINUTES), LOOK_MILLIS, goal))
+      throw new ChaosFailed("not reached in " + GOAL_MINUTES + " minutes: " + what);
   }
 }

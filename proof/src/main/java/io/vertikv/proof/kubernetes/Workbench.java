@@ -1,5 +1,6 @@
 package io.vertikv.proof.kubernetes;
 
+import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,12 +21,6 @@ final class Workbench {
   @FunctionalInterface
   interface Task {
     void run() throws IOException, InterruptedException;
-  }
-
-  /** Asked repeatedly. */
-  @FunctionalInterface
-  interface Condition {
-    boolean holds() throws IOException, InterruptedException;
   }
 
   /** How a program ended. */
@@ -96,7 +91,7 @@ final class Workbench {
   void fault(String what) { faults.add(what); }
 
   /** @throws TrialFailed the condition does not come to hold, or a fault was reported */
-  void await(String what, Condition condition) throws IOException, InterruptedException {
+  void await(String what, Poll.Condition<IOException> condition) throws IOException, InterruptedException {
     long startNanos = System.nanoTime();
     while (faults.isEmpty()) {
       if (condition.holds()) return;

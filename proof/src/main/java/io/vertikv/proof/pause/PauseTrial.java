@@ -4,6 +4,7 @@ import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.EvenSplit;
 import io.vertikv.proof.run.HeavyClient;
 import io.vertikv.proof.run.NodeProcess;
+import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
 import java.io.IOException;
@@ -23,10 +24,6 @@ import java.util.stream.Stream;
 final class PauseTrial {
   interface Step {
     void run() throws IOException, InterruptedException;
-  }
-
-  interface Condition {
-    boolean holds() throws IOException;
   }
 
   private static final String LINE = "%-56s %8s %9s  %s";
@@ -107,12 +104,8 @@ final class PauseTrial {
     }
   }
 
-  void await(String what, Condition condition) throws IOException, InterruptedException {
-    long began = System.nanoTime();
-    while (!condition.holds()) {
-      HeavyClient.check(System.nanoTime() - began < PATIENCE.toNanos(), "not in time: " + what);
-      Thread.sleep(LOOK_MILLIS);
-    }
+  void await(String what, Poll.Condition<IOException> condition) throws IOException, InterruptedException {
+    HeavyClient.check(Poll.until(PATIENCE, LOOK_MILLIS, condition), "not in time: " + what);
   }
 
   /** Of a folder within the node's data, whose files come and go meanwhile. */

@@ -9,12 +9,14 @@ import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
 import io.vertikv.proof.run.Credentials;
+import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -173,11 +175,8 @@ public final class BusyTrial {
   }
 
   private void awaitAll(BusyLoad load, long endedNanos) throws InterruptedException {
-    while (!load.allServedSince(endedNanos)) {
-      if (System.nanoTime() - endedNanos > TimeUnit.SECONDS.toNanos(WELL_SECONDS))
-        throw new ChaosFailed("some client is not served again " + WELL_SECONDS + " s after the script has ended");
-      Thread.sleep(LOOK_MILLIS);
-    }
+    if (!Poll.until(Duration.ofSeconds(WELL_SECONDS), LOOK_MILLIS, () -> load.allServedSince(endedNanos)))
+      throw new ChaosFailed("some client is not served again " + WELL_SECONDS + " s after the script has ended");
     say("all clients were served again %d ms after that", millisSince(endedNanos));
   }
 

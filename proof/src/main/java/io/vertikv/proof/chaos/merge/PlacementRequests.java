@@ -4,21 +4,18 @@ import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Poll;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** Asks placement through the first node that is up, as an administrator does. */
 public final class PlacementRequests {
   private static final int LOOK_MILLIS = 100;
   private static final long GOAL_SECONDS = 90;
-
-  public interface Goal {
-    boolean reached() throws IOException, InterruptedException;
-  }
 
   private final ChaosCluster cluster;
 
@@ -70,11 +67,8 @@ public final class PlacementRequests {
         .orElseThrow(() -> new ChaosFailed("no node is up")).admin();
   }
 
-  public static void await(String what, Goal goal) throws IOException, InterruptedException {
-    long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(GOAL_SECONDS);
-    while (!goal.reached()) {
-      if (System.nanoTime() - untilNanos > 0) throw new ChaosFailed("not reached in " + GOAL_SECONDS + " s: " + what);
-      Thread.sleep(LOOK_MILLIS);
-    }
+  public static void await(String what, Poll.Condition<IOException> goal) throws IOException, InterruptedException {
+    if (!Poll.until(Duration.ofSeconds(GOAL_SECONDS), LOOK_MILLIS, goal))
+      throw new ChaosFailed("not reached in " + GOAL_SECONDS + " s: " + what);
   }
 }

@@ -5,6 +5,7 @@ import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
 import io.vertikv.proof.run.EvenSplit;
+import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.time.Duration;
@@ -54,11 +55,7 @@ public final class ServiceProbes implements AutoCloseable {
   /** Blocks until each healthy node has served a new request for each region; false if that takes longer. */
   public boolean awaitAllServed(Duration timeout) throws InterruptedException {
     long beganNanos = System.nanoTime();
-    while (!gaps.allServedSince(beganNanos)) {
-      if (System.nanoTime() - beganNanos > timeout.toNanos()) return false;
-      Thread.sleep(POLL_MILLIS);
-    }
-    return true;
+    return Poll.until(timeout, POLL_MILLIS, () -> gaps.allServedSince(beganNanos));
   }
 
   /** The failure to report, if a gap was longer than this. */

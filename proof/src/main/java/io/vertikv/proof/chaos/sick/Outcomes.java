@@ -1,5 +1,6 @@
 package io.vertikv.proof.chaos.sick;
 
+import io.vertikv.proof.run.Poll;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -10,11 +11,6 @@ import java.util.function.Consumer;
 /** What one case must show. Prints each outcome as soon as it is known. Thread-safe. */
 final class Outcomes implements AutoCloseable {
   private static final int POLL_MILLIS = 400;
-
-  /** One look at the cluster. */
-  interface Condition {
-    boolean holds() throws IOException, InterruptedException;
-  }
 
   private final Consumer<String> out;
   private final List<Thread> watchers = new CopyOnWriteArrayList<>();
@@ -30,7 +26,7 @@ final class Outcomes implements AutoCloseable {
   }
 
   /** Polls on a thread of its own, because a sick node may take seconds to answer, which must delay no other outcome. */
-  void expect(String what, Duration within, Condition condition) {
+  void expect(String what, Duration within, Poll.Condition<IOException> condition) {
     long beganNanos = System.nanoTime();
     watchers.add(Thread.ofVirtual().start(() -> {
       try {
@@ -51,17 +47,12 @@ final class Outcomes implements AutoCloseable {
   }
 
   /** False if the condition does not come to hold in this time. */
-  static boolean await(Duration within, Condition condition) throws InterruptedException {
-    long beganNanos = System.nanoTime();
-    while (!holds(condition)) {
-      if (System.nanoTime() - beganNanos > within.toNanos()) return false;
-      Thread.sleep(POLL_MILLIS);
-    }
-    return true;
+  static boolean await(Duration within, Poll.Condition<IOException> condition) throws InterruptedException {
+    return Poll.until(within, POLL_MILLIS, () -> holds(condition));
   }
 
   /** A node that gives no answer is asked again. */
-  private static boolean holds(Condition condition) throws InterruptedException {
+  private static boolean holds(Poll.Condition<IOException> condition) throws InterruptedException {
     try {
       return condition.holds();
     } catch (IOException unanswered) {

@@ -10,6 +10,7 @@ import io.vertikv.proof.chaos.service.ServiceGaps;
 import io.vertikv.proof.chaos.service.ServiceProbes;
 import io.vertikv.proof.chaos.side.SideKind;
 import io.vertikv.proof.chaos.side.SideLoad;
+import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.wire.WireReply;
@@ -110,7 +111,7 @@ final class SickRun {
   }
 
   /** Repeats a step of the set-up until it succeeds. */
-  void prepare(String what, Outcomes.Condition step) throws InterruptedException {
+  void prepare(String what, Poll.Condition<IOException> step) throws InterruptedException {
     if (!Outcomes.await(RECOVERY_MAX, step)) throw new ChaosFailed("it is not true before the fault that " + what);
   }
 
@@ -190,7 +191,7 @@ final class SickRun {
     faultNanos = System.nanoTime();
   }
 
-  void expect(String what, Outcomes.Condition condition) { outcomes.expect(what, limits.reactionMax(), condition); }
+  void expect(String what, Poll.Condition<IOException> condition) { outcomes.expect(what, limits.reactionMax(), condition); }
 
   /** One of these nodes has the condition in its metrics, and the console of a healthy node names one of them. */
   void expectReported(StoreCondition condition, List<ChaosNode> nodes) {
