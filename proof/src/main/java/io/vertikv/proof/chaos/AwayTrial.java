@@ -4,10 +4,8 @@ import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.cluster.NodeState;
-import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -58,19 +56,15 @@ public final class AwayTrial {
   /** True when all held. */
   public static boolean run(TrialPlan plan, Way way, int megabytes, PrintWriter out)
       throws IOException, InterruptedException {
-    try (TrialRun stage = new TrialRun(plan.with(settings(way, megabytes)), out)) {
-      try {
-        stage.say("a node is away, misses %d MB and returns by %s: %d nodes, %d clients, in %s", megabytes,
-            way.word(), plan.nodes(), plan.load().clients(), plan.folder());
-        expectRoom(plan, megabytes);
-        stage.open();
-        AwayTrial trial = new AwayTrial(stage, way, new BulkData(megabytes));
-        trial.run();
-        return stage.finish(trial.problems);
-      } catch (TrialFailed failed) {
-        return stage.giveUp(failed);
-      }
-    }
+    return TrialRun.play(plan.with(settings(way, megabytes)), 0, out, stage -> {
+      stage.say("a node is away, misses %d MB and returns by %s: %d nodes, %d clients, in %s", megabytes,
+          way.word(), plan.nodes(), plan.load().clients(), plan.folder());
+      stage.expectRoom((long) plan.nodes() * COPIES * Math.max(megabytes, LOG_MEGABYTES_MIN));
+      stage.open();
+      AwayTrial trial = new AwayTrial(stage, way, new BulkData(megabytes));
+      trial.run();
+      return stage.finish(trial.problems);
+    });
   }
 
   private static List<String> settings(Way way, int megabytes) {
@@ -78,13 +72,6 @@ public final class AwayTrial {
       case LOG -> List.of("--log-total-size", Math.max(LOG_MEGABYTES_MIN, 2 * megabytes) + "MiB");
       case SNAPSHOT -> SHORT_LOG;
     };
-  }
-
-  private static void expectRoom(TrialPlan plan, int megabytes) throws IOException {
-    long needed = (long) plan.nodes() * COPIES * Math.max(megabytes, LOG_MEGABYTES_MIN);
-    long free = Files.getFileStore(plan.folder()).getUsableSpace() >> 20;
-    if (free < needed)
-      throw new ChaosFailed(needed + " MB may be needed in " + plan.folder() + ", " + free + " MB are free");
   }
 
   private void run() throws IOException, InterruptedException {

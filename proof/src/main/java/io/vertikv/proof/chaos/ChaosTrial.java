@@ -7,7 +7,6 @@ import io.vertikv.proof.chaos.fault.FaultKind;
 import io.vertikv.proof.chaos.fault.Nemesis;
 import io.vertikv.proof.chaos.service.ServiceProbes;
 import io.vertikv.proof.chaos.side.SideKind;
-import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -52,20 +51,16 @@ public final class ChaosTrial {
   }
 
   private boolean run() throws IOException, InterruptedException {
-    try (TrialRun stage = new TrialRun(plan, out)) {
-      try {
-        stage.say("chaos, seed %d: %d nodes, %d clients, in %s", plan.load().seed(), plan.nodes(),
-            plan.load().clients(), plan.folder());
-        List<FaultKind> faults = possible(stage);
-        stage.open();
-        stage.add(sides);
-        try (ServiceProbes service = new ServiceProbes(stage.cluster(), gapMax.dividedBy(PROBES_PER_GAP))) {
-          return strike(stage, service, faults);
-        }
-      } catch (TrialFailed failed) {
-        return stage.giveUp(failed);
+    return TrialRun.play(plan, 0, out, stage -> {
+      stage.say("chaos, seed %d: %d nodes, %d clients, in %s", plan.load().seed(), plan.nodes(),
+          plan.load().clients(), plan.folder());
+      List<FaultKind> faults = possible(stage);
+      stage.open();
+      stage.add(sides);
+      try (ServiceProbes service = new ServiceProbes(stage.cluster(), gapMax.dividedBy(PROBES_PER_GAP))) {
+        return strike(stage, service, faults);
       }
-    }
+    });
   }
 
   private boolean strike(TrialRun stage, ServiceProbes service, List<FaultKind> faults) throws InterruptedException {

@@ -1,7 +1,6 @@
 package io.vertikv.proof.chaos;
 
 import io.vertikv.proof.chaos.cluster.ChaosNode;
-import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -19,22 +18,18 @@ public final class FailoverTrial {
 
   /** True when all held. Prints a line for each kill. */
   public static boolean run(TrialPlan plan, int kills, PrintWriter out) throws IOException, InterruptedException {
-    try (TrialRun stage = new TrialRun(plan, out)) {
-      try {
-        stage.say("failover test: %d kills of the leader, %d nodes, %d clients, in %s", kills, plan.nodes(),
-            plan.load().clients(), plan.folder());
-        stage.open();
-        List<Long> takenNanos = new ArrayList<>();
-        for (int i = 0; i < kills && stage.problems().isEmpty(); i++) takenNanos.add(kill(stage, i + 1));
-        takenNanos.sort(null);
-        if (!takenNanos.isEmpty())
-          stage.say("from SIGKILL of the leader to the next acknowledged write: median %d ms, worst %d ms, %d kills",
-              millis(takenNanos.get(takenNanos.size() / 2)), millis(takenNanos.getLast()), takenNanos.size());
-        return stage.finish(List.of());
-      } catch (TrialFailed failed) {
-        return stage.giveUp(failed);
-      }
-    }
+    return TrialRun.play(plan, 0, out, stage -> {
+      stage.say("failover test: %d kills of the leader, %d nodes, %d clients, in %s", kills, plan.nodes(),
+          plan.load().clients(), plan.folder());
+      stage.open();
+      List<Long> takenNanos = new ArrayList<>();
+      for (int i = 0; i < kills && stage.problems().isEmpty(); i++) takenNanos.add(kill(stage, i + 1));
+      takenNanos.sort(null);
+      if (!takenNanos.isEmpty())
+        stage.say("from SIGKILL of the leader to the next acknowledged write: median %d ms, worst %d ms, %d kills",
+            millis(takenNanos.get(takenNanos.size() / 2)), millis(takenNanos.getLast()), takenNanos.size());
+      return stage.finish(List.of());
+    });
   }
 
   private static long kill(TrialRun stage, int number) throws IOException, InterruptedException {

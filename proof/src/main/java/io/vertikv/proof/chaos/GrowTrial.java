@@ -3,10 +3,8 @@ package io.vertikv.proof.chaos;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
-import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,26 +51,15 @@ public final class GrowTrial {
    */
   public static boolean run(TrialPlan plan, int megabytes, int regions, PrintWriter out)
       throws IOException, InterruptedException {
-    try (TrialRun stage = new TrialRun(plan.withHistory(), 1, out)) {
-      try {
-        stage.say("a cluster grows by %d MB to %d regions and a fourth node, and loses one: %d clients, in %s",
-            megabytes, regions, plan.load().clients(), plan.folder());
-        expectRoom(plan, megabytes);
-        stage.open();
-        GrowTrial trial = new GrowTrial(stage, megabytes, regions);
-        trial.run();
-        return stage.finish(trial.problems);
-      } catch (TrialFailed failed) {
-        return stage.giveUp(failed);
-      }
-    }
-  }
-
-  private static void expectRoom(TrialPlan plan, int megabytes) throws IOException {
-    long free = Files.getFileStore(plan.folder()).getUsableSpace() >> 20;
-    long needed = (long) COPIES * megabytes;
-    if (free < needed)
-      throw new ChaosFailed(needed + " MB may be needed in " + plan.folder() + ", " + free + " MB are free");
+    return TrialRun.play(plan.withHistory(), 1, out, stage -> {
+      stage.say("a cluster grows by %d MB to %d regions and a fourth node, and loses one: %d clients, in %s",
+          megabytes, regions, plan.load().clients(), plan.folder());
+      stage.expectRoom((long) COPIES * megabytes);
+      stage.open();
+      GrowTrial trial = new GrowTrial(stage, megabytes, regions);
+      trial.run();
+      return stage.finish(trial.problems);
+    });
   }
 
   private void run() throws IOException, InterruptedException {

@@ -43,7 +43,7 @@ final class MonitoringTrial {
 
   /** True when all held. @param rounds of rolling restarts */
   boolean run(Path program, Path promtool, int rounds, PrintWriter out) throws IOException, InterruptedException {
-    try (TrialRun run = new TrialRun(plan, out);
+    try (TrialRun run = new TrialRun(plan, 0, out);
         PrometheusProcess server = PrometheusProcess.launch(program, plan.folder().resolve("prometheus"),
             run.cluster().nodes().stream().map(ChaosNode::adminAddress).toList(), files.rules())) {
       stage = run;

@@ -3,7 +3,6 @@ package io.vertikv.proof.chaos;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.Endpoints;
 import io.vertikv.proof.chaos.load.Meter;
-import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -19,18 +18,14 @@ public final class RollingTrial {
 
   /** True when all held and nothing failed. Prints a line for each node. */
   public static boolean run(TrialPlan plan, int rounds, PrintWriter out) throws IOException, InterruptedException {
-    try (TrialRun stage = new TrialRun(plan, out)) {
-      try {
-        stage.say("rolling restart of %d nodes, %d rounds, %d clients, in %s", plan.nodes(), rounds,
-            plan.load().clients(), plan.folder());
-        stage.open();
-        for (int round = 0; round < rounds; round++)
-          for (ChaosNode node : stage.cluster().nodes()) restart(stage, node);
-        return stage.finish(failures(stage.meter()));
-      } catch (TrialFailed failed) {
-        return stage.giveUp(failed);
-      }
-    }
+    return TrialRun.play(plan, 0, out, stage -> {
+      stage.say("rolling restart of %d nodes, %d rounds, %d clients, in %s", plan.nodes(), rounds,
+          plan.load().clients(), plan.folder());
+      stage.open();
+      for (int round = 0; round < rounds; round++)
+        for (ChaosNode node : stage.cluster().nodes()) restart(stage, node);
+      return stage.finish(failures(stage.meter()));
+    });
   }
 
   static void restart(TrialRun stage, ChaosNode node) throws IOException, InterruptedException {

@@ -8,10 +8,12 @@ import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.Meter;
 import io.vertikv.proof.chaos.side.SideKind;
 import io.vertikv.proof.chaos.side.SideLoad;
+import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.store.version.Feature;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +39,22 @@ final class TrialRun implements AutoCloseable {
   private long shownAcknowledged;
   private String shownTrouble = "";
 
-  TrialRun(TrialPlan plan, PrintWriter out) throws IOException { this(plan, 0, out); }
+  interface Script {
+    /** True when all held. */
+    boolean play(TrialRun stage) throws IOException, InterruptedException;
+  }
+
+  /** Plays the script on a new cluster. A {@link TrialFailed} becomes the verdict. */
+  static boolean play(TrialPlan plan, int spares, PrintWriter out, Script script)
+      throws IOException, InterruptedException {
+    try (TrialRun stage = new TrialRun(plan, spares, out)) {
+      try {
+        return script.play(stage);
+      } catch (TrialFailed failed) {
+        return stage.giveUp(failed);
+      }
+    }
+  }
 
   /** @param spares further nodes, which the trial starts */
   TrialRun(TrialPlan plan, int spares, PrintWriter out) throws IOException {
@@ -45,6 +62,12 @@ final class TrialRun implements AutoCloseable {
     this.out = out;
     this.cluster = ChaosCluster.of(plan.shape(), plan.nodes(), spares, plan.mainClass(), plan.folder(),
         plan.settings());
+  }
+
+  void expectRoom(long megabytes) throws IOException {
+    long free = Files.getFileStore(plan.folder()).getUsableSpace() >> 20;
+    if (free < megabytes)
+      throw new ChaosFailed(megabytes + " MB may be needed in " + plan.folder() + ", " + free + " MB are free");
   }
 
   /** Starts the nodes that found the cluster, then the clients. */

@@ -8,7 +8,6 @@ import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.server.shell.ExitCode;
 import io.vertikv.store.version.Feature;
 import io.vertx.core.json.JsonObject;
@@ -51,16 +50,12 @@ final class UpgradeTrial {
   /** True when all held and nothing failed. */
   static boolean run(TrialPlan plan, Program older, boolean downgrade, PrintWriter out)
       throws IOException, InterruptedException {
-    try (TrialRun stage = new TrialRun(plan, 1, out)) {
-      try {
-        stage.say("upgrade of %d nodes, %d clients, in %s", plan.nodes(), plan.load().clients(), plan.folder());
-        UpgradeTrial trial = new UpgradeTrial(stage, older, Program.own(plan.mainClass()));
-        trial.run(downgrade);
-        return stage.finish(RollingTrial.failures(stage.meter()));
-      } catch (TrialFailed failed) {
-        return stage.giveUp(failed);
-      }
-    }
+    return TrialRun.play(plan, 1, out, stage -> {
+      stage.say("upgrade of %d nodes, %d clients, in %s", plan.nodes(), plan.load().clients(), plan.folder());
+      UpgradeTrial trial = new UpgradeTrial(stage, older, Program.own(plan.mainClass()));
+      trial.run(downgrade);
+      return stage.finish(RollingTrial.failures(stage.meter()));
+    });
   }
 
   private void run(boolean downgrade) throws IOException, InterruptedException {
