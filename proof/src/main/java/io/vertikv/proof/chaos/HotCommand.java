@@ -2,7 +2,6 @@ package io.vertikv.proof.chaos;
 
 import io.vertikv.proof.run.ScratchFolder;
 import io.vertikv.proof.trial.TrialCommand;
-import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
@@ -21,6 +20,6 @@ public final class HotCommand extends TrialCommand {
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     checkRange("--clients", clients, 1, CLIENTS_MAX);
-    return ScratchFolder.use("vertikv-hot", out, folder -> HotTrial.run(Main.class, folder, clients, out));
+    return ScratchFolder.use("vertikv-hot", out, folder -> HotTrial.run(folder, clients, out));
   }
 }

@@ -5,6 +5,7 @@ import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
+import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -48,9 +49,8 @@ public final class HotTrial {
   }
 
   /** True when every node has its share in the end, and no request has failed. */
-  public static boolean run(Class<?> mainClass, Path folder, int clients, PrintWriter out)
-      throws IOException, InterruptedException {
-    try (ChaosCluster cluster = ChaosCluster.of(SHAPE, NODES, mainClass, folder, List.of("--sync", "always"))) {
+  public static boolean run(Path folder, int clients, PrintWriter out) throws IOException, InterruptedException {
+    try (ChaosCluster cluster = ChaosCluster.of(SHAPE, NODES, Main.class, folder, List.of("--sync", "always"))) {
       cluster.start();
       HotLoad load = HotLoad.start(cluster.nodes(), clients);
       try {

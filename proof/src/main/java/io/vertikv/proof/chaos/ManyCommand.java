@@ -2,7 +2,6 @@ package io.vertikv.proof.chaos;
 
 import io.vertikv.proof.run.ScratchFolder;
 import io.vertikv.proof.trial.TrialCommand;
-import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
@@ -21,6 +20,6 @@ public final class ManyCommand extends TrialCommand {
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     checkRange("--regions", regions, 2, REGIONS_MAX);
-    return ScratchFolder.use("vertikv-many", out, folder -> ManyTrial.run(Main.class, folder, regions, out));
+    return ScratchFolder.use("vertikv-many", out, folder -> ManyTrial.run(folder, regions, out));
   }
 }

@@ -12,6 +12,7 @@ import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.redis.type.KeyHash;
+import io.vertikv.tools.Main;
 import io.vertikv.tools.bench.ProcessUsage;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -59,9 +60,8 @@ public final class ManyTrial {
   }
 
   /** True when every write was taken in the end. */
-  public static boolean run(Class<?> mainClass, Path folder, int regions, PrintWriter out)
-      throws IOException, InterruptedException {
-    try (ChaosCluster cluster = ChaosCluster.of(SHAPE, NODES, mainClass, folder, List.of("--sync", "always"))) {
+  public static boolean run(Path folder, int regions, PrintWriter out) throws IOException, InterruptedException {
+    try (ChaosCluster cluster = ChaosCluster.of(SHAPE, NODES, Main.class, folder, List.of("--sync", "always"))) {
       cluster.start();
       try {
         new ManyTrial(cluster, regions, out).run();

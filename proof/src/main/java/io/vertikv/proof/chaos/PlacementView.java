@@ -6,7 +6,6 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * What placement knows at one moment of stores and regions.
@@ -68,9 +68,7 @@ public record PlacementView(Map<Long, Share> shares, int regions, boolean known,
   }
 
   private static List<JsonObject> objects(JsonArray array) {
-    List<JsonObject> all = new ArrayList<>();
-    for (int i = 0; i < array.size(); i++) all.add(array.getJsonObject(i));
-    return all;
+    return IntStream.range(0, array.size()).mapToObj(array::getJsonObject).toList();
   }
 
   private static boolean isWhole(JsonObject region, Set<Long> serving, int replicas) {

@@ -2,7 +2,6 @@ package io.vertikv.proof.chaos.busy;
 
 import io.vertikv.proof.run.ScratchFolder;
 import io.vertikv.proof.trial.TrialCommand;
-import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
@@ -34,6 +33,6 @@ public final class BusyCommand extends TrialCommand {
         "--busy-reply-threshold = " + thresholdMillis + ": must be from 1 to less than --seconds");
     checkRange("--pause", pauseMillis, 1, MILLIS_MAX);
     return ScratchFolder.use("vertikv-busy", out,
-        folder -> BusyTrial.run(Main.class, folder, new BusyTrial.Plan(seconds, thresholdMillis, pauseMillis), out));
+        folder -> BusyTrial.run(folder, new BusyTrial.Plan(seconds, thresholdMillis, pauseMillis), out));
   }
 }

@@ -6,13 +6,13 @@ import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
-import io.vertikv.proof.chaos.load.LoadSession;
-import io.vertikv.proof.chaos.load.RespSession;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.Poll;
+import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.wire.WireReply;
+import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -67,10 +67,9 @@ public final class BusyTrial {
   }
 
   /** True when nobody but clients of the script's region has noticed it. */
-  static boolean run(Class<?> mainClass, Path folder, Plan plan, PrintWriter out)
-      throws IOException, InterruptedException {
+  static boolean run(Path folder, Plan plan, PrintWriter out) throws IOException, InterruptedException {
     List<String> settings = List.of("--sync", "always", "--server-busy-reply-threshold", plan.thresholdMillis + "ms");
-    try (ChaosCluster cluster = ChaosCluster.of(SHAPE, NODES, mainClass, folder, settings)) {
+    try (ChaosCluster cluster = ChaosCluster.of(SHAPE, NODES, Main.class, folder, settings)) {
       cluster.start();
       try {
         return new BusyTrial(cluster, plan, out).run();
@@ -169,8 +168,8 @@ public final class BusyTrial {
   }
 
   private static WireReply ask(ChaosNode node, String... words) throws IOException {
-    try (LoadSession session = RespSession.within(ANSWER_MILLIS, Credentials.APP).open(node.redisPort())) {
-      return session.ask(List.of(List.of(words))).getFirst();
+    try (RespWire wire = Credentials.APP.connect(node.redisPort(), ANSWER_MILLIS)) {
+      return wire.ask(words);
     }
   }
 

@@ -88,14 +88,11 @@ final class QueueRound {
 
   void start(Endpoints endpoints, LoadSession.Opener opener, SplittableRandom seeds) {
     for (int i = 0; i < CONSUMERS; i++)
-      consumers.add(new QueueConsumer(this, i, session(endpoints, opener, i), seeds.split()));
+      consumers.add(new QueueConsumer(this, i, new RoamingSession(endpoints, opener, i), seeds.split()));
     for (QueueConsumer each : consumers) threads.add(begin(each.toString(), each));
     for (int i = 0; i < PRODUCERS; i++)
-      threads.add(begin("producer " + i, new QueueProducer(this, session(endpoints, opener, i + 1), seeds.split())));
-  }
-
-  private static RoamingSession session(Endpoints endpoints, LoadSession.Opener opener, int home) {
-    return new RoamingSession(endpoints, opener, home);
+      threads.add(begin("producer " + i,
+          new QueueProducer(this, new RoamingSession(endpoints, opener, i + 1), seeds.split())));
   }
 
   private Thread begin(String name, Runnable client) {

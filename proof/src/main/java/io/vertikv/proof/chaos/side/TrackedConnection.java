@@ -68,9 +68,7 @@ final class TrackedConnection implements AutoCloseable {
   }
 
   private WireReply ask(RespWire over, String... command) throws IOException {
-    over.write(List.of(command));
-    over.flush();
-    WireReply reply = over.read();
+    WireReply reply = over.ask(command);
     while (isPush(reply)) reply = over.read();
     return reply;
   }
