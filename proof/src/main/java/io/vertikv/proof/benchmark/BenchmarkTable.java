@@ -88,6 +88,5 @@ final class BenchmarkTable {
   private void print(String line) {
     lines.add(line);
     out.println(line);
-    out.flush();
   }
 }

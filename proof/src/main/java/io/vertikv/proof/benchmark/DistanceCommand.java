@@ -133,7 +133,6 @@ public final class DistanceCommand extends TrialCommand {
       millis[n] = (System.nanoTime() - startNanos) / 1e6;
     }
     out.printf(Locale.ROOT, "%s: %.1f round trips%n", title, Median.of(Arrays.stream(millis)) / roundTripMillis);
-    out.flush();
   }
 
   /** @param commands with tabs between their arguments */

@@ -121,6 +121,5 @@ public final class BankTrial {
 
   private void say(String format, Object... arguments) {
     out.printf(Locale.ROOT, format + "%n", arguments);
-    out.flush();
   }
 }

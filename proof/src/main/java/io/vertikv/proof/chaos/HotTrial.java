@@ -116,6 +116,5 @@ public final class HotTrial {
 
   private void say(String format, Object... arguments) {
     out.printf(Locale.ROOT, format + "%n", arguments);
-    out.flush();
   }
 }

@@ -33,7 +33,6 @@ final class OlderBuild {
       return build;
     }
     out.printf("%s is built in %s%n", id, build);
-    out.flush();
     Path source = Files.createTempDirectory(Files.createDirectories(build), "source");
     try {
       unpack(id, source);

@@ -99,7 +99,6 @@ final class TrialRun implements AutoCloseable {
 
   void say(String format, Object... arguments) {
     out.printf(Locale.ROOT, format + "%n", arguments);
-    out.flush();
   }
 
   /** One line: how far it is, how it goes, and what is wrong just now. */

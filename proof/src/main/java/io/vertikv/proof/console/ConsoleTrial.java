@@ -180,6 +180,5 @@ record ConsoleTrial(Browser browser, Path folder, Path pictures, PrintWriter out
     List<String> errors = browser.errors();
     if (!errors.isEmpty()) throw new TrialFailed(name + ": " + errors);
     out.println(file);
-    out.flush();
   }
 }

@@ -78,7 +78,6 @@ public final class CrashTest {
     if (!problems.isEmpty())
       out.println("FAILED with seed " + plan.seed() + "; data and output are in " + plan.folder()
           + "; once more: " + plan.replay());
-    out.flush();
     return new CrashReport(rounds, kills, startKills, acknowledged, unknown, contents.keys().size(), problems);
   }
 
@@ -101,7 +100,6 @@ public final class CrashTest {
         round.signal(), round.number(), kills, plan.kills(),
         round.startKills().size(), audit.acknowledged(), audit.unknown(), audit.happened(),
         now.keys().size(), back, seconds(auditNanos, System.nanoTime()));
-    out.flush();
     return audit.problems();
   }
 

@@ -82,7 +82,7 @@ final class ScriptComparison {
   }
 
   private Counts run(Plan plan) throws IOException {
-    say("seed " + plan.seed());
+    out.println("seed " + plan.seed());
     while (compared < plan.programs() && differences < plan.differencesMax()) {
       long from = plan.seed() + compared;
       List<Program> batch = LongStream.range(from, from + Math.min(BATCH, plan.programs() - compared))
@@ -93,9 +93,9 @@ final class ScriptComparison {
         count(expected.get(i));
         if (!expected.get(i).equals(actual.get(i))) report(batch.get(i), expected.get(i), actual.get(i));
       }
-      if (compared % REPORT_PROGRAMS == 0 && compared < plan.programs()) say(counts().toString());
+      if (compared % REPORT_PROGRAMS == 0 && compared < plan.programs()) out.println(counts().toString());
     }
-    say(counts().toString());
+    out.println(counts().toString());
     return counts();
   }
 
@@ -152,12 +152,14 @@ final class ScriptComparison {
 
   private void report(Program program, Value expected, Value actual) throws IOException {
     differences++;
-    say("DIFFERENCE; replay: bin/vertikv trial lua --seed " + program.seed() + " --programs 1");
-    say(firstDifference(expected, actual));
+    out.println("DIFFERENCE; replay: bin/vertikv trial lua --seed " + program.seed() + " --programs 1");
+    out.println(firstDifference(expected, actual));
     Program reduced = reduce(program);
-    say("reduced, after the " + programs.prelude().lines().count() + " lines of prelude.lua:\n" + reduced.body());
-    say(firstDifference(replies(redis, List.of(reduced)).getFirst(), replies(other, List.of(reduced)).getFirst())
-        + "\n");
+    out.println(
+        "reduced, after the " + programs.prelude().lines().count() + " lines of prelude.lua:\n" + reduced.body());
+    out.println(
+        firstDifference(replies(redis, List.of(reduced)).getFirst(), replies(other, List.of(reduced)).getFirst())
+            + "\n");
   }
 
   /** Removes runs of lines, long ones first, as long as the replies differ. The first line stays: it seeds {@code math.random}. */
@@ -180,10 +182,5 @@ final class ScriptComparison {
         return firstDifference(expected.items().get(i), actual.items().get(i));
     }
     return "  Redis: " + expected + "\n  other: " + actual;
-  }
-
-  private void say(String line) {
-    out.println(line);
-    out.flush();
   }
 }

@@ -80,7 +80,6 @@ final class EvictionTrial {
     out.printf(Locale.ROOT, "%s, maxmemory %,d: size %s; hits %.2f %% with %,.0f keys, Redis %.2f %% with %,.0f keys%n",
         policy, limit, ours.sizeRange(), ours.hitPercent(), ours.sizes.getAverage(), theirs.hitPercent(),
         theirs.sizes.getAverage());
-    out.flush();
     return ours.stayedNearLimit() && theirs.stayedNearLimit() && Math.abs(ours.hitPercent() - theirs.hitPercent()) <= 2;
   }
 

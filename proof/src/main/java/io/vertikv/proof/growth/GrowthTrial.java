@@ -72,7 +72,6 @@ final class GrowthTrial {
     out.printf("%-6s", grown.title());
     for (int i = 0; i < less.length; i++) out.printf(Locale.ROOT, "%8.1f", more[i] / less[i]);
     out.printf(Locale.ROOT, "%10.0f%9.0f%8.2f%n", speeds[0], speeds[PARTS - 1], speeds[PARTS - 1] / speeds[0]);
-    out.flush();
   }
 
   private double[] seconds(int count) throws IOException, InterruptedException {

@@ -108,7 +108,6 @@ public final class KubernetesCommand extends TrialCommand {
     try (BufferedReader lines = trial.inputReader(StandardCharsets.UTF_8)) {
       lines.lines().forEach(line -> {
         out.println(line);
-        out.flush();
       });
     }
     return trial.waitFor() == 0;

@@ -190,6 +190,5 @@ final class ScriptFuzzTrial {
 
   private void say(String line) {
     out.println(seconds() + " s  " + line);
-    out.flush();
   }
 }

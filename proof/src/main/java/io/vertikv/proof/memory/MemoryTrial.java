@@ -99,6 +99,5 @@ public final class MemoryTrial {
   private void say(String format, Object... arguments) {
     long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos);
     out.printf(Locale.ROOT, "%5d s  %s%n", seconds, String.format(Locale.ROOT, format, arguments));
-    out.flush();
   }
 }

@@ -117,6 +117,5 @@ final class PauseTrial {
 
   void say(String line) {
     out.println(line);
-    out.flush();
   }
 }

@@ -68,7 +68,6 @@ public final class JobsCommand extends TrialCommand {
     double one = median(turns.get(1), Turn::perSecond);
     out.printf(Locale.ROOT, "| %s | %,.0f | %,.0f | %.2f | %,.0f | %,.0f |%n", load.name(), many, one, many / one,
         median(turns.get(0), Turn::cpuMicros), median(turns.get(1), Turn::cpuMicros));
-    out.flush();
   }
 
   private static Turn take(ProgramsTrial programs, LibraryProgram load, NodeProcess node, Shape shape)

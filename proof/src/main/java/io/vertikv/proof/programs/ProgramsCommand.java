@@ -53,7 +53,6 @@ public final class ProgramsCommand extends TrialCommand {
       List<String> sql = cluster.serveSql().stream().map(cluster.login()::address).toList();
       cluster.start();
       out.println(NODES + " nodes serve " + cluster.shape());
-      out.flush();
       return trial.run(programs,
           cluster.nodes().stream().map(node -> cluster.login().address(node.redisPort())).toList(), sql);
     } catch (TrialFailed failed) {

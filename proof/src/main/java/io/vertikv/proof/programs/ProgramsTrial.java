@@ -48,7 +48,6 @@ final class ProgramsTrial {
         out.println("FAILED  " + program.name() + ": " + failure.getMessage());
         failed++;
       }
-      out.flush();
     }
     out.println((programs.size() - failed) + " passed, " + failed + " failed");
     return failed == 0;

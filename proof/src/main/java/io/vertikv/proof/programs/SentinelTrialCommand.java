@@ -106,7 +106,6 @@ public final class SentinelTrialCommand extends TrialCommand {
     out.printf(Locale.ROOT, "%s %s: all programs had written %d more after %.1f s%n",
         kills ? "kill -9 of the master," : "SIGTERM for",
         node.name(), WRITES, (System.nanoTime() - downNanos) / 1e9);
-    out.flush();
     node.start();
     node.awaitReady();
     awaitWrites(node);
@@ -119,7 +118,6 @@ public final class SentinelTrialCommand extends TrialCommand {
     awaitWrites(cluster.node((master.index() + 1) % NODES), WAIT_FOR_PAUSED);
     out.printf(Locale.ROOT, "SIGSTOP for the master, %s: all programs with timeouts had written %d more after %.1f s%n",
         master.name(), WRITES, (System.nanoTime() - pausedNanos) / 1e9);
-    out.flush();
     master.resume();
     awaitWrites(master);
   }

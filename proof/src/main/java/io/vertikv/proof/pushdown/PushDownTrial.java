@@ -66,7 +66,6 @@ final class PushDownTrial {
     });
     out.printf(Locale.ROOT, "loaded %,d keys with values of %d bytes in %.1f s; %d processors%n", plan.keys,
         plan.valueBytes, secondsSince(began), Runtime.getRuntime().availableProcessors());
-    out.flush();
   }
 
   /** Random, so that the engine cannot compress it. */
@@ -88,7 +87,6 @@ final class PushDownTrial {
         out.printf(Locale.ROOT, "%12.3f", took);
       }
       out.println();
-      out.flush();
     }
     return seconds;
   }

@@ -33,7 +33,6 @@ final class TripLog {
 
   void say(String line) {
     out.printf("%4d s  %s%n", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos), line);
-    out.flush();
   }
 
   void fault(String what) {

@@ -164,6 +164,5 @@ final class ScaleTrial {
 
   private void print(String format, Object... values) {
     out.println(String.format(Locale.ROOT, format, values));
-    out.flush();
   }
 }

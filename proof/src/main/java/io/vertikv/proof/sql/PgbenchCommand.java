@@ -89,7 +89,6 @@ public final class PgbenchCommand extends TrialCommand {
 
   private static void row(PrintWriter out, String name, double own, double theirs) {
     out.printf(Locale.ROOT, "%-30s%,12.1f%,12.1f%8.2f%n", name, own, theirs, own / theirs);
-    out.flush();
   }
 
   private double initialize(PostgresProcess postgres, String url) throws IOException, InterruptedException {

@@ -24,7 +24,7 @@ public abstract class TrialCommand implements Callable<Integer> {
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
   private boolean help;
 
-  /** Returns true if the trial has passed. */
+  /** Returns true if the trial has passed. The program gives a writer that flushes after each line. */
   protected abstract boolean run(PrintWriter out) throws IOException, InterruptedException;
 
   @Override

@@ -183,6 +183,5 @@ public final class BusyTrial {
 
   private void say(String format, Object... arguments) {
     out.printf(Locale.ROOT, format + "%n", arguments);
-    out.flush();
   }
 }

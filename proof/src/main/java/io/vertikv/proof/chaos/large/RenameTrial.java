@@ -87,7 +87,6 @@ final class RenameTrial {
       out.printf(Locale.ROOT,
           "%s: %s after %.1f s; other clients' longest write %,d ms, %d failed; largest node %,d MiB%n", what,
           reply.join(), millis / 1000.0, others.takeLongestMillis(), others.failed() - failedBefore, peakMegabytes());
-      out.flush();
       expect(victim == null || !victim.isUp(), "it ended before the kill");
       expect(victim == through || reply.join().equals(OK), "RENAME has failed");
       if (victim != null) {
@@ -128,7 +127,6 @@ final class RenameTrial {
         "fields are missing");
     out.printf(Locale.ROOT, "  all %,d fields are under the %s name, and the other is absent%n", fields,
         renamed ? "new" : "old");
-    out.flush();
     new PlacementRequests(cluster).awaitHealthy();
   }
 

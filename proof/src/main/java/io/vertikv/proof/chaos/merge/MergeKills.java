@@ -102,7 +102,6 @@ final class MergeKills {
     writers.awaitCheck();
     out.printf(Locale.ROOT, "killed %s at %s (the merge had reached %s); writes waited up to %d ms; merged%n",
         ROLES.get(victim.index()), step, reached, waitMillis);
-    out.flush();
   }
 
   /** Waits for so many healthy regions, and has the node lead the one at this position. */

@@ -152,6 +152,5 @@ final class ShrinkTrial {
   private void report(String stage, int regions) {
     out.printf(Locale.ROOT, "%4d s  %3d regions; engine+log in MiB %s; %s%n",
         TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos), regions, footprints(), stage);
-    out.flush();
   }
 }

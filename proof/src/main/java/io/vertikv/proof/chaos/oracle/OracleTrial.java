@@ -124,6 +124,5 @@ public final class OracleTrial {
 
   private void say(String format, Object... arguments) {
     out.printf(Locale.ROOT, format + "%n", arguments);
-    out.flush();
   }
 }

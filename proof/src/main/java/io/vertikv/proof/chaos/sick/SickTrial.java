@@ -44,7 +44,7 @@ final class SickTrial {
   }
 
   private boolean run() throws IOException, InterruptedException {
-    say("sick: %d nodes, %s; %d clients; in %s".formatted(plan.nodes(), plan.shape(), plan.load().clients(),
+    out.println("sick: %d nodes, %s; %d clients; in %s".formatted(plan.nodes(), plan.shape(), plan.load().clients(),
         plan.folder()));
     Optional<FaultLibrary> library = library();
     for (int number = 1; !steps.isEmpty(); number++) {
@@ -56,7 +56,7 @@ final class SickTrial {
         runUntilOneFails(cluster, folder);
       }
     }
-    say(failed.isEmpty()
+    out.println(failed.isEmpty()
         ? "everything held"
         : "FAILED: %s; data, output of the nodes and histories are in %s; again: %s"
             .formatted(String.join(", ", failed), plan.folder(), plan.again()));
@@ -68,7 +68,7 @@ final class SickTrial {
     try {
       return Optional.of(FaultLibrary.compile(plan.folder()));
     } catch (IOException missing) {
-      say("syncs cannot be delayed and clocks cannot be shifted: " + missing.getMessage());
+      out.println("syncs cannot be delayed and clocks cannot be shifted: " + missing.getMessage());
       return Optional.empty();
     }
   }
@@ -77,17 +77,12 @@ final class SickTrial {
     try (ClusterReports reports = new ClusterReports(cluster)) {
       while (!steps.isEmpty()) {
         Step step = steps.remove();
-        say(step + " (" + folder.getFileName() + ")");
-        SickRun run = new SickRun(cluster, reports, limits, line -> say("  " + line));
+        out.println(step + " (" + folder.getFileName() + ")");
+        SickRun run = new SickRun(cluster, reports, limits, line -> out.println("  " + line));
         boolean held = run.run(step, plan);
         if (!held) failed.add(step.toString());
         if (!held || !run.leftNoTrace()) return;
       }
     }
-  }
-
-  private void say(String line) {
-    out.println(line);
-    out.flush();
   }
 }

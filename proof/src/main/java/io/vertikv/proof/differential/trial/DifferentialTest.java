@@ -175,6 +175,5 @@ public final class DifferentialTest {
 
   private void say(String format, Object... arguments) {
     out.printf(format + "%n", arguments);
-    out.flush();
   }
 }
