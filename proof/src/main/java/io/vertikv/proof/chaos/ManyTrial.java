@@ -141,7 +141,9 @@ public final class ManyTrial {
     }
   }
 
-  private long known() throws InterruptedException { return of("regions").map(said -> said.getLong("known")).orElse(0L); }
+  private long known() throws InterruptedException {
+    return of("regions").map(said -> said.getLong("known")).orElse(0L);
+  }
 
   private Optional<JsonObject> of(String page) throws InterruptedException {
     try (AdminPort admin = cluster.node(0).admin()) {

@@ -191,7 +191,9 @@ final class SickRun {
     faultNanos = System.nanoTime();
   }
 
-  void expect(String what, Poll.Condition<IOException> condition) { outcomes.expect(what, limits.reactionMax(), condition); }
+  void expect(String what, Poll.Condition<IOException> condition) {
+    outcomes.expect(what, limits.reactionMax(), condition);
+  }
 
   /** One of these nodes has the condition in its metrics, and the console of a healthy node names one of them. */
   void expectReported(StoreCondition condition, List<ChaosNode> nodes) {
