@@ -4,18 +4,18 @@ import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.server.shell.ExitCode;
 import io.vertikv.store.version.Feature;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
@@ -50,16 +50,12 @@ final class UpgradeTrial {
   /** True when all held and nothing failed. */
   static boolean run(TrialPlan plan, Program older, boolean downgrade, PrintWriter out)
       throws IOException, InterruptedException {
-    try (TrialRun stage = new TrialRun(plan, 1, out)) {
-      try {
-        stage.say("upgrade of %d nodes, %d clients, in %s", plan.nodes(), plan.load().clients(), plan.folder());
-        UpgradeTrial trial = new UpgradeTrial(stage, older, Program.own(plan.mainClass()));
-        trial.run(downgrade);
-        return stage.finish(RollingTrial.failures(stage.meter()));
-      } catch (TrialFailed failed) {
-        return stage.giveUp(failed);
-      }
-    }
+    return TrialRun.play(plan, 1, out, stage -> {
+      stage.say("upgrade of %d nodes, %d clients, in %s", plan.nodes(), plan.load().clients(), plan.folder());
+      UpgradeTrial trial = new UpgradeTrial(stage, older, Program.own(plan.mainClass()));
+      trial.run(downgrade);
+      return stage.finish(RollingTrial.failures(stage.meter()));
+    });
   }
 
   private void run(boolean downgrade) throws IOException, InterruptedException {
@@ -239,16 +235,8 @@ final class UpgradeTrial {
     await(goal, () -> PlacementView.of(stage.cluster().nodes(), REPLICAS).map(reached::test).orElse(false));
   }
 
-  private interface Goal {
-    boolean reached() throws InterruptedException;
-  }
-
-  private static void await(String what, Goal goal) throws InterruptedException {
-    long untilNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(GOAL_MINUTES);
-    while (!goal.reached()) {
-      if (System.nanoTime() - untilNanos > 0)
-        throw new ChaosFailed("not reached in " + GOAL_MINUTES + " minutes: " + what);
-      Thread.sleep(LOOK_MILLIS);
-    }
+  private static void await(String what, Poll.Condition<RuntimeException> goal) throws InterruptedException {
+    if (!Poll.until(Duration.ofMinutes(GOAL_MINUTES), LOOK_MILLIS, goal))
+      throw new ChaosFailed("not reached in " + GOAL_MINUTES + " minutes: " + what);
   }
 }

@@ -6,15 +6,17 @@ import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
-import io.vertikv.proof.chaos.load.LoadSession;
-import io.vertikv.proof.chaos.load.RespSession;
 import io.vertikv.proof.run.Credentials;
+import io.vertikv.proof.run.Poll;
+import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.wire.WireReply;
+import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -65,10 +67,9 @@ public final class BusyTrial {
   }
 
   /** True when nobody but clients of the script's region has noticed it. */
-  static boolean run(Class<?> mainClass, Path folder, Plan plan, PrintWriter out)
-      throws IOException, InterruptedException {
+  static boolean run(Path folder, Plan plan, PrintWriter out) throws IOException, InterruptedException {
     List<String> settings = List.of("--sync", "always", "--server-busy-reply-threshold", plan.thresholdMillis + "ms");
-    try (ChaosCluster cluster = ChaosCluster.of(SHAPE, NODES, mainClass, folder, settings)) {
+    try (ChaosCluster cluster = ChaosCluster.of(SHAPE, NODES, Main.class, folder, settings)) {
       cluster.start();
       try {
         return new BusyTrial(cluster, plan, out).run();
@@ -167,17 +168,14 @@ public final class BusyTrial {
   }
 
   private static WireReply ask(ChaosNode node, String... words) throws IOException {
-    try (LoadSession session = RespSession.within(ANSWER_MILLIS, Credentials.APP).open(node.redisPort())) {
-      return session.ask(List.of(List.of(words))).getFirst();
+    try (RespWire wire = Credentials.APP.connect(node.redisPort(), ANSWER_MILLIS)) {
+      return wire.ask(words);
     }
   }
 
   private void awaitAll(BusyLoad load, long endedNanos) throws InterruptedException {
-    while (!load.allServedSince(endedNanos)) {
-      if (System.nanoTime() - endedNanos > TimeUnit.SECONDS.toNanos(WELL_SECONDS))
-        throw new ChaosFailed("some client is not served again " + WELL_SECONDS + " s after the script has ended");
-      Thread.sleep(LOOK_MILLIS);
-    }
+    if (!Poll.until(Duration.ofSeconds(WELL_SECONDS), LOOK_MILLIS, () -> load.allServedSince(endedNanos)))
+      throw new ChaosFailed("some client is not served again " + WELL_SECONDS + " s after the script has ended");
     say("all clients were served again %d ms after that", millisSince(endedNanos));
   }
 
@@ -185,6 +183,5 @@ public final class BusyTrial {
 
   private void say(String format, Object... arguments) {
     out.printf(Locale.ROOT, format + "%n", arguments);
-    out.flush();
   }
 }
