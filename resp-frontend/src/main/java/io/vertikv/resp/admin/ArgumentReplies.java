@@ -2,6 +2,7 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.redis.command.Argument;
 import io.vertikv.redis.command.Argument.Type;
+import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.reply.RespReply;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,17 +22,17 @@ final class ArgumentReplies {
   }
 
   private RespReply one(Argument argument) {
-    List<RespReply> flat = new ArrayList<>();
-    put(flat, "name", RespReply.bulk(argument.name()));
-    put(flat, "type", RespReply.bulk(argument.type().name().toLowerCase(Locale.ROOT).replace('_', '-')));
+    ReplyFields fields = new ReplyFields();
+    fields.put("name", argument.name());
+    fields.put("type", argument.type().name().toLowerCase(Locale.ROOT).replace('_', '-'));
     boolean group = argument.type() == Type.ONEOF || argument.type() == Type.BLOCK;
-    if (!group) put(flat, "display_text", RespReply.bulk(argument.name()));
-    if (argument.type() == Type.KEY) put(flat, "key_spec_index", RespReply.integer(keys++));
-    if (!argument.token().isEmpty()) put(flat, "token", RespReply.bulk(argument.token()));
+    if (!group) fields.put("display_text", argument.name());
+    if (argument.type() == Type.KEY) fields.put("key_spec_index", keys++);
+    if (!argument.token().isEmpty()) fields.put("token", argument.token());
     List<RespReply> flags = flags(argument);
-    if (!flags.isEmpty()) put(flat, "flags", RespReply.set(flags));
-    if (group) put(flat, "arguments", all(argument.arguments()));
-    return RespReply.map(flat);
+    if (!flags.isEmpty()) fields.put("flags", RespReply.set(flags));
+    if (group) fields.put("arguments", all(argument.arguments()));
+    return fields.map();
   }
 
   private static List<RespReply> flags(Argument argument) {
@@ -40,10 +41,5 @@ final class ArgumentReplies {
     if (argument.multiple()) flags.add(RespReply.simple("multiple"));
     if (argument.repeatsToken()) flags.add(RespReply.simple("multiple_token"));
     return flags;
-  }
-
-  private static void put(List<RespReply> flat, String name, RespReply value) {
-    flat.add(RespReply.bulk(name));
-    flat.add(value);
   }
 }

@@ -3,6 +3,7 @@ package io.vertikv.resp.admin;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.datatype.ModuleType;
 import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.reply.RespReply;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,11 +17,8 @@ final class BuiltInModules {
 
   /** The reply of MODULE LIST. */
   static RespReply list() {
-    return RespReply.array(names().map(name -> RespReply.map(List.of(
-        RespReply.bulk("name"), RespReply.bulk(name),
-        RespReply.bulk("ver"), RespReply.integer(VERSION),
-        RespReply.bulk("path"), RespReply.bulk(""),
-        RespReply.bulk("args"), RespReply.EMPTY_ARRAY))).toList());
+    return RespReply.array(names().map(name -> new ReplyFields().put("name", name).put("ver", VERSION).put("path", "")
+        .put("args", RespReply.EMPTY_ARRAY).map()).toList());
   }
 
   static void info(InfoSection.Lines lines) {

@@ -6,6 +6,7 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Glob;
 import io.vertikv.resp.session.FrontEnd;
@@ -15,8 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** COMMAND and its subcommands: the table as clients read it. */
 final class CommandCommands {
@@ -43,24 +47,22 @@ final class CommandCommands {
       "HELP",
       "    Print this help.");
 
-  private final CommandDescription description;
   /** Made once for each command, by its full name: as objects they take ten times their bytes, and a block may ask a thousand times. */
   private final Map<String, RespReply> docs = new ConcurrentHashMap<>();
   private final Map<String, RespReply> infos = new ConcurrentHashMap<>();
 
-  private CommandCommands(CommandDescription description) { this.description = description; }
+  private CommandCommands() {}
 
   static Map<String, SessionCommand> all() {
-    CommandCommands commands = new CommandCommands(new CommandDescription());
-    CommandKeys keys = new CommandKeys();
+    CommandCommands commands = new CommandCommands();
     return Map.of(
         "COMMAND", ofNode(commands::everything),
         "COMMAND|INFO", ofNode(commands::info),
         "COMMAND|DOCS", ofNode(commands::docs),
         "COMMAND|COUNT", ofNode((frontEnd, args) -> RespReply.integer(frontEnd.table().all().size())),
-        "COMMAND|LIST", ofNode(commands::list),
-        "COMMAND|GETKEYS", ofNode((frontEnd, args) -> keys.names(frontEnd.table(), args)),
-        "COMMAND|GETKEYSANDFLAGS", ofNode((frontEnd, args) -> keys.namesAndFlags(frontEnd.table(), args)),
+        "COMMAND|LIST", ofNode(CommandCommands::list),
+        "COMMAND|GETKEYS", ofNode((frontEnd, args) -> CommandKeys.names(frontEnd.table(), args)),
+        "COMMAND|GETKEYSANDFLAGS", ofNode((frontEnd, args) -> CommandKeys.namesAndFlags(frontEnd.table(), args)),
         "COMMAND|HELP", HELP);
   }
 
@@ -79,24 +81,17 @@ final class CommandCommands {
   }
 
   private RespReply docs(FrontEnd frontEnd, Args args) {
-    List<RespReply> flat = new ArrayList<>();
-    if (args.count() == 2) {
-      for (CommandSpec command : frontEnd.table().all()) addDocs(new Named(null, command), flat);
-    }
-    for (int i = 2; i < args.count(); i++) {
-      Named named = find(frontEnd.table(), args.text(i));
-      if (named != null) addDocs(named, flat);
-    }
-    return RespReply.map(flat);
-  }
-
-  private void addDocs(Named named, List<RespReply> flat) {
-    flat.add(RespReply.bulk(named.name()));
-    flat.add(docs.computeIfAbsent(named.name(), name -> description.docs(named.command())));
+    Stream<Named> asked = args.count() == 2
+        ? frontEnd.table().all().stream().map(command -> new Named(null, command))
+        : IntStream.range(2, args.count()).mapToObj(i -> find(frontEnd.table(), args.text(i))).filter(Objects::nonNull);
+    ReplyFields fields = new ReplyFields();
+    asked.forEach(named -> fields.put(named.name(),
+        docs.computeIfAbsent(named.name(), _ -> CommandDescription.docs(named.command()))));
+    return fields.map();
   }
 
   private RespReply infoOf(Named named) {
-    return infos.computeIfAbsent(named.name(), name -> description.info(named.container(), named.command()));
+    return infos.computeIfAbsent(named.name(), name -> CommandDescription.info(named.container(), named.command()));
   }
 
   /** A command, or a subcommand with its container. */
@@ -116,17 +111,17 @@ final class CommandCommands {
   }
 
   /** Each container before its subcommands. */
-  private RespReply list(FrontEnd frontEnd, Args args) {
+  private static RespReply list(FrontEnd frontEnd, Args args) {
     Predicate<Named> filter = args.count() == 2 ? named -> true : filter(args);
-    List<RespReply> names = new ArrayList<>();
+    List<Named> all = new ArrayList<>();
     for (CommandSpec command : frontEnd.table().all()) {
-      add(new Named(null, command), filter, names);
-      for (CommandSpec sub : command.subcommands()) add(new Named(command, sub), filter, names);
+      all.add(new Named(null, command));
+      for (CommandSpec sub : command.subcommands()) all.add(new Named(command, sub));
     }
-    return RespReply.array(names);
+    return RespReply.array(all.stream().filter(filter).map(named -> RespReply.bulk(named.name())).toList());
   }
 
-  private Predicate<Named> filter(Args args) {
+  private static Predicate<Named> filter(Args args) {
     if (args.count() != 5 || !args.is(2, "FILTERBY")) throw CommandError.SYNTAX;
     if (args.is(3, "MODULE")) {
       List<String> names = BuiltInModules.commands(args.text(4));
@@ -134,7 +129,7 @@ final class CommandCommands {
     }
     if (args.is(3, "ACLCAT")) {
       String category = "@" + args.text(4).toLowerCase(Locale.ROOT);
-      return named -> description.categories(named.command()).contains(category);
+      return named -> CommandDescription.categories(named.command()).contains(category);
     }
     if (args.is(3, "PATTERN")) {
       Glob pattern = Glob.of(args.text(4).toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8));
@@ -142,9 +137,5 @@ final class CommandCommands {
           named.name().getBytes(StandardCharsets.UTF_8));
     }
     throw CommandError.SYNTAX;
-  }
-
-  private static void add(Named named, Predicate<Named> filter, List<RespReply> names) {
-    if (filter.test(named)) names.add(RespReply.bulk(named.name()));
   }
 }

@@ -4,6 +4,7 @@ import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Flag;
 import io.vertikv.redis.command.KeySpec;
 import io.vertikv.redis.command.Keys;
+import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.reply.RespReply;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,8 @@ import java.util.Locale;
 
 /** A line of the command table as COMMAND INFO and COMMAND DOCS lay it out. */
 final class CommandDescription {
+  private CommandDescription() {}
+
   /** In lower case; a subcommand with its container: {@code config|get}. */
   static String name(CommandSpec container, CommandSpec command) {
     String own = command.name().toLowerCase(Locale.ROOT);
@@ -18,7 +21,7 @@ final class CommandDescription {
   }
 
   /** Name, arity, flags, first key, last key, step, categories, tips, key specifications, subcommands. */
-  RespReply info(CommandSpec container, CommandSpec command) {
+  static RespReply info(CommandSpec container, CommandSpec command) {
     Keys keys = command.keys();
     return RespReply.array(RespReply.bulk(name(container, command)), RespReply.integer(command.arity()),
         RespReply.set(flags(command).stream().map(RespReply::simple).toList()), RespReply.integer(keys.first()),
@@ -30,7 +33,7 @@ final class CommandDescription {
   }
 
   /** As in Redis, none is an empty set. */
-  private RespReply subcommands(CommandSpec command) {
+  private static RespReply subcommands(CommandSpec command) {
     if (command.subcommands().isEmpty()) return RespReply.set(List.of());
     return RespReply.array(command.subcommands().stream().map(sub -> info(command, sub)).toList());
   }
@@ -43,28 +46,23 @@ final class CommandDescription {
     return flags;
   }
 
-  List<String> categories(CommandSpec command) {
+  static List<String> categories(CommandSpec command) {
     return command.categories().stream().map(category -> "@" + category.text()).toList();
   }
 
-  RespReply docs(CommandSpec command) {
+  static RespReply docs(CommandSpec command) {
     CommandSpec.Doc doc = command.doc();
-    List<RespReply> flat = new ArrayList<>();
-    put(flat, "summary", RespReply.bulk(doc.summary()));
-    put(flat, "since", RespReply.bulk(doc.since()));
-    put(flat, "group", RespReply.bulk(doc.group().name().toLowerCase(Locale.ROOT).replace('_', '-')));
-    if (!doc.complexity().isEmpty()) put(flat, "complexity", RespReply.bulk(doc.complexity()));
-    if (!doc.arguments().isEmpty()) put(flat, "arguments", ArgumentReplies.of(doc.arguments()));
+    ReplyFields fields = new ReplyFields();
+    fields.put("summary", doc.summary());
+    fields.put("since", doc.since());
+    fields.put("group", doc.group().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    if (!doc.complexity().isEmpty()) fields.put("complexity", doc.complexity());
+    if (!doc.arguments().isEmpty()) fields.put("arguments", ArgumentReplies.of(doc.arguments()));
     if (!command.subcommands().isEmpty()) {
-      List<RespReply> subs = new ArrayList<>();
-      for (CommandSpec sub : command.subcommands()) put(subs, name(command, sub), docs(sub));
-      put(flat, "subcommands", RespReply.map(subs));
+      ReplyFields subs = new ReplyFields();
+      for (CommandSpec sub : command.subcommands()) subs.put(name(command, sub), docs(sub));
+      fields.put("subcommands", subs.map());
     }
-    return RespReply.map(flat);
-  }
-
-  private static void put(List<RespReply> flat, String name, RespReply value) {
-    flat.add(RespReply.bulk(name));
-    flat.add(value);
+    return fields.map();
   }
 }

@@ -22,11 +22,13 @@ final class CommandKeys {
   private static final CommandError BAD_ARGUMENTS = new CommandError("ERR Invalid arguments specified for command");
   private record Found(byte[] name, List<String> flags) {}
 
-  RespReply names(CommandTable table, Args args) {
+  private CommandKeys() {}
+
+  static RespReply names(CommandTable table, Args args) {
     return RespReply.array(find(table, args).stream().map(found -> RespReply.bulk(found.name())).toList());
   }
 
-  RespReply namesAndFlags(CommandTable table, Args args) {
+  static RespReply namesAndFlags(CommandTable table, Args args) {
     List<RespReply> keys = new ArrayList<>();
     for (Found found : find(table, args)) {
       keys.add(RespReply.array(RespReply.bulk(found.name()),
@@ -35,7 +37,7 @@ final class CommandKeys {
     return RespReply.array(keys);
   }
 
-  private List<Found> find(CommandTable table, Args args) {
+  private static List<Found> find(CommandTable table, Args args) {
     byte[][] asked = new byte[args.count() - 2][];
     for (int i = 0; i < asked.length; i++) asked[i] = args.bytes(i + 2);
     Args inner = Args.of(args.db(), asked);
@@ -53,7 +55,7 @@ final class CommandKeys {
     return keys(command, inner);
   }
 
-  private List<Found> keys(CommandSpec command, Args args) {
+  private static List<Found> keys(CommandSpec command, Args args) {
     Set<Integer> before = new TreeSet<>();
     for (KeySpec spec : command.keySpecs())
       if (!spec.positions(args, before::add)) return keysOfOddCount(command, before, args);

@@ -4,6 +4,7 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.ErrorKind;
+import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Glob;
 import io.vertikv.resp.acl.Access;
@@ -210,12 +211,10 @@ public final class ConfigCommands {
 
   private RespReply stored(Session session, Args args) {
     record.refresh(session.loop(), unlessFailed(session, answer -> {
-      List<RespReply> flat = new ArrayList<>();
-      values.current().values().forEach((name, value) -> {
-        flat.add(RespReply.bulk(name));
-        flat.add(RespReply.bulk(name.equals(Directives.MASTER_PASSWORD) ? "(redacted)" : value));
-      });
-      answer.reply(RespReply.map(flat));
+      ReplyFields fields = new ReplyFields();
+      values.current().values()
+          .forEach((name, value) -> fields.put(name, name.equals(Directives.MASTER_PASSWORD) ? "(redacted)" : value));
+      answer.reply(fields.map());
     }));
     return SessionCommand.LATER;
   }

@@ -2,16 +2,18 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.resp.session.stats.LatencyEvents;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 
 /** LATENCY and its subcommands. */
@@ -98,30 +100,21 @@ final class LatencyCommands {
 
   private static SortedMap<String, Histogram> wanted(Session session, Args args, SortedMap<String, Histogram> all) {
     if (args.count() == 2) return all;
-    SortedMap<String, Histogram> wanted = new TreeMap<>();
+    Set<String> names = new HashSet<>();
     for (int i = 2; i < args.count(); i++) {
       CommandCommands.Named named = CommandCommands.find(session.frontEnd().table(), args.text(i));
       if (named == null) continue;
-      String name = CommandDescription.name(named.container(), named.command());
-      put(name, all, wanted);
-      for (CommandSpec sub : named.command().subcommands()) {
-        put(CommandDescription.name(named.command(), sub), all, wanted);
-      }
+      names.add(named.name());
+      for (CommandSpec sub : named.command().subcommands()) names.add(CommandDescription.name(named.command(), sub));
     }
-    return wanted;
-  }
-
-  private static void put(String name, SortedMap<String, Histogram> all, SortedMap<String, Histogram> wanted) {
-    if (all.containsKey(name)) wanted.put(name, all.get(name));
+    all.keySet().retainAll(names);
+    return all;
   }
 
   private static RespReply histograms(SortedMap<String, Histogram> latencies) {
-    List<RespReply> flat = new ArrayList<>();
-    latencies.forEach((name, latency) -> {
-      flat.add(RespReply.bulk(name));
-      flat.add(RespReply.map(List.of(RespReply.bulk("calls"), RespReply.integer(latency.getTotalCount()),
-          RespReply.bulk("histogram_usec"), LatencyReport.buckets(latency))));
-    });
-    return RespReply.map(flat);
+    ReplyFields fields = new ReplyFields();
+    latencies.forEach((name, latency) -> fields.put(name, new ReplyFields().put("calls", latency.getTotalCount())
+        .put("histogram_usec", LatencyReport.buckets(latency)).map()));
+    return fields.map();
   }
 }

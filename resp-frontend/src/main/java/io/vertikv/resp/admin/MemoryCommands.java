@@ -2,6 +2,7 @@ package io.vertikv.resp.admin;
 
 import static io.vertikv.resp.session.SessionCommand.ofNode;
 
+import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.admin.InfoCommand.Database;
 import io.vertikv.resp.session.FrontEnd;
@@ -9,7 +10,6 @@ import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.resp.session.stats.MemoryAccount;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -65,35 +65,30 @@ final class MemoryCommands {
   }
 
   private static RespReply statistics(ServerFacts.Memory memory, List<Database> databases, FrontEnd frontEnd) {
-    List<RespReply> flat = new ArrayList<>();
-    put(flat, "peak.allocated", RespReply.integer(memory.residentPeak()));
-    put(flat, "total.allocated", RespReply.integer(memory.used()));
-    put(flat, "startup.allocated", RespReply.integer(0));
-    put(flat, "replication.backlog", RespReply.integer(0));
-    put(flat, "clients.slaves", RespReply.integer(0));
-    put(flat, "clients.normal", RespReply.integer(frontEnd.replyBytes()));
-    put(flat, "cluster.links", RespReply.integer(0));
-    put(flat, "aof.buffer", RespReply.integer(0));
-    put(flat, "lua.caches", RespReply.integer(0));
-    put(flat, "functions.caches", RespReply.integer(0));
-    put(flat, "keys.count", RespReply.integer(databases.stream().mapToLong(Database::keys).sum()));
-    put(flat, "keys.bytes-per-key", RespReply.integer(0));
-    put(flat, "dataset.bytes", RespReply.integer(memory.engine()));
-    put(flat, "allocator.allocated", RespReply.integer(memory.used()));
-    put(flat, "allocator.resident", RespReply.integer(memory.resident()));
-    put(flat, "fragmentation", RespReply.decimal((double) memory.resident() / Math.max(1, memory.used())));
-    put(flat, "vertikv.heap.used", RespReply.integer(memory.heapUsed()));
-    put(flat, "vertikv.direct.used", RespReply.integer(memory.direct()));
-    put(flat, "vertikv.engine.used", RespReply.integer(memory.engine()));
+    ReplyFields fields = new ReplyFields();
+    fields.put("peak.allocated", memory.residentPeak());
+    fields.put("total.allocated", memory.used());
+    fields.put("startup.allocated", 0);
+    fields.put("replication.backlog", 0);
+    fields.put("clients.slaves", 0);
+    fields.put("clients.normal", frontEnd.replyBytes());
+    fields.put("cluster.links", 0);
+    fields.put("aof.buffer", 0);
+    fields.put("lua.caches", 0);
+    fields.put("functions.caches", 0);
+    fields.put("keys.count", databases.stream().mapToLong(Database::keys).sum());
+    fields.put("keys.bytes-per-key", 0);
+    fields.put("dataset.bytes", memory.engine());
+    fields.put("allocator.allocated", memory.used());
+    fields.put("allocator.resident", memory.resident());
+    fields.put("fragmentation", RespReply.decimal((double) memory.resident() / Math.max(1, memory.used())));
+    fields.put("vertikv.heap.used", memory.heapUsed());
+    fields.put("vertikv.direct.used", memory.direct());
+    fields.put("vertikv.engine.used", memory.engine());
     for (MemoryAccount account : frontEnd.memoryAccounts()) {
-      put(flat, "vertikv." + account.name() + ".used", RespReply.integer(account.bytes()));
-      put(flat, "vertikv." + account.name() + ".max", RespReply.integer(account.bytesMax()));
+      fields.put("vertikv." + account.name() + ".used", account.bytes());
+      fields.put("vertikv." + account.name() + ".max", account.bytesMax());
     }
-    return RespReply.map(flat);
-  }
-
-  private static void put(List<RespReply> flat, String name, RespReply value) {
-    flat.add(RespReply.bulk(name));
-    flat.add(value);
+    return fields.map();
   }
 }

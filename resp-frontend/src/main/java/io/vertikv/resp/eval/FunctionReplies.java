@@ -1,5 +1,6 @@
 package io.vertikv.resp.eval;
 
+import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Glob;
 import java.nio.charset.StandardCharsets;
@@ -24,10 +25,10 @@ final class FunctionReplies {
 
   private static RespReply library(Library library, boolean withText) {
     List<RespReply> functions = library.functions().stream().map(FunctionReplies::function).toList();
-    List<RespReply> fields = new ArrayList<>(List.of(RespReply.bulk("library_name"), RespReply.bulk(library.name()),
-        RespReply.bulk("engine"), ENGINE, RespReply.bulk("functions"), RespReply.array(functions)));
-    if (withText) fields.addAll(List.of(RespReply.bulk("library_code"), RespReply.bulk(library.text())));
-    return RespReply.map(fields);
+    ReplyFields fields = new ReplyFields().put("library_name", library.name()).put("engine", ENGINE)
+        .put("functions", RespReply.array(functions));
+    if (withText) fields.put("library_code", RespReply.bulk(library.text()));
+    return fields.map();
   }
 
   private static RespReply function(LibraryFunction function) {
@@ -40,16 +41,11 @@ final class FunctionReplies {
   static RespReply stats(RunningFunction running, Libraries libraries) {
     RespReply script = running == null
         ? RespReply.NIL
-        : RespReply.map(List.of(RespReply.bulk("name"), RespReply.bulk(running.name()), RespReply.bulk("command"),
-            RespReply.array(running.command().stream().map(RespReply::bulk).toList()), RespReply.bulk("duration_ms"),
-            RespReply.integer(running.millis())));
-    return RespReply
-        .map(List.of(RespReply.bulk("running_script"), script, RespReply.bulk("engines"), engines(libraries)));
-  }
-
-  private static RespReply engines(Libraries libraries) {
-    return RespReply.map(List.of(ENGINE, RespReply.map(List.of(RespReply.bulk("libraries_count"),
-        RespReply.integer(libraries.all().size()), RespReply.bulk("functions_count"),
-        RespReply.integer(libraries.functionCount())))));
+        : new ReplyFields().put("name", running.name())
+            .put("command", RespReply.array(running.command().stream().map(RespReply::bulk).toList()))
+            .put("duration_ms", running.millis()).map();
+    RespReply counts = new ReplyFields().put("libraries_count", libraries.all().size())
+        .put("functions_count", libraries.functionCount()).map();
+    return new ReplyFields().put("running_script", script).put("engines", RespReply.map(List.of(ENGINE, counts))).map();
   }
 }

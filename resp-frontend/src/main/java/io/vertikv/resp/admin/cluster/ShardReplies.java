@@ -1,5 +1,6 @@
 package io.vertikv.resp.admin.cluster;
 
+import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
@@ -55,26 +56,20 @@ final class ShardReplies {
     }
     List<RespReply> nodes = new ArrayList<>(List.of(node(shard.master(), "master")));
     for (Node replica : shard.replicas()) nodes.add(node(replica, "replica"));
-    return RespReply
-        .map(List.of(RespReply.bulk("slots"), RespReply.array(slots), RespReply.bulk("nodes"), RespReply.array(nodes)));
+    return new ReplyFields().put("slots", RespReply.array(slots)).put("nodes", RespReply.array(nodes)).map();
   }
 
   private static RespReply node(Node node, String role) {
-    List<RespReply> flat = new ArrayList<>();
-    put(flat, "id", RespReply.bulk(node.id()));
-    if (node.port() != 0) put(flat, "port", RespReply.integer(node.forClusterClients(node.port())));
-    if (node.tlsPort() != 0) put(flat, "tls-port", RespReply.integer(node.forClusterClients(node.tlsPort())));
-    put(flat, "ip", RespReply.bulk(node.host()));
-    put(flat, "endpoint", RespReply.bulk(node.host()));
-    if (node.named()) put(flat, "hostname", RespReply.bulk(node.host()));
-    put(flat, "role", RespReply.bulk(role));
-    put(flat, "replication-offset", RespReply.integer(node.offset()));
-    put(flat, "health", RespReply.bulk(node.reached() ? "online" : "fail"));
-    return RespReply.map(flat);
-  }
-
-  private static void put(List<RespReply> flat, String name, RespReply value) {
-    flat.add(RespReply.bulk(name));
-    flat.add(value);
+    ReplyFields fields = new ReplyFields();
+    fields.put("id", node.id());
+    if (node.port() != 0) fields.put("port", node.forClusterClients(node.port()));
+    if (node.tlsPort() != 0) fields.put("tls-port", node.forClusterClients(node.tlsPort()));
+    fields.put("ip", node.host());
+    fields.put("endpoint", node.host());
+    if (node.named()) fields.put("hostname", node.host());
+    fields.put("role", role);
+    fields.put("replication-offset", node.offset());
+    fields.put("health", node.reached() ? "online" : "fail");
+    return fields.map();
   }
 }

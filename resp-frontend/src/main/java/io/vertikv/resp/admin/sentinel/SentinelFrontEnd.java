@@ -4,6 +4,7 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.command.RedisVersion;
+import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.node.RespConfig;
@@ -81,12 +82,8 @@ public final class SentinelFrontEnd {
   }
 
   private static RespReply greeting(Session session) {
-    return RespReply.map(List.of(RespReply.bulk("server"), RespReply.bulk("redis"),
-        RespReply.bulk("version"), RespReply.bulk(RedisVersion.TEXT),
-        RespReply.bulk("proto"), RespReply.integer(session.protocol()),
-        RespReply.bulk("id"), RespReply.integer(session.id()),
-        RespReply.bulk("mode"), RespReply.bulk("sentinel"),
-        RespReply.bulk("modules"), RespReply.EMPTY_ARRAY));
+    return new ReplyFields().put("server", "redis").put("version", RedisVersion.TEXT).put("proto", session.protocol())
+        .put("id", session.id()).put("mode", "sentinel").put("modules", RespReply.EMPTY_ARRAY).map();
   }
 
   private RespReply info(Session session, Args args) {

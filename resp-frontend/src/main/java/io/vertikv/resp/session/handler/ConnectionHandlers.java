@@ -4,6 +4,7 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.RedisVersion;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.Login;
 import io.vertikv.resp.session.Session;
@@ -152,13 +153,8 @@ public final class ConnectionHandlers {
 
   private static RespReply greeting(Session session) {
     boolean isReplica = session.isReplicaClient() || session.frontEnd().replication().isFollowing();
-    return RespReply.map(List.of(
-        RespReply.bulk("server"), RespReply.bulk("redis"),
-        RespReply.bulk("version"), RespReply.bulk(RedisVersion.TEXT),
-        RespReply.bulk("proto"), RespReply.integer(session.protocol()),
-        RespReply.bulk("id"), RespReply.integer(session.id()),
-        RespReply.bulk("mode"), RespReply.bulk(session.frontEnd().config().mode()),
-        RespReply.bulk("role"), RespReply.bulk(isReplica ? "replica" : "master"),
-        RespReply.bulk("modules"), RespReply.EMPTY_ARRAY));
+    return new ReplyFields().put("server", "redis").put("version", RedisVersion.TEXT).put("proto", session.protocol())
+        .put("id", session.id()).put("mode", session.frontEnd().config().mode())
+        .put("role", isReplica ? "replica" : "master").put("modules", RespReply.EMPTY_ARRAY).map();
   }
 }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** CLIENT TRACKING, CACHING, GETREDIR and TRACKINGINFO. */
@@ -200,19 +201,10 @@ public final class TrackingHandlers {
     List<RespReply> flags = new ArrayList<>();
     flags.add(RespReply.bulk(tracking == null ? "off" : "on"));
     if (tracking != null) {
-      boolean caching = tracking.isCachingGiven();
-      switch (tracking.choice()) {
-        case ALL -> {}
-        case BCAST -> flags.add(RespReply.bulk("bcast"));
-        case OPTIN -> {
-          flags.add(RespReply.bulk("optin"));
-          if (caching) flags.add(RespReply.bulk("caching-yes"));
-        }
-        case OPTOUT -> {
-          flags.add(RespReply.bulk("optout"));
-          if (caching) flags.add(RespReply.bulk("caching-no"));
-        }
-      }
+      Choice choice = tracking.choice();
+      if (choice != Choice.ALL) flags.add(RespReply.bulk(choice.name().toLowerCase(Locale.ROOT)));
+      if (choice == Choice.OPTIN && tracking.isCachingGiven()) flags.add(RespReply.bulk("caching-yes"));
+      if (choice == Choice.OPTOUT && tracking.isCachingGiven()) flags.add(RespReply.bulk("caching-no"));
       if (tracking.knowsOwn()) flags.add(RespReply.bulk("noloop"));
       if (tracking.to().isBroken()) flags.add(RespReply.bulk("broken_redirect"));
     }
