@@ -1,5 +1,6 @@
 package io.vertikv.resp.eval;
 
+import io.vertikv.store.loop.Latch;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -54,20 +56,9 @@ public final class SharedScripts implements RequestDispatcher.RequestHandler {
    * @param then   runs on the caller's loop when all have heard of it who answer within a second
    */
   void tell(ScriptTexts.Kept loaded, boolean isNew, Loop caller, Runnable then) {
-    home.execute(() -> {
-      int[] open = {1};
-      Runnable heard = () -> {
-        if (--open[0] == 0) caller.execute(then);
-      };
-      byte[] news = ScriptsWire.texts(texts.flushedMillis(), loaded == null ? List.of() : List.of(loaded));
-      others.forEach((store, other) -> {
-        if (!isNew && other.current) return;
-        open[0]++;
-        ask(store, other, news, answer -> {}, heard);
-      });
-      transport.flush();
-      heard.run();
-    });
+    home.execute(() -> askAll(other -> isNew || !other.current,
+        ScriptsWire.texts(texts.flushedMillis(), loaded == null ? List.of() : List.of(loaded)), _ -> {},
+        new Latch(caller, then)));
   }
 
   /**
@@ -77,40 +68,28 @@ public final class SharedScripts implements RequestDispatcher.RequestHandler {
    * @param then hears on the caller's loop what came of it anywhere
    */
   void kill(boolean functions, SlowScripts.KillOutcome here, Loop caller, Consumer<SlowScripts.KillOutcome> then) {
-    home.execute(() -> {
-      SlowScripts.KillOutcome[] came = {here};
-      int[] open = {1};
-      Runnable heard = () -> {
-        if (--open[0] == 0) caller.execute(() -> then.accept(came[0]));
-      };
-      others.forEach((store, other) -> {
-        open[0]++;
-        ask(store, other, ScriptsWire.kill(texts.flushedMillis(), functions), answer -> {
-          for (int number : answer.numbers()) came[0] = came[0].or(SlowScripts.KillOutcome.values()[number]);
-        }, heard);
-      });
-      transport.flush();
-      heard.run();
-    });
+    SlowScripts.KillOutcome[] came = {here};
+    home.execute(() -> askAll(_ -> true, ScriptsWire.kill(texts.flushedMillis(), functions), answer -> {
+      for (int number : answer.numbers()) came[0] = came[0].or(SlowScripts.KillOutcome.values()[number]);
+    }, new Latch(caller, () -> then.accept(came[0]))));
   }
 
   /** Any thread: a function that runs for long at another store; null: none does. Told on the caller's loop. */
   void findFunction(Loop caller, Consumer<RunningFunction> then) {
-    home.execute(() -> {
-      RunningFunction[] found = new RunningFunction[1];
-      int[] open = {1};
-      Runnable heard = () -> {
-        if (--open[0] == 0) caller.execute(() -> then.accept(found[0]));
-      };
-      others.forEach((store, other) -> {
-        open[0]++;
-        ask(store, other, ScriptsWire.running(texts.flushedMillis()), answer -> {
-          if (answer.running() != null) found[0] = answer.running();
-        }, heard);
-      });
-      transport.flush();
-      heard.run();
+    RunningFunction[] found = new RunningFunction[1];
+    home.execute(() -> askAll(_ -> true, ScriptsWire.running(texts.flushedMillis()), answer -> {
+      if (answer.running() != null) found[0] = answer.running();
+    }, new Latch(caller, () -> then.accept(found[0]))));
+  }
+
+  private void askAll(Predicate<Other> which, byte[] payload, Consumer<ScriptsWire.Answer> answered, Latch over) {
+    others.forEach((store, other) -> {
+      if (!which.test(other)) return;
+      over.expect();
+      ask(store, other, payload, answered, over::heard);
     });
+    transport.flush();
+    over.heard();
   }
 
   /** Now and then. @param members all other stores that understand this */

@@ -3,6 +3,7 @@ package io.vertikv.resp.events;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.loop.Latch;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
@@ -81,16 +82,13 @@ public final class SharedSetting implements RequestDispatcher.RequestHandler {
     home.execute(() -> {
       latest = new Setting(Math.max(home.wallMillis(), latest.number + 1), self, kinds);
       events.tellOf(kinds);
-      int[] open = {1};
-      Runnable heard = () -> {
-        if (--open[0] == 0) caller.execute(then);
-      };
+      Latch latch = new Latch(caller, then);
       for (long store : others.keySet()) {
-        open[0]++;
-        tell(store, heard);
+        latch.expect();
+        tell(store, latch::heard);
       }
       transport.flush();
-      heard.run();
+      latch.heard();
     });
   }
 
