@@ -101,7 +101,6 @@ public final class CommandCatalog {
 
   /** What the arguments ask for; null: nothing that there is. */
   public BoundCommand find(Args args) {
-    BoundCommand command = commands.find(args);
-    return command == null || command.subcommands.isEmpty() || args.count() < 2 ? command : command.subcommand(args);
+    return commands.resolve(args);
   }
 }

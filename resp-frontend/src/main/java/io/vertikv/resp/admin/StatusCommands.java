@@ -3,6 +3,7 @@ package io.vertikv.resp.admin;
 import static io.vertikv.resp.session.SessionCommand.ofNode;
 
 import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Parse;
 import io.vertikv.redis.command.RedisVersion;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
@@ -20,8 +21,6 @@ final class StatusCommands {
   private static final CommandError LATE_TIMEOUT = new CommandError("ERR timeout is out of range");
   private static final CommandError BAD_NUMLOCAL = new CommandError(
       "ERR value is out of range, value must between 0 and 1");
-  private static final CommandError MUST_BE_POSITIVE = new CommandError(
-      "ERR value is out of range, must be positive");
   private static final CommandError NEVER_SYNCED = new CommandError(
       "ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.");
   private static final CommandError NOTHING_TO_SAVE = new CommandError(
@@ -77,8 +76,7 @@ final class StatusCommands {
   private static Requirement disks(ServerFacts facts, Args args, long nowMillis) {
     long local = args.integer(1);
     if (local < 0 || local > 1) throw BAD_NUMLOCAL;
-    long replicas = args.integer(2, MUST_BE_POSITIVE);
-    if (replicas < 0) throw MUST_BE_POSITIVE;
+    long replicas = Parse.atLeastZero(args, 2, Parse.MUST_BE_POSITIVE);
     checkTimeout(args, 3, nowMillis);
     // Which of them is the local one makes no difference: any of them may lead next.
     long stores = replicas == 0 ? local : Math.min(replicas, Integer.MAX_VALUE) + 1;

@@ -6,6 +6,7 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Flag;
 import io.vertikv.redis.command.CommandSpec.Trait;
+import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.Keys;
 import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.command.Tip;
@@ -16,7 +17,6 @@ import io.vertikv.resp.lua.ReplyTables;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.txn.Tx;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntConsumer;
 
 /** FUNCTION, FCALL and FCALL_RO. */
@@ -27,7 +27,7 @@ final class FunctionCommands {
   private static final CommandError POLICIES = new CommandError(
       "ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.");
   private static final CommandError NO_NAME = new CommandError("ERR library name argument was not given");
-  private static final SessionCommand HELP = SessionCommand.help(
+  static final SessionCommand HELP = SessionCommand.help(
       "FUNCTION <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "LOAD [REPLACE] <FUNCTION CODE>",
       "    Create a new library with the given library name and code.",
@@ -134,16 +134,6 @@ final class FunctionCommands {
         .departing(functions);
   }
 
-  static Map<String, SessionCommand> code(Functions functions) {
-    return Map.of(
-        "FUNCTION|HELP", HELP);
-  }
-
-  private static CommandError arity(String name) {
-    return new CommandError("ERR unknown subcommand or wrong number of arguments for '" + name
-        + "'. Try FUNCTION HELP.");
-  }
-
   private static RespReply load(Functions functions, Tx tx, Args args) {
     int last = args.count() - 1;
     boolean replaces = false;
@@ -156,13 +146,13 @@ final class FunctionCommands {
   }
 
   private static RespReply flush(Functions functions, Tx tx, Args args) {
-    if (args.count() > 3) throw arity(args.text(1));
+    if (args.count() > 3) throw Errors.subcommandSyntax(args);
     if (args.count() == 3 && !args.is(2, "SYNC") && !args.is(2, "ASYNC")) throw FLUSH_HOW;
     return functions.flush(tx);
   }
 
   private static RespReply restore(Functions functions, Tx tx, Args args) {
-    if (args.count() > 4) throw arity(args.text(1));
+    if (args.count() > 4) throw Errors.subcommandSyntax(args);
     Functions.Policy policy = Functions.Policy.APPEND;
     if (args.count() == 4) {
       policy = null;

@@ -20,9 +20,6 @@ final class Functions implements CommandSpec.BeforeSend {
       "ERR Functions can be used when all nodes of the cluster run a program that knows them");
   private static final CommandError UNKNOWN = new CommandError("ERR Function not found");
   private static final CommandError BAD_KEYS = new CommandError("ERR Bad number of keys provided");
-  private static final CommandError NEGATIVE_KEYS = new CommandError("ERR Number of keys can't be negative");
-  private static final CommandError TOO_MANY_KEYS = new CommandError(
-      "ERR Number of keys can't be greater than number of args");
   private static final CommandError NO_FUNCTIONS = new CommandError("ERR No functions registered");
   private static final CommandError NO_LIBRARY = new CommandError("ERR Library not found");
   private static final CommandError BAD_CHECKSUM = new CommandError(ErrorKind.BAD_PAYLOAD_FRAME);
@@ -86,9 +83,7 @@ final class Functions implements CommandSpec.BeforeSend {
     machines.follow(libraries, tx.region().settings().number());
     Libraries.Found found = libraries.function(args.text(1));
     if (found == null) throw UNKNOWN;
-    long keys = args.integer(2, BAD_KEYS);
-    if (keys > args.count() - 3) throw TOO_MANY_KEYS;
-    if (keys < 0) throw NEGATIVE_KEYS;
+    Scripts.requireKeys(args, args.integer(2, BAD_KEYS));
     if (readOnly && !found.function().is(ScriptFlag.NO_WRITES)) throw Scripts.WRITES;
     LibraryMachines.Slot slot = machines.slot(found.library());
     LibraryMachine machine = machines.take(slot);

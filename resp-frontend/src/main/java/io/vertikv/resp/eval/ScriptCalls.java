@@ -48,8 +48,7 @@ final class ScriptCalls {
 
   /** The command or subcommand; null: there is none. */
   BoundCommand find(Args args) {
-    BoundCommand route = routes.find(args);
-    return route == null || route.subcommands.isEmpty() || args.count() < 2 ? route : route.subcommand(args);
+    return routes.resolve(args);
   }
 
   /** Null: scripts may not call it. */

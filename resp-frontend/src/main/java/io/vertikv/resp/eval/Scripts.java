@@ -131,7 +131,7 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport {
   /** The code of those that run at the session. */
   public Map<String, SessionCommand> sessionCommands() {
     Map<String, SessionCommand> all = new HashMap<>(ScriptCommands.code(this));
-    all.putAll(FunctionCommands.code(functions));
+    all.put("FUNCTION|HELP", FunctionCommands.HELP);
     all.put("FUNCTION|KILL", (session, args) -> kill(session, true));
     all.put("FUNCTION|STATS", (session, args) -> functionStats(session));
     return all;
@@ -207,14 +207,14 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport {
   }
 
   RespReply eval(Tx tx, Args args, boolean readOnly) {
-    requireKeys(args);
+    requireKeys(args, args.integer(2));
     ScriptBudget.compiles(tx, args.length(1));
     return run(tx, args, recent.of(args), readOnly, true);
   }
 
   RespReply evalByHash(Tx tx, Args args, boolean readOnly) {
     if (args.length(1) != HASH_LENGTH) throw NOT_KNOWN;
-    requireKeys(args);
+    requireKeys(args, args.integer(2));
     Script script = known(args);
     if (script == null) throw NOT_KNOWN;
     return run(tx, args, script, readOnly, false);
@@ -224,11 +224,9 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport {
     return args.length(1) != HASH_LENGTH ? null : texts.find(args.text(1).toLowerCase(Locale.ROOT));
   }
 
-  private static int requireKeys(Args args) {
-    long keys = args.integer(2);
+  static void requireKeys(Args args, long keys) {
     if (keys > args.count() - 3) throw TOO_MANY_KEYS;
     if (keys < 0) throw NEGATIVE_KEYS;
-    return (int) keys;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.vertikv.resp.pubsub;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.protocol.RespEncoder;
@@ -37,9 +38,7 @@ public final class Message {
         : List.of(RespReply.bulk(kind.message()));
     RespEncoder.beginPush(words.size() + 2, out);
     for (RespReply word : words) RespEncoder.write(word, 2, out);
-    byte[] head = new byte[out.readableBytes()];
-    out.readBytes(head);
-    return head;
+    return ByteBufUtil.getBytes(out);
   }
 
   public int length() { return (head == null ? 0 : 1 + head.length) + body.readableBytes(); }

@@ -1,6 +1,7 @@
 package io.vertikv.resp.pubsub;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.protocol.RespEncoder;
@@ -66,8 +67,7 @@ public final class Publication {
     ByteBuf out = Unpooled.buffer(channel.length() + textLength + HEADS_BYTES_MAX);
     RespEncoder.write(RespReply.bulk(channel.array()), 2, out);
     RespEncoder.write(text, 2, out);
-    encoded = new byte[out.readableBytes()];
-    out.readBytes(encoded);
+    encoded = ByteBufUtil.getBytes(out);
     // It may be a slice of much that was read with it.
     text = null;
   }

@@ -77,11 +77,7 @@ public final class ClientRegistry {
         if (answer != null) part.add(answer);
       }
       return part;
-    }, parts -> {
-      List<T> all = new ArrayList<>();
-      parts.forEach(all::addAll);
-      answers.accept(all);
-    });
+    }, parts -> answers.accept(parts.stream().flatMap(List::stream).toList()));
   }
 
   /** @param done hears, on the caller's loop, whether the client had waited and was answered for that */

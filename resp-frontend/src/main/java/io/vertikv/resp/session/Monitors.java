@@ -1,6 +1,7 @@
 package io.vertikv.resp.session;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec.Flag;
@@ -124,8 +125,7 @@ public final class Monitors {
   }
 
   private void leave() {
-    byte[] all = new byte[lines.readableBytes()];
-    lines.readBytes(all);
+    byte[] all = ByteBufUtil.getBytes(lines);
     lines = null;
     for (FrontLoop loop : List.copyOf(home.frontEnd().clients().loops())) {
       if (loop == home) {

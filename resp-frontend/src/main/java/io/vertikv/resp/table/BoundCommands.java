@@ -79,6 +79,12 @@ public final class BoundCommands {
     return index < 0 ? null : routes[index];
   }
 
+  /** The command, or the subcommand that argument 1 names; null: there is none. */
+  public BoundCommand resolve(Args args) {
+    BoundCommand route = find(args);
+    return route == null || route.subcommands.isEmpty() || args.count() < 2 ? route : route.subcommand(args);
+  }
+
   public int count() { return all.size(); }
 
   public BoundCommand at(int index) { return all.get(index); }

@@ -2,6 +2,7 @@ package io.vertikv.resp.session.handler;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.command.Parse;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.resp.session.ClientInfo;
 import io.vertikv.resp.session.Login;
@@ -19,6 +20,8 @@ import io.vertikv.resp.session.Session;
  */
 record ClientFilter(String address, String localAddress, ClientType type, long id, byte[] user,
     long ageSecondsMin, boolean selfToo) {
+  private static final CommandError BAD_ID = new CommandError("ERR client-id should be greater than 0");
+
 
   /** {@code CLIENT KILL addr:port}: may be oneself. */
   public static ClientFilter ofAddress(String address) {
@@ -36,7 +39,7 @@ record ClientFilter(String address, String localAddress, ClientType type, long i
     boolean selfToo = false;
     for (int i = 2; i < args.count(); i += 2) {
       if (i + 1 == args.count()) throw CommandError.SYNTAX;
-      if (args.is(i, "ID")) id = id(args, i + 1);
+      if (args.is(i, "ID")) id = Parse.atLeastOne(args, i + 1, BAD_ID);
       else if (args.is(i, "TYPE")) type = ClientType.parse(args, i + 1);
       else if (args.is(i, "ADDR")) address = args.text(i + 1);
       else if (args.is(i, "LADDR")) localAddress = args.text(i + 1);
@@ -46,13 +49,6 @@ record ClientFilter(String address, String localAddress, ClientType type, long i
       else throw CommandError.SYNTAX;
     }
     return new ClientFilter(address, localAddress, type, id, user, ageSecondsMin, selfToo);
-  }
-
-  private static long id(Args args, int i) {
-    CommandError notAnId = new CommandError("ERR client-id should be greater than 0");
-    long id = args.integer(i, notAnId);
-    if (id < 1) throw notAnId;
-    return id;
   }
 
   private static long age(Args args, int i) {

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** CLIENT and its subcommands. */
 public final class ClientHandlers {
@@ -78,10 +79,8 @@ public final class ClientHandlers {
   }
 
   private static String joined(List<Line> lines) {
-    lines.sort(Comparator.comparingLong(Line::id));
-    StringBuilder text = new StringBuilder();
-    for (Line line : lines) text.append(line.text()).append('\n');
-    return text.toString();
+    return lines.stream().sorted(Comparator.comparingLong(Line::id)).map(line -> line.text() + "\n")
+        .collect(Collectors.joining());
   }
 
   private static RespReply getName(Session session, Args args) {

@@ -2,7 +2,6 @@ package io.vertikv.resp.session.handler;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Errors;
-import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Glob;
 import io.vertikv.resp.pubsub.ChannelKind;
@@ -70,9 +69,7 @@ public final class PubSubQueries {
   }
 
   private static RespReply channels(View view, Args args, ChannelKind kind) {
-    if (args.count() > 3)
-      throw new CommandError("ERR unknown subcommand or wrong number of arguments for '" + Errors.shown(args, 1, 128)
-          + "'. Try PUBSUB HELP.");
+    if (args.count() > 3) throw Errors.subcommandSyntax(args);
     Glob pattern = args.count() == 3 ? Glob.of(args.bytes(2)) : null;
     List<RespReply> found = new ArrayList<>();
     for (Bytes name : view.names(kind))

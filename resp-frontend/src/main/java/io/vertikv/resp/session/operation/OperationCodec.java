@@ -220,8 +220,7 @@ final class OperationCodec {
   }
 
   private static BoundCommand route(Args args, BoundCommands routes) {
-    BoundCommand route = routes.find(args);
-    if (route != null && !route.subcommands.isEmpty() && args.count() > 1) route = route.subcommand(args);
+    BoundCommand route = routes.resolve(args);
     if (route == null || route.handler == null || !route.command.accepts(args.count())) {
       throw new MalformedBytes("not a command on data: " + Errors.shown(args, 0, 64));
     }

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Things that took longer than a threshold, by kind: what LATENCY LATEST and HISTORY tell. Each kind keeps its last
@@ -27,7 +26,6 @@ public final class LatencyEvents {
     long worstMillis;
   }
 
-  private final ReentrantLock lock = new ReentrantLock();
   private final SortedMap<String, History> kinds = new TreeMap<>();
   private volatile long thresholdMillis;
 
@@ -48,42 +46,27 @@ public final class LatencyEvents {
   }
 
   /** An event of this kind, whatever the threshold. */
-  public void add(String kind, long unixSeconds, long millis) {
-    lock.lock();
-    try {
-      History history = kinds.computeIfAbsent(kind, name -> new History());
-      history.worstMillis = Math.max(history.worstMillis, millis);
-      Sample last = history.samples.peekLast();
-      if (last != null && last.unixSeconds() == unixSeconds) {
-        if (millis <= last.millis()) return;
-        history.samples.removeLast();
-      }
-      history.samples.addLast(new Sample(unixSeconds, millis));
-      if (history.samples.size() > SAMPLES) history.samples.removeFirst();
-    } finally {
-      lock.unlock();
+  public synchronized void add(String kind, long unixSeconds, long millis) {
+    History history = kinds.computeIfAbsent(kind, name -> new History());
+    history.worstMillis = Math.max(history.worstMillis, millis);
+    Sample last = history.samples.peekLast();
+    if (last != null && last.unixSeconds() == unixSeconds) {
+      if (millis <= last.millis()) return;
+      history.samples.removeLast();
     }
+    history.samples.addLast(new Sample(unixSeconds, millis));
+    if (history.samples.size() > SAMPLES) history.samples.removeFirst();
   }
 
   /** By name. */
-  public List<Kind> all() {
-    lock.lock();
-    try {
-      List<Kind> all = new ArrayList<>();
-      kinds.forEach((name, history) -> all.add(new Kind(name, List.copyOf(history.samples), history.worstMillis)));
-      return all;
-    } finally {
-      lock.unlock();
-    }
+  public synchronized List<Kind> all() {
+    List<Kind> all = new ArrayList<>();
+    kinds.forEach((name, history) -> all.add(new Kind(name, List.copyOf(history.samples), history.worstMillis)));
+    return all;
   }
 
   /** True when there was anything of this kind. */
-  public boolean forget(String kind) {
-    lock.lock();
-    try {
-      return kinds.remove(kind) != null;
-    } finally {
-      lock.unlock();
-    }
+  public synchronized boolean forget(String kind) {
+    return kinds.remove(kind) != null;
   }
 }

@@ -1,10 +1,11 @@
 package io.vertikv.resp.session.stats;
 
 import io.vertikv.resp.table.BoundCommands;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 
 /**
  * What INFO says about clients and commands, summed over all loops.
@@ -32,47 +33,28 @@ public record Statistics(long connectedClients, long connectionsReceived, long c
 
   public static Statistics of(BoundCommands routes, List<LoopStatistics> loops, long connected, long refused,
       long sweptKeys) {
-    LoopStatistics sum = new LoopStatistics(routes.count());
     Map<String, Long> codes = new TreeMap<>();
-    for (LoopStatistics loop : loops) {
-      add(loop, sum);
+    for (LoopStatistics loop : loops)
       loop.errorCodes().forEach((code, count) -> codes.merge(code, count[0], Long::sum));
-    }
-    List<CommandStatistics> commands = new ArrayList<>();
-    for (int i = 0; i < routes.count(); i++) {
-      if (sum.calls[i] + sum.rejected[i] + sum.failed[i] == 0) continue;
-      commands.add(new CommandStatistics(routes.at(i).name, sum.calls[i], sum.nanos[i], sum.rejected[i],
-          sum.failed[i]));
-    }
-    return new Statistics(connected, sum.connections, refused, sum.commands, sum.changes,
-        new Traffic(sum.reads, sum.inputBytes, sum.writes, sum.outputBytes),
-        new Lookups(sum.hits, sum.misses, sum.expiredKeys + sweptKeys), sum.errors, sum.protocolErrors,
-        sum.outputLimitCloses,
-        new Rates(sum.commandsPerSecond, sum.inputBytesPerSecond, sum.outputBytesPerSecond), commands, codes);
+    List<CommandStatistics> commands = IntStream.range(0, routes.count())
+        .mapToObj(i -> new CommandStatistics(routes.at(i).name, sum(loops, loop -> loop.calls[i]),
+            sum(loops, loop -> loop.nanos[i]), sum(loops, loop -> loop.rejected[i]),
+            sum(loops, loop -> loop.failed[i])))
+        .filter(command -> command.calls + command.rejected + command.failed != 0).toList();
+    Traffic traffic = new Traffic(sum(loops, loop -> loop.reads), sum(loops, loop -> loop.inputBytes),
+        sum(loops, loop -> loop.writes), sum(loops, loop -> loop.outputBytes));
+    Lookups lookups = new Lookups(sum(loops, loop -> loop.hits), sum(loops, loop -> loop.misses),
+        sum(loops, loop -> loop.expiredKeys) + sweptKeys);
+    Rates rates = new Rates(sum(loops, loop -> loop.commandsPerSecond), sum(loops, loop -> loop.inputBytesPerSecond),
+        sum(loops, loop -> loop.outputBytesPerSecond));
+    return new Statistics(connected, sum(loops, loop -> loop.connections), refused, sum(loops, loop -> loop.commands),
+        sum(loops, loop -> loop.changes), traffic, lookups, sum(loops, loop -> loop.errors),
+        sum(loops, loop -> loop.protocolErrors), sum(loops, loop -> loop.outputLimitCloses), rates, commands, codes);
   }
 
-  private static void add(LoopStatistics from, LoopStatistics to) {
-    for (int i = 0; i < to.calls.length; i++) {
-      to.calls[i] += from.calls[i];
-      to.nanos[i] += from.nanos[i];
-      to.rejected[i] += from.rejected[i];
-      to.failed[i] += from.failed[i];
-    }
-    to.commands += from.commands;
-    to.connections += from.connections;
-    to.inputBytes += from.inputBytes;
-    to.outputBytes += from.outputBytes;
-    to.reads += from.reads;
-    to.writes += from.writes;
-    to.changes += from.changes;
-    to.hits += from.hits;
-    to.misses += from.misses;
-    to.expiredKeys += from.expiredKeys;
-    to.errors += from.errors;
-    to.protocolErrors += from.protocolErrors;
-    to.outputLimitCloses += from.outputLimitCloses;
-    to.commandsPerSecond += from.commandsPerSecond;
-    to.inputBytesPerSecond += from.inputBytesPerSecond;
-    to.outputBytesPerSecond += from.outputBytesPerSecond;
+  private static long sum(List<LoopStatistics> loops, ToLongFunction<LoopStatistics> counter) {
+    long sum = 0;
+    for (LoopStatistics loop : loops) sum += counter.applyAsLong(loop);
+    return sum;
   }
 }
