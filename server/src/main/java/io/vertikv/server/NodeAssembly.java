@@ -94,7 +94,7 @@ public final class NodeAssembly implements NodeServices {
     frontEnd.latencyEvents().keepFrom(context.config().watch().latencyThresholdMillis());
     context.meters().getPrometheusRegistry().register(
         new ServerMetrics(() -> new ServerReadings(frontEnd.statistics(), frontEnd.stageTimes(), frontEnd.channels(),
-            frontEnd.tracking().figures(), store.readings(), frontEnd.events().lost(), frontEnd.replyBytes(),
+            frontEnd.tracking().figures(), store.readings(), frontEnd.events().lost(), frontEnd.replyMemory().bytes(),
             frontEnd.scripts().figures(), frontEnd.memoryAccounts(), frontEnd.eviction())));
     trace(context, member, frontEnd).ifPresent(services::add);
     services.add(new ScriptService(context.vertx(), scripts));

@@ -56,10 +56,6 @@ final class Directive {
     this.scope = scope;
   }
 
-  private Directive(String name, Function<FrontEnd, String> value, Parser parser) {
-    this(List.of(name), value, value, parser, Scope.NODE);
-  }
-
   /** CONFIG SET stores it for all nodes before it replies. Its parser must accept the same values on every node. */
   Directive alwaysStored() {
     return new Directive(names, value, storable, parser, Scope.CLUSTER);
@@ -108,7 +104,7 @@ final class Directive {
   /** A whole number that may be changed at any time. */
   static Directive number(String name, long least, long most, Function<FrontEnd, Long> value,
       BiConsumer<FrontEnd, Long> set) {
-    return new Directive(name, frontEnd -> Long.toString(value.apply(frontEnd)), (frontEnd, text) -> {
+    return parsed(name, frontEnd -> Long.toString(value.apply(frontEnd)), (frontEnd, text) -> {
       long number = number(text);
       if (number < least || number > most) {
         throw new Refused("argument must be between " + least + " and " + most + " inclusive");
@@ -151,12 +147,12 @@ final class Directive {
 
   /** Whatever the parser takes. */
   static Directive parsed(String name, Function<FrontEnd, String> value, Parser parser) {
-    return new Directive(name, value, parser);
+    return new Directive(List.of(name), value, value, parser, Scope.NODE);
   }
 
   /** Any text. */
   static Directive text(String name, Function<FrontEnd, String> value, BiConsumer<FrontEnd, String> set) {
-    return new Directive(name, value, (frontEnd, text) -> changed -> set.accept(changed, text));
+    return parsed(name, value, (frontEnd, text) -> changed -> set.accept(changed, text));
   }
 
   /** The only value there is, and what to say of others. */

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Every directive that CONFIG knows, with Redis' names. */
@@ -78,7 +77,7 @@ final class Directives {
         OutputLimit.directive(),
         fixed("client-query-buffer-limit", of(config -> config.limits().requestBytesMax())),
         number("maxclients", 1, Integer.MAX_VALUE, frontEnd -> (long) frontEnd.config().limits().connectionsMax(),
-            (frontEnd, most) -> configure(frontEnd,
+            (frontEnd, most) -> frontEnd.configure(
                 config -> config.withLimits(config.limits().withConnectionsMax(most.intValue())))),
         text(MASTER_PASSWORD, frontEnd -> frontEnd.replication().login().password(),
             (frontEnd, password) -> frontEnd.replication()
@@ -97,12 +96,12 @@ final class Directives {
           throw new Directive.Refused("argument(s) must be one of the following: auto, redis72, redis74, valkey9");
         }),
         text(PASSWORD, of(RespConfig::password),
-            (frontEnd, password) -> configure(frontEnd, config -> config.withPassword(password))),
+            (frontEnd, password) -> frontEnd.configure(config -> config.withPassword(password))),
         fixed("tcp-backlog", of(config -> config.backlog())),
         number("tcp-keepalive", 0, Integer.MAX_VALUE, frontEnd -> (long) frontEnd.config().keepAliveSeconds(),
-            (frontEnd, seconds) -> configure(frontEnd, config -> config.withKeepAliveSeconds(seconds.intValue()))),
+            (frontEnd, seconds) -> frontEnd.configure(config -> config.withKeepAliveSeconds(seconds.intValue()))),
         number("timeout", 0, Integer.MAX_VALUE, frontEnd -> (long) frontEnd.config().idleSeconds(),
-            (frontEnd, seconds) -> configure(frontEnd, config -> config.withIdleSeconds(seconds.intValue()))),
+            (frontEnd, seconds) -> frontEnd.configure(config -> config.withIdleSeconds(seconds.intValue()))),
         number("tracking-table-max-keys", 0, Long.MAX_VALUE, frontEnd -> frontEnd.tracking().figures().keysMax(),
             (frontEnd, keys) -> frontEnd.tracking().figures().keysMax(keys)));
   }
@@ -124,7 +123,7 @@ final class Directives {
               return changed -> changed.events().tellOf(kinds);
             }),
         number("slowlog-log-slower-than", -1, Long.MAX_VALUE, frontEnd -> frontEnd.config().slowMicros(),
-            (frontEnd, micros) -> configure(frontEnd, config -> config.withSlowMicros(micros))),
+            (frontEnd, micros) -> frontEnd.configure(config -> config.withSlowMicros(micros))),
         number("slowlog-max-len", 0, SLOW_LOG_MAX, frontEnd -> (long) frontEnd.slowLog().entriesMax(),
             (frontEnd, entries) -> frontEnd.slowLog().keep(entries.intValue())));
   }
@@ -132,6 +131,4 @@ final class Directives {
   private static Function<FrontEnd, String> of(Function<RespConfig, Object> value) {
     return frontEnd -> String.valueOf(value.apply(frontEnd.config()));
   }
-
-  private static void configure(FrontEnd frontEnd, UnaryOperator<RespConfig> change) { frontEnd.configure(change); }
 }

@@ -31,7 +31,7 @@ final class InfoMemory {
         .put("mem_not_counted_for_evict", 0)
         .put("mem_replication_backlog", 0)
         .put("mem_clients_slaves", 0)
-        .put("mem_clients_normal", findings.frontEnd().replyBytes())
+        .put("mem_clients_normal", findings.frontEnd().replyMemory().bytes())
         .put("mem_allocator", "jvm")
         .put("active_defrag_running", 0)
         .put("lazyfree_pending_objects", 0)

@@ -71,7 +71,7 @@ final class MemoryCommands {
     fields.put("startup.allocated", 0);
     fields.put("replication.backlog", 0);
     fields.put("clients.slaves", 0);
-    fields.put("clients.normal", frontEnd.replyBytes());
+    fields.put("clients.normal", frontEnd.replyMemory().bytes());
     fields.put("cluster.links", 0);
     fields.put("aof.buffer", 0);
     fields.put("lua.caches", 0);

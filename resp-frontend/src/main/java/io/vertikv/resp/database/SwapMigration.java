@@ -68,11 +68,6 @@ public final class SwapMigration {
     if (told != null) told.run();
   }
 
-  private void ended(RegionFailure failure) {
-    if (failure == null) haveTried();
-    else later();
-  }
-
   /** Whether there are any. */
   private final class Probe implements RegionOperation {
     private boolean unsettled;
@@ -89,12 +84,15 @@ public final class SwapMigration {
     @Override
     public void completed() {
       if (unsettled) submit(new Settle());
-      else ended(null);
+      else haveTried();
     }
 
     /** Who has no copy of the record leaves it to those who have one. */
     @Override
-    public void failed(RegionFailure failure) { ended(failure instanceof RegionFailure.NotLeader ? null : failure); }
+    public void failed(RegionFailure failure) {
+      if (failure instanceof RegionFailure.NotLeader) haveTried();
+      else later();
+    }
   }
 
   /** Does nothing when somebody else was faster. */
@@ -118,9 +116,9 @@ public final class SwapMigration {
     public void run(Tx tx) { DatabaseMap.settle(tx); }
 
     @Override
-    public void completed() { ended(null); }
+    public void completed() { haveTried(); }
 
     @Override
-    public void failed(RegionFailure failure) { ended(failure); }
+    public void failed(RegionFailure failure) { later(); }
   }
 }

@@ -26,12 +26,10 @@ final class ScriptCalls {
       "publish", (client, route, args) -> client.publish(args, ChannelKind.CHANNEL),
       "spublish", (client, route, args) -> client.publish(args, ChannelKind.SHARD));
 
-  private final BoundCommands routes;
   /** By {@link BoundCommand#index}. */
   private final Code[] code;
 
   ScriptCalls(BoundCommands routes, Function<BoundCommand, SessionCommand> sessionCode) {
-    this.routes = routes;
     code = IntStream.range(0, routes.count()).mapToObj(routes::at).map(route -> codeOf(route, sessionCode.apply(route)))
         .toArray(Code[]::new);
   }
@@ -44,11 +42,6 @@ final class ScriptCalls {
     if (!route.command.exclusive()) return ScriptClient::runOnData;
     // RAW.DELRANGE works on one region at a time.
     return route.scope == Scope.KEYSPACE ? ScriptClient::runExclusive : null;
-  }
-
-  /** The command or subcommand; null: there is none. */
-  BoundCommand find(Args args) {
-    return routes.resolve(args);
   }
 
   /** Null: scripts may not call it. */

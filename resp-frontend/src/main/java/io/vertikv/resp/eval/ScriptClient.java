@@ -27,9 +27,6 @@ import java.util.function.Consumer;
 
 /** The client through which one run of a script calls commands, like Redis' script client. Used by the thread that runs the script. */
 final class ScriptClient {
-  /** The answer to {@code redis.acl_check_cmd}. */
-  enum Permission { UNKNOWN_COMMAND, WRONG_ARITY, DENIED, ALLOWED }
-
   /** Calls of FLUSHDB, FLUSHALL and SWAPDB in one script: the transaction keeps each until it ends. */
   private static final int EXCLUSIVE_CALLS_MAX = 1_000;
   private static final CommandError UNKNOWN = new CommandError("ERR Unknown Redis command called from script");
@@ -96,16 +93,16 @@ final class ScriptClient {
     }
   }
 
-  Permission mayCall(Args args) {
-    BoundCommand route = calls.find(args);
-    if (route == null) return Permission.UNKNOWN_COMMAND;
-    if (!route.command.accepts(args.count())) return Permission.WRONG_ARITY;
-    return user == null || frontEnd.access().allows(user, args) ? Permission.ALLOWED : Permission.DENIED;
+  /** The answer to {@code redis.acl_check_cmd}. Null: there is no such command, or not with so many arguments. */
+  Boolean mayCall(Args args) {
+    BoundCommand route = frontEnd.routes().resolve(args);
+    if (route == null || !route.command.accepts(args.count())) return null;
+    return user == null || frontEnd.access().allows(user, args);
   }
 
   /** The checks are those of Redis' {@code scriptCall}, in its order. */
   private RespReply run(Args args) {
-    BoundCommand route = calls.find(args);
+    BoundCommand route = frontEnd.routes().resolve(args);
     if (route == null) throw UNKNOWN;
     CommandSpec command = route.command;
     if (!command.accepts(args.count())) throw ARITY;

@@ -91,11 +91,7 @@ final class ScriptRun implements ScriptHost {
 
   @Override
   public Boolean mayCall(byte[] buffer, int[] bounds) {
-    return switch (client.mayCall(args(buffer, bounds))) {
-      case UNKNOWN_COMMAND, WRONG_ARITY -> null;
-      case DENIED -> false;
-      case ALLOWED -> true;
-    };
+    return client.mayCall(args(buffer, bounds));
   }
 
   private Args args(byte[] buffer, int[] bounds) {

@@ -19,10 +19,8 @@ public final class RegionFacts {
     this.random = random;
   }
 
-  private RegionFacts() { this(null, null); }
-
   /** One region, for ever. */
-  public static RegionFacts one() { return new RegionFacts(); }
+  public static RegionFacts one() { return new RegionFacts(null, null); }
 
   /** The end of the key's region as far as it is known; empty: it is not, or that region is the last. */
   public byte[] endOf(byte[] key) {

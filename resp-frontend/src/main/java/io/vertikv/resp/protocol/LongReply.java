@@ -69,7 +69,7 @@ public final class LongReply {
 
   /** Writes on until the buffer has so many bytes, or a few more. True: that was all. */
   public boolean writeTo(ByteBuf out, int bytes) {
-    if (headType != 0) RespEncoder.beginItems(headType, headCount, out);
+    if (headType != 0) RespEncoder.head(headType, headCount, out);
     headType = 0;
     while (out.readableBytes() < bytes) {
       if (cut != null) goOn(out, bytes);
@@ -81,11 +81,11 @@ public final class LongReply {
   }
 
   private void write(Items items, ByteBuf out, int bytes) {
-    if (items.inPairs && items.next % 2 == 0) RespEncoder.beginItems('*', 2, out);
+    if (items.inPairs && items.next % 2 == 0) RespEncoder.head('*', 2, out);
     RespReply next = items.all.get(items.next++);
     switch (next) {
       case RespReply.Bulk bulk when bulk.length() > bytes - out.readableBytes() -> {
-        RespEncoder.beginBulk(bulk.length(), out);
+        RespEncoder.head('$', bulk.length(), out);
         cut = bulk;
         written = 0;
       }
@@ -103,7 +103,7 @@ public final class LongReply {
   }
 
   private void open(char type, int count, List<RespReply> all, boolean inPairs, ByteBuf out) {
-    RespEncoder.beginItems(type, count, out);
+    RespEncoder.head(type, count, out);
     open.push(new Items(all, inPairs));
   }
 

@@ -84,10 +84,6 @@ public final class RespEncoder {
     out.writeShort(CRLF);
   }
 
-  static void beginItems(char type, long count, ByteBuf out) { head(type, count, out); }
-
-  static void beginBulk(int length, ByteBuf out) { head('$', length, out); }
-
   private static void items(char type, int count, List<RespReply> items, int version, ByteBuf out) {
     head(type, count, out);
     for (int i = 0, n = items.size(); i < n; i++) write(items.get(i), version, out);
@@ -132,7 +128,7 @@ public final class RespEncoder {
     out.writeShort(CRLF);
   }
 
-  private static void head(char type, long value, ByteBuf out) {
+  static void head(char type, long value, ByteBuf out) {
     if (value < 0 || value > 999) {
       out.writeByte(type);
       ByteBufUtil.writeAscii(out, Long.toString(value));

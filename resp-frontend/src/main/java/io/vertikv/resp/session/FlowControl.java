@@ -24,6 +24,7 @@ public final class FlowControl {
   private final FrontLoop frontLoop;
   private final Connection connection;
   private final ReplyWriter delivery;
+  private final OutputBuffer output;
   private final RespConfig.Limits limits;
   private final RespDecoder decoder;
   private final PostponedReads postponed;
@@ -49,6 +50,7 @@ public final class FlowControl {
     this.connection = connection;
     this.delivery = delivery;
     this.limits = limits;
+    output = delivery.output();
     frontLoop = session.frontLoop();
     postponed = new PostponedReads(session, limits.outputBytesHigh());
     decoder = new RespDecoder(new RespDecoder.Bounds(limits.bulkBytesMax(), limits.argumentsMax(),
@@ -98,8 +100,8 @@ public final class FlowControl {
 
   private boolean hasRoom() {
     full |= delivery.outstanding() >= limits.outstandingMax() || outstandingBytes > limits.load().pipelineBytesMax()
-        || delivery.unsentBytes() > delivery.window() || replyBytes > limits.outputBytesHigh()
-        || forecast.isFull(delivery.window()) || !isModest() && !frontLoop.load().admits(session);
+        || output.unsentBytes() > output.window() || replyBytes > limits.outputBytesHigh()
+        || forecast.isFull(output.window()) || !isModest() && !frontLoop.load().admits(session);
     return !full;
   }
 
@@ -112,8 +114,8 @@ public final class FlowControl {
   void madeRoom() {
     postponed.proceed();
     if (full && !session.isClosed() && delivery.outstanding() <= limits.outstandingMax() / 2
-        && outstandingBytes <= limits.load().pipelineBytesMax() / 2 && !forecast.isFull(delivery.window())
-        && delivery.unsentBytes() <= delivery.window() && replyBytes <= limits.outputBytesHigh() / 2) {
+        && outstandingBytes <= limits.load().pipelineBytesMax() / 2 && !forecast.isFull(output.window())
+        && output.unsentBytes() <= output.window() && replyBytes <= limits.outputBytesHigh() / 2) {
       full = false;
       if (!session.isClosing()) proceed();
     }

@@ -181,11 +181,6 @@ public final class FrontEnd {
 
   public ReplyMemory replyMemory() { return replyMemory; }
 
-  /** Of long replies that clients have not taken yet. Any thread. */
-  public long replyBytes() {
-    return replyMemory.bytes();
-  }
-
   /** Any thread. */
   public List<MemoryAccount> memoryAccounts() {
     RespConfig.Load limits = config().limits().load();

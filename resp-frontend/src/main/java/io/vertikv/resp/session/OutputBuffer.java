@@ -105,6 +105,7 @@ final class OutputBuffer {
 
   boolean isMuted() { return muted; }
 
+  /** The end of a long reply waits for the client. */
   boolean isUnfinished() { return unfinished != null || nextPage != null; }
 
   private void finish() {
@@ -211,6 +212,7 @@ final class OutputBuffer {
     return !full;
   }
 
+  /** A message is being delivered: what the socket says meanwhile must not start the client's next command. The end of the turn does. */
   boolean isFlushingEarly() { return flushingEarly; }
 
   private void sendPart() {

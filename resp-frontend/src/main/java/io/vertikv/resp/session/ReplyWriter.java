@@ -40,6 +40,8 @@ public final class ReplyWriter implements Subscriber {
     this.output = output;
   }
 
+  OutputBuffer output() { return output; }
+
   public SessionClock pace() { return pace; }
 
   public ReplyMode wish() { return wish; }
@@ -207,9 +209,6 @@ public final class ReplyWriter implements Subscriber {
     return output.isMuted();
   }
 
-  /** The end of a long reply waits for the client. */
-  boolean isUnfinished() { return output.isUnfinished(); }
-
   /** See {@link OutputBuffer#isStuck}. */
   public boolean isStuck(long nanosMax, long nowNanos) {
     return output.isStuck(nanosMax, nowNanos);
@@ -220,9 +219,6 @@ public final class ReplyWriter implements Subscriber {
     output.taken();
     if (!replies.isEmpty()) sendAnswered();
   }
-
-  /** The session takes part in the end of this turn. */
-  void toSend() { output.toSend(); }
 
   /** Everything written goes out. */
   public void flush() {
@@ -240,23 +236,7 @@ public final class ReplyWriter implements Subscriber {
     return replies.isEmpty() && !output.isUnfinished();
   }
 
-  /** Encoded and not yet taken by the kernel. */
-  public long unsentBytes() { return output.unsentBytes(); }
-
-  /** What a subscriber has not taken, as far as it is in memory for him alone. */
-  long copiedBytes() {
-    return output.copiedBytes();
-  }
-
   boolean hasOverflowed() { return overflowed; }
-
-  /** How many bytes may be unsent; see {@link OutputBuffer}. */
-  public int window() { return output.window(); }
-
-  /** A message is being delivered: what the socket says meanwhile must not start the client's next command. The end of the turn does. */
-  boolean isFlushingEarly() {
-    return output.isFlushingEarly();
-  }
 
   /** Messages in the line. */
   long waitingBytes() { return waitingBytes; }

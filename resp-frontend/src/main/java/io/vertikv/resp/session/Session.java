@@ -102,7 +102,7 @@ public final class Session implements ReplicaConnection.Link {
   /** The kernel took bytes. */
   public void sent() {
     if (state.isToldUnasked()) frontLoop.backlog().progressed(this);
-    if (delivery.isFlushingEarly()) return;
+    if (delivery.output().isFlushingEarly()) return;
     delivery.taken();
     intake.madeRoom();
   }
@@ -406,7 +406,7 @@ public final class Session implements ReplicaConnection.Link {
     closing = true;
     stopListening();
     if (gone) end();
-    else delivery.toSend();
+    else delivery.output().toSend();
   }
 
   /** The same when the client has not asked for it: the log says why. */
@@ -462,7 +462,7 @@ public final class Session implements ReplicaConnection.Link {
   /** Nobody hears the replies any more. */
   public void unheard() {
     delivery.mute();
-    if (!delivery.isFlushingEarly()) intake.madeRoom();
+    if (!delivery.output().isFlushingEarly()) intake.madeRoom();
   }
 
   /**
@@ -578,7 +578,7 @@ public final class Session implements ReplicaConnection.Link {
 
   /** Nothing under way. */
   boolean isIdle() {
-    return delivery.outstanding() == 0 && !delivery.isUnfinished() && !intake.isHeld();
+    return delivery.outstanding() == 0 && !delivery.output().isUnfinished() && !intake.isHeld();
   }
 
   /** Every whole command that was received has been run and answered. */
@@ -588,7 +588,7 @@ public final class Session implements ReplicaConnection.Link {
 
   /** Replies and messages that the client has not taken. */
   public long unsent() {
-    return closed ? 0 : delivery.unsentBytes() + delivery.waitingBytes();
+    return closed ? 0 : delivery.output().unsentBytes() + delivery.waitingBytes();
   }
 
   /** It takes no further command. */

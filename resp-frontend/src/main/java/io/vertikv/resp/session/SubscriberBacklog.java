@@ -84,7 +84,7 @@ final class SubscriberBacklog {
     long owed = session.unsent();
     if (owed == 0) {
       // Lets go of the shared messages.
-      session.delivery().copiedBytes();
+      session.delivery().output().copiedBytes();
       forget(session);
       return;
     }
@@ -95,7 +95,7 @@ final class SubscriberBacklog {
   }
 
   private void measure(Session session, Debt debt) {
-    long copied = session.delivery().copiedBytes();
+    long copied = session.delivery().output().copiedBytes();
     copiedBytes += copied - debt.copiedBytes;
     debt.copiedBytes = copied;
   }

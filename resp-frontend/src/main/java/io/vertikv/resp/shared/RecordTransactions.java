@@ -27,13 +27,10 @@ final class RecordTransactions<T> {
     this.regions = regions;
   }
 
-  void read(Consumer<Outcome<T>> told) { run(null, told); }
+  void read(Consumer<Outcome<T>> told) { change(null, told); }
 
+  /** @param change null: it only reads */
   void change(UnaryOperator<T> change, Consumer<Outcome<T>> told) {
-    run(change, told);
-  }
-
-  private void run(UnaryOperator<T> change, Consumer<Outcome<T>> told) {
     OpenTransaction transaction = regions.begin();
     if (change != null) transaction.lockFirst();
     transaction.submit(new Step(transaction, change, told));

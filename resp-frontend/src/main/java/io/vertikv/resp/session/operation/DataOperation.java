@@ -134,7 +134,7 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
   }
 
   @Override
-  public boolean walks() { return route.kind == Kind.AGGREGATE || !atOnce && KeyspaceWalk.serves(route); }
+  public boolean walks() { return route.kind == Kind.AGGREGATE || !atOnce && Shares.serves(route); }
 
   @Override
   public void walk(Runnable over) {

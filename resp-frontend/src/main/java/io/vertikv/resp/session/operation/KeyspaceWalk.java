@@ -6,7 +6,6 @@ import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.output.ReplyMemory;
-import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.Arrays;
@@ -40,11 +39,6 @@ final class KeyspaceWalk extends RegionWalk<ShareRun> {
     this.over = over;
   }
 
-  /** True when the command can be done by regions on their own. */
-  static boolean serves(BoundCommand route) {
-    return Shares.serves(route);
-  }
-
   /** @param over told once, never within this call: the command has its reply */
   static void start(Session session, CommandRun command, Runnable over) {
     SharedSettings settings = session.frontEnd().databases().settings();
@@ -60,7 +54,7 @@ final class KeyspaceWalk extends RegionWalk<ShareRun> {
       session.loop().execute(over);
       return;
     }
-    new KeyspaceWalk(session, command, args, asStored ? settings : null, shares, over).walkFrom(shares.first());
+    new KeyspaceWalk(session, command, args, asStored ? settings : null, shares, over).walkFrom(shares.first);
   }
 
   @Override

@@ -116,10 +116,6 @@ final class OperationCodec {
   }
 
   /** Outcomes have the same version, since both belong to one operation. */
-  static ByteReader outcome(byte[] bytes) {
-    return outcome(new ByteReader(bytes));
-  }
-
   static ByteReader outcome(ByteReader in) {
     version(in);
     return in;
@@ -127,7 +123,7 @@ final class OperationCodec {
 
   /** @throws MalformedBytes if {@code readOutcome} leaves bytes unread */
   static void recall(byte[] outcome, Consumer<ByteReader> readOutcome) {
-    ByteReader in = outcome(outcome);
+    ByteReader in = outcome(new ByteReader(outcome));
     readOutcome.accept(in);
     in.expectEnd();
   }

@@ -25,23 +25,21 @@ final class ScanPage extends Shares {
   private final Args args;
   private final Scan scan;
   private final KeyRange database;
-  private final byte[] first;
   private final boolean beyond;
   private final List<RespReply> shown = new ArrayList<>();
   private int regions;
   private long bytes;
 
   /** @param db the stored one */
-  ScanPage(Args args, int db) {
+  ScanPage(Args args, Scan scan, int db) {
+    super(scan.cursor() == 0 || !KeyScan.isPlace(scan.cursor())
+        ? RedisKeys.database(db).start()
+        : KeyScan.startOf(db, scan.cursor()));
     this.args = args;
-    this.scan = Scan.of(args);
+    this.scan = scan;
     this.database = RedisKeys.database(db);
     this.beyond = !KeyScan.isPlace(scan.cursor());
-    this.first = beyond || scan.cursor() == 0 ? database.start() : KeyScan.startOf(db, scan.cursor());
   }
-
-  @Override
-  byte[] first() { return first; }
 
   @Override
   Next take(RespReply share, byte[] end) {

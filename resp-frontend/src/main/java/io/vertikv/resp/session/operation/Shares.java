@@ -3,6 +3,7 @@ package io.vertikv.resp.session.operation;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.Scope;
+import io.vertikv.redis.command.generic.KeyspaceCommands;
 import io.vertikv.redis.reply.JoinedItems;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Keyspace;
@@ -27,6 +28,14 @@ abstract class Shares {
     static Next from(byte[] key) { return new Next(null, key, null); }
   }
 
+  /** A key of the first region to ask. */
+  final byte[] first;
+
+  Shares(byte[] first) {
+    this.first = first;
+  }
+
+  /** True when the command can be done by regions on their own. */
   static boolean serves(BoundCommand route) {
     return route.scope == Scope.SLOT || route.scope == Scope.KEYSPACE && !route.is(Trait.CHANGES_SETTINGS);
   }
@@ -45,13 +54,10 @@ abstract class Shares {
       case "flushall", "flushdb" -> new All();
       case "keys" -> new Names(RedisKeys.database(db));
       case "randomkey" -> new Any(RedisKeys.database(db), regions);
-      case "scan" -> new ScanPage(args, db);
+      case "scan" -> new ScanPage(args, KeyspaceCommands.Scan.of(args), db);
       default -> throw new IllegalArgumentException(route.name + " is not done by regions on their own");
     };
   }
-
-  /** A key of the first region to ask. */
-  abstract byte[] first();
 
   /** @param end of the region that it comes from; empty: nothing is behind it */
   abstract Next take(RespReply share, byte[] end);
@@ -61,10 +67,10 @@ abstract class Shares {
     private final KeyRange range;
     private long sum;
 
-    Sum(KeyRange range) { this.range = range; }
-
-    @Override
-    byte[] first() { return range.start(); }
+    Sum(KeyRange range) {
+      super(range.start());
+      this.range = range;
+    }
 
     @Override
     Next take(RespReply share, byte[] end) {
@@ -80,12 +86,10 @@ abstract class Shares {
     private final List<RespReply> names = new ArrayList<>();
 
     Some(KeyRange slot, Args args) {
+      super(slot.start());
       this.slot = slot;
       this.args = args;
     }
-
-    @Override
-    byte[] first() { return slot.start(); }
 
     @Override
     Next take(RespReply share, byte[] end) {
@@ -98,8 +102,9 @@ abstract class Shares {
   }
 
   private static final class All extends Shares {
-    @Override
-    byte[] first() { return LEAST; }
+    All() {
+      super(LEAST);
+    }
 
     @Override
     Next take(RespReply share, byte[] end) { return end.length == 0 ? Next.end(share) : Next.from(end); }
@@ -109,10 +114,10 @@ abstract class Shares {
     private final KeyRange database;
     private final JoinedItems names = new JoinedItems();
 
-    Names(KeyRange database) { this.database = database; }
-
-    @Override
-    byte[] first() { return database.start(); }
+    Names(KeyRange database) {
+      super(database.start());
+      this.database = database;
+    }
 
     @Override
     Next take(RespReply share, byte[] end) {
@@ -124,16 +129,12 @@ abstract class Shares {
   /** The first region that has a living key names one; which region is asked first is drawn. */
   private static final class Any extends Shares {
     private final KeyRange database;
-    private final byte[] first;
     private boolean wrapped;
 
     Any(KeyRange database, RegionFacts regions) {
+      super(regions.startOfAny(database));
       this.database = database;
-      this.first = regions.startOfAny(database);
     }
-
-    @Override
-    byte[] first() { return first; }
 
     @Override
     Next take(RespReply share, byte[] end) {

@@ -90,10 +90,6 @@ public final class LoopStatistics {
   /** Null: never ran here. */
   Histogram latency(int route) { return latencies.get(route); }
 
-  private void forgetLatencies() {
-    for (int i = 0; i < latencies.length(); i++) latencies.set(i, null);
-  }
-
   /** Called once a second on the loop. */
   public void secondPassed() {
     commandsPerSecond = commands - commandsBefore;
@@ -149,6 +145,6 @@ public final class LoopStatistics {
     commandsPerSecond = inputBytesPerSecond = outputBytesPerSecond = 0;
     hits = misses = expiredKeys = 0;
     errorCodes = Map.of();
-    forgetLatencies();
+    for (int i = 0; i < latencies.length(); i++) latencies.set(i, null);
   }
 }
