@@ -40,12 +40,6 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
    */
   public record Node(long store, String id, String host, int port, int tlsPort, int busPort, boolean reached,
       long offset, int clusterClientOffset, long sinceMillis, SentinelPorts sentinel) {
-    public Node(long store, String id, String host, int port, int tlsPort, int busPort, boolean reached, long offset,
-        int clusterClientOffset, long sinceMillis) {
-      this(store, id, host, port, tlsPort, busPort, reached, offset, clusterClientOffset, sinceMillis,
-          SentinelPorts.NONE);
-    }
-
     /** Where it serves plain clients. */
     public int port(boolean overTls) {
       return port == 0 || overTls && tlsPort != 0 ? tlsPort : port;

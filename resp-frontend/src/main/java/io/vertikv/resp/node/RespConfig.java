@@ -49,14 +49,8 @@ public record RespConfig(String host, int port, int backlog, int databases, Stri
     public Limits(int connectionsMax, int bulkBytesMax, int argumentsMax, int inlineBytesMax, int requestBytesMax,
         long blockBytesMax, int outstandingMax, int inputBytesMax, int outputBytesHigh, long outputBytesMax) {
       this(connectionsMax, bulkBytesMax, argumentsMax, inlineBytesMax, requestBytesMax, blockBytesMax, outstandingMax,
-          inputBytesMax, outputBytesHigh, outputBytesMax, RespDecoder.UnauthenticatedLimits.DEFAULT, Load.DEFAULT);
-    }
-
-    public Limits(int connectionsMax, int bulkBytesMax, int argumentsMax, int inlineBytesMax, int requestBytesMax,
-        long blockBytesMax, int outstandingMax, int inputBytesMax, int outputBytesHigh, long outputBytesMax,
-        RespDecoder.UnauthenticatedLimits stranger, Load load) {
-      this(connectionsMax, bulkBytesMax, argumentsMax, inlineBytesMax, requestBytesMax, blockBytesMax, outstandingMax,
-          inputBytesMax, outputBytesHigh, outputBytesMax, stranger, load, Subscribers.DEFAULT);
+          inputBytesMax, outputBytesHigh, outputBytesMax, RespDecoder.UnauthenticatedLimits.DEFAULT, Load.DEFAULT,
+          Subscribers.DEFAULT);
     }
 
     public Limits {
@@ -82,11 +76,6 @@ public record RespConfig(String host, int port, int backlog, int databases, Stri
           outstandingMax, inputBytesMax, outputBytesHigh, outputBytesMax, stranger, load, subscribers);
     }
 
-    public Limits withLoad(Load load) {
-      return new Limits(connectionsMax, bulkBytesMax, argumentsMax, inlineBytesMax, requestBytesMax, blockBytesMax,
-          outstandingMax, inputBytesMax, outputBytesHigh, outputBytesMax, stranger, load, subscribers);
-    }
-
     public Limits withSubscribers(Subscribers subscribers) {
       return new Limits(connectionsMax, bulkBytesMax, argumentsMax, inlineBytesMax, requestBytesMax, blockBytesMax,
           outstandingMax, inputBytesMax, outputBytesHigh, outputBytesMax, stranger, load, subscribers);
@@ -107,11 +96,7 @@ public record RespConfig(String host, int port, int backlog, int databases, Stri
    */
   public record Load(long pipelineBytesMax, long pipelinesBytesMax, long inputsBytesMax, long repliesBytesMax,
       long socketsBytesMax) {
-    public static final Load DEFAULT = new Load(64L << 20, 256L << 20, 256L << 20, 512L << 20);
-
-    public Load(long pipelineBytesMax, long pipelinesBytesMax, long inputsBytesMax, long repliesBytesMax) {
-      this(pipelineBytesMax, pipelinesBytesMax, inputsBytesMax, repliesBytesMax, 256L << 20);
-    }
+    public static final Load DEFAULT = new Load(64L << 20, 256L << 20, 256L << 20, 512L << 20, 256L << 20);
 
     public Load {
       atLeast(1024, pipelineBytesMax, "pipelineBytesMax");
@@ -192,11 +177,6 @@ public record RespConfig(String host, int port, int backlog, int databases, Stri
   }
 
   public RespConfig withLimits(Limits limits) {
-    return new RespConfig(host, port, backlog, databases, password, idleSeconds, drainMillis, slowMicros, limits,
-        clusterMode, keepAliveSeconds);
-  }
-
-  public RespConfig withClusterMode(boolean clusterMode) {
     return new RespConfig(host, port, backlog, databases, password, idleSeconds, drainMillis, slowMicros, limits,
         clusterMode, keepAliveSeconds);
   }

@@ -25,9 +25,6 @@ public final class RespDecoder {
   /** The largest sizes, in bytes and counts; see RespConfig. */
   public record Bounds(int bulkBytesMax, int argumentsMax, int inlineBytesMax, int requestBytesMax,
       UnauthenticatedLimits stranger) {
-    public Bounds(int bulkBytesMax, int argumentsMax, int inlineBytesMax, int requestBytesMax) {
-      this(bulkBytesMax, argumentsMax, inlineBytesMax, requestBytesMax, UnauthenticatedLimits.DEFAULT);
-    }
   }
 
   /** What a client may send before it has authenticated. */

@@ -55,10 +55,6 @@ public final class RespServer extends VerticleBase {
   private final LogThrottle handshakes = new LogThrottle(COMPLAINT_NANOS);
 
   /** @param gateways makes the loop's door to the regions; called once, on the loop, when the verticle starts */
-  public RespServer(FrontEnd frontEnd, Function<Loop, RegionGateway> gateways) {
-    this(frontEnd, gateways, Optional.empty());
-  }
-
   public RespServer(FrontEnd frontEnd, Function<Loop, RegionGateway> gateways, Optional<SecurePort> secure) {
     this(frontEnd, gateways, RegionFacts.one(), secure, 0, List.of());
   }

@@ -68,11 +68,6 @@ public final class FrontLoop {
   private int cutOff;
   private long replyRefusalsSeen;
 
-  /** For one region. */
-  public FrontLoop(FrontEnd frontEnd, Loop loop, RegionGateway gateway) {
-    this(frontEnd, loop, gateway, RegionFacts.one());
-  }
-
   public FrontLoop(FrontEnd frontEnd, Loop loop, RegionGateway gateway, RegionFacts regions) {
     this.frontEnd = frontEnd;
     this.loop = loop;

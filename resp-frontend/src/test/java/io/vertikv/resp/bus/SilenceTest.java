@@ -9,6 +9,7 @@ import io.vertikv.client.FailureCode;
 import io.vertikv.client.Transaction;
 import io.vertikv.client.TransactionMode;
 import io.vertikv.client.VertikvClient;
+import io.vertikv.resp.node.RegionFacts;
 import io.vertikv.resp.server.TestServer;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.store.loop.Loop;
@@ -65,7 +66,7 @@ class SilenceTest {
   void aTransactionInWhichNobodyTalksIsDropped(Vertx vertx) {
     try (TestServer server = TestServer.start()) {
       PatientLoop loop = new PatientLoop(VertxLoop.of(vertx.getOrCreateContext()));
-      FrontLoop frontLoop = new FrontLoop(server.frontEnd(), loop, server.region().on(loop));
+      FrontLoop frontLoop = new FrontLoop(server.frontEnd(), loop, server.region().on(loop), RegionFacts.one());
       Promise<Void> started = Promise.promise();
       loop.execute(() -> {
         frontLoop.start();

@@ -16,7 +16,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class ClusterMapTest {
-  private static final Node ONE = new Node(1, "1".repeat(40), "a", 6379, 0, 16379, true, 0, 0, 0);
+  private static final Node ONE = new Node(1, "1".repeat(40), "a", 6379, 0, 16379, true, 0, 0, 0, SentinelPorts.NONE);
   private static final byte[] NO_END = {};
 
   private static Optional<Range> slots(byte[] start, byte[] end) {

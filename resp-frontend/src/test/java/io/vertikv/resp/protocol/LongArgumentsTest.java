@@ -13,7 +13,8 @@ class LongArgumentsTest {
   private static final int REQUEST_BYTES = 4 << 20;
 
   private static Args announce(long length, boolean allowed, boolean trusted) {
-    RespDecoder decoder = new RespDecoder(new RespDecoder.Bounds(BULK_BYTES, 1024, 4096, REQUEST_BYTES));
+    RespDecoder decoder = new RespDecoder(new RespDecoder.Bounds(BULK_BYTES, 1024, 4096, REQUEST_BYTES,
+        RespDecoder.UnauthenticatedLimits.DEFAULT));
     decoder.allowLongArguments(allowed);
     decoder.trust(trusted);
     decoder.append(Unpooled.copiedBuffer("*1\r\n$" + length + "\r\n", StandardCharsets.US_ASCII));

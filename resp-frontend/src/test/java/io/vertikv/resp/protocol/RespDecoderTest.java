@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RespDecoderTest {
-  private static final RespDecoder.Bounds LIMITS = new RespDecoder.Bounds(1 << 20, 1024, 4096, 4 << 20);
+  private static final RespDecoder.Bounds LIMITS = new RespDecoder.Bounds(1 << 20, 1024, 4096, 4 << 20,
+      RespDecoder.UnauthenticatedLimits.DEFAULT);
 
   private static byte[] bytes(String text) { return text.getBytes(StandardCharsets.ISO_8859_1); }
 
@@ -165,7 +166,8 @@ class RespDecoderTest {
 
   @Test
   void anAnnouncedLengthCostsNothing() {
-    RespDecoder decoder = new RespDecoder(new RespDecoder.Bounds(512 << 20, 1 << 20, 4096, 1 << 30));
+    RespDecoder decoder = new RespDecoder(new RespDecoder.Bounds(512 << 20, 1 << 20, 4096, 1 << 30,
+        RespDecoder.UnauthenticatedLimits.DEFAULT));
     decoder.append(Unpooled.wrappedBuffer(bytes("*1048576\r\n$536870912\r\n")));
     assertNull(decoder.next(0));
     for (int i = 0; i < 1000; i++) {

@@ -14,6 +14,8 @@ import io.vertikv.resp.admin.AdminCommands;
 import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.cluster.ClusterClients;
 import io.vertikv.resp.cluster.ClusterMap;
+import io.vertikv.resp.cluster.SentinelPorts;
+import io.vertikv.resp.node.RegionFacts;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.server.MemoryGateway;
@@ -53,7 +55,8 @@ class ClusterSessionsTest {
     commands.addAll(ServerCommands.table(databases));
     commands.removeIf(command -> command.name().matches("ACL|CONFIG|MIGRATE"));
     ClusterClients clients = new ClusterClients(() -> new ClusterMap(1, self, IntStream.rangeClosed(1, 3)
-        .mapToObj(id -> new ClusterMap.Node(id, "id", "host", 1, 0, 2, true, 0, clusterClientOffset, id == 2 ? 10 : 20))
+        .mapToObj(id -> new ClusterMap.Node(id, "id", "host", 1, 0, 2, true, 0, clusterClientOffset,
+            id == 2 ? 10 : 20, SentinelPorts.NONE))
         .toList(), List.of()));
     FrontEnd node = FrontEnds.create(RespConfig.defaults(), new CommandTable(commands),
         AdminCommands.all(new TestFacts(new CompletableFuture<>())), databases,
@@ -63,7 +66,7 @@ class ClusterSessionsTest {
 
   private FrontLoop loop(FrontEnd node) {
     node.events().leaveFrom(stores.one);
-    return new FrontLoop(node, stores.one, keys.on(stores.one));
+    return new FrontLoop(node, stores.one, keys.on(stores.one), RegionFacts.one());
   }
 
   private final class Client implements Connection {

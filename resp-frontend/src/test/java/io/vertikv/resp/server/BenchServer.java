@@ -33,6 +33,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 
@@ -54,7 +55,8 @@ public final class BenchServer {
         new CommandTable(commands), Map.of("INFO", none, "DEBUG", none, "CONFIG", config), new Databases(),
         TestPorts.alone());
     Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
-    vertx.deployVerticle(() -> new RespServer(frontEnd, Door::new), new DeploymentOptions().setInstances(1));
+    vertx.deployVerticle(() -> new RespServer(frontEnd, Door::new, Optional.empty()),
+        new DeploymentOptions().setInstances(1));
   }
 
   /** Runs on the loop it is asked from, when it is flushed. */

@@ -16,6 +16,7 @@ import io.vertx.core.parsetools.RecordParser;
 import io.vertx.junit5.VertxExtension;
 import io.vertx.junit5.VertxTestContext;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -30,7 +31,7 @@ class RespVerticleTest {
     CommandTable table = new CommandTable(
         Stream.concat(ConnectionCommands.TABLE.stream(), TransactionCommands.TABLE.stream()).toList());
     RespServer server = new RespServer(FrontEnds.create(config, table, Map.of(), databases, TestPorts.alone()),
-        new MemoryGateway(0)::on);
+        new MemoryGateway(0)::on, Optional.empty());
     NetClient client = vertx.createNetClient();
     vertx.deployVerticle(server).onComplete(test.succeeding(id -> {
       int port = server.port();

@@ -24,7 +24,7 @@ class ServerLoadTest {
 
   @Test
   void commandsUnderWayOfOneClientStopItsReading() {
-    try (TestServer server = start(new Load(20_000, 1 << 20, 1 << 20, 64 << 20));
+    try (TestServer server = start(new Load(20_000, 1 << 20, 1 << 20, 64 << 20, 256L << 20));
         Wire admin = server.connect();
         Wire client = server.connect()) {
       server.region().hold(true);
@@ -41,7 +41,7 @@ class ServerLoadTest {
 
   @Test
   void commandsUnderWayOfAllClientsStopAllReading() {
-    try (TestServer server = start(new Load(1 << 20, 20_000, 1 << 20, 64 << 20));
+    try (TestServer server = start(new Load(1 << 20, 20_000, 1 << 20, 64 << 20, 256L << 20));
         Wire admin = server.connect();
         Wire first = server.connect();
         Wire second = server.connect()) {
@@ -61,7 +61,7 @@ class ServerLoadTest {
 
   @Test
   void aClientThatLeavesWithCommandsUnderWayKeepsNobodyOut() {
-    try (TestServer server = start(new Load(1 << 20, 20_000, 1 << 20, 64 << 20));
+    try (TestServer server = start(new Load(1 << 20, 20_000, 1 << 20, 64 << 20, 256L << 20));
         Wire admin = server.connect();
         Wire second = server.connect()) {
       server.region().hold(true);
@@ -78,7 +78,7 @@ class ServerLoadTest {
 
   @Test
   void unfinishedRequestsOfAllClientsAreBounded() {
-    try (TestServer server = start(new Load(1 << 20, 1 << 20, 100_000, 64 << 20));
+    try (TestServer server = start(new Load(1 << 20, 1 << 20, 100_000, 64 << 20, 256L << 20));
         Wire admin = server.connect();
         Wire first = server.connect();
         Wire second = server.connect();
@@ -106,7 +106,7 @@ class ServerLoadTest {
   @ParameterizedTest
   @ValueSource(strings = {"WATCH", "BLPOP", "PREFIX"})
   void whatClientsKeepIsBoundedForAllTogetherAndSmallOnesAreServed(String kind) {
-    try (TestServer server = start(new Load(1 << 20, 1 << 20, 300_000, 64 << 20));
+    try (TestServer server = start(new Load(1 << 20, 1 << 20, 300_000, 64 << 20, 256L << 20));
         Wire second = server.connect();
         Wire small = server.connect()) {
       int count = kind.equals("WATCH") ? 800 : 400;
@@ -190,7 +190,7 @@ class ServerLoadTest {
   @Test
   void aReadThatEndsTheOverloadByBeingPostponedIsRunAgain() {
     // Each read of a new connection counts as a megabyte: one is less than the limit and more than half of it.
-    try (TestServer server = start(new Load(64 << 20, 3 << 19, 64 << 20, 2 << 20));
+    try (TestServer server = start(new Load(64 << 20, 3 << 19, 64 << 20, 2 << 20, 256L << 20));
         Wire admin = server.connect();
         Wire client = server.connect()) {
       String value = "v".repeat(2 << 20);
@@ -220,8 +220,8 @@ class ServerLoadTest {
   private static TestServer start(Load load) {
     Limits d = Limits.defaults();
     Limits limits = new Limits(d.connectionsMax(), d.bulkBytesMax(), d.argumentsMax(), d.inlineBytesMax(),
-        d.requestBytesMax(), d.blockBytesMax(), d.outstandingMax(), 2048, d.outputBytesHigh(), d.outputBytesMax())
-        .withLoad(load);
+        d.requestBytesMax(), d.blockBytesMax(), d.outstandingMax(), 2048, d.outputBytesHigh(), d.outputBytesMax(),
+        d.stranger(), load, d.subscribers());
     return TestServer.start(TestServer.config().withLimits(limits), 0, 1);
   }
 

@@ -7,6 +7,7 @@ import io.vertikv.resp.admin.copy.PlacementCommands;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.cluster.ClusterMap.Range;
+import io.vertikv.resp.cluster.SentinelPorts;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +53,8 @@ public record TestFacts(CompletableFuture<Void> asked, ClusterMap cluster) imple
   public Replication replication() { return new Replication(1, 1, 0, 1, 1, 1, 1, 0); }
 
   private static ClusterMap alone() {
-    Node only = new Node(1, "0123456789012345678901234567890123456789", "127.0.0.1", 6379, 0, 16379, true, 7, 0, 0);
+    Node only = new Node(1, "0123456789012345678901234567890123456789", "127.0.0.1", 6379, 0, 16379, true, 7, 0, 0,
+        SentinelPorts.NONE);
     return new ClusterMap(3, 1, List.of(only), List.of(new Range(0, KeyHash.SLOTS - 1, 1, List.of())));
   }
 

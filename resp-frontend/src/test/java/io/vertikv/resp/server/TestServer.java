@@ -39,6 +39,7 @@ import io.vertx.core.VertxOptions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -83,7 +84,7 @@ public final class TestServer implements AutoCloseable {
     scripts.serve(frontEnd);
     frontEnd.tracking().follow(region.changes());
     await(vertx.deployVerticle(() -> {
-      RespServer server = new RespServer(frontEnd, region::on);
+      RespServer server = new RespServer(frontEnd, region::on, Optional.empty());
       servers.add(server);
       return server;
     }, new DeploymentOptions().setInstances(loops)).toCompletionStage().toCompletableFuture());

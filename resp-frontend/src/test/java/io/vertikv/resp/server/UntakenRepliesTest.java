@@ -21,8 +21,12 @@ class UntakenRepliesTest {
       + "Long replies that clients have not read fill their memory limit (limits.total-output-buffer).";
 
   private static TestServer start(long repliesBytesMax) {
-    Load load = new Load(4 << 20, 256 << 20, 256 << 20, repliesBytesMax);
-    return TestServer.start(TestServer.config().withLimits(Limits.defaults().withLoad(load)), 0, 1);
+    Load load = new Load(4 << 20, 256 << 20, 256 << 20, repliesBytesMax, 256L << 20);
+    Limits d = Limits.defaults();
+    Limits limits = new Limits(d.connectionsMax(), d.bulkBytesMax(), d.argumentsMax(), d.inlineBytesMax(),
+        d.requestBytesMax(), d.blockBytesMax(), d.outstandingMax(), d.inputBytesMax(), d.outputBytesHigh(),
+        d.outputBytesMax(), d.stranger(), load, d.subscribers());
+    return TestServer.start(TestServer.config().withLimits(limits), 0, 1);
   }
 
   @Test

@@ -10,6 +10,8 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.cluster.ClusterMap.Range;
+import io.vertikv.resp.cluster.SentinelPorts;
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.script.RespText;
 import io.vertikv.resp.server.TestServer;
@@ -23,9 +25,9 @@ class ClusterHandlersTest {
   private static final String A = "a".repeat(40);
   private static final String B = "b".repeat(40);
   private static final String C = "c".repeat(40);
-  private static final Node ONE = new Node(1, A, "10.0.0.1", 6379, 6380, 16379, true, 7, 0, 0);
-  private static final Node TWO = new Node(2, B, "10.0.0.2", 6379, 6380, 16379, true, 9, 0, 0);
-  private static final Node THREE = new Node(3, C, "three.example", 6379, 0, 16379, true, 0, 0, 0);
+  private static final Node ONE = new Node(1, A, "10.0.0.1", 6379, 6380, 16379, true, 7, 0, 0, SentinelPorts.NONE);
+  private static final Node TWO = new Node(2, B, "10.0.0.2", 6379, 6380, 16379, true, 9, 0, 0, SentinelPorts.NONE);
+  private static final Node THREE = new Node(3, C, "three.example", 6379, 0, 16379, true, 0, 0, 0, SentinelPorts.NONE);
 
   private static ClusterMap map(Range... ranges) {
     return new ClusterMap(4, 1, List.of(ONE, TWO, THREE), List.of(ranges));
@@ -123,7 +125,7 @@ class ClusterHandlersTest {
 
   @Test
   void whoIsNotHeardOfIsDoubtedAndNoReplicaToReadFrom() throws IOException {
-    Node silent = new Node(3, C, "10.0.0.3", 6379, 0, 16379, false, 0, 0, 0);
+    Node silent = new Node(3, C, "10.0.0.3", 6379, 0, 16379, false, 0, 0, 0, SentinelPorts.NONE);
     ClusterMap follows = new ClusterMap(4, 1, List.of(ONE, TWO, silent),
         List.of(new Range(0, 16383, 2, List.of(1L, 3L))));
     assertTrue(
@@ -153,17 +155,18 @@ class ClusterHandlersTest {
 
   /** Each leads a part and follows the others; and a fourth only follows. */
   private static ClusterMap mixed() {
-    Node four = new Node(4, "d".repeat(40), "10.0.0.4", 6379, 0, 16379, true, 0, 0, 0);
+    Node four = new Node(4, "d".repeat(40), "10.0.0.4", 6379, 0, 16379, true, 0, 0, 0, SentinelPorts.NONE);
     return new ClusterMap(4, 1, List.of(ONE, TWO, THREE, four), List.of(new Range(0, 99, 1, List.of(2L, 3L)),
         new Range(100, 199, 2, List.of(1L, 4L)), new Range(200, 16383, 3, List.of(1L, 2L))));
   }
 
   /** Store 2 leads everything. Store 3 has served longest, after store 4, which is gone. Store 2 has found its port taken. */
   private static ClusterMap withClusterClientPorts() {
-    return new ClusterMap(4, 1, List.of(new Node(1, A, "10.0.0.1", 6379, 6380, 16379, true, 0, 5000, 30),
-        new Node(2, B, "10.0.0.2", 6379, 6380, 16379, true, 0, 0, 40),
-        new Node(3, C, "10.0.0.3", 6379, 6380, 16379, true, 0, 5000, 20),
-        new Node(4, "d".repeat(40), "10.0.0.4", 6379, 0, 16379, false, 0, 5000, 10)),
+    return new ClusterMap(4, 1, List.of(new Node(1, A, "10.0.0.1", 6379, 6380, 16379, true, 0, 5000, 30,
+        SentinelPorts.NONE),
+        new Node(2, B, "10.0.0.2", 6379, 6380, 16379, true, 0, 0, 40, SentinelPorts.NONE),
+        new Node(3, C, "10.0.0.3", 6379, 6380, 16379, true, 0, 5000, 20, SentinelPorts.NONE),
+        new Node(4, "d".repeat(40), "10.0.0.4", 6379, 0, 16379, false, 0, 5000, 10, SentinelPorts.NONE)),
         List.of(new Range(0, 16383, 2, List.of(1L, 3L))));
   }
 
@@ -262,7 +265,10 @@ class ClusterHandlersTest {
 
   @Test
   void inClusterModeTheServerSaysSo() {
-    try (TestServer server = TestServer.start(TestServer.config().withClusterMode(true), 0, 1);
+    RespConfig d = TestServer.config();
+    RespConfig config = new RespConfig(d.host(), d.port(), d.backlog(), d.databases(), d.password(), d.idleSeconds(),
+        d.drainMillis(), d.slowMicros(), d.limits(), true, d.keepAliveSeconds());
+    try (TestServer server = TestServer.start(config, 0, 1);
         Wire wire = server.connect()) {
       assertTrue(wire.ask("INFO", "cluster").contains("cluster_enabled:1"));
       assertTrue(wire.ask("INFO", "server").contains("redis_mode:cluster"));

@@ -30,7 +30,7 @@ class SentinelViewTest {
   private static ClusterMap reaching(Integer... stores) {
     return new ClusterMap(1, 3,
         IntStream.rangeClosed(1, 3).mapToObj(store -> new Node(store, "id" + store, "host" + store, 6379, 6380, 0,
-            List.of(stores).contains(store), 0, 5000, store)).toList(),
+            List.of(stores).contains(store), 0, 5000, store, SentinelPorts.NONE)).toList(),
         List.of());
   }
 

@@ -9,6 +9,7 @@ import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.keyspace.DataCommands;
 import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.resp.node.RegionFacts;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.server.Wire;
 import io.vertikv.resp.session.FrontEnd;
@@ -111,7 +112,7 @@ class BlockingOperationTest {
         .flatMap(List::stream).toList();
     FrontEnd frontEnd = FrontEnds.create(RespConfig.defaults(), new CommandTable(commands), Map.of(), new Databases(),
         TestPorts.alone());
-    FrontLoop frontLoop = new FrontLoop(frontEnd, loop, new Region());
+    FrontLoop frontLoop = new FrontLoop(frontEnd, loop, new Region(), RegionFacts.one());
     frontLoop.start();
     Client client = new Client();
     Session session = frontLoop.open(client);

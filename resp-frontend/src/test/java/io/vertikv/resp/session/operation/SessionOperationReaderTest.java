@@ -22,6 +22,7 @@ import io.vertikv.resp.change.KeyCounts;
 import io.vertikv.resp.change.RegionTask;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.node.DiskRoom;
+import io.vertikv.resp.node.RegionFacts;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.server.TestFacts;
 import io.vertikv.resp.server.Wire;
@@ -79,7 +80,7 @@ class SessionOperationReaderTest {
   private final List<Long> staleness = new ArrayList<>();
   private final List<Boolean> needy = new ArrayList<>();
   private final List<Boolean> ranges = new ArrayList<>();
-  private final FrontLoop frontLoop = new FrontLoop(here, loop, new Away());
+  private final FrontLoop frontLoop = new FrontLoop(here, loop, new Away(), RegionFacts.one());
   private final StringBuilder replies = new StringBuilder();
   private final List<byte[]> outcomes = new ArrayList<>();
   private final Session session;

@@ -10,6 +10,7 @@ import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.keyspace.DataCommands;
 import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.resp.node.RegionFacts;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.server.Wire;
 import io.vertikv.resp.session.FrontEnd;
@@ -34,7 +35,7 @@ class StageTimesTest {
   private final TickingLoop loop = new TickingLoop();
   private final SlowRegion region = new SlowRegion();
   private final FrontEnd frontEnd = frontEnd();
-  private final FrontLoop frontLoop = new FrontLoop(frontEnd, loop, region);
+  private final FrontLoop frontLoop = new FrontLoop(frontEnd, loop, region, RegionFacts.one());
 
   StageTimesTest() { frontLoop.start(); }
 

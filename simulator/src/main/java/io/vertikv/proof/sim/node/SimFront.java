@@ -13,6 +13,7 @@ import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.admin.copy.CopyCommands;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.evict.Eviction;
+import io.vertikv.resp.node.RegionFacts;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.SessionCommand;
@@ -72,7 +73,7 @@ public final class SimFront {
     frontEnd.eviction().useMemory(EVICTION_BYTES);
     frontEnd.eviction().limit(_ -> cluster.mutation().limit(cluster.sizeLimit()));
     frontEnd.traceTo(cluster.traces().of(store.id(), cluster.programs()));
-    frontLoop = new FrontLoop(frontEnd, loop, waits.door(core.routing().router(loop)));
+    frontLoop = new FrontLoop(frontEnd, loop, waits.door(core.routing().router(loop)), RegionFacts.one());
     if (cluster.has(SimFeature.KEYSPACE_EVENTS)) cluster.toldKeys().listen(frontEnd, loop);
     if (cluster.has(SimFeature.USERS)) store.loop().execute(() -> users.users().start(() -> {}));
     if (cluster.has(SimFeature.STORED_CONFIG)) {
