@@ -116,10 +116,6 @@ final class OperationCodec {
   }
 
   /** Outcomes have the same version, since both belong to one operation. */
-  static ByteReader outcome(byte[] bytes) {
-    return outcome(new ByteReader(bytes));
-  }
-
   static ByteReader outcome(ByteReader in) {
     version(in);
     return in;
@@ -127,7 +123,7 @@ final class OperationCodec {
 
   /** @throws MalformedBytes if {@code readOutcome} leaves bytes unread */
   static void recall(byte[] outcome, Consumer<ByteReader> readOutcome) {
-    ByteReader in = outcome(outcome);
+    ByteReader in = outcome(new ByteReader(outcome));
     readOutcome.accept(in);
     in.expectEnd();
   }
@@ -220,8 +216,7 @@ final class OperationCodec {
   }
 
   private static BoundCommand route(Args args, BoundCommands routes) {
-    BoundCommand route = routes.find(args);
-    if (route != null && !route.subcommands.isEmpty() && args.count() > 1) route = route.subcommand(args);
+    BoundCommand route = routes.resolve(args);
     if (route == null || route.handler == null || !route.command.accepts(args.count())) {
       throw new MalformedBytes("not a command on data: " + Errors.shown(args, 0, 64));
     }
