@@ -33,7 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** What the placement leader knows, as JSON. */
-final class PlacementJson {
+public final class PlacementJson {
   /** Rows of one answer. */
   static final int ROWS_MAX = 1_000;
 
@@ -209,7 +209,7 @@ final class PlacementJson {
     return new JsonObject().put("barriers", all);
   }
 
-  static JsonObject timestamp(long ts) {
+  public static JsonObject timestamp(long ts) {
     long millis = Timestamps.millis(ts);
     return new JsonObject().put("timestamp", ts).put("time", Instant.ofEpochMilli(millis).toString())
         .put("millis", millis).put("logical", Timestamps.logical(ts));

@@ -41,32 +41,14 @@ final class AdminClient {
     authorization = user == null ? null : "Basic " + Base64.getEncoder().encodeToString(credentials);
   }
 
-  JsonObject status() throws InterruptedException {
-    return ask(request("/cluster").GET().build());
+  /** @param path with its parameters */
+  JsonObject get(String path) throws InterruptedException {
+    return ask(request(path).GET().build());
   }
 
-  /** The status with what all nodes know of their replicas. */
-  JsonObject members(String parameters) throws InterruptedException {
-    return ask(request("/cluster?replicas=all&" + parameters).GET().build());
+  JsonObject post(String path) throws InterruptedException {
+    return ask(emptyPost(path));
   }
-
-  JsonObject act(String action, long store) throws InterruptedException {
-    return ask(request("/cluster/" + action + "?store=" + store).POST(HttpRequest.BodyPublishers.noBody()).build());
-  }
-
-  JsonObject check(long region, long ticket) throws InterruptedException {
-    String path = "/check?region=" + region + "&ticket=" + ticket;
-    return ask(request(path).POST(HttpRequest.BodyPublishers.noBody()).build());
-  }
-
-  JsonObject logLevels() throws InterruptedException { return ask(request("/log-level").GET().build()); }
-
-  /** @param parameters encoded as a query */
-  JsonObject setLogLevel(String parameters) throws InterruptedException {
-    return ask(request("/log-level?" + parameters).POST(HttpRequest.BodyPublishers.noBody()).build());
-  }
-
-  JsonObject masters() throws InterruptedException { return ask(request("/follow").GET().build()); }
 
   /** Ending it waits for the last writes. */
   JsonObject follow(JsonObject order, long seconds) throws InterruptedException {
@@ -88,7 +70,7 @@ final class AdminClient {
    * that the old leader has made without confirming it is refused by the new one.
    */
   JsonObject changePlacement(String page) throws InterruptedException {
-    HttpRequest request = request("/placement/" + page).POST(HttpRequest.BodyPublishers.noBody()).build();
+    HttpRequest request = emptyPost("/placement/" + page);
     HttpResponse<String> first = send(request);
     if (first.statusCode() != UNAVAILABLE) return read(first);
     HttpResponse<String> last = sendUntilLed(request, CHANGE_PATIENCE);
@@ -99,8 +81,10 @@ final class AdminClient {
 
   /** For what may be asked for twice. */
   JsonObject reachPlacement(String page) throws InterruptedException {
-    return askUntilLed(request("/placement/" + page).POST(HttpRequest.BodyPublishers.noBody()).build());
+    return askUntilLed(emptyPost("/placement/" + page));
   }
+
+  private HttpRequest emptyPost(String path) { return request(path).POST(HttpRequest.BodyPublishers.noBody()).build(); }
 
   private HttpRequest.Builder request(String path) {
     try {

@@ -3,27 +3,22 @@ package io.vertikv.tools.ctl;
 import io.vertikv.placement.time.Timestamps;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl barriers}. */
 @Command(name = "barriers", description = "List the barriers that keep old snapshots, or set or remove one.")
-final class BarriersCommand implements Callable<Integer> {
-  @ParentCommand
-  private CtlCommand ctl;
-
+final class BarriersCommand extends CtlSubcommand {
   @Override
   public Integer call() throws InterruptedException {
-    return PlacementAsk.show(ctl, "barriers", BarriersCommand::print);
+    return showPlacement("barriers", BarriersCommand::print);
   }
 
   private static void print(JsonObject said, PrintWriter out) {
     Table table = new Table("barrier", "timestamp", "keeps from", "until");
-    PlacementAsk.each(said.getJsonArray("barriers"), each -> table.row(each.getString("barrier"),
+    each(said.getJsonArray("barriers"), each -> table.row(each.getString("barrier"),
         each.getLong("timestamp"), each.getString("time"), each.getString("until")));
     table.print(out);
   }
@@ -37,12 +32,12 @@ final class BarriersCommand implements Callable<Integer> {
           description = "How long the barrier lasts. Default: ${DEFAULT-VALUE}.") long minutes)
       throws InterruptedException {
     long ts = at == null ? Timestamps.of(System.currentTimeMillis(), 0) : at;
-    return PlacementAsk.change(ctl, "barriers/put?name=" + PlacementAsk.encoded(name) + "&ts=" + ts + "&millis="
+    return changePlacement("barriers/put?name=" + encoded(name) + "&ts=" + ts + "&millis="
         + TimeUnit.MINUTES.toMillis(minutes));
   }
 
   @Command(name = "remove", description = "Remove a barrier, which releases its snapshots.")
   int remove(@Parameters(paramLabel = "NAME") String name) throws InterruptedException {
-    return PlacementAsk.change(ctl, "barriers/remove?name=" + PlacementAsk.encoded(name));
+    return changePlacement("barriers/remove?name=" + encoded(name));
   }
 }

@@ -2,23 +2,22 @@ package io.vertikv.tools.ctl;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl check}. */
 @Command(name = "check", description = "Read all replicas from disk and compare them; replace one that is damaged or "
     + "differs. Exits with 1 unless all are equal. --seconds applies to each region.")
-final class CheckCommand implements Callable<Integer> {
+final class CheckCommand extends CtlSubcommand {
   /** Each pass takes the regions that the last one could not check, or that have split or merged since. */
   private static final int PASSES_MAX = 3;
   private static final long POLL_MILLIS = 50;
@@ -27,9 +26,6 @@ final class CheckCommand implements Callable<Integer> {
   private static final String EQUAL = "equal";
   private static final String NOT_CHECKED = "not-checked";
   private static final String CHANGED = "it has split, merged or moved during the check";
-
-  @ParentCommand
-  private CtlCommand ctl;
 
   @Option(names = "--region", paramLabel = "ID", description = "Only this region.")
   private Long region;
@@ -51,8 +47,7 @@ final class CheckCommand implements Callable<Integer> {
       JsonArray rows = new JsonArray();
       results.forEach((part, result) -> rows
           .add(JsonObject.of("region", part.region, "start", part.start, "end", part.end).mergeIn(result)));
-      if (ctl.json()) ctl.out().println(JsonObject.of("regions", rows).encodePrettily());
-      else print(rows);
+      show(JsonObject.of("regions", rows), CheckCommand::print);
       String failed = results.entrySet().stream().filter(each -> !is(EQUAL, each.getValue()))
           .map(each -> each.getKey().name() + ": " + each.getValue().getString("result"))
           .collect(Collectors.joining(", "));
@@ -102,7 +97,7 @@ final class CheckCommand implements Callable<Integer> {
     long ticket = ThreadLocalRandom.current().nextLong(TICKETS);
     long beganNanos = System.nanoTime();
     while (true) {
-      JsonObject said = client.check(part.region, ticket);
+      JsonObject said = client.post("/check?region=" + part.region + "&ticket=" + ticket);
       // Placement may not know of a split yet, and the keys that have split off were not read.
       if (is(EQUAL, said) && said.getLong("version") != part.version) return notChecked(CHANGED);
       if (!is("running", said)) return said;
@@ -118,9 +113,10 @@ final class CheckCommand implements Callable<Integer> {
 
   private static JsonObject notChecked(String why) { return JsonObject.of("result", NOT_CHECKED, "detail", why); }
 
-  private void print(JsonArray rows) {
+  private static void print(JsonObject said, PrintWriter out) {
     Table table = new Table("region", "result", "detail");
-    PlacementAsk.each(rows, row -> table.row(row.getLong("region"), row.getString("result"), row.getString("detail")));
-    table.print(ctl.out());
+    each(said.getJsonArray("regions"),
+        row -> table.row(row.getLong("region"), row.getString("result"), row.getString("detail")));
+    table.print(out);
   }
 }

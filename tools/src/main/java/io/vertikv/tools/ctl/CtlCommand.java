@@ -65,7 +65,7 @@ public final class CtlCommand implements Callable<Integer> {
 
   @Command(name = "status", description = "Print this node's view of the stores and groups, as JSON.")
   int status() throws InterruptedException {
-    return run(client -> out().println(client.status().encodePrettily()));
+    return run(client -> out().println(client.get("/cluster").encodePrettily()));
   }
 
   @Command(name = "add-peer", description = "Add a voting replica on a running store.")
@@ -132,7 +132,7 @@ public final class CtlCommand implements Callable<Integer> {
     long began = System.nanoTime();
     String last = "";
     while (true) {
-      JsonObject said = client.act(action, store);
+      JsonObject said = client.post("/cluster/" + action + "?store=" + store);
       String text = said.getString("text", "");
       if (!text.equals(last)) out().println(text);
       out().flush();

@@ -6,26 +6,22 @@ import io.vertikv.transfer.copy.ExtraData;
 import io.vertikv.transfer.load.Report;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.PrintWriter;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl follow}. */
 @Command(name = "follow",
     description = "Replace all keys and functions with those of a Redis or VertiKV, and follow it. "
         + "Without an address, print the progress.")
-final class FollowCommand implements Callable<Integer> {
+final class FollowCommand extends CtlSubcommand {
   private static final long LOOK_MILLIS = 500;
   /** Well below the minute after which the admin port closes a silent connection. */
   private static final long ANSWER_SECONDS_MAX = 20;
-
-  @ParentCommand
-  private CtlCommand ctl;
 
   @Parameters(arity = "0..1", paramLabel = "HOST:PORT", description = "Address of the master, as seen from the node.")
   private String master;
@@ -65,10 +61,9 @@ final class FollowCommand implements Callable<Integer> {
       if (!leaveOut.isEmpty() && master == null) throw new CtlFailed("--leave-out needs an address");
       JsonObject said = stops
           ? stop(client)
-          : master != null ? client.follow(order(), ctl.seconds()) : client.masters();
+          : master != null ? client.follow(order(), ctl.seconds()) : client.get("/follow");
       if (waits && !stops) said = await(client);
-      if (ctl.json()) ctl.out().println(said.encodePrettily());
-      else print(said);
+      show(said, FollowCommand::print);
     });
   }
 
@@ -96,13 +91,13 @@ final class FollowCommand implements Callable<Integer> {
   private JsonObject await(AdminClient client) throws InterruptedException {
     long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(ctl.seconds());
     while (true) {
-      JsonObject said = client.masters();
+      JsonObject said = client.get("/follow");
       List<JsonObject> masters = said.getJsonArray("masters").stream().map(JsonObject.class::cast).toList();
       if (masters.isEmpty()) throw new CtlFailed("this node follows no master");
       if (masters.stream().allMatch(FollowCommand::isNear)) return said;
       boolean failed = masters.stream().anyMatch(each -> each.getString("state").equals("failed"));
       if (failed || System.nanoTime() - deadlineNanos > 0) {
-        print(said);
+        print(said, ctl.out());
         throw new CtlFailed(failed
             ? "it has failed"
             : "not finished after " + ctl.seconds() + " s; the node continues in the background");
@@ -116,18 +111,18 @@ final class FollowCommand implements Callable<Integer> {
     return master.getString("state").equals("connected") && master.getLong("lagBytes") < 1 << 20;
   }
 
-  private void print(JsonObject status) {
+  private static void print(JsonObject status, PrintWriter out) {
     JsonArray masters = status.getJsonArray("masters");
     if (masters.isEmpty()) {
-      ctl.out().println("this node follows no master");
-      if (!status.getString("missing", "").isEmpty()) ctl.out().println("missing: " + status.getString("missing"));
+      out.println("this node follows no master");
+      if (!status.getString("missing", "").isEmpty()) out.println("missing: " + status.getString("missing"));
       return;
     }
     Table table = new Table("master", "state", "offset", "lag", "silent", "problem");
-    PlacementAsk.each(masters,
+    each(masters,
         each -> table.row(each.getString("master"), each.getString("state"), each.getLong("offset"),
             Report.size(each.getLong("lagBytes")), each.getLong("silentMillis") / 1000 + " s",
             each.getString("problem")));
-    table.print(ctl.out());
+    table.print(out);
   }
 }

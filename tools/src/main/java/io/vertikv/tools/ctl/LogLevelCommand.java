@@ -1,18 +1,14 @@
 package io.vertikv.tools.ctl;
 
 import io.vertx.core.json.JsonObject;
-import java.util.concurrent.Callable;
+import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl log-level}. */
 @Command(name = "log-level", description = "Print the log levels of the node that is asked, or set one until it stops.")
-final class LogLevelCommand implements Callable<Integer> {
-  @ParentCommand
-  private CtlCommand ctl;
-
+final class LogLevelCommand extends CtlSubcommand {
   @Parameters(paramLabel = "LEVEL", arity = "0..1",
       description = "trace, debug, info, warn or error; or inherit, for the level of the enclosing package.")
   private String level;
@@ -25,19 +21,17 @@ final class LogLevelCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     return ctl.run(client -> {
       if (level == null && logger != null) throw new CtlFailed("--logger needs a level");
-      JsonObject said = level == null ? client.logLevels() : client.setLogLevel(parameters());
-      if (ctl.json()) ctl.out().println(said.encodePrettily());
-      else print(said.getJsonObject("levels"));
+      show(level == null ? client.get("/log-level") : client.post("/log-level?" + parameters()), LogLevelCommand::print);
     });
   }
 
   private String parameters() {
-    return "level=" + PlacementAsk.encoded(level) + (logger == null ? "" : "&logger=" + PlacementAsk.encoded(logger));
+    return "level=" + encoded(level) + (logger == null ? "" : "&logger=" + encoded(logger));
   }
 
-  private void print(JsonObject levels) {
+  private static void print(JsonObject said, PrintWriter out) {
     Table table = new Table("logger", "level");
-    levels.forEach(each -> table.row(each.getKey(), each.getValue()));
-    table.print(ctl.out());
+    said.getJsonObject("levels").forEach(each -> table.row(each.getKey(), each.getValue()));
+    table.print(out);
   }
 }

@@ -5,19 +5,14 @@ import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl members}. A node of an older release ignores the options, and tells only what it knows itself. */
 @Command(name = "members",
     description = "Print the stores with their leaders and followers, and how far each replica is.")
-final class MembersCommand implements Callable<Integer> {
-  @ParentCommand
-  private CtlCommand ctl;
-
+final class MembersCommand extends CtlSubcommand {
   @Option(names = "--limit", defaultValue = "100", paramLabel = "N",
       description = "Show at most so many groups, those that are worst off: up to 1000, by default ${DEFAULT-VALUE}.")
   private int limit;
@@ -29,11 +24,10 @@ final class MembersCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     return ctl.run(client -> {
-      JsonObject status = client.members("limit=" + limit + (group == null ? "" : "&group=" + group));
-      if (group != null && rows(status, "groups").isEmpty())
+      JsonObject status = client.get("/cluster?replicas=all&limit=" + limit + (group == null ? "" : "&group=" + group));
+      if (group != null && NodeQuestions.objects(status, "groups").isEmpty())
         throw new CtlFailed("no node that answered has a replica of group " + group);
-      if (ctl.json()) ctl.out().println(status.encodePrettily());
-      else print(status, ctl.out());
+      show(status, MembersCommand::print);
     });
   }
 
@@ -42,13 +36,13 @@ final class MembersCommand implements Callable<Integer> {
         status.getLong("store"));
     line(out, "%-8s %-28s %-10s %-9s %-7s %-8s %s", "store", "address", "connected", "replicas", "leads", "lagging",
         "behind");
-    for (JsonObject store : rows(status, "stores"))
+    for (JsonObject store : NodeQuestions.objects(status, "stores"))
       line(out, "%-8s %-28s %-10s %-9s %-7s %-8s %s", store.getLong("store"), store.getString("address"),
           yesOrNo(store.getBoolean("connected")), store.getLong("replicas"), store.getLong("leads"),
           store.getLong("lagging"),
           store.getLong("behindMax"));
-    rows(status, "groups").forEach(each -> printGroup(each, out));
-    List<JsonObject> missing = rows(status, "missing");
+    NodeQuestions.objects(status, "groups").forEach(each -> printGroup(each, out));
+    List<JsonObject> missing = NodeQuestions.objects(status, "missing");
     if (status.getBoolean("more", false) || !missing.isEmpty()) out.println();
     if (status.getBoolean("more", false))
       out.println("There are more groups; these are the worst off. Use --limit or --group to see others.");
@@ -60,7 +54,7 @@ final class MembersCommand implements Callable<Integer> {
     out.printf("%n%s (group %d): term %d, committed %d, %s%n", group.getString("name"), group.getLong("group"),
         group.getLong("term"), group.getLong("commitIndex"), leader == 0 ? "no leader" : "led by store " + leader);
     line(out, "  %-8s %-8s %-8s %-12s %-8s %-8s %s", "peer", "store", "votes", "has", "answers", "behind", "applied");
-    for (JsonObject member : rows(group, "members"))
+    for (JsonObject member : NodeQuestions.objects(group, "members"))
       line(out, "  %-8s %-8s %-8s %-12s %-8s %-8s %s", member.getLong("peer"), member.getLong("store"),
           member.getBoolean("votes") ? "yes" : "learner", member.getLong("matchedIndex"),
           yesOrNo(member.getBoolean("answers")),
@@ -74,6 +68,4 @@ final class MembersCommand implements Callable<Integer> {
   }
 
   private static String yesOrNo(Boolean answer) { return answer == null ? null : answer ? "yes" : "no"; }
-
-  private static List<JsonObject> rows(JsonObject json, String field) { return NodeQuestions.objects(json, field); }
 }

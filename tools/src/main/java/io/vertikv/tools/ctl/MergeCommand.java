@@ -1,18 +1,13 @@
 package io.vertikv.tools.ctl;
 
 import io.vertx.core.json.JsonObject;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl merge}. */
 @Command(name = "merge", description = "Merge the regions on both sides of the given boundaries, and wait for it.")
-final class MergeCommand implements Callable<Integer> {
-  @ParentCommand
-  private CtlCommand ctl;
-
+final class MergeCommand extends CtlSubcommand {
   @ArgGroup(multiplicity = "1")
   private Choice choice;
 
@@ -54,8 +49,8 @@ final class MergeCommand implements Callable<Integer> {
   private String query(AdminClient client) throws InterruptedException {
     if (choice.all) return "?all=true";
     if (choice.slot != null) return "?slot=" + choice.slot;
-    if (choice.key != null) return "?key=" + PlacementAsk.encoded(choice.key);
-    if (choice.raw != null) return "?raw=" + PlacementAsk.encoded(choice.raw);
+    if (choice.key != null) return "?key=" + encoded(choice.key);
+    if (choice.raw != null) return "?raw=" + encoded(choice.raw);
     if (choice.even != null) return "?even=" + choice.even;
     String end = client.placement("regions?id=" + choice.region).getString("end");
     if (end.isEmpty()) throw new CtlFailed("region " + choice.region + " is the last one: name the one before it");

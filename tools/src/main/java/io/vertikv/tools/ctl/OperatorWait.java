@@ -47,7 +47,7 @@ final class OperatorWait {
   /** Empty: another placement leader has come, which knows nothing of it. */
   private static Optional<JsonObject> find(JsonObject said, long operator) {
     List<JsonObject> all = new ArrayList<>();
-    for (String part : List.of("running", "history")) PlacementAsk.each(said.getJsonArray(part), all::add);
+    for (String part : List.of("running", "history")) CtlSubcommand.each(said.getJsonArray(part), all::add);
     return all.stream().filter(each -> each.getLong("operator") == operator).findFirst();
   }
 }

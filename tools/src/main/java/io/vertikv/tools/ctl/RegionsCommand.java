@@ -5,18 +5,14 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.StringJoiner;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl regions}. */
 @Command(name = "regions",
     description = "Print regions: slots, range, leader, peers, size, load. For one region, also print why no operator starts.")
-final class RegionsCommand implements Callable<Integer> {
-  @ParentCommand
-  private CtlCommand ctl;
+final class RegionsCommand extends CtlSubcommand {
   @ArgGroup
   private Choice choice;
 
@@ -37,22 +33,22 @@ final class RegionsCommand implements Callable<Integer> {
 
     String query() {
       if (id != null) return "?id=" + id;
-      if (key != null) return "?key=" + PlacementAsk.encoded(key);
+      if (key != null) return "?key=" + encoded(key);
       if (store != null) return "?store=" + store;
-      if (state != null) return "?state=" + PlacementAsk.encoded(state);
-      return "?hot=" + PlacementAsk.encoded(hot);
+      if (state != null) return "?state=" + encoded(state);
+      return "?hot=" + encoded(hot);
     }
   }
 
   @Override
   public Integer call() throws InterruptedException {
-    return PlacementAsk.show(ctl, "regions" + (choice == null ? "" : choice.query()), RegionsCommand::print);
+    return showPlacement("regions" + (choice == null ? "" : choice.query()), RegionsCommand::print);
   }
 
   private static void print(JsonObject said, PrintWriter out) {
     boolean one = said.containsKey("region");
     Table table = new Table("region", "slots", "start", "end", "version", "leader", "size", "keys", "load", "peers");
-    PlacementAsk.each(one ? new JsonArray().add(said) : said.getJsonArray("regions"), region -> table.row(
+    each(one ? new JsonArray().add(said) : said.getJsonArray("regions"), region -> table.row(
         region.getLong("region"), edge(region.getString("slots")), edge(region.getString("start")),
         edge(region.getString("end")),
         region.getLong("version") + "." + region.getLong("confVersion"), "store " + region.getLong("leaderStore"),
@@ -80,7 +76,7 @@ final class RegionsCommand implements Callable<Integer> {
   /** {@code 2@1 4@2 6@3:learner}. */
   private static String peers(JsonArray peers) {
     StringJoiner all = new StringJoiner(" ");
-    PlacementAsk.each(peers, peer -> all.add(peer.getLong("peer") + "@" + peer.getLong("store")
+    each(peers, peer -> all.add(peer.getLong("peer") + "@" + peer.getLong("store")
         + (peer.getString("role").equals("voter") ? "" : ":" + peer.getString("role"))
         + (peer.getString("health").equals("good") ? "" : ":" + peer.getString("health"))));
     return all.toString();

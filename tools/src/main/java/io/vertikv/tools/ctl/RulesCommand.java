@@ -3,19 +3,14 @@ package io.vertikv.tools.ctl;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl rules}. */
 @Command(name = "rules", description = "List the placement rules and how far each is met, or set or remove one.")
-final class RulesCommand implements Callable<Integer> {
-  @ParentCommand
-  private CtlCommand ctl;
-
+final class RulesCommand extends CtlSubcommand {
   /** The placement leader checks that they name one range. */
   static final class RuleKeys {
     @Option(names = "--all", description = "All keys.")
@@ -38,12 +33,12 @@ final class RulesCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws InterruptedException { return PlacementAsk.show(ctl, "rules", RulesCommand::print); }
+  public Integer call() throws InterruptedException { return showPlacement("rules", RulesCommand::print); }
 
   private static void print(JsonObject said, PrintWriter out) {
     Table table = new Table("rule", "keys", "priority", "replicas", "on", "leader", "regions", "placed", "led",
         "state");
-    PlacementAsk.each(said.getJsonArray("rules"), rule -> table.row(rule.getString("rule"), rule.getString("keys"),
+    each(said.getJsonArray("rules"), rule -> table.row(rule.getString("rule"), rule.getString("keys"),
         rule.getLong("priority"), rule.getLong("replicas"), rule.getString("on"), rule.getString("leader"),
         rule.getLong("regions"), rule.getLong("placed"), rule.getLong("led"),
         rule.getString("state") + (rule.getString("problem").isEmpty() ? "" : ": " + rule.getString("problem"))));
@@ -64,8 +59,8 @@ final class RulesCommand implements Callable<Integer> {
       @Option(names = "--force",
           description = "Even if the stores cannot meet it, or it makes keys less safe.") boolean force)
       throws InterruptedException {
-    return PlacementAsk.change(ctl,
-        "rules/put?name=" + PlacementAsk.encoded(name) + keys.query() + given("replicas", replicas)
+    return changePlacement(
+        "rules/put?name=" + encoded(name) + keys.query() + given("replicas", replicas)
             + labels("on", on) + labels("leader", leader) + given("priority", priority) + given("force", force));
   }
 
@@ -73,7 +68,7 @@ final class RulesCommand implements Callable<Integer> {
   int remove(@Parameters(paramLabel = "NAME") String name,
       @Option(names = "--force", description = "Even if that makes keys less safe.") boolean force)
       throws InterruptedException {
-    return PlacementAsk.change(ctl, "rules/remove?name=" + PlacementAsk.encoded(name) + given("force", force));
+    return changePlacement("rules/remove?name=" + encoded(name) + given("force", force));
   }
 
   private static String labels(String name, List<String> constraints) {
@@ -81,6 +76,6 @@ final class RulesCommand implements Callable<Integer> {
   }
 
   private static String given(String name, Object value) {
-    return value == null ? "" : "&" + name + "=" + PlacementAsk.encoded(value.toString());
+    return value == null ? "" : "&" + name + "=" + encoded(value.toString());
   }
 }

@@ -1,18 +1,14 @@
 package io.vertikv.tools.ctl;
 
 import io.vertx.core.json.JsonObject;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl split}. */
 @Command(name = "split",
     description = "Split regions at the given boundaries. The boundaries are pinned: only `ctl merge` removes them.")
-final class SplitCommand implements Callable<Integer> {
-  @ParentCommand
-  private CtlCommand ctl;
+final class SplitCommand extends CtlSubcommand {
   @ArgGroup(multiplicity = "1")
   private Choice choice;
 
@@ -36,8 +32,8 @@ final class SplitCommand implements Callable<Integer> {
 
     String query() {
       if (slot != null) return "?slot=" + slot;
-      if (key != null) return "?key=" + PlacementAsk.encoded(key);
-      if (raw != null) return "?raw=" + PlacementAsk.encoded(raw);
+      if (key != null) return "?key=" + encoded(key);
+      if (raw != null) return "?raw=" + encoded(raw);
       if (even != null) return "?even=" + even;
       return "?id=" + region;
     }

@@ -8,28 +8,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl stores}. */
 @Command(name = "stores",
     description = "Print the stores with their states and replicas, or drain, remove or label one.")
-final class StoresCommand implements Callable<Integer> {
+final class StoresCommand extends CtlSubcommand {
   /** Of 100; less is nothing that anybody need look at. */
   private static final int SLOW_SCORE = 10;
   private static final long PAUSE_MILLIS = 300;
   private static final String STORE = "A store's id, or its store.name.";
 
-  @ParentCommand
-  private CtlCommand ctl;
-
   @Override
-  public Integer call() throws InterruptedException { return PlacementAsk.show(ctl, "stores", StoresCommand::print); }
+  public Integer call() throws InterruptedException { return showPlacement("stores", StoresCommand::print); }
 
   private static void print(JsonObject said, PrintWriter out) {
     Table table = new Table("store", "name", "state", "version", "leaders", "load", "regions", "holds", "free",
@@ -37,7 +32,7 @@ final class StoresCommand implements Callable<Integer> {
         "address",
         "clients",
         "labels");
-    PlacementAsk.each(said.getJsonArray("stores"), store -> {
+    each(said.getJsonArray("stores"), store -> {
       JsonObject disk = store.getJsonObject("disk", new JsonObject());
       String labels = store.getJsonObject("labels").stream().map(each -> each.getKey() + "=" + each.getValue())
           .collect(Collectors.joining(","));
@@ -166,7 +161,7 @@ final class StoresCommand implements Callable<Integer> {
     }
     for (long store : leaving) {
       if (!KnownStores.stays(known.matching(Long.toString(store)).getFirst())) continue;
-      PlacementAsk.warn(ctl, client.reachPlacement("stores/remove?store=" + store));
+      warn(client.reachPlacement("stores/remove?store=" + store));
       if (leaving.size() > 1) ctl.out().println("store " + store + " is being removed");
     }
     return leaving;
@@ -203,7 +198,7 @@ final class StoresCommand implements Callable<Integer> {
   int labels(@Parameters(index = "0", paramLabel = "STORE", description = STORE) String store,
       @Parameters(index = "1", paramLabel = "NAME=VALUE,...", defaultValue = "") String labels)
       throws InterruptedException {
-    return change("labels", store, "&labels=" + PlacementAsk.encoded(labels));
+    return change("labels", store, "&labels=" + encoded(labels));
   }
 
   /** For what cannot be taken back. */

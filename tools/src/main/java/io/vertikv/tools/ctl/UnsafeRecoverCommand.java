@@ -5,21 +5,17 @@ import io.vertikv.server.shell.ExitCode;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code vertikv ctl unsafe-recover}: the only one of these commands that asks no node, since there is none that could decide. */
 @Command(name = "unsafe-recover",
     description = "Let the surviving stores continue after a majority was lost permanently. This loses "
         + "writes. Run it on the data folder of each surviving node while the node is stopped.")
-final class UnsafeRecoverCommand implements Callable<Integer> {
+final class UnsafeRecoverCommand extends CtlSubcommand {
   private static final String ALL = "all";
 
-  @ParentCommand
-  private CtlCommand ctl;
   @CommandLine.Spec
   private CommandLine.Model.CommandSpec spec;
   @Option(names = "--stores", required = true, split = ",", paramLabel = "ID",
@@ -48,7 +44,7 @@ final class UnsafeRecoverCommand implements Callable<Integer> {
           needy, stores);
     ctl.out().flush();
     if (needy == 0 || agreed) return ExitCode.OK;
-    spec.commandLine().getErr().printf(
+    ctl.err().printf(
         """
             vertikv: nothing was changed. Recovery may lose acknowledged writes, and stores %s must never be started again: repeat \
             the command with --yes-i-may-lose-writes if this is what you want%n""",

@@ -5,32 +5,39 @@ import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import picocli.CommandLine.ParentCommand;
 
-/** What the commands about placement have in common: ask, and show as JSON or as tables. */
-final class PlacementAsk {
-  private PlacementAsk() {}
+/** What the commands below {@code vertikv ctl} have in common: ask, and show as JSON or as tables. */
+abstract class CtlSubcommand implements Callable<Integer> {
+  @ParentCommand
+  CtlCommand ctl;
 
-  static int show(CtlCommand ctl, String page, BiConsumer<JsonObject, PrintWriter> table) throws InterruptedException {
+  final void show(JsonObject said, BiConsumer<JsonObject, PrintWriter> table) {
+    if (ctl.json()) ctl.out().println(said.encodePrettily());
+    else table.accept(said, ctl.out());
+  }
+
+  final int showPlacement(String page, BiConsumer<JsonObject, PrintWriter> table) throws InterruptedException {
     return ctl.run(client -> {
       JsonObject said = client.placement(page);
-      if (ctl.json()) ctl.out().println(said.encodePrettily());
-      else table.accept(said, ctl.out());
-      if (!ctl.json()) warn(ctl, said);
+      show(said, table);
+      if (!ctl.json()) warn(said);
     });
   }
 
-  static int change(CtlCommand ctl, String page) throws InterruptedException {
+  final int changePlacement(String page) throws InterruptedException {
     return ctl.run(client -> {
       JsonObject said = client.changePlacement(page);
       ctl.out().println("done");
-      warn(ctl, said);
+      warn(said);
     });
   }
 
   /** Prints the warnings of an answer to standard error, so that scripts read the same output with or without them. */
-  static void warn(CtlCommand ctl, JsonObject said) {
+  final void warn(JsonObject said) {
     ctl.out().flush();
     each(said.getJsonArray("warnings", new JsonArray()),
         warning -> ctl.err().println("warning: " + warning.getString("text") + " " + warning.getString("action")));
