@@ -179,12 +179,11 @@ public final class BenchCommand implements Callable<Integer> {
   }
 
   private Target target() {
-    if (port < 1 || port > 65_535) throw new IllegalArgumentException("--port must be from 1 to 65535");
+    BenchPlan.range("--port", port, 1, 65_535);
     if (resp != 2 && resp != 3) throw new IllegalArgumentException("--resp must be 2 or 3");
     if (idleConnections < 0 || idleConnections > BenchPlan.CLIENTS_MAX)
       throw new IllegalArgumentException("--idle-connections must be from 1 to " + BenchPlan.CLIENTS_MAX);
-    if (subscribers < 0 || subscribers > BenchPlan.CLIENTS_MAX)
-      throw new IllegalArgumentException("--subscribers must be from 0 to " + BenchPlan.CLIENTS_MAX);
+    BenchPlan.range("--subscribers", subscribers, 0, BenchPlan.CLIENTS_MAX);
     if (idleCommand != null && idleConnections == 0)
       throw new IllegalArgumentException("--idle-command goes with --idle-connections");
     if (idleConnections > 0 && serverPids.size() != 1)

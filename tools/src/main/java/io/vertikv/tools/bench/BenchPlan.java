@@ -46,7 +46,7 @@ public record BenchPlan(int clients, int pipeline, long ratePerSecond, int threa
     return counted() ? requests / clients + (lane < requests % clients ? 1 : 0) : Long.MAX_VALUE;
   }
 
-  private static void range(String option, long value, long least, long most) {
+  static void range(String option, long value, long least, long most) {
     if (value < least || value > most)
       throw new IllegalArgumentException(
           option + " must be " + (most == Long.MAX_VALUE ? "at least " + least : "from " + least + " to " + most));

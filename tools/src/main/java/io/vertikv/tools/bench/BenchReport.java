@@ -1,7 +1,6 @@
 package io.vertikv.tools.bench;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -48,15 +47,9 @@ enum BenchReport {
 
     @Override
     String line(BenchResult r) {
-      try {
-        return MAPPER.writeValueAsString(json(r));
-      } catch (JsonProcessingException impossible) {
-        throw new AssertionError("numbers and text always have a JSON form", impossible);
-      }
+      return json(r).toString();
     }
   };
-
-  private static final ObjectMapper MAPPER = new ObjectMapper();
 
   /** Empty: none. */
   abstract String header();
@@ -65,7 +58,7 @@ enum BenchReport {
 
   private static ObjectNode json(BenchResult r) {
     BenchPlan plan = r.plan();
-    ObjectNode node = MAPPER.createObjectNode();
+    ObjectNode node = JsonNodeFactory.instance.objectNode();
     node.put("test", r.test()).put("clients", plan.clients()).put("pipeline", plan.pipeline())
         .put("rate", plan.ratePerSecond()).put("distribution", plan.distribution().name().toLowerCase(Locale.ROOT))
         .put("keys", plan.space().keys()).put("keyBytes", plan.space().keyBytes())

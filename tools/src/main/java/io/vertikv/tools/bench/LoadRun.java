@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -26,18 +25,17 @@ final class LoadRun {
   private final Target target;
   private final BenchPlan plan;
   private final BenchProtocol speech;
-  private final Supplier<ProcessUsage> server;
+  private final List<Long> serverPids;
   private final ProgressLine progress;
   private final RunEvents events;
   private final List<BenchClient> clients = new ArrayList<>();
   private final Map<EventLoop, LoopCounts> tallies = new IdentityHashMap<>();
 
-  private LoadRun(Target target, BenchPlan plan, BenchProtocol speech, Supplier<ProcessUsage> server,
-      ProgressLine progress) {
+  private LoadRun(Target target, BenchPlan plan, BenchProtocol speech, List<Long> serverPids, ProgressLine progress) {
     this.target = target;
     this.plan = plan;
     this.speech = speech;
-    this.server = server;
+    this.serverPids = serverPids;
     this.progress = progress;
     this.events = new RunEvents(plan.clients());
   }
@@ -46,8 +44,7 @@ final class LoadRun {
   static BenchResult run(Target target, BenchPlan plan, BenchProtocol speech, List<Long> serverPids,
       ProgressLine progress)
       throws InterruptedException {
-    Supplier<ProcessUsage> server = () -> ProcessUsage.of(serverPids);
-    LoadRun run = new LoadRun(target, plan, speech, server, progress);
+    LoadRun run = new LoadRun(target, plan, speech, serverPids, progress);
     try (Loops loops = new Loops(plan.threads())) {
       run.connect(loops);
       return run.measure();
@@ -122,7 +119,7 @@ final class LoadRun {
   private Sample sample() {
     long replies = tallies.values().stream().mapToLong(LoopCounts::replies).sum();
     long errors = tallies.values().stream().mapToLong(LoopCounts::errors).sum();
-    return new Sample(System.nanoTime(), replies, errors, server.get(), ProcessUsage.of(OWN_PROCESS));
+    return new Sample(System.nanoTime(), replies, errors, ProcessUsage.of(serverPids), ProcessUsage.of(OWN_PROCESS));
   }
 
   private BenchResult result(Sample from, Sample to) {

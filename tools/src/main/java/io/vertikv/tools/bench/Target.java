@@ -1,5 +1,7 @@
 package io.vertikv.tools.bench;
 
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.transfer.copy.RespLink;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,14 +24,10 @@ record Target(String host, int port, String user, String password, int respVersi
   }
 
   static byte[] encode(List<List<String>> commands) {
-    StringBuilder text = new StringBuilder();
-    for (List<String> command : commands) {
-      text.append('*').append(command.size()).append("\r\n");
-      for (String argument : command)
-        text.append('$').append(argument.getBytes(StandardCharsets.UTF_8).length).append("\r\n").append(argument)
-            .append("\r\n");
-    }
-    return text.toString().getBytes(StandardCharsets.UTF_8);
+    ByteWriter out = new ByteWriter();
+    for (List<String> command : commands)
+      RespLink.encode(command.stream().map(word -> word.getBytes(StandardCharsets.UTF_8)).toList(), out);
+    return out.toByteArray();
   }
 
   private String userOrDefault() { return user.isEmpty() ? "default" : user; }
