@@ -6,7 +6,6 @@ import io.vertikv.resp.acl.Access;
 import io.vertikv.server.cluster.BusEndpoint;
 import io.vertikv.server.cluster.ClusterIdentity;
 import io.vertikv.server.cluster.ClusterNode;
-import io.vertikv.server.cluster.ClusterRefused;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.Readiness;
@@ -44,14 +43,10 @@ final class ClusterService implements Service {
 
   /** Reads who this node is and, if it discovers, goes to find the others. Blocks for the disk. */
   static ClusterService open(NodeContext context, boolean discovers) {
-    try {
-      ClusterNode node = ClusterNode.open(context.config(), context.data(), context.fatal());
-      if (discovers) node.start();
-      context.readiness().check(CHECK, () -> membership(node));
-      return context.lifetime().opened(new ClusterService(context, node));
-    } catch (ClusterRefused refused) {
-      throw new StartRefused(refused.getMessage(), refused);
-    }
+    ClusterNode node = ClusterNode.open(context.config(), context.data(), context.fatal());
+    if (discovers) node.start();
+    context.readiness().check(CHECK, () -> membership(node));
+    return context.lifetime().opened(new ClusterService(context, node));
   }
 
   /** What is odd around a node that belongs to its cluster is told, and keeps no client away. */

@@ -1,5 +1,6 @@
 package io.vertikv.server.cluster;
 
+import io.vertikv.server.node.StartRefused;
 import io.vertikv.store.file.AtomicFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,7 +20,7 @@ final class ClusterFile {
 
   ClusterFile(Path folder) { this.folder = folder; }
 
-  /** Empty when there is none. Throws {@link ClusterRefused} for one that cannot be believed. */
+  /** Empty when there is none. Throws {@link StartRefused} for one that cannot be believed. */
   Optional<ClusterRecord> read() {
     Path file = folder.resolve(NAME);
     try {
@@ -27,7 +28,7 @@ final class ClusterFile {
       if (Files.size(file) > BYTES_MAX) throw new IllegalArgumentException("it is larger than " + BYTES_MAX + " bytes");
       return Optional.of(ClusterRecordText.read(Files.readString(file, StandardCharsets.UTF_8)));
     } catch (IOException | IllegalArgumentException unreadable) {
-      throw new ClusterRefused(file + " cannot be used: " + unreadable.getMessage()
+      throw new StartRefused(file + " cannot be used: " + unreadable.getMessage()
           + ". It identifies the store and the cluster of this data: restore it, "
           + "or start with an empty data folder to join as a new store", unreadable);
     }

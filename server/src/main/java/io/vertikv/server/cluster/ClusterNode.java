@@ -1,18 +1,18 @@
 package io.vertikv.server.cluster;
 
-import io.vertikv.store.rpc.ClusterSecret;
-import io.vertikv.store.rpc.link.PeerAuthentication;
-import java.util.function.BooleanSupplier;
-import io.vertx.core.json.JsonObject;
 import io.vertikv.server.cluster.ClusterMessage.AdmissionAsked;
 import io.vertikv.server.cluster.ClusterMessage.Announcement;
 import io.vertikv.server.cluster.FormationState.Formed;
 import io.vertikv.server.cluster.FormationState.Unformed;
 import io.vertikv.server.config.ClusterConfig;
 import io.vertikv.server.config.NodeConfig;
+import io.vertikv.server.node.StartRefused;
+import io.vertikv.store.rpc.ClusterSecret;
 import io.vertikv.store.rpc.StoreAddress;
+import io.vertikv.store.rpc.link.PeerAuthentication;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.json.JsonObject;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +27,7 @@ import java.util.TreeMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -109,7 +110,7 @@ public final class ClusterNode implements AutoCloseable {
     return List.of(ClusterFile.DRAFT, ClusterFile.NAME);
   }
 
-  /** Whose data this is; empty when it belongs to no cluster. Throws {@link ClusterRefused} when that cannot be read. */
+  /** Whose data this is; empty when it belongs to no cluster. Throws {@link StartRefused} when that cannot be read. */
   public static OptionalLong storeOf(Path data) {
     Optional<ClusterRecord> record = new ClusterFile(data).read();
     return record.isPresent() && record.get().standing() instanceof Formed formed
@@ -119,7 +120,7 @@ public final class ClusterNode implements AutoCloseable {
 
   /**
    * Reads who this node is, or draws it at its first start. Blocks for the disk and perhaps the name service, and throws
-   * {@link ClusterRefused} when the data belongs elsewhere. {@code fatal} gets what must end the process.
+   * {@link StartRefused} when the data belongs elsewhere. {@code fatal} gets what must end the process.
    */
   public static ClusterNode open(NodeConfig config, Path data, Consumer<Throwable> fatal) {
     ClusterFile file = new ClusterFile(data);
@@ -230,20 +231,20 @@ public final class ClusterNode implements AutoCloseable {
 
   private static void checkSame(NodeConfig config, ClusterRecord record, Path data) {
     if (!record.clusterName().equals(config.cluster().name()))
-      throw new ClusterRefused("the data in " + data + " belongs to the cluster " + record.clusterName() + ", not to "
+      throw new StartRefused("the data in " + data + " belongs to the cluster " + record.clusterName() + ", not to "
           + config.cluster().name() + ": set cluster = " + record.clusterName()
           + ", or choose another folder with --data");
     if (config.listen().nodePort() == 0)
-      throw new ClusterRefused("node-port = 0: must be from 1 to 65535, because the data in " + data
+      throw new StartRefused("node-port = 0: must be from 1 to 65535, because the data in " + data
           + " is that of a node of the cluster " + record.clusterName());
     if (!config.cluster().clustered() && !(record.standing() instanceof Formed))
-      throw new ClusterRefused("the node of " + data + " was started for the cluster " + record.clusterName()
+      throw new StartRefused("the node of " + data + " was started for the cluster " + record.clusterName()
           + ", which it has not found yet: start it with join as before, or choose another folder with --data");
   }
 
   private static void checkNoOtherData(Path data) {
     if (SINGLE_NODE_DATA.stream().anyMatch(name -> Files.exists(data.resolve(name))))
-      throw new ClusterRefused("the data in " + data + " is that of a single node and cannot be taken into a cluster: "
+      throw new StartRefused("the data in " + data + " is that of a single node and cannot be taken into a cluster: "
           + "leave join empty, or choose another folder with --data");
   }
 

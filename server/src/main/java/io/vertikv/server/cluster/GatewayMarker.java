@@ -1,5 +1,6 @@
 package io.vertikv.server.cluster;
 
+import io.vertikv.server.node.StartRefused;
 import io.vertikv.store.file.AtomicFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,12 +16,12 @@ final class GatewayMarker {
 
   private GatewayMarker() {}
 
-  /** Brings the file up to date. Blocks, and throws {@link ClusterRefused} for a member that has another role. */
+  /** Brings the file up to date. Blocks, and throws {@link StartRefused} for a member that has another role. */
   static void check(Path data, boolean gateway, boolean member) {
     Path marker = data.resolve(NAME);
     if (Files.exists(marker) == gateway) return;
     if (member)
-      throw new ClusterRefused(gateway
+      throw new StartRefused(gateway
           ? "the data in " + data
               + " is that of a store with replicas, which cannot become a gateway: set roles = all, "
               + "or remove the store with `vertikv ctl stores remove` and start the gateway in an empty folder"

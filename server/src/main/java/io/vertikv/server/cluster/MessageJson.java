@@ -120,21 +120,14 @@ final class MessageJson {
 
   private static long id(JsonObject json, String name) { return Long.parseUnsignedLong(text(json, name), 16); }
 
-  private static String text(JsonObject json, String name) {
-    String text = json.getString(name);
-    if (text == null) throw new IllegalArgumentException("there is no " + name);
-    return text;
-  }
+  private static String text(JsonObject json, String name) { return required(json.getString(name), name); }
 
-  private static long number(JsonObject json, String name) {
-    Long number = json.getLong(name);
-    if (number == null) throw new IllegalArgumentException("there is no " + name);
-    return number;
-  }
+  private static long number(JsonObject json, String name) { return required(json.getLong(name), name); }
 
-  private static JsonObject object(JsonObject json, String name) {
-    JsonObject object = json.getJsonObject(name);
-    if (object == null) throw new IllegalArgumentException("there is no " + name);
-    return object;
+  private static JsonObject object(JsonObject json, String name) { return required(json.getJsonObject(name), name); }
+
+  private static <T> T required(T value, String name) {
+    if (value == null) throw new IllegalArgumentException("there is no " + name);
+    return value;
   }
 }

@@ -1,6 +1,7 @@
 package io.vertikv.server.cluster;
 
 import io.vertikv.server.config.NodeConfig;
+import io.vertikv.server.node.StartRefused;
 import io.vertikv.store.rpc.StoreAddress;
 import java.io.IOException;
 import java.net.Inet4Address;
@@ -47,7 +48,7 @@ final class OwnAddress {
     } catch (UnknownHostException unknown) {
       return false; // a node that is not up yet may have no name yet; it is not this one
     } catch (IOException failed) {
-      throw new ClusterRefused("the network interfaces cannot be listed (" + failed.getMessage() + "): set advertise",
+      throw new StartRefused("the network interfaces cannot be listed (" + failed.getMessage() + "): set advertise",
           failed);
     }
   }
@@ -64,7 +65,7 @@ final class OwnAddress {
       String text = all.getFirst().getHostAddress();
       return text.indexOf('%') < 0 ? text : text.substring(0, text.indexOf('%'));
     } catch (IOException failed) {
-      throw new ClusterRefused("the network interfaces cannot be listed (" + failed.getMessage() + "): set advertise",
+      throw new StartRefused("the network interfaces cannot be listed (" + failed.getMessage() + "): set advertise",
           failed);
     }
   }

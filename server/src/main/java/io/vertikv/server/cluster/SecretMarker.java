@@ -1,6 +1,7 @@
 package io.vertikv.server.cluster;
 
 import io.vertikv.server.config.ClusterConfig;
+import io.vertikv.server.node.StartRefused;
 import io.vertikv.store.file.AtomicFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,12 +17,12 @@ final class SecretMarker {
 
   private SecretMarker() {}
 
-  /** Brings the file up to date. Blocks, and throws {@link ClusterRefused} for a member that has lost its secret. */
+  /** Brings the file up to date. Blocks, and throws {@link StartRefused} for a member that has lost its secret. */
   static void check(Path data, ClusterConfig.Secret secret, boolean member) {
     Path marker = data.resolve(NAME);
     boolean marked = Files.exists(marker);
     if (marked && member && secret.texts().isEmpty() && !secret.optional())
-      throw new ClusterRefused("the data in " + data
+      throw new StartRefused("the data in " + data
           + " belongs to a cluster with a password or secret, and this node has none: "
           + "set server.requirepass or cluster-secret as on the other nodes. To remove it on purpose, start with cluster-secret-optional = true");
     try {

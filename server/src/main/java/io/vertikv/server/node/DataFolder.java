@@ -6,14 +6,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
@@ -133,8 +131,7 @@ public final class DataFolder implements AutoCloseable {
 
   private static boolean tryLock(FileChannel file) throws IOException {
     try {
-      FileLock lock = file.tryLock();
-      return lock != null;
+      return file.tryLock() != null;
     } catch (OverlappingFileLockException heldByThisProcess) {
       return false;
     }
@@ -202,12 +199,8 @@ public final class DataFolder implements AutoCloseable {
   /** Written aside, synced and renamed, so that a crash leaves all of it or nothing. */
   private static void writeVersion(Path path, int format) throws IOException {
     Path draft = path.resolve(VERSION_DRAFT);
-    try (FileChannel file = FileChannel.open(draft, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
-        StandardOpenOption.TRUNCATE_EXISTING)) {
-      file.write(ByteBuffer.wrap((HEADER + format + "\n").getBytes(StandardCharsets.US_ASCII)));
-      file.force(true);
-    }
-    Files.move(draft, path.resolve(VERSION), StandardCopyOption.ATOMIC_MOVE);
-    AtomicFiles.sync(path);
+    Files.writeString(draft, HEADER + format + "\n", StandardCharsets.US_ASCII);
+    AtomicFiles.sync(draft);
+    AtomicFiles.publish(draft, path.resolve(VERSION));
   }
 }

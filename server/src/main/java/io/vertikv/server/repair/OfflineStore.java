@@ -1,7 +1,6 @@
 package io.vertikv.server.repair;
 
 import io.vertikv.server.cluster.ClusterNode;
-import io.vertikv.server.cluster.ClusterRefused;
 import io.vertikv.server.node.DataFolder;
 import io.vertikv.server.node.StartRefused;
 import io.vertikv.server.store.StoreDisk;
@@ -40,8 +39,6 @@ record OfflineStore(long id, SegmentedLog log, RocksEngine engine) {
       StoreReset.refuseHalfway(locked.path());
       OptionalLong store = ClusterNode.storeOf(locked.path());
       return open(locked.path(), store.orElse(SINGLE_NODE), work);
-    } catch (ClusterRefused unreadable) {
-      throw new StartRefused(unreadable.getMessage(), unreadable);
     } catch (CorruptLog | EngineFailure | IOException failed) {
       throw new StartRefused("the data in " + data + " cannot be used, and was not changed: " + failed, failed);
     }

@@ -1,7 +1,6 @@
 package io.vertikv.server.repair;
 
 import io.vertikv.server.cluster.ClusterNode;
-import io.vertikv.server.cluster.ClusterRefused;
 import io.vertikv.server.node.DataFolder;
 import io.vertikv.server.node.StartRefused;
 import io.vertikv.server.store.ApplyMarksFile;
@@ -27,7 +26,6 @@ import java.util.OptionalLong;
  */
 public final class StoreReset {
   private static final String MARKER = "RESET";
-  private static final String DRAFT = "RESET.new";
   private static final String ASIDE = "aside-";
   /** The identity goes last: until then the folder says whose data it was. */
   private static final List<String> DATA = List.of(StoreDisk.LOG_FOLDER, StoreDisk.ENGINE_FOLDER,
@@ -66,8 +64,6 @@ public final class StoreReset {
       throw new StartRefused(data + " is not a VertiKV data folder: check --data");
     try (DataFolder locked = DataFolder.open(data)) {
       return new StoreReset(locked.path(), store).run();
-    } catch (ClusterRefused unreadable) {
-      throw new StartRefused(unreadable.getMessage(), unreadable);
     } catch (IOException failed) {
       throw new StartRefused("the data in " + data + " could not be moved aside: " + failed + ". Run the command again",
           failed);
@@ -119,11 +115,7 @@ public final class StoreReset {
   private void begin() throws IOException {
     int number = 1;
     while (Files.exists(data.resolve(ASIDE + number))) number++;
-    Path draft = data.resolve(DRAFT);
-    Files.writeString(draft, store + " " + ASIDE + number + "\n", StandardCharsets.US_ASCII);
-    AtomicFiles.sync(draft);
-    Files.move(draft, data.resolve(MARKER), StandardCopyOption.ATOMIC_MOVE);
-    AtomicFiles.sync(data);
+    AtomicFiles.replace(data.resolve(MARKER), (store + " " + ASIDE + number + "\n").getBytes(StandardCharsets.US_ASCII));
   }
 
   private void move(String name, Path aside) throws IOException {

@@ -13,6 +13,7 @@ import io.vertikv.server.cluster.ClusterMessage.Release;
 import io.vertikv.server.cluster.FormationState.Formed;
 import io.vertikv.server.cluster.FormationState.Reserved;
 import io.vertikv.server.cluster.FormationState.Unformed;
+import io.vertikv.server.node.StartRefused;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -81,7 +82,7 @@ class ClusterFileTest {
           .startsWith(reason), content);
     });
     Files.writeString(folder.resolve(ClusterFile.NAME), "something");
-    assertTrue(assertThrows(ClusterRefused.class, file::read).getMessage().contains("start with an empty data folder"));
+    assertTrue(assertThrows(StartRefused.class, file::read).getMessage().contains("start with an empty data folder"));
   }
 
   @Test

@@ -1,9 +1,15 @@
 package io.vertikv.server.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.vertikv.server.config.ConfigReader;
 import io.vertikv.server.config.ConfigSources;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.config.setting.Machine;
+import io.vertikv.server.node.StartRefused;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -28,10 +34,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Whole nodes of this machine, found at the addresses of join. */
 @Tag("slow")
@@ -140,7 +142,7 @@ class ClusterNodeTest {
     await(member.identity());
     member.close();
     Path data = folder.resolve("0");
-    String refusal = assertThrows(ClusterRefused.class,
+    String refusal = assertThrows(StartRefused.class,
         () -> ClusterNode.open(config(port, join), data, fatal::complete)).getMessage();
     assertTrue(refusal.contains("set server.requirepass or cluster-secret"), refusal);
     ClusterNode
@@ -176,7 +178,7 @@ class ClusterNodeTest {
   }
 
   private String refusal(NodeConfig config, String name) {
-    return assertThrows(ClusterRefused.class, () -> ClusterNode.open(config, folder.resolve(name), fatal::complete))
+    return assertThrows(StartRefused.class, () -> ClusterNode.open(config, folder.resolve(name), fatal::complete))
         .getMessage();
   }
 
