@@ -19,8 +19,6 @@ import io.vertikv.server.feature.ConfigFeature;
 import io.vertikv.server.feature.NodeFeatures;
 import io.vertikv.server.insight.InsightService;
 import io.vertikv.server.lease.LeaseLimit;
-import io.vertikv.server.lease.LeaseMetrics;
-import io.vertikv.server.metrics.FollowMetrics;
 import io.vertikv.server.metrics.ServerMetrics;
 import io.vertikv.server.metrics.ServerReadings;
 import io.vertikv.server.node.NodeContext;
@@ -92,10 +90,12 @@ public final class NodeAssembly implements NodeServices {
     frontEnd.busyReplyAfter(context.config().server().busyReplyMillis());
     frontEnd.slowLog().keep(context.config().watch().slowlogLength());
     frontEnd.latencyEvents().keepFrom(context.config().watch().latencyThresholdMillis());
+    LeaseLimit leaseLimit = new LeaseLimit(store::leases, replication.ownNode());
     context.meters().getPrometheusRegistry().register(
         new ServerMetrics(() -> new ServerReadings(frontEnd.statistics(), frontEnd.stageTimes(), frontEnd.channels(),
             frontEnd.tracking().figures(), store.readings(), frontEnd.events().lost(), frontEnd.replyBytes(),
-            frontEnd.scripts().figures(), frontEnd.memoryAccounts(), frontEnd.eviction())));
+            frontEnd.scripts().figures(), frontEnd.memoryAccounts(), frontEnd.eviction(), replication.masters(),
+            store.leases(), leaseLimit.dropped())));
     trace(context, member, frontEnd).ifPresent(services::add);
     services.add(new ScriptService(context.vertx(), scripts));
     services.add(store);
@@ -109,12 +109,9 @@ public final class NodeAssembly implements NodeServices {
     if (context.config().sentinel().ports().port() != 0)
       services.add(new SentinelService(context, store.facts(), frontEnd));
     serveConsole(context, admin, frontEnd.access(), clients);
-    context.meters().getPrometheusRegistry().register(new FollowMetrics(replication::masters));
     admin.open(new FollowPage(replication, () -> store.supports(Feature.RETENTION)));
     if (!context.embedded()) LogLevelPage.serve(admin);
     services.add(Service.of("replication", replication::start, replication::stop));
-    LeaseLimit leaseLimit = new LeaseLimit(store::leases, replication.ownNode());
-    context.meters().getPrometheusRegistry().register(new LeaseMetrics(store::leases, leaseLimit::dropped));
     services.add(leaseLimit);
     if (context.config().server().eventBus() && context.embedded() || context.config().sql().isOn())
       services.add(new LocalBusService(context.vertx(), clients));

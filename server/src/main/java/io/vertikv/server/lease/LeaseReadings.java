@@ -24,7 +24,7 @@ public record LeaseReadings(List<Usage> leases, long bytesMax, long lastBackupTs
     }
   }
 
-  long largestBytes() { return leases.isEmpty() ? 0 : leases.getFirst().bytes; }
+  public long largestBytes() { return leases.isEmpty() ? 0 : leases.getFirst().bytes; }
 
   /** What follows the reason why a disk is full; empty: no lease keeps as much as a MiB. */
   public String diskFullHint() {

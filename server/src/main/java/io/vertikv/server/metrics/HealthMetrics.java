@@ -1,5 +1,6 @@
 package io.vertikv.server.metrics;
 
+import static io.vertikv.server.metrics.MetricFamily.byLabel;
 import static io.vertikv.server.metrics.MetricFamily.counters;
 import static io.vertikv.server.metrics.MetricFamily.gauge;
 import static io.vertikv.server.metrics.MetricFamily.gauges;
@@ -37,9 +38,7 @@ final class HealthMetrics {
   private HealthMetrics() {}
 
   private static Map<String, Double> byCondition(ToDoubleFunction<StoreCondition> figure) {
-    Map<String, Double> all = new LinkedHashMap<>();
-    for (StoreCondition each : StoreCondition.values()) all.put(each.label(), figure.applyAsDouble(each));
-    return all;
+    return byLabel(List.of(StoreCondition.values()), StoreCondition::label, figure);
   }
 
   private static Map<String, Double> byStore(ServerReadings now, ToDoubleFunction<HealthReadings.OfStore> figure) {

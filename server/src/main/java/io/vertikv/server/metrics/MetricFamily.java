@@ -74,6 +74,13 @@ record MetricFamily<V>(String name, String help, String label, Kind<V> kind,
     return new MetricFamily<>(name, help, label, MetricFamily::histograms, read);
   }
 
+  /** A figure for each item, in their order. */
+  static <T> Map<String, Double> byLabel(Iterable<T> items, Function<T, String> label, ToDoubleFunction<T> figure) {
+    Map<String, Double> all = new LinkedHashMap<>();
+    for (T item : items) all.put(label.apply(item), figure.applyAsDouble(item));
+    return all;
+  }
+
   MetricSnapshot snapshot(ServerReadings readings) { return kind.snapshot(this, printable(read.apply(readings))); }
 
   /** A label may be a name that a client chose. Of two that become equal the first is kept: a duplicate would fail the whole scrape. */

@@ -1,5 +1,6 @@
 package io.vertikv.server.metrics;
 
+import static io.vertikv.server.metrics.MetricFamily.byLabel;
 import static io.vertikv.server.metrics.MetricFamily.counter;
 import static io.vertikv.server.metrics.MetricFamily.counters;
 import static io.vertikv.server.metrics.MetricFamily.gauge;
@@ -10,6 +11,9 @@ import static io.vertikv.server.metrics.MetricFamily.info;
 
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.vertikv.placement.time.Timestamps;
+import io.vertikv.resp.replication.RedisReplication.LinkState;
+import io.vertikv.resp.replication.RedisReplication.MasterLink;
 import io.vertikv.resp.session.stats.MemoryAccount;
 import io.vertikv.resp.session.stats.Stage;
 import io.vertikv.resp.session.stats.Statistics.CommandStatistics;
@@ -304,6 +308,31 @@ public final class ServerMetrics implements MultiCollector {
       counter("vertikv_wire_refusals", "Node connections refused: unknown peers, other clusters, damaged frames.",
           now -> now.store().wire().refusals.sum()));
 
+  /** At a node that follows no Redis, all are 0. */
+  private static final List<MetricFamily<?>> FOLLOWING = List.of(
+      gauges("vertikv_follow_masters", "Masters that this node follows, by the state of the link.", "state",
+          now -> byLabel(List.of(LinkState.values()), state -> state.name().toLowerCase(Locale.ROOT),
+              state -> now.masters().stream().filter(link -> link.state() == state).count())),
+      gauge("vertikv_follow_lag_bytes", "Writes that have arrived from the masters and are not committed yet.",
+          now -> now.masters().stream().mapToLong(link -> link.readOffset() - link.offset()).sum()),
+      gauge("vertikv_follow_silence_seconds", "The longest time since a connected master has sent anything.",
+          now -> now.masters().stream().mapToLong(MasterLink::silentMillis).max().orElse(0) / 1000.0),
+      gauge("vertikv_follow_losses", "Writes and keys of the masters that were left out since the full copy began.",
+          now -> now.masters().stream().mapToLong(MasterLink::losses).sum()));
+
+  /** Names of leases are no labels: most are random, and each would leave a series behind. */
+  private static final List<MetricFamily<?>> LEASES = List.of(
+      gauge("vertikv_leases", "Retention leases of this node's replicas.", now -> now.leases().leases().size()),
+      gauge("vertikv_lease_bytes", "Estimated disk space that the largest lease retains on this node.",
+          now -> now.leases().largestBytes()),
+      gauge("vertikv_lease_max_bytes", "The size at which this node drops a lease: disk.lease-max.",
+          now -> now.leases().bytesMax()),
+      counter("vertikv_leases_dropped", "Leases that this node has dropped for their size.",
+          ServerReadings::leasesDropped),
+      gauge("vertikv_backup_last_timestamp_seconds",
+          "Unix time up to which the data is backed up; 0: no backup is known to this node.",
+          now -> Timestamps.millis(now.leases().lastBackupTs()) / 1000.0));
+
   private final Supplier<ServerReadings> readings;
 
   public ServerMetrics(Supplier<ServerReadings> readings) { this.readings = readings; }
@@ -312,17 +341,14 @@ public final class ServerMetrics implements MultiCollector {
   public MetricSnapshots collect() {
     ServerReadings now = readings.get();
     MetricSnapshots.Builder all = MetricSnapshots.builder();
-    Stream.of(FRONT_END, DATA, REGION, TRANSACTIONS, LOG, ENGINE, DISK, CLUSTER, HealthMetrics.ALL,
-        PlacementMetrics.ALL)
-        .flatMap(List::stream)
+    Stream.of(FRONT_END, DATA, REGION, TRANSACTIONS, LOG, ENGINE, DISK, CLUSTER, FOLLOWING, LEASES, HealthMetrics.ALL,
+        PlacementMetrics.ALL).flatMap(List::stream)
         .forEach(family -> all.metricSnapshot(family.snapshot(now)));
     return all.build();
   }
 
   private static Map<String, Double> byCommand(ServerReadings now, ToDoubleFunction<CommandStatistics> figure) {
-    Map<String, Double> all = new LinkedHashMap<>();
-    for (CommandStatistics command : now.front().byCommand()) all.put(command.name(), figure.applyAsDouble(command));
-    return all;
+    return byLabel(now.front().byCommand(), CommandStatistics::name, figure);
   }
 
   private static Map<String, Double> busyByLoop(ServerReadings now) {
@@ -332,21 +358,15 @@ public final class ServerMetrics implements MultiCollector {
   }
 
   private static Map<String, Double> byGroup(ServerReadings now, ToDoubleFunction<OfGroup> figure) {
-    Map<String, Double> all = new LinkedHashMap<>();
-    for (OfGroup group : now.store().loop().groups()) all.put(group.name(), figure.applyAsDouble(group));
-    return all;
+    return byLabel(now.store().loop().groups(), OfGroup::name, figure);
   }
 
   private static Map<String, Double> byAccount(ServerReadings now, ToDoubleFunction<MemoryAccount> figure) {
-    Map<String, Double> all = new LinkedHashMap<>();
-    for (MemoryAccount account : now.accounts()) all.put(account.name(), figure.applyAsDouble(account));
-    return all;
+    return byLabel(now.accounts(), MemoryAccount::name, figure);
   }
 
   private static Map<String, Double> errors(ServerReadings now) {
-    Map<String, Double> all = new LinkedHashMap<>();
-    now.front().byErrorCode().forEach((code, count) -> all.put(code, (double) count));
-    return all;
+    return byLabel(now.front().byErrorCode().entrySet(), Map.Entry::getKey, Map.Entry::getValue);
   }
 
   private static Map<String, Durations> stages(ServerReadings now) {
