@@ -18,6 +18,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -104,9 +105,6 @@ final class ClusterService implements Service {
 
   @Override
   public Future<?> stop() {
-    return context.vertx().executeBlocking(() -> {
-      node.close();
-      return null;
-    });
+    return context.vertx().executeBlocking(Executors.callable(() -> node.close()));
   }
 }

@@ -31,6 +31,7 @@ import io.vertikv.server.tracing.TraceCounts;
 import io.vertikv.server.tracing.TraceExport;
 import io.vertikv.store.version.Feature;
 import io.vertikv.transfer.replication.ReplicationService;
+import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -102,7 +103,11 @@ public final class NodeAssembly implements NodeServices {
     services.add(InsightService.open(context, store, frontEnd, admin));
     services.add(users);
     services.add(new StoredConfigService(directives.open(), store));
-    services.add(new RunningScripts(scripts));
+    // Between the data and the clients: when no client waits any more, no script that does not end may hold up the data's stop.
+    services.add(Service.of("running scripts", Future::succeededFuture, () -> {
+      scripts.stop();
+      return Future.succeededFuture();
+    }));
     FrontEndService clients = new FrontEndService(context, frontEnd, store, member);
     served.set(clients);
     services.add(clients);

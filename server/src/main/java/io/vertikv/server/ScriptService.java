@@ -4,6 +4,7 @@ import io.vertikv.resp.eval.Scripts;
 import io.vertikv.server.node.Service;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,10 +27,7 @@ final class ScriptService implements Service {
   /** The rest of the node starts meanwhile: a script that came before would only have to wait. */
   @Override
   public Future<?> start() {
-    warmed = vertx.executeBlocking(() -> {
-      scripts.warmUp();
-      return null;
-    }, false)
+    warmed = vertx.executeBlocking(Executors.callable(scripts::warmUp), false)
         .onFailure(failure -> LOG.warn("the first script will take longer: no interpreter could be made", failure));
     return Future.succeededFuture();
   }

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,10 +79,8 @@ public final class UserCopyFile implements SharedRecord.Copy {
 
   @Override
   public void write(byte[] table, Runnable done) {
-    vertx.executeBlocking(() -> {
-      store(table);
-      return null;
-    }, false).onFailure(defect -> LOG.error("{} could not be written", file, defect)).onComplete(outcome -> done.run());
+    vertx.executeBlocking(Executors.callable(() -> store(table)), false)
+        .onFailure(defect -> LOG.error("{} could not be written", file, defect)).onComplete(outcome -> done.run());
   }
 
   /** A full disk must not keep a user from being shut out. Without room for the new copy the old one is emptied: it would let him in again. */

@@ -241,11 +241,8 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
   }
 
   private void ask(long leader, Member member, Action action, long store, Consumer<JsonObject> then) {
-    byte[] body = new JsonObject().put("action", action.name()).put("store", store).put("group", member.group().id())
-        .encode().getBytes(StandardCharsets.UTF_8);
-    byte[] payload = new byte[1 + body.length];
-    payload[0] = (byte) RequestKind.ADMIN.code();
-    System.arraycopy(body, 0, payload, 1, body.length);
+    byte[] payload = NodeQuestions
+        .request(JsonObject.of("action", action.name(), "store", store, "group", member.group().id()));
     transport.request(leader, payload, loop.nanoTime() + ANSWER_NANOS, new Transport.ReplyTarget() {
       @Override
       public void answered(byte[] answer) { then.accept(json(answer)); }

@@ -86,15 +86,14 @@ public final class NodeQuestions {
     for (long store : others) {
       if (!peers.reaches.test(store)) round.miss(store, Absence.NOT_CONNECTED);
       else if (!peers.understands.test(store)) round.miss(store, Absence.OLDER);
-      else send(store, request(topic, question), round);
+      else send(store, request(JsonObject.of("topic", topic, "question", question)), round);
     }
     if (!others.isEmpty()) transport.flush();
     topics.get(topic).asked(question, answer -> round.take(peers.self, answer));
   }
 
-  private static byte[] request(String topic, JsonObject question) {
-    return Buffer.buffer().appendByte((byte) RequestKind.ADMIN.code())
-        .appendString(JsonObject.of("topic", topic, "question", question).encode()).getBytes();
+  static byte[] request(JsonObject body) {
+    return Buffer.buffer().appendByte((byte) RequestKind.ADMIN.code()).appendString(body.encode()).getBytes();
   }
 
   private void send(long store, byte[] request, Round round) {

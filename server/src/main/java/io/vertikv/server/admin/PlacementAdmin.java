@@ -1,5 +1,7 @@
 package io.vertikv.server.admin;
 
+import static io.vertikv.server.admin.PlacementQuestion.Answer.error;
+
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.CommandOutcome;
@@ -32,6 +34,7 @@ import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -85,10 +88,6 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
     } catch (IllegalArgumentException wrong) {
       reply.accept(error(BAD, wrong.getMessage()));
     }
-  }
-
-  private static PlacementQuestion.Answer error(int status, String why) {
-    return new PlacementQuestion.Answer(status, new JsonObject().put("error", why));
   }
 
   private PlacementQuestion.Answer look(PlacementQuestion question, PlacementQueries overview) {
@@ -225,11 +224,7 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
       reply.accept(error(UNAVAILABLE, "not now: not every leader has reported its region"));
       return;
     }
-    if (wish.regions().isEmpty()) {
-      reply.accept(ok(new JsonObject().put("done", true).put("operators", new JsonArray())));
-      return;
-    }
-    JsonArray operators = new JsonArray();
+    List<Long> operators = new ArrayList<>();
     Reason refused = null;
     for (Map.Entry<Long, OperatorGoal.SplitRegion> each : wish.regions().entrySet()) {
       switch (host.submit(each.getKey(), each.getValue(), "requested by an administrator").orElseThrow()) {
@@ -240,14 +235,14 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
     boolean later = refused == Reason.NO_IDS || refused == Reason.REGION_BUSY;
     if (operators.isEmpty() && refused != null)
       reply.accept(error(later ? UNAVAILABLE : CONFLICT, "not now: " + refused.label()));
-    else reply.accept(ok(new JsonObject().put("done", false).put("operators", operators)));
+    else reply.accept(progress(operators));
   }
 
   /** Moves the leader of one region. It may be repeated until it is done. */
   private PlacementQuestion.Answer transfer(long id, long to, PlacementQueries overview) {
     RegionEntry region = overview.region(id).orElse(null);
     if (region == null) return error(ABSENT, "no such region is known");
-    if (region.leader().store() == to) return ok(new JsonObject().put("done", true).put("operators", new JsonArray()));
+    if (region.leader().store() == to) return progress(List.of());
     RegionPeer peer = region.peers().onStore(to);
     if (peer == null || peer.role() != PeerRole.VOTER)
       return error(CONFLICT, "store " + to + " has no voting replica of region " + id);
@@ -255,8 +250,7 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
     if (target == null || !target.state().takesMore() || target.record().draining() || !region.health().good(peer.id()))
       return error(CONFLICT, "store " + to + " cannot lead: it is drained, leaving, unreachable or behind");
     return switch (host.submit(id, new OperatorGoal.MoveLeader(to), "requested by an administrator").orElseThrow()) {
-      case AddOutcome.Added(Operator operator) ->
-        ok(new JsonObject().put("done", false).put("operators", JsonArray.of(operator.id())));
+      case AddOutcome.Added(Operator operator) -> progress(List.of(operator.id()));
       case AddOutcome.NotAdded(Reason reason) ->
         error(reason == Reason.REGION_BUSY ? UNAVAILABLE : CONFLICT, "not now: " + reason.label());
     };

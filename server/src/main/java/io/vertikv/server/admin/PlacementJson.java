@@ -1,5 +1,7 @@
 package io.vertikv.server.admin;
 
+import static io.vertikv.server.admin.PageQuery.word;
+
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.GcBarrier;
 import io.vertikv.placement.cluster.StoreRecord;
@@ -28,7 +30,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -115,10 +116,7 @@ public final class PlacementJson {
   }
 
   private static int limit(PlacementQuestion question, int most) {
-    if (question.parameter("limit").isEmpty()) return most;
-    long limit = question.number("limit");
-    if (limit < 1 || limit > most) throw new IllegalArgumentException("limit must be from 1 to " + most);
-    return (int) limit;
+    return question.parameter("limit").isEmpty() ? most : question.number("limit", 1, most);
   }
 
   private static JsonObject one(RegionEntry region, PlacementQueries overview) {
@@ -214,6 +212,4 @@ public final class PlacementJson {
     return new JsonObject().put("timestamp", ts).put("time", Instant.ofEpochMilli(millis).toString())
         .put("millis", millis).put("logical", Timestamps.logical(ts));
   }
-
-  private static String word(Enum<?> constant) { return constant.name().toLowerCase(Locale.ROOT).replace('_', '-'); }
 }

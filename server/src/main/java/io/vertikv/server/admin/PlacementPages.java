@@ -1,5 +1,7 @@
 package io.vertikv.server.admin;
 
+import static io.vertikv.server.admin.PlacementQuestion.Answer.error;
+
 import io.vertikv.placement.host.PlacementAnswer;
 import io.vertikv.placement.host.PlacementClient;
 import io.vertikv.placement.host.PlacementRequest;
@@ -8,7 +10,6 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.store.loop.Loop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -52,15 +53,11 @@ public final class PlacementPages {
   private static PlacementQuestion.Answer told(PlacementAnswer answer) {
     return switch (answer) {
       case PlacementAnswer.Text(String text) -> PlacementQuestion.Answer.of(text);
-      case PlacementAnswer.NotNow(String why) -> unavailable(why);
-      case PlacementAnswer.Refused(String why) -> unavailable(why);
+      case PlacementAnswer.NotNow(String why) -> error(503, why);
+      case PlacementAnswer.Refused(String why) -> error(503, why);
       case PlacementAnswer.Elsewhere _, PlacementAnswer.Done _, PlacementAnswer.OfStore _,
           PlacementAnswer.OfRegions _, PlacementAnswer.NameWanted _ ->
-        unavailable("the placement leader's answer is not understood");
+        error(503, "the placement leader's answer is not understood");
     };
-  }
-
-  private static PlacementQuestion.Answer unavailable(String why) {
-    return new PlacementQuestion.Answer(503, new JsonObject().put("error", why));
   }
 }

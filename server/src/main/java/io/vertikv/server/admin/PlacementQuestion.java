@@ -19,6 +19,8 @@ import java.util.TreeMap;
 public record PlacementQuestion(boolean change, String page, Map<String, String> parameters) {
   /** @param status as of HTTP */
   public record Answer(int status, JsonObject body) {
+    static Answer error(int status, String why) { return new Answer(status, new JsonObject().put("error", why)); }
+
     String text() { return new JsonObject().put("status", status).put("body", body).encode(); }
 
     public static Answer of(String text) {
@@ -26,7 +28,7 @@ public record PlacementQuestion(boolean change, String page, Map<String, String>
         JsonObject json = new JsonObject(text);
         return new Answer(json.getInteger("status", 500), json.getJsonObject("body", new JsonObject()));
       } catch (DecodeException | ClassCastException stranger) {
-        return new Answer(503, new JsonObject().put("error", "the placement leader's answer is not understood"));
+        return error(503, "the placement leader's answer is not understood");
       }
     }
   }
@@ -66,5 +68,12 @@ public record PlacementQuestion(boolean change, String page, Map<String, String>
     } catch (NumberFormatException not) {
       throw new IllegalArgumentException(name + "=" + text + ": must be a number");
     }
+  }
+
+  int number(String name, int least, int most) {
+    long number = number(name);
+    if (number < least || number > most)
+      throw new IllegalArgumentException(name + " must be from " + least + " to " + most);
+    return (int) number;
   }
 }

@@ -28,10 +28,10 @@ record SplitRequest(Map<Long, OperatorGoal.SplitRegion> regions, boolean known) 
   /** @throws IllegalArgumentException when it is not understood */
   static SplitRequest of(PlacementQuestion question, PlacementQueries overview) {
     if (question.parameter("id").isPresent()) {
-      long pieces = question.parameter("pieces").isPresent() ? question.number("pieces") : 2;
-      if (pieces < 2 || pieces > OperatorGoal.SplitRegion.PIECES_MAX)
-        throw new IllegalArgumentException("pieces must be from 2 to " + OperatorGoal.SplitRegion.PIECES_MAX);
-      OperatorGoal.SplitRegion wish = new OperatorGoal.SplitRegion(SplitBy.HAND, List.of(), (int) pieces);
+      int pieces = question.parameter("pieces").isPresent()
+          ? question.number("pieces", 2, OperatorGoal.SplitRegion.PIECES_MAX)
+          : 2;
+      OperatorGoal.SplitRegion wish = new OperatorGoal.SplitRegion(SplitBy.HAND, List.of(), pieces);
       return new SplitRequest(Map.of(question.number("id"), wish), true);
     }
     return at(cuts(question), overview);
@@ -46,18 +46,11 @@ record SplitRequest(Map<Long, OperatorGoal.SplitRegion> regions, boolean known) 
       byte[] key = question.parameter("key").get().getBytes(StandardCharsets.UTF_8);
       return List.of(Bytes.of(RedisKeys.header(0, key)));
     }
-    if (question.parameter("even").isEmpty()) return List.of(slot(number(question, "slot", 1, KeyHash.SLOTS - 1)));
-    int pieces = number(question, "even", 2, EVEN_MAX);
+    if (question.parameter("even").isEmpty()) return List.of(slot(question.number("slot", 1, KeyHash.SLOTS - 1)));
+    int pieces = question.number("even", 2, EVEN_MAX);
     List<Bytes> cuts = new ArrayList<>();
     for (int i = 1; i < pieces; i++) cuts.add(slot((int) ((long) KeyHash.SLOTS * i / pieces)));
     return cuts;
-  }
-
-  private static int number(PlacementQuestion question, String name, int least, int most) {
-    long number = question.number(name);
-    if (number < least || number > most)
-      throw new IllegalArgumentException(name + " must be from " + least + " to " + most);
-    return (int) number;
   }
 
   private static Bytes slot(int slot) { return Bytes.of(RedisKeys.slot(0, slot).start()); }

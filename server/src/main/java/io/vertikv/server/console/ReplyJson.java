@@ -49,7 +49,6 @@ final class ReplyJson {
   }
 
   private static String escaped(String text) {
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    return EscapedText.of(bytes, 0, bytes.length);
+    return EscapedText.of(text.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -1,9 +1,9 @@
 package io.vertikv.server.core;
 
+import io.vertikv.placement.host.LeaderHandOver.Led;
 import io.vertikv.raft.RaftStatus;
 import io.vertikv.raft.progress.ProgressState;
 import io.vertikv.resp.node.DiskRoom;
-import io.vertikv.store.group.GroupMembers;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.loop.Loop;
@@ -50,9 +50,6 @@ final class FullDisk implements RequestDispatcher.RequestHandler {
   private final Set<Long> roomy = new HashSet<>();
   private boolean tried;
   private long triedNanos;
-
-  /** A region that this store leads. */
-  record Led(RaftGroup group, GroupMembers.HandOver handOver) {}
 
   /** @param regions all that are led here at the moment */
   FullDisk(Loop loop, Transport transport, DiskRoom room, Supplier<List<Led>> regions) {

@@ -149,11 +149,6 @@ public final class StoreReplicas implements Replicas {
         .map(each -> each.hosted.id()).toList();
   }
 
-  /** How many regions of which a replica is here have no known leader. */
-  public int leaderlessCount() {
-    return leaderless().size();
-  }
-
   /** True when there is no replica here that holds anything. */
   public boolean isBare() {
     return held.values().stream().allMatch(each -> each.hosted.group().isEmpty());

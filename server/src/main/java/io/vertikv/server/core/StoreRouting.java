@@ -80,7 +80,7 @@ public final class StoreRouting {
     RegionRouter router = router(at);
     Coordinator coordinator = coordinator(at, router);
     return new OfLoop(router, ports.probe().coordinator(coordinator), new TransactionCleaner(coordinator),
-        new FullDisk(at, ports.links().transport(at), ports.storage().room(), () -> led(owner)));
+        new FullDisk(at, ports.links().transport(at), ports.storage().room(), owner::led));
   }
 
   /** Creates the router of a front-end loop. Call it on that loop. */
@@ -136,11 +136,6 @@ public final class StoreRouting {
   }
 
   List<Long> others() { return ports.member().otherStores(); }
-
-  private static List<FullDisk.Led> led(StoreLoop loop) {
-    return loop.regions().stream().filter(region -> region.group().leads())
-        .map(region -> new FullDisk.Led(region.group(), region.executor().reconfiguration()::transferLeader)).toList();
-  }
 
   /** The leader's disk decides whether data can be added, so a full store refuses only while it leads a region; see {@link FullDisk}. */
   DiskRoom room() {

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -208,10 +209,8 @@ public final class NodeShell {
     loopLag = join(vertx.deployVerticle(() -> new LoopLag(meters),
         new DeploymentOptions().setInstances(config.node().server().eventLoops())));
     state.set(State.SERVING);
-    vertx.<Void>executeBlocking(() -> {
-      jvmMeters.bindTo(meters);
-      return null;
-    }, false).onFailure(failure -> log.warn("metrics of the Java process are not available", failure));
+    vertx.executeBlocking(Executors.callable(() -> jvmMeters.bindTo(meters)), false)
+        .onFailure(failure -> log.warn("metrics of the Java process are not available", failure));
   }
 
   /** Noted as started before it has: a service that failed halfway is stopped too. */

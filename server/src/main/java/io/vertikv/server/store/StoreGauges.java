@@ -106,7 +106,7 @@ final class StoreGauges {
     parts.put(owner.loop(), new Part(stats, ofAll(regions, snapshots), snapshots.underWay(), regions.size(), quorum));
     if (owner.index() != 0) return;
     long leader = first == null ? 0 : replicas.leaderOf(first.id());
-    ofHome = new OfHome(ofGroup("placement", core.placementPeer().group(), snapshots), replicas.leaderlessCount(),
+    ofHome = new OfHome(ofGroup("placement", core.placementPeer().group(), snapshots), replicas.leaderless().size(),
         leader, leaderAge(leader));
     health = HealthReadings.of(store, core.probes(), loop.nanoTime());
     placement = core.placement().host().overview().map(PlacementReadings::of);
