@@ -13,6 +13,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,13 +98,9 @@ final class ComparedSide implements Closeable {
   }
 
   private void mapSlots(RespLink link) throws IOException {
-    for (RespReply each : ReplyParts.items(link.call("CLUSTER", "SLOTS"))) {
-      List<RespReply> range = ReplyParts.items(each);
-      List<RespReply> node = ReplyParts.items(range.get(2));
-      String host = node.getFirst() instanceof RespReply.Nil ? "" : ReplyParts.text(node.getFirst());
-      RedisServer owner = server.at((host.isEmpty() ? server.host() : host) + ":" + ReplyParts.integer(node.get(1)));
-      Arrays.fill(bySlot, (int) ReplyParts.integer(range.get(0)), (int) ReplyParts.integer(range.get(1)) + 1,
-          master(owner));
+    for (Map.Entry<RedisServer, BitSet> each : server.masters(link).entrySet()) {
+      ClusterLink owner = master(each.getKey());
+      each.getValue().stream().forEach(slot -> bySlot[slot] = owner);
     }
     int unserved = Arrays.asList(bySlot).indexOf(null);
     if (unserved >= 0) throw new IOException("slot " + unserved + " of the cluster at " + server + " has no master");
@@ -113,22 +110,10 @@ final class ComparedSide implements Closeable {
     if (!masters.containsKey(master)) {
       // A server that is down from the start fails at once; later, the link retries.
       master.open().close();
-      masters.put(master, new ClusterLink(() -> withoutTouching(master)));
+      // Reading every key must not change which ones a Redis evicts. A server that refuses this is read all the same.
+      masters.put(master, new ClusterLink(master.beginningWith(_ -> false, "CLIENT", "NO-TOUCH", "ON")));
     }
     return masters.get(master);
-  }
-
-  /** Reading every key must not change which ones a Redis evicts. A server that refuses this is read all the same. */
-  private static RespLink withoutTouching(RedisServer master) throws IOException {
-    RespLink link = master.open();
-    try {
-      link.tell("CLIENT", "NO-TOUCH", "ON");
-      link.in().reply();
-      return link;
-    } catch (IOException broken) {
-      link.close();
-      throw broken;
-    }
   }
 
   boolean knows(Extra extra) { return extras.contains(extra); }

@@ -1,6 +1,5 @@
 package io.vertikv.transfer.copy;
 
-import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.RedisKeys;
 import java.io.IOException;
@@ -18,14 +17,14 @@ public final class BackupMarks {
 
   /** Tells this cluster's backups from those of others. The first call chooses it. */
   public static String clusterId(ClusterLink link) throws IOException {
-    if (read(link, CLUSTER).isEmpty()) move(link, CLUSTER, "", LeaseKeeper.newName("cluster"));
-    return read(link, CLUSTER);
+    if (link.checkpoint(CLUSTER).isEmpty()) link.moveCheckpoint(CLUSTER, "", LeaseKeeper.newName("cluster"));
+    return link.checkpoint(CLUSTER);
   }
 
   /** Records that a storage has everything up to the timestamp. The mark never goes back. */
   public static void backedUp(ClusterLink link, long ts) throws IOException {
-    for (String last = read(link, LAST); timestamp(last) < ts; last = read(link, LAST))
-      move(link, LAST, last, Long.toString(ts));
+    for (String last = link.checkpoint(LAST); timestamp(last) < ts; last = link.checkpoint(LAST))
+      link.moveCheckpoint(LAST, last, Long.toString(ts));
   }
 
   /** The row that {@link #backedUp} writes. */
@@ -41,18 +40,5 @@ public final class BackupMarks {
   /** An administrator can write any text into a checkpoint. */
   private static long timestamp(String text) {
     return text.matches("[0-8]?\\d{1,18}") ? Long.parseLong(text) : 0;
-  }
-
-  private static String read(ClusterLink link, String name) throws IOException {
-    return ReplyParts.text(link.call("REPLAY", name));
-  }
-
-  private static void move(ClusterLink link, String name, String from, String to) throws IOException {
-    try {
-      link.call("REPLAY", name, from, to);
-    } catch (Refusal refusal) {
-      // Another backup has moved it first; the caller reads it again.
-      if (!refusal.is(ErrorKind.CHECKPOINT)) throw refusal;
-    }
   }
 }

@@ -57,6 +57,22 @@ public final class ClusterLink implements Closeable {
     return Refusal.unless(pipeline(List.of(command)).getFirst());
   }
 
+  /** The text that REPLAY has stored under the name; empty: none. */
+  public String checkpoint(String name) throws IOException {
+    return ReplyParts.text(call("REPLAY", name));
+  }
+
+  /** False if another client has moved it first. */
+  public boolean moveCheckpoint(String name, String from, String to) throws IOException {
+    try {
+      call("REPLAY", name, from, to);
+      return true;
+    } catch (Refusal refusal) {
+      if (refusal.is(ErrorKind.CHECKPOINT)) return false;
+      throw refusal;
+    }
+  }
+
   /** A fresh timestamp. */
   public long now() throws IOException {
     return patiently(() -> ReplyParts

@@ -22,18 +22,7 @@ public record LoadLimits(long wordBytesMax, long commandBytesMax) {
 
   /** Its connections take the arguments that {@link #of} allows. */
   static RespLink.Opener lifted(RespLink.Opener cluster) {
-    return () -> {
-      RespLink link = cluster.open();
-      try {
-        link.tell(ALLOW);
-        RespReply reply = link.in().reply();
-        if (Refusal.isPassing(reply)) Refusal.unless(reply);
-        return link;
-      } catch (IOException failure) {
-        link.close();
-        throw failure;
-      }
-    };
+    return cluster.beginningWith(Refusal::isPassing, ALLOW);
   }
 
   static LoadLimits of(ClusterLink link) throws IOException {

@@ -3,10 +3,15 @@ package io.vertikv.transfer.copy;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import io.vertikv.redis.reply.RespReply;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
@@ -34,6 +39,20 @@ public record RedisServer(String host, int port, String user, String password,
     if (!parts.matches() || Integer.parseInt(parts.group(2)) > PORT_MAX)
       throw new IllegalArgumentException(address + " is no HOST:PORT");
     return new RedisServer(parts.group(1), Integer.parseInt(parts.group(2)), user, password, tls);
+  }
+
+  /** The masters of this server's Redis Cluster, with their slots. @param link to this server */
+  public Map<RedisServer, BitSet> masters(RespLink link) throws IOException {
+    Map<RedisServer, BitSet> masters = new LinkedHashMap<>();
+    for (RespReply each : ReplyParts.items(link.call("CLUSTER", "SLOTS"))) {
+      List<RespReply> range = ReplyParts.items(each);
+      List<RespReply> node = ReplyParts.items(range.get(2));
+      String named = node.getFirst() instanceof RespReply.Nil ? "" : ReplyParts.text(node.getFirst());
+      RedisServer master = at((named.isEmpty() ? host : named) + ":" + ReplyParts.integer(node.get(1)));
+      masters.computeIfAbsent(master, _ -> new BitSet()).set((int) ReplyParts.integer(range.get(0)),
+          (int) ReplyParts.integer(range.get(1)) + 1);
+    }
+    return masters;
   }
 
   /** From PEM files. Empty: the authorities that Java trusts; no certificate of our own. */

@@ -19,7 +19,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -86,21 +85,12 @@ public final class Replayer implements Closeable {
   /** Without its note; null before the first transaction. */
   private String next;
 
-  /** @param lost hears of commands that fail; the others go on */
-  public Replayer(RespLink.Opener cluster, String name, Consumer<String> lost) throws IOException {
-    this(new ClusterLink(LoadLimits.lifted(cluster)), name, lost::accept);
-  }
-
-  private Replayer(ClusterLink link, String name, Observer observer) throws IOException {
-    this.link = link;
+  public Replayer(RespLink.Opener cluster, String name, Observer observer) throws IOException {
+    this.link = new ClusterLink(LoadLimits.lifted(cluster));
     this.name = name;
     this.observer = observer;
     limits = LoadLimits.of(link);
-    committed = stored();
-  }
-
-  public static Replayer observed(RespLink.Opener cluster, String name, Observer observer) throws IOException {
-    return new Replayer(new ClusterLink(LoadLimits.lifted(cluster)), name, observer);
+    committed = link.checkpoint(name);
   }
 
   /** It needs more than its keys, so it is no part of a batch. */
@@ -114,8 +104,6 @@ public final class Replayer implements Closeable {
     CommandSpec spec = COMMANDS.find(command.name());
     return spec != null && spec.is(Trait.ANY_DATABASE);
   }
-
-  private String stored() throws IOException { return ReplyParts.text(link.call("REPLAY", name)); }
 
   /** The last one that is committed; empty: there is none. */
   public String checkpoint() { return committed; }
@@ -246,7 +234,7 @@ public final class Replayer implements Closeable {
     List<WriteCommand> block = List.of(WriteCommand.of(command.db(), "MULTI"), command,
         WriteCommand.of(command.db(), "REPLAY", name, committed, checkpoint), WriteCommand.of(command.db(), "EXEC"));
     RespReply own = link.patiently(() -> {
-      String now = stored();
+      String now = link.checkpoint(name);
       if (now.equals(checkpoint)) return RespReply.OK;
       if (!now.equals(committed)) throw new Refusal(ErrorKind.CHECKPOINT, "another client replays under the name " + name);
       return ReplyParts.items(Refusal.unless(link.once(block).getLast())).getFirst();

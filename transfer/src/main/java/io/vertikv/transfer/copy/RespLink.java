@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** One connection to a server that speaks RESP. Sending and reading may be done by a thread each. */
 public final class RespLink implements Closeable {
@@ -19,21 +20,24 @@ public final class RespLink implements Closeable {
   public interface Opener {
     RespLink open() throws IOException;
 
-    /** Its connections write above {@code maxmemory}, unless the node is too old or the user lacks the right. */
-    default Opener allowingOom() {
+    /** Its connections begin with this command. They work without it, unless {@code fatal} holds for the refusal. */
+    default Opener beginningWith(Predicate<Refusal> fatal, Object... words) {
       return () -> {
         RespLink link = open();
         try {
-          link.call("ALLOW-OOM");
+          link.call(words);
         } catch (IOException failure) {
-          if (failure instanceof Refusal refusal
-              && (refusal.isUnknownCommand() || refusal.is(ErrorKind.NO_PERMISSION)))
-            return link;
+          if (failure instanceof Refusal refusal && !fatal.test(refusal)) return link;
           link.close();
           throw failure;
         }
         return link;
       };
+    }
+
+    /** Its connections write above {@code maxmemory}, unless the node is too old or the user lacks the right. */
+    default Opener allowingOom() {
+      return beginningWith(refusal -> !refusal.isUnknownCommand() && !refusal.is(ErrorKind.NO_PERMISSION), "ALLOW-OOM");
     }
   }
 

@@ -1,9 +1,6 @@
 package io.vertikv.transfer.replication;
 
-import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.transfer.copy.ClusterLink;
-import io.vertikv.transfer.copy.Refusal;
-import io.vertikv.transfer.copy.ReplyParts;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.util.regex.Matcher;
@@ -41,7 +38,7 @@ record FollowRecord(Phase phase, long store, String token, long heartbeatMillis,
   }
 
   static FollowRecord read(ClusterLink cluster) throws IOException {
-    return parse(ReplyParts.text(cluster.call("REPLAY", NAME)));
+    return parse(cluster.checkpoint(NAME));
   }
 
   static FollowRecord parse(String text) throws ProtocolException {
@@ -61,13 +58,7 @@ record FollowRecord(Phase phase, long store, String token, long heartbeatMillis,
 
   /** False if the stored record is no longer this one. */
   boolean replaceBy(FollowRecord next, ClusterLink cluster) throws IOException {
-    try {
-      cluster.call("REPLAY", NAME, text(), next.text());
-      return true;
-    } catch (Refusal refusal) {
-      if (refusal.is(ErrorKind.CHECKPOINT)) return false;
-      throw refusal;
-    }
+    return cluster.moveCheckpoint(NAME, text(), next.text());
   }
 
   FollowRecord switched(String whatIsMissing) {

@@ -54,13 +54,9 @@ final class Lineage {
 
   /** Drawn at first use. */
   static String identity(ClusterLink cluster) throws IOException {
-    String identity = ReplyParts.text(cluster.call("REPLAY", IDENTITY));
+    String identity = cluster.checkpoint(IDENTITY);
     if (!identity.isEmpty()) return identity;
-    try {
-      cluster.call("REPLAY", IDENTITY, "", randomId().substring(0, PART_DIGITS));
-    } catch (Refusal refusal) {
-      if (!refusal.is(ErrorKind.CHECKPOINT)) throw refusal;
-    }
+    cluster.moveCheckpoint(IDENTITY, "", randomId().substring(0, PART_DIGITS));
     return identity(cluster);
   }
 

@@ -159,7 +159,7 @@ final class MasterFollower {
   private void follow() throws IOException {
     shard = source.locate(shard);
     try (MasterConnection master = new MasterConnection(shard.master(), node.scratch());
-        Replayer replayer = Replayer.observed(node.cluster(), shard.name(), stale);
+        Replayer replayer = new Replayer(node.cluster(), shard.name(), stale);
         ClusterLink cluster = new ClusterLink(node.cluster());
         ClusterLink asking = new ClusterLink(shard.master(), Duration.ofMillis(QUESTION_MILLIS))) {
       connection = master;

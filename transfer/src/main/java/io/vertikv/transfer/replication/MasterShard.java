@@ -17,7 +17,6 @@ import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.txn.lease.RetentionLease;
 import java.io.IOException;
 import java.util.BitSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
@@ -30,20 +29,11 @@ import java.util.function.IntPredicate;
 record MasterShard(RedisServer master, BitSet slots) {
   /** All masters of the Redis Cluster that the server belongs to. */
   static List<MasterShard> ofCluster(RedisServer any) throws IOException {
-    Map<RedisServer, BitSet> masters = new LinkedHashMap<>();
     try (RespLink link = any.open()) {
-      for (RespReply range : ReplyParts.items(link.call("CLUSTER", "SLOTS"))) {
-        List<RespReply> items = ReplyParts.items(range);
-        List<RespReply> node = ReplyParts.items(items.get(2));
-        String host = node.getFirst() instanceof RespReply.Nil ? "" : ReplyParts.text(node.getFirst());
-        masters
-            .computeIfAbsent(any.at((host.isEmpty() ? any.host() : host) + ":" + ReplyParts.integer(node.get(1))),
-                _ -> new BitSet())
-            .set((int) ReplyParts.integer(items.get(0)), (int) ReplyParts.integer(items.get(1)) + 1);
-      }
+      Map<RedisServer, BitSet> masters = any.masters(link);
+      if (masters.isEmpty()) throw new IOException(any + " reports no slots");
+      return masters.entrySet().stream().map(each -> new MasterShard(each.getKey(), each.getValue())).toList();
     }
-    if (masters.isEmpty()) throw new IOException(any + " reports no slots");
-    return masters.entrySet().stream().map(each -> new MasterShard(each.getKey(), each.getValue())).toList();
   }
 
   /** Of its checkpoint; it outlasts a failover at the source. */
