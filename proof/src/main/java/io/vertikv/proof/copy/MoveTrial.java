@@ -3,7 +3,6 @@ package io.vertikv.proof.copy;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
-import io.vertikv.transfer.compare.KeyComparison;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.RedisServer;
 import io.vertikv.transfer.copy.Refusal;
@@ -84,7 +83,7 @@ public final class MoveTrial {
     }
     // The shortest lives end on both sides.
     ClusterLink.pause(100);
-    KeyComparison.Result result = KeyComparison.of(source, target);
+    ExactComparison result = ExactComparison.of(source, target);
     out.printf("  %,d keys compared: %s%n", result.keys(),
         result.differences().isEmpty() ? "the same" : result.differences());
     return result.differences();

@@ -17,12 +17,12 @@ import io.lettuce.core.cluster.pubsub.RedisClusterPubSubAdapter;
 import io.lettuce.core.cluster.pubsub.StatefulRedisClusterPubSubConnection;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.copy.ExactComparison;
 import io.vertikv.proof.copy.MoveTrial;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.server.cluster.ClusterClientPorts;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.load.ClusterOptions;
-import io.vertikv.transfer.compare.KeyComparison;
 import io.vertikv.transfer.copy.RedisServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -94,7 +94,7 @@ class ClusterClientViewTest {
 
   private String compare(int sourcePort) {
     return assertThrows(IllegalArgumentException.class,
-        () -> KeyComparison.of(MoveTrial.local(sourcePort), MoveTrial.local(cluster.node(0).redisPort()))).getMessage();
+        () -> ExactComparison.of(MoveTrial.local(sourcePort), MoveTrial.local(cluster.node(0).redisPort()))).getMessage();
   }
 
   private static int clusterClientPort(ChaosNode node) { return node.redisPort() + ClusterClientPorts.DEFAULT_OFFSET; }

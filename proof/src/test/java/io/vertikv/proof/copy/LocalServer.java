@@ -8,7 +8,6 @@ import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.tools.ctl.CtlCommand;
-import io.vertikv.transfer.compare.KeyComparison;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.ReplyParts;
@@ -92,6 +91,6 @@ record LocalServer(int port, Credentials login) implements RespLink.Opener {
 
   void assertSameAs(LocalServer other) throws IOException {
     assertEquals(List.of(),
-        KeyComparison.of(MoveTrial.local(other.login, other.port), MoveTrial.local(login, port)).differences());
+        ExactComparison.of(MoveTrial.local(other.login, other.port), MoveTrial.local(login, port)).differences());
   }
 }

@@ -9,7 +9,6 @@ import io.vertikv.proof.run.Shape;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
-import io.vertikv.transfer.compare.KeyComparison;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.PastReader;
 import io.vertikv.transfer.copy.Refusal;
@@ -42,7 +41,7 @@ class ReplicationTest {
   static void assertSame(RunningNode one, RunningNode other) throws IOException {
     // The shortest lives end on both sides.
     ClusterLink.pause(50);
-    KeyComparison.Result result = KeyComparison.of(MoveTrial.local(one.port()), MoveTrial.local(other.port()));
+    ExactComparison result = ExactComparison.of(MoveTrial.local(one.port()), MoveTrial.local(other.port()));
     assertEquals(List.of(), result.differences());
     assertTrue(result.keys() > 0);
   }

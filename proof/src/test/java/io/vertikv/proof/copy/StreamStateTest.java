@@ -9,7 +9,6 @@ import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.redis.reply.RespReply;
-import io.vertikv.transfer.compare.KeyComparison;
 import io.vertikv.transfer.copy.ReplyParts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -109,7 +108,7 @@ class StreamStateTest {
       LocalServer theirs = new LocalServer(redis.port());
       replicate(ours, theirs);
       // Only a server that has limits of its own shows that it lacks ours.
-      List<String> differences = KeyComparison.of(MoveTrial.local(ours.port()), MoveTrial.local(theirs.port()))
+      List<String> differences = ExactComparison.of(MoveTrial.local(ours.port()), MoveTrial.local(theirs.port()))
           .differences();
       assertEquals(dialect.equals("redis74") ? 3 : 0, differences.size(), differences::toString);
       differences.forEach(line -> assertHas(line, "idmp-maxsize is 600"));

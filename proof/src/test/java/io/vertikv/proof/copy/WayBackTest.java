@@ -13,7 +13,6 @@ import io.vertikv.proof.run.Shape;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.tools.load.ImportCommand;
-import io.vertikv.transfer.compare.KeyComparison;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.ReplyParts;
@@ -84,7 +83,7 @@ class WayBackTest {
   }
 
   private List<String> differences(RedisProcess redis) throws IOException {
-    KeyComparison.Result result = KeyComparison.of(MoveTrial.local(node.port()), MoveTrial.local(redis.port()));
+    ExactComparison result = ExactComparison.of(MoveTrial.local(node.port()), MoveTrial.local(redis.port()));
     assertTrue(result.keys() > 0);
     return result.differences();
   }

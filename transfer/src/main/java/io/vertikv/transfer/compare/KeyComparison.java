@@ -27,7 +27,6 @@ public final class KeyComparison {
   private static final int SUSPECTS_MAX = 10_000;
   private static final int ORDERED_SUSPECTS_MAX = 1_000;
   private static final long SUSPECT_BYTES_MAX = 8 << 20;
-  private static final int SHOWN_MAX = 5;
 
   /**
    * @param toleranceMillis by which expiry times may differ
@@ -49,9 +48,6 @@ public final class KeyComparison {
     /** @param what data that one side may hold, and why it is not compared */
     default void skipped(String what) {}
   }
-
-  /** @param keys of the source that were compared. @param differences the first few */
-  public record Result(long keys, List<String> differences) {}
 
   /** @param changing the difference was not the same each time */
   private record Suspect(byte[] key, String how, boolean changing) {}
@@ -78,13 +74,6 @@ public final class KeyComparison {
     this.target = target;
     this.rules = rules;
     this.listener = listener;
-  }
-
-  /** For servers that take no writes: all keys, exactly, at the first look. */
-  public static Result of(RedisServer source, RedisServer target) throws IOException {
-    List<String> found = new ArrayList<>();
-    Rules exactly = new Rules(new KeySelection(List.of(), List.of(), List.of()), 0, 0, 0, SHOWN_MAX, Set.of());
-    return new Result(run(source, target, exactly, found::add), found);
   }
 
   /**
