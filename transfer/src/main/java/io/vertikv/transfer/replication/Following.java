@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The masters that this node follows at once: one, or those of a Redis Cluster. They share a {@link FollowClaim}. Blocks. */
-final class Following implements MasterFollower.Source {
+final class Following {
   static final String LEASE = "follow";
   private static final Logger LOG = LoggerFactory.getLogger(Following.class);
   private static final Duration FAREWELL = Duration.ofSeconds(2);
@@ -59,14 +59,14 @@ final class Following implements MasterFollower.Source {
     return links;
   }
 
-  @Override
-  public long leaseTs(ClusterLink cluster) throws IOException { return claim.leaseTs(cluster); }
+  /** See {@link FollowClaim#leaseTs}. */
+  long leaseTs(ClusterLink cluster) throws IOException { return claim.leaseTs(cluster); }
 
-  @Override
-  public LeaseKeeper claim(ClusterLink cluster) throws IOException { return claim.take(node, cluster); }
+  /** Must precede the first change of data. Returns the lease that keeps expired keys. */
+  LeaseKeeper claim(ClusterLink cluster) throws IOException { return claim.take(node, cluster); }
 
-  @Override
-  public void publish(ClusterLink cluster) throws IOException {
+  /** Tells all nodes of a changed link. */
+  void publish(ClusterLink cluster) throws IOException {
     // Under the claim's lock, so that an older state never replaces a newer one.
     synchronized (claim) {
       if (claim.isHeld())
@@ -100,8 +100,8 @@ final class Following implements MasterFollower.Source {
     }
   }
 
-  @Override
-  public MasterShard locate(MasterShard shard) throws IOException {
+  /** Who is the shard's master now. */
+  MasterShard locate(MasterShard shard) throws IOException {
     if (shard.slots() == null) return new MasterShard(login.apply(shard.master()), null);
     IOException failure = null;
     for (MasterShard asked : Stream.concat(Stream.of(shard), shards.stream()).toList()) {

@@ -42,26 +42,11 @@ final class MasterFollower {
   private static final long LOOK_MILLIS = 2;
   private static final int KEYS_NAMED_MAX = 10;
 
-  /** What it needs of the {@link Following} that it is part of. All methods block. */
-  interface Source {
-    /** See {@link FollowClaim#leaseTs}. */
-    long leaseTs(ClusterLink cluster) throws IOException;
-
-    /** Must precede the first change of data. Returns the lease that keeps expired keys. */
-    LeaseKeeper claim(ClusterLink cluster) throws IOException;
-
-    /** Tells all nodes of a changed link. */
-    void publish(ClusterLink cluster) throws IOException;
-
-    /** Who is the shard's master now. */
-    MasterShard locate(MasterShard shard) throws IOException;
-  }
-
   /** @param certain the master had no more than that at the switch */
   record Goal(long offset, boolean certain) {}
 
   private final ReplicationService.Host node;
-  private final Source source;
+  private final Following source;
   private final Thread thread;
   private final Losses losses = new Losses();
   private final StaleKeys stale = new StaleKeys(losses, this::keysOf);
@@ -91,7 +76,7 @@ final class MasterFollower {
   /** To the master, for questions between its writes. */
   private ClusterLink questions;
 
-  MasterFollower(ReplicationService.Host node, Source source, MasterShard shard) {
+  MasterFollower(ReplicationService.Host node, Following source, MasterShard shard) {
     this.node = node;
     this.source = source;
     this.shard = shard;

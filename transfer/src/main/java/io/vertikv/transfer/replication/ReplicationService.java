@@ -60,25 +60,22 @@ public final class ReplicationService implements RedisReplication {
     Set<ExtraData> leaveOut();
   }
 
-  /** What its threads need of the node. */
-  interface Host {
+  /**
+   * What its threads need of the node.
+   *
+   * @param scratch  a folder for files that last no longer than the process
+   * @param store    the id of its store
+   * @param leaveOut the setting replication.leave-out
+   */
+  record Host(Supplier<List<FrontLoop>> loops, Path scratch, long store, Set<ExtraData> leaveOut) {
     /** Sessions that may do everything. */
-    RespLink.Opener cluster();
-
-    /** A folder for files that last no longer than the process. */
-    Path scratch();
+    RespLink.Opener cluster() { return () -> InternalLink.open(loops.get().getLast()); }
 
     /** Where clients reach it. */
-    int port();
-
-    /** The id of its store. */
-    long store();
+    int port() { return loops.get().getFirst().frontEnd().config().port(); }
 
     /** The cluster's time, since 1970. */
-    long wallMillis();
-
-    /** The setting replication.leave-out. */
-    Set<ExtraData> leaveOut();
+    long wallMillis() { return loops.get().getFirst().loop().wallMillis(); }
   }
 
   /**
@@ -124,25 +121,7 @@ public final class ReplicationService implements RedisReplication {
     this.vertx = vertx;
     this.config = config;
     login = new MasterLogin(config.masteruser(), config.masterauth());
-    node = new Host() {
-      @Override
-      public RespLink.Opener cluster() { return () -> InternalLink.open(loops.get().getLast()); }
-
-      @Override
-      public Path scratch() { return data.resolve(FOLDER); }
-
-      @Override
-      public int port() { return loops.get().getFirst().frontEnd().config().port(); }
-
-      @Override
-      public long store() { return store; }
-
-      @Override
-      public long wallMillis() { return loops.get().getFirst().loop().wallMillis(); }
-
-      @Override
-      public Set<ExtraData> leaveOut() { return config.leaveOut(); }
-    };
+    node = new Host(loops, data.resolve(FOLDER), store, config.leaveOut());
     dialect = config.rdbDialect();
     saver = new RdbSaver(node, config.rdbFile());
   }
