@@ -103,7 +103,7 @@ public final class NodeAssembly implements NodeServices {
     services.add(InsightService.open(context, store, frontEnd, admin));
     services.add(users);
     services.add(new StoredConfigService(directives.open(), store));
-    // Between the data and the clients: when no client waits any more, no script that does not end may hold up the data's stop.
+    // Between the data and the clients: when no client waits any more, no endless script may hold up the data's stop.
     services.add(Service.of("running scripts", Future::succeededFuture, () -> {
       scripts.stop();
       return Future.succeededFuture();

@@ -94,7 +94,8 @@ class ClusterClientViewTest {
 
   private String compare(int sourcePort) {
     return assertThrows(IllegalArgumentException.class,
-        () -> ExactComparison.of(MoveTrial.local(sourcePort), MoveTrial.local(cluster.node(0).redisPort()))).getMessage();
+        () -> ExactComparison.of(MoveTrial.local(sourcePort), MoveTrial.local(cluster.node(0).redisPort())))
+        .getMessage();
   }
 
   private static int clusterClientPort(ChaosNode node) { return node.redisPort() + ClusterClientPorts.DEFAULT_OFFSET; }

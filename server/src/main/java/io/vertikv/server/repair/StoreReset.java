@@ -115,7 +115,8 @@ public final class StoreReset {
   private void begin() throws IOException {
     int number = 1;
     while (Files.exists(data.resolve(ASIDE + number))) number++;
-    AtomicFiles.replace(data.resolve(MARKER), (store + " " + ASIDE + number + "\n").getBytes(StandardCharsets.US_ASCII));
+    String text = store + " " + ASIDE + number + "\n";
+    AtomicFiles.replace(data.resolve(MARKER), text.getBytes(StandardCharsets.US_ASCII));
   }
 
   private void move(String name, Path aside) throws IOException {

@@ -21,7 +21,8 @@ final class LogLevelCommand extends CtlSubcommand {
   public Integer call() throws InterruptedException {
     return ctl.run(client -> {
       if (level == null && logger != null) throw new CtlFailed("--logger needs a level");
-      show(level == null ? client.get("/log-level") : client.post("/log-level?" + parameters()), LogLevelCommand::print);
+      JsonObject said = level == null ? client.get("/log-level") : client.post("/log-level?" + parameters());
+      show(said, LogLevelCommand::print);
     });
   }
 
