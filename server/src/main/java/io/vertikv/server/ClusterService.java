@@ -6,7 +6,6 @@ import io.vertikv.resp.acl.Access;
 import io.vertikv.server.cluster.BusEndpoint;
 import io.vertikv.server.cluster.ClusterIdentity;
 import io.vertikv.server.cluster.ClusterNode;
-import io.vertikv.server.cluster.ClusterRefused;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.Readiness;
@@ -19,6 +18,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,14 +44,10 @@ final class ClusterService implements Service {
 
   /** Reads who this node is and, if it discovers, goes to find the others. Blocks for the disk. */
   static ClusterService open(NodeContext context, boolean discovers) {
-    try {
-      ClusterNode node = ClusterNode.open(context.config(), context.data(), context.fatal());
-      if (discovers) node.start();
-      context.readiness().check(CHECK, () -> membership(node));
-      return context.lifetime().opened(new ClusterService(context, node));
-    } catch (ClusterRefused refused) {
-      throw new StartRefused(refused.getMessage(), refused);
-    }
+    ClusterNode node = ClusterNode.open(context.config(), context.data(), context.fatal());
+    if (discovers) node.start();
+    context.readiness().check(CHECK, () -> membership(node));
+    return context.lifetime().opened(new ClusterService(context, node));
   }
 
   /** What is odd around a node that belongs to its cluster is told, and keeps no client away. */
@@ -109,9 +105,6 @@ final class ClusterService implements Service {
 
   @Override
   public Future<?> stop() {
-    return context.vertx().executeBlocking(() -> {
-      node.close();
-      return null;
-    });
+    return context.vertx().executeBlocking(Executors.callable(() -> node.close()));
   }
 }

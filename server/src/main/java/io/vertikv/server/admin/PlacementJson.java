@@ -1,5 +1,7 @@
 package io.vertikv.server.admin;
 
+import static io.vertikv.server.admin.PageQuery.word;
+
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.GcBarrier;
 import io.vertikv.placement.cluster.StoreRecord;
@@ -28,12 +30,11 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 /** What the placement leader knows, as JSON. */
-final class PlacementJson {
+public final class PlacementJson {
   /** Rows of one answer. */
   static final int ROWS_MAX = 1_000;
 
@@ -115,10 +116,7 @@ final class PlacementJson {
   }
 
   private static int limit(PlacementQuestion question, int most) {
-    if (question.parameter("limit").isEmpty()) return most;
-    long limit = question.number("limit");
-    if (limit < 1 || limit > most) throw new IllegalArgumentException("limit must be from 1 to " + most);
-    return (int) limit;
+    return question.parameter("limit").isEmpty() ? most : question.number("limit", 1, most);
   }
 
   private static JsonObject one(RegionEntry region, PlacementQueries overview) {
@@ -209,11 +207,9 @@ final class PlacementJson {
     return new JsonObject().put("barriers", all);
   }
 
-  static JsonObject timestamp(long ts) {
+  public static JsonObject timestamp(long ts) {
     long millis = Timestamps.millis(ts);
     return new JsonObject().put("timestamp", ts).put("time", Instant.ofEpochMilli(millis).toString())
         .put("millis", millis).put("logical", Timestamps.logical(ts));
   }
-
-  private static String word(Enum<?> constant) { return constant.name().toLowerCase(Locale.ROOT).replace('_', '-'); }
 }
