@@ -95,25 +95,13 @@ public enum Mutation {
   /** A store ignores that its replica differs from the majority. */
   ODD_REPLICA_KEPT(SimFeature.CHANGED_ROWS),
   /** Term and vote never reach the disk. */
-  HARD_STATE_NOT_WRITTEN(CRASHES) {
-    @Override
-    public LogSink sink(LogSink sink, SegmentedLog log) { return Sabotage.withoutHardState(sink); }
-  },
+  HARD_STATE_NOT_WRITTEN(CRASHES),
   /** The term reaches the disk, the vote does not. */
-  VOTE_NOT_WRITTEN(Focus.ELECTIONS) {
-    @Override
-    public LogSink sink(LogSink sink, SegmentedLog log) { return Sabotage.withoutVote(sink); }
-  },
+  VOTE_NOT_WRITTEN(Focus.ELECTIONS),
   /** Votes and acceptances leave before the log is synced. */
-  ACKNOWLEDGES_BEFORE_SYNC(POWER_CUTS, BLACKOUTS) {
-    @Override
-    public LogSink sink(LogSink sink, SegmentedLog log) { return Sabotage.acknowledgingAtOnce(sink); }
-  },
+  ACKNOWLEDGES_BEFORE_SYNC(POWER_CUTS, BLACKOUTS),
   /** What a leader has overruled stays behind the entries that replaced it. */
-  OVERRULED_TAIL_KEPT(Focus.ELECTIONS, PARTITIONS) {
-    @Override
-    public LogSink sink(LogSink sink, SegmentedLog log) { return Sabotage.keepingTails(sink, log); }
-  },
+  OVERRULED_TAIL_KEPT(Focus.ELECTIONS, PARTITIONS),
   /** The disk says that it has synced, and has not. */
   SYNC_DOES_NOTHING(POWER_CUTS, BLACKOUTS) {
     @Override
@@ -134,60 +122,26 @@ public enum Mutation {
     }
   },
   /** Clients hear yes as soon as the leader has run their write. */
-  ANSWERS_BEFORE_COMMIT(CRASHES, PARTITIONS) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return HastyOperation.of(operation, replica, HastyOperation.Haste.WRITES_WITHOUT_GATE);
-    }
-  },
+  ANSWERS_BEFORE_COMMIT(CRASHES, PARTITIONS),
   /** A read that saw what is not committed yet does not wait for it (R2). */
-  READS_SKIP_THE_GATE(CRASHES, PARTITIONS, SLOW_DISKS) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return HastyOperation.of(operation, replica, HastyOperation.Haste.READS_WITHOUT_GATE);
-    }
-  },
+  READS_SKIP_THE_GATE(CRASHES, PARTITIONS, SLOW_DISKS),
   /** A leader answers reads without lease or read index (R9). */
-  READS_WITHOUT_ASKING(Focus.ISOLATED_LEADERS, PAUSES) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return HastyOperation.of(operation, replica, HastyOperation.Haste.READS_WITHOUT_PROOF);
-    }
-  },
+  READS_WITHOUT_ASKING(Focus.ISOLATED_LEADERS, PAUSES),
   /** The lease is looked at now and then, and so before a read rather than after it (R9). */
-  LEASE_CHECKED_BEFORE_READING(Focus.ISOLATED_LEADERS) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return HastyOperation.of(operation, replica, HastyOperation.Haste.READS_PROVEN_BEFORE);
-    }
-  },
+  LEASE_CHECKED_BEFORE_READING(Focus.ISOLATED_LEADERS),
   /** A follower answers reads without asking the leader how far it must be. */
   FOLLOWER_READS_WITHOUT_ASKING {
     @Override
     public Freshness freshness() { return Freshness.STALE; }
   },
   /** What was pending when leadership was lost is still read (R3). */
-  PENDING_LAYER_KEPT(PARTITIONS) {
-    @Override
-    public boolean hidesLostLeadership() { return true; }
-  },
+  PENDING_LAYER_KEPT(PARTITIONS),
   /** A request that is sent again is done again. */
-  REQUEST_IDS_IGNORED(DUPLICATES, MESSAGE_LOSS) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return HastyOperation.of(operation, replica, HastyOperation.Haste.WITHOUT_ID);
-    }
-  },
+  REQUEST_IDS_IGNORED(DUPLICATES, MESSAGE_LOSS),
   /** A restart, or a snapshot, forgets which requests were done. */
-  REQUESTS_FORGOTTEN(CRASHES, MESSAGE_LOSS) {
-    @Override
-    public boolean hidesRequests() { return true; }
-  },
+  REQUESTS_FORGOTTEN(CRASHES, MESSAGE_LOSS),
   /** A new leader serves before the opening entry of its term is applied (R4). */
-  SERVES_BEFORE_OPENING_ENTRY(Focus.ELECTIONS) {
-    @Override
-    public boolean servesBeforeItsOpeningEntry() { return true; }
-  },
+  SERVES_BEFORE_OPENING_ENTRY(Focus.ELECTIONS),
   /** Leases without a margin, on clocks that differ. */
   LEASE_WITHOUT_DRIFT_MARGIN(Focus.ISOLATED_LEADERS) {
     @Override
@@ -206,35 +160,17 @@ public enum Mutation {
     public double clockError(double within) { return 0.4; }
   },
   /** The applied index is not in the same write as the data. */
-  APPLIED_INDEX_WRITTEN_LATER(CRASHES) {
-    @Override
-    public boolean writesAppliedIndexLater() { return true; }
-  },
+  APPLIED_INDEX_WRITTEN_LATER(CRASHES),
   /** Of the rows of one key that gather for the engine, the first is written instead of the newest. */
-  WRITE_BEHIND_LOSES_NEWEST_ROW {
-    @Override
-    public boolean losesNewestRow() { return true; }
-  },
+  WRITE_BEHIND_LOSES_NEWEST_ROW,
   /** The log is cut below what is applied rather than what is flushed. */
-  LOG_CUT_BEFORE_FLUSH(CRASHES) {
-    @Override
-    public boolean cutsBeforeFlush() { return true; }
-  },
+  LOG_CUT_BEFORE_FLUSH(CRASHES),
   /** The log is reset to a snapshot that a crash can still take away. */
-  LOG_RESET_BEFORE_SNAPSHOT_IS_DURABLE(Focus.CRASHED_SPLITS) {
-    @Override
-    public boolean resetsLogBeforeFlush() { return true; }
-  },
+  LOG_RESET_BEFORE_SNAPSHOT_IS_DURABLE(Focus.CRASHED_SPLITS),
   /** Who sleeps is not told that the store of its leader is gone. */
-  SLEEPERS_LEFT_ALONE(Focus.SLEEP) {
-    @Override
-    public boolean leavesSleepersAlone() { return true; }
-  },
+  SLEEPERS_LEFT_ALONE(Focus.SLEEP),
   /** A restart believes in the founders of the group. */
-  MEMBERSHIP_FORGOTTEN(CRASHES, DEMOTIONS) {
-    @Override
-    public boolean forgetsMembership() { return true; }
-  },
+  MEMBERSHIP_FORGOTTEN(CRASHES, DEMOTIONS),
   /** A router sends again what has no name and may have been done. */
   ROUTER_RETRIES_WITHOUT_NAMES(COUNTERS, MESSAGE_LOSS) {
     @Override
@@ -259,70 +195,37 @@ public enum Mutation {
     public Freshness freshness() { return Freshness.STALE; }
   },
   /** The region does again what a router has sent again. */
-  ROUTED_IDS_IGNORED(COUNTERS, MESSAGE_LOSS) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return HastyOperation.of(operation, replica, HastyOperation.Haste.WITHOUT_ID);
-    }
-  },
+  ROUTED_IDS_IGNORED(COUNTERS, MESSAGE_LOSS),
   /** Sessions hear yes as soon as the leader has run their write. */
-  SESSIONS_ANSWER_BEFORE_COMMIT(CRASHES, PARTITIONS, FRONT_END) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return HastyOperation.of(operation, replica, HastyOperation.Haste.WRITES_WITHOUT_GATE);
-    }
-  },
+  SESSIONS_ANSWER_BEFORE_COMMIT(CRASHES, PARTITIONS, FRONT_END),
   /** Of clients at other nodes that wait for an element, the last one gets the first. */
   YOUNGEST_SERVED_FIRST(QUEUES) {
     @Override
     public OperationReader reader(OperationReader reader) { return FrontSabotage.makingTheYoungestTheOldest(reader); }
   },
   /** A node runs libraries of functions for a while after they were replaced. */
-  LIBRARIES_KEPT(LIBRARIES) {
-    @Override
-    public CommandSpec command(CommandSpec command) { return FrontSabotage.answeringAsBefore(command); }
-  },
+  LIBRARIES_KEPT(LIBRARIES),
   /** A script is run again, and what its first run wrote stays. */
-  SCRIPT_RUN_TWICE(PIPELINES, REGIONS) {
-    @Override
-    public CommandSpec command(CommandSpec command) { return FrontSabotage.runningTwice(command); }
-  },
+  SCRIPT_RUN_TWICE(PIPELINES, REGIONS),
   /** A large value is renamed as it was committed, without what the same script has added. */
-  OWN_WRITES_NOT_STAGED(REGIONS, LARGE_VALUES) {
-    @Override
-    public CommandSpec command(CommandSpec command) { return FrontSabotage.forgettingOwnWrites(command); }
-  },
+  OWN_WRITES_NOT_STAGED(REGIONS, LARGE_VALUES),
   /** What happens to keys is told as soon as it has been run. */
-  EVENTS_BEFORE_COMMIT(KEYSPACE_EVENTS, CRASHES, PARTITIONS) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return HastyOperation.of(operation, replica, HastyOperation.Haste.EVENTS_AT_ONCE);
-    }
-  },
+  EVENTS_BEFORE_COMMIT(KEYSPACE_EVENTS, CRASHES, PARTITIONS),
   /** Who takes over a region does not say that its last leader may have left out something. */
   CACHES_NOT_WARNED_OF_NEW_LEADERS(Focus.DEPOSED_LEADERS, CLIENT_CACHES) {
     @Override
     public CommittedChanges changes(CommittedChanges changes) { return FrontSabotage.withoutDoubts(changes); }
   },
   /** A snapshot does not carry which requests were done. */
-  SNAPSHOT_WITHOUT_REQUESTS(PARTITIONS) {
-    @Override
-    public boolean snapshotsLackRequests() { return true; }
-  },
+  SNAPSHOT_WITHOUT_REQUESTS(PARTITIONS),
   /** A log is used as far as it can be read. */
-  DAMAGE_IGNORED(BIT_FLIPS) {
-    @Override
-    public boolean ignoresDamage() { return true; }
-  },
+  DAMAGE_IGNORED(BIT_FLIPS),
   /** No store tells another one which generation of its folder it has seen. */
   GENERATIONS_FORGOTTEN(SimFeature.OLDER_COPIES),
   /** A store exchanges Raft messages from its start, before the others have confirmed the generation of its folder. */
   VOTES_BEFORE_GENERATION_IS_CONFIRMED(SimFeature.OLDER_COPIES),
   /** A restart forgets the region's clock, and a new leader goes by its own. */
-  REGION_CLOCK_FORGOTTEN(CRASHES, CLOCK_JUMPS) {
-    @Override
-    public boolean hidesClock() { return true; }
-  },
+  REGION_CLOCK_FORGOTTEN(CRASHES, CLOCK_JUMPS),
   /** A node follows every step of its machine's clock. */
   OWN_CLOCK_FOLLOWED(CLOCK_STEPS, EXPIRY) {
     @Override
@@ -347,35 +250,17 @@ public enum Mutation {
     }
   },
   /** A region that splits off knows nothing of the requests that were done in the one it was part of. */
-  SPLIT_WITHOUT_REQUESTS(REGIONS) {
-    @Override
-    public boolean splitsForgetRequests() { return true; }
-  },
+  SPLIT_WITHOUT_REQUESTS(REGIONS),
   /** A split that a crash took out of the engine is left to whatever the parent is sent next. */
-  SPLIT_FORGOTTEN(Focus.CRASHED_SPLITS) {
-    @Override
-    public boolean forgetsSplits() { return true; }
-  },
+  SPLIT_FORGOTTEN(Focus.CRASHED_SPLITS),
   /** A region is merged though one of its replicas has not logged the freeze. */
-  MERGE_WITHOUT_ALL_REPLICAS(Focus.CONSTANT_MERGES, PARTITIONS) {
-    @Override
-    public MergeHost merges(MergeHost host) { return new MergeSabotage(host, MergeSabotage.Fault.ALWAYS_COMMITS); }
-  },
+  MERGE_WITHOUT_ALL_REPLICAS(Focus.CONSTANT_MERGES, PARTITIONS),
   /** Regions merge although their replicas are on different stores. */
-  MERGE_ACROSS_STORES(Focus.CONSTANT_MERGES, REPLICA_MOVES) {
-    @Override
-    public MergeHost merges(MergeHost host) { return new MergeSabotage(host, MergeSabotage.Fault.CLAIMS_FOUNDERS); }
-  },
+  MERGE_ACROSS_STORES(Focus.CONSTANT_MERGES, REPLICA_MOVES),
   /** A frozen region thaws when the left one does not answer. */
-  THAW_WITHOUT_ANSWER(Focus.CONSTANT_MERGES, MESSAGE_LOSS, LEADER_TRANSFERS, PARTITIONS) {
-    @Override
-    public MergeHost merges(MergeHost host) { return new MergeSabotage(host, MergeSabotage.Fault.THAWS_UNASKED); }
-  },
+  THAW_WITHOUT_ANSWER(Focus.CONSTANT_MERGES, MESSAGE_LOSS, LEADER_TRANSFERS, PARTITIONS),
   /** A store applies a merge without waiting for its right replica, or closing it. */
-  MERGED_REPLICA_LEFT_OPEN(Focus.CONSTANT_MERGES) {
-    @Override
-    public MergeHost merges(MergeHost host) { return new MergeSabotage(host, MergeSabotage.Fault.RIGHT_LEFT_OPEN); }
-  },
+  MERGED_REPLICA_LEFT_OPEN(Focus.CONSTANT_MERGES),
   /** The merged region does not know the requests that the right one has carried out. */
   MERGE_WITHOUT_REQUESTS(Focus.CONSTANT_MERGES) {
     @Override
@@ -395,70 +280,29 @@ public enum Mutation {
     public boolean skipsFlushAfter(EngineBatch batch) { return Sabotage.hasOnlyStonesOfMerges(batch); }
   },
   /** A replica that has missed the merge of its region never asks. */
-  MERGED_REPLICAS_KEPT(Focus.CONSTANT_MERGES, REPLICA_MOVES, CRASHES) {
-    @Override
-    public boolean keepsMergedReplicas() { return true; }
-  },
+  MERGED_REPLICAS_KEPT(Focus.CONSTANT_MERGES, REPLICA_MOVES, CRASHES),
   /** A snapshot from after a merge is installed beside the replicas that it covers. */
-  SNAPSHOT_OVER_OPEN_REPLICAS(Focus.CONSTANT_MERGES, PARTITIONS) {
-    @Override
-    public boolean snapshotsIgnoreCoveredReplicas() { return true; }
-  },
+  SNAPSHOT_OVER_OPEN_REPLICAS(Focus.CONSTANT_MERGES, PARTITIONS),
   /** Nobody tells a replica that it was removed. */
-  DEPARTED_NEVER_TOLD(REGIONS, REPLICA_MOVES, PARTITIONS) {
-    @Override
-    public boolean tellsNobodyThatHeLeft() { return true; }
-  },
+  DEPARTED_NEVER_TOLD(REGIONS, REPLICA_MOVES, PARTITIONS),
   /** A leader does not see to it that its new peers come into being. */
-  NEW_PEERS_NEVER_MADE(REGIONS, REPLICA_MOVES) {
-    @Override
-    public boolean makesNoPeers() { return true; }
-  },
+  NEW_PEERS_NEVER_MADE(REGIONS, REPLICA_MOVES),
   /** A coordinator takes a conflict for consent. */
-  CONFLICTS_IGNORED(REGIONS, BANK) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return StepSabotage.of(operation, StepSabotage.Fault.ALWAYS_PREPARED);
-    }
-  },
+  CONFLICTS_IGNORED(REGIONS, BANK),
   /** What a transaction over several regions has prepared can be read and written by all (R6). */
-  UNITS_NOT_HELD(REGIONS, BANK) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return StepSabotage.of(operation, StepSabotage.Fault.NOTHING_HELD);
-    }
-  },
+  UNITS_NOT_HELD(REGIONS, BANK),
   /** Who locks does not wait for those who have locked before. */
-  LOCKS_NOT_AWAITED(REGIONS, BANK) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return StepSabotage.of(operation, StepSabotage.Fault.NOT_AWAITED);
-    }
-  },
+  LOCKS_NOT_AWAITED(REGIONS, BANK),
   /** Who has gone through all keys does not mind whether others have written since. */
-  CLOSURES_IGNORED(REGIONS, PREDICATES) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return StepSabotage.of(StepSabotage.of(operation, StepSabotage.Fault.NEVER_CLOSED),
-          StepSabotage.Fault.CLOSURE_BELIEVED);
-    }
-  },
+  CLOSURES_IGNORED(REGIONS, PREDICATES),
   /** A read over several regions takes one round, however new its versions are. */
-  READ_MARKS_IGNORED(REGIONS, OVERWRITES) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return StepSabotage.of(operation, StepSabotage.Fault.ALWAYS_STABLE);
-    }
-  },
+  READ_MARKS_IGNORED(REGIONS, OVERWRITES),
   /** The members of a pipeline keep no order when they change their batch. */
   BATCH_ORDER_IGNORED(REGIONS, SimFeature.JOBS) {
     @Override
     public RegionOperation member(RegionOperation operation) {
       return new BatchSabotage(operation, BatchSabotage.Fault.NO_ORDER);
     }
-
-    @Override
-    public boolean joinsAnyPipeline() { return true; }
   },
   /** A key that a script computes counts as absent for good. */
   GUESSES_NOT_CHECKED(REGIONS, SimFeature.JOBS) {
@@ -468,116 +312,42 @@ public enum Mutation {
     }
   },
   /** The last element of a key wakes no client that waits on several regions. */
-  WAKE_UP_LOST(REGIONS, QUEUES) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return new BatchSabotage(operation, BatchSabotage.Fault.WAKES_TOO_FEW);
-    }
-  },
+  WAKE_UP_LOST(REGIONS, QUEUES),
   /** The entries of a single node's transaction are appended one by one. */
-  JOINT_APPENDS_DIVIDED(SimFeature.SINGLE_NODE, BANK, POWER_CUTS) {
-    @Override
-    public LogSink sink(LogSink sink, SegmentedLog log) { return Sabotage.withoutJoining(sink); }
-  },
+  JOINT_APPENDS_DIVIDED(SimFeature.SINGLE_NODE, BANK, POWER_CUTS),
   /** A unit that a batch has taken from its predecessor counts as unchanged. */
-  PREDECESSORS_BELIEVED(REGIONS, SimFeature.JOBS) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return StepSabotage.of(operation, StepSabotage.Fault.PREDECESSOR_BELIEVED);
-    }
-  },
+  PREDECESSORS_BELIEVED(REGIONS, SimFeature.JOBS),
   /** A new leader does not know what transactions over several regions hold (R4). */
-  HOLDS_FORGOTTEN(REGIONS, BANK, LEADER_TRANSFERS) {
-    @Override
-    public boolean hidesTransactions() { return true; }
-  },
+  HOLDS_FORGOTTEN(REGIONS, BANK, LEADER_TRANSFERS),
   /** A transaction of which nothing is heard is rolled back where it is found, and nobody else is asked. */
-  SILENT_TRANSACTIONS_ROLLED_BACK(REGIONS, BANK) {
-    @Override
-    public boolean rollsBackAlone() { return true; }
-  },
+  SILENT_TRANSACTIONS_ROLLED_BACK(REGIONS, BANK),
   /** A prewrite, or a commit in one region, does not check the ranges that were read. */
-  RANGES_NOT_CHECKED(Focus.RANGE_TRANSACTIONS) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return RangeSabotage.without(operation, Prewrite.class, "isUnchanged", true);
-    }
-  },
+  RANGES_NOT_CHECKED(Focus.RANGE_TRANSACTIONS),
   /** A transaction that has only read does not check its ranges. */
-  READERS_RANGES_NOT_CHECKED(Focus.RANGE_TRANSACTIONS) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return RangeSabotage.without(operation, CheckRanges.class, "isUnchanged", true);
-    }
-  },
+  READERS_RANGES_NOT_CHECKED(Focus.RANGE_TRANSACTIONS),
   /** A command outside a transaction writes into a range, and the leader does not note it. */
-  PLAIN_WRITES_NOT_WATCHED(Focus.RANGE_TRANSACTIONS) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return RangeSabotage.writingAsStep(operation);
-    }
-  },
+  PLAIN_WRITES_NOT_WATCHED(Focus.RANGE_TRANSACTIONS),
   /** A commit in one region writes into a range, and the leader does not note it. */
-  COMMITS_AT_ONCE_NOT_WATCHED(Focus.RANGE_TRANSACTIONS) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return RangeSabotage.without(operation, Prewrite.class, "commitAtOnce", null);
-    }
-  },
+  COMMITS_AT_ONCE_NOT_WATCHED(Focus.RANGE_TRANSACTIONS),
   /** A leader confirms a range that was read before an election, a split or a merge. */
-  OTHER_ERAS_CONFIRMED(Focus.RANGE_TRANSACTIONS) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return RangeSabotage.confirmingOtherEras(operation);
-    }
-  },
+  OTHER_ERAS_CONFIRMED(Focus.RANGE_TRANSACTIONS),
   /** A leader confirms a range of which a part has left in a split. */
-  SPLIT_RANGES_CONFIRMED(Focus.RANGE_TRANSACTIONS) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return RangeSabotage.confirmingOtherRegions(operation);
-    }
-  },
+  SPLIT_RANGES_CONFIRMED(Focus.RANGE_TRANSACTIONS),
   /** A range that is read again at the commit seems to be as it was. */
-  SECOND_READS_FIND_NO_CHANGE(Focus.RANGE_TRANSACTIONS) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return RangeSabotage.repeatingRows(operation, replica);
-    }
-  },
+  SECOND_READS_FIND_NO_CHANGE(Focus.RANGE_TRANSACTIONS),
   /** Other clients may write in the ranges of a prepared transaction. */
-  RANGES_NOT_HELD(Focus.RANGE_TRANSACTIONS) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return RangeSabotage.without(operation, Prewrite.class, "holdRanges", null);
-    }
-  },
+  RANGES_NOT_HELD(Focus.RANGE_TRANSACTIONS),
   /** A new leader does not know the ranges of prepared transactions. */
   HELD_RANGES_FORGOTTEN(Focus.RANGE_TRANSACTIONS, LEADER_TRANSFERS, LOOP_MOVES, FALSE_SUSPICIONS, CRASHES, PARTITIONS) {
     @Override
     public byte[] row(byte[] key, byte[] stored) { return RangeSabotage.withoutRanges(key, stored); }
   },
   /** A scan of a snapshot does not wait for all prepared transactions. */
-  SNAPSHOT_SCANS_DO_NOT_WAIT(Focus.RANGE_TRANSACTIONS) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return RangeSabotage.namingFirstKey(operation);
-    }
-  },
+  SNAPSHOT_SCANS_DO_NOT_WAIT(Focus.RANGE_TRANSACTIONS),
   /** A commit sees whether a key exists, but not whether it was overwritten since the read or the snapshot. */
-  OVERWRITES_OVERLOOKED(Focus.RANGE_TRANSACTIONS) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return RangeSabotage.withoutVersions(operation);
-    }
-  },
+  OVERWRITES_OVERLOOKED(Focus.RANGE_TRANSACTIONS),
   /** Snapshot isolation overlooks a key that was created and deleted since the snapshot. */
-  RECENT_DELETES_FORGOTTEN(Focus.RANGE_TRANSACTIONS) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return RangeSabotage.without(operation, Prewrite.class, "mayHaveDeleted", false);
-    }
-  },
+  RECENT_DELETES_FORGOTTEN(Focus.RANGE_TRANSACTIONS),
   /** A locking read is a plain one, so snapshot isolation does not check its keys. */
   LOCKING_READS_DO_NOT_LOCK(Focus.RANGE_TRANSACTIONS) {
     @Override
@@ -629,20 +399,11 @@ public enum Mutation {
     public RegionReplica region(RegionReplica region) { return new PlacementSabotage.Hasty(region); }
   },
   /** Placement takes every store for one that runs the newer program. */
-  EARLIER_PROGRAMS_OVERLOOKED(UPGRADE) {
-    @Override
-    public boolean overlooksEarlierPrograms() { return true; }
-  },
+  EARLIER_PROGRAMS_OVERLOOKED(UPGRADE),
   /** What is new is written without asking for the cluster's version. */
-  CLUSTER_VERSION_NOT_ASKED(UPGRADE) {
-    @Override
-    public boolean asksNoVersion() { return true; }
-  },
+  CLUSTER_VERSION_NOT_ASKED(UPGRADE),
   /** What a consumer is given does not become pending: it is lost with a lost answer. */
-  DELIVERIES_NOT_PENDING(STREAMS) {
-    @Override
-    public CommandSpec command(CommandSpec command) { return FrontSabotage.withoutPendingEntries(command); }
-  },
+  DELIVERIES_NOT_PENDING(STREAMS),
   /** A write of a single row is missing in the log of changes. */
   SMALL_CHANGES_NOT_LOGGED(CHANGE_FEED) {
     @Override
@@ -669,19 +430,11 @@ public enum Mutation {
   /** A store that has restarted keeps no history until it hears of a demand. */
   DEMANDS_LOST_IN_RESTART(Focus.SNAPSHOTS, CRASHES, LEADER_TRANSFERS),
   /** Each region commits its part of a transaction at a timestamp of its own. */
-  COMMIT_TIMESTAMP_IGNORED(Focus.SNAPSHOTS) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return StepSabotage.of(operation, StepSabotage.Fault.NOT_BACKDATED);
-    }
-  },
+  COMMIT_TIMESTAMP_IGNORED(Focus.SNAPSHOTS),
   /** Replaced versions stay for ever if a replica has forgotten them, or has got them by a split, a merge or a move. */
   FORGOTTEN_VERSIONS_KEPT(Focus.SNAPSHOTS),
   /** A node's copy of the users is written once, and never again. */
-  COPY_OF_USERS_KEPT(USERS, CRASHES) {
-    @Override
-    public boolean keepsFirstUsers() { return true; }
-  },
+  COPY_OF_USERS_KEPT(USERS, CRASHES),
   /** A node neither hears of stored directives nor reads them unasked. */
   STORED_CONFIG_NOT_SHARED(STORED_CONFIG),
   /** The placement leader ignores its round trips to the regions' leaders. */
@@ -735,12 +488,7 @@ public enum Mutation {
     }
   },
   /** Reads wait as writes do while a batch waits for its timestamp. */
-  READS_WAIT_FOR_TIMESTAMPS(SimFeature.SILENT_ORACLE) {
-    @Override
-    public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-      return Sabotage.readAsWrite(operation);
-    }
-  },
+  READS_WAIT_FOR_TIMESTAMPS(SimFeature.SILENT_ORACLE),
   /** A batch that gets no timestamp has no deadline. */
   BATCHES_WAIT_FOR_EVER(SimFeature.SILENT_ORACLE) {
     @Override
@@ -752,10 +500,7 @@ public enum Mutation {
     public RouteConfig route(RouteConfig config) { return Sabotage.withoutDeadlines(config); }
   },
   /** A restart forgets up to where requests were forgotten. */
-  FLOORS_FORGOTTEN(Focus.FORGETTING) {
-    @Override
-    public boolean hidesFloors() { return true; }
-  };
+  FLOORS_FORGOTTEN(Focus.FORGETTING);
 
   private final Focus focus;
   @SuppressWarnings("ImmutableEnumChecker") // Set.of
@@ -771,20 +516,33 @@ public enum Mutation {
   /** As the command line has it. */
   public String option() { return name().toLowerCase(Locale.ROOT).replace('_', '-'); }
 
-  public LogSink sink(LogSink sink, SegmentedLog log) { return sink; }
+  public LogSink sink(LogSink sink, SegmentedLog log) {
+    return switch (this) {
+      case HARD_STATE_NOT_WRITTEN -> Sabotage.withoutHardState(sink);
+      case VOTE_NOT_WRITTEN -> Sabotage.withoutVote(sink);
+      case ACKNOWLEDGES_BEFORE_SYNC -> Sabotage.acknowledgingAtOnce(sink);
+      case OVERRULED_TAIL_KEPT -> Sabotage.keepingTails(sink, log);
+      case JOINT_APPENDS_DIVIDED -> Sabotage.withoutJoining(sink);
+      default -> sink;
+    };
+  }
 
   public LogDevice device(LogDevice device) { return device; }
 
-  public MergeHost merges(MergeHost host) { return host; }
-
-  public boolean keepsMergedReplicas() { return false; }
+  public MergeHost merges(MergeHost host) {
+    return switch (this) {
+      case MERGE_WITHOUT_ALL_REPLICAS -> new MergeSabotage(host, MergeSabotage.Fault.ALWAYS_COMMITS);
+      case MERGE_ACROSS_STORES -> new MergeSabotage(host, MergeSabotage.Fault.CLAIMS_FOUNDERS);
+      case THAW_WITHOUT_ANSWER -> new MergeSabotage(host, MergeSabotage.Fault.THAWS_UNASKED);
+      case MERGED_REPLICA_LEFT_OPEN -> new MergeSabotage(host, MergeSabotage.Fault.RIGHT_LEFT_OPEN);
+      default -> host;
+    };
+  }
 
   /** Adds what a store writes between closing the right replica and applying the merge. */
   public void beforeMerge(long right, EngineBatch out) {}
 
   public boolean skipsFlushAfter(EngineBatch batch) { return false; }
-
-  public boolean snapshotsIgnoreCoveredReplicas() { return false; }
 
   public Transport transport(Transport transport, long self, MutatedReplica.Finder cluster) { return transport; }
 
@@ -825,7 +583,13 @@ public enum Mutation {
 
   /** As a front end knows it. */
   public CommandSpec command(CommandSpec command) {
-    return command;
+    return switch (this) {
+      case LIBRARIES_KEPT -> FrontSabotage.answeringAsBefore(command);
+      case SCRIPT_RUN_TWICE -> FrontSabotage.runningTwice(command);
+      case OWN_WRITES_NOT_STAGED -> FrontSabotage.forgettingOwnWrites(command);
+      case DELIVERIES_NOT_PENDING -> FrontSabotage.withoutPendingEntries(command);
+      default -> command;
+    };
   }
 
   /** What regions tell of their writes. */
@@ -835,7 +599,39 @@ public enum Mutation {
 
   /** As the executor gets it. */
   public RegionOperation operation(RegionOperation operation, MutatedReplica replica) {
-    return operation;
+    return switch (this) {
+      case ANSWERS_BEFORE_COMMIT, SESSIONS_ANSWER_BEFORE_COMMIT ->
+        HastyOperation.of(operation, replica, HastyOperation.Haste.WRITES_WITHOUT_GATE);
+      case READS_SKIP_THE_GATE -> HastyOperation.of(operation, replica, HastyOperation.Haste.READS_WITHOUT_GATE);
+      case READS_WITHOUT_ASKING -> HastyOperation.of(operation, replica, HastyOperation.Haste.READS_WITHOUT_PROOF);
+      case LEASE_CHECKED_BEFORE_READING ->
+        HastyOperation.of(operation, replica, HastyOperation.Haste.READS_PROVEN_BEFORE);
+      case REQUEST_IDS_IGNORED, ROUTED_IDS_IGNORED ->
+        HastyOperation.of(operation, replica, HastyOperation.Haste.WITHOUT_ID);
+      case EVENTS_BEFORE_COMMIT -> HastyOperation.of(operation, replica, HastyOperation.Haste.EVENTS_AT_ONCE);
+      case CONFLICTS_IGNORED -> StepSabotage.of(operation, StepSabotage.Fault.ALWAYS_PREPARED);
+      case UNITS_NOT_HELD -> StepSabotage.of(operation, StepSabotage.Fault.NOTHING_HELD);
+      case LOCKS_NOT_AWAITED -> StepSabotage.of(operation, StepSabotage.Fault.NOT_AWAITED);
+      case CLOSURES_IGNORED ->
+        StepSabotage.of(StepSabotage.of(operation, StepSabotage.Fault.NEVER_CLOSED), StepSabotage.Fault.CLOSURE_BELIEVED);
+      case READ_MARKS_IGNORED -> StepSabotage.of(operation, StepSabotage.Fault.ALWAYS_STABLE);
+      case WAKE_UP_LOST -> new BatchSabotage(operation, BatchSabotage.Fault.WAKES_TOO_FEW);
+      case PREDECESSORS_BELIEVED -> StepSabotage.of(operation, StepSabotage.Fault.PREDECESSOR_BELIEVED);
+      case RANGES_NOT_CHECKED -> RangeSabotage.without(operation, Prewrite.class, "isUnchanged", true);
+      case READERS_RANGES_NOT_CHECKED -> RangeSabotage.without(operation, CheckRanges.class, "isUnchanged", true);
+      case PLAIN_WRITES_NOT_WATCHED -> RangeSabotage.writingAsStep(operation);
+      case COMMITS_AT_ONCE_NOT_WATCHED -> RangeSabotage.without(operation, Prewrite.class, "commitAtOnce", null);
+      case OTHER_ERAS_CONFIRMED -> RangeSabotage.confirmingOtherEras(operation);
+      case SPLIT_RANGES_CONFIRMED -> RangeSabotage.confirmingOtherRegions(operation);
+      case SECOND_READS_FIND_NO_CHANGE -> RangeSabotage.repeatingRows(operation, replica);
+      case RANGES_NOT_HELD -> RangeSabotage.without(operation, Prewrite.class, "holdRanges", null);
+      case SNAPSHOT_SCANS_DO_NOT_WAIT -> RangeSabotage.namingFirstKey(operation);
+      case OVERWRITES_OVERLOOKED -> RangeSabotage.withoutVersions(operation);
+      case RECENT_DELETES_FORGOTTEN -> RangeSabotage.without(operation, Prewrite.class, "mayHaveDeleted", false);
+      case COMMIT_TIMESTAMP_IGNORED -> StepSabotage.of(operation, StepSabotage.Fault.NOT_BACKDATED);
+      case READS_WAIT_FOR_TIMESTAMPS -> Sabotage.readAsWrite(operation);
+      default -> operation;
+    };
   }
 
   /** The newest version of a key, as a store reads it from its engine. */
@@ -876,56 +672,10 @@ public enum Mutation {
   /** As placement's record gets it. */
   public long removalDelayMillis(long millis) { return millis; }
 
-  public boolean hidesLostLeadership() { return false; }
-
-  public boolean servesBeforeItsOpeningEntry() { return false; }
-
-  public boolean hidesRequests() { return false; }
-
-  public boolean writesAppliedIndexLater() { return false; }
-
-  public boolean losesNewestRow() { return false; }
-
-  public boolean resetsLogBeforeFlush() { return false; }
-
-  public boolean cutsBeforeFlush() { return false; }
-
-  public boolean leavesSleepersAlone() { return false; }
-
-  public boolean snapshotsLackRequests() { return false; }
-
-  public boolean forgetsMembership() { return false; }
-
-  public boolean hidesFloors() { return false; }
-
-  public boolean hidesClock() { return false; }
-
-  public boolean hidesTransactions() { return false; }
-
   /** An operation over several regions, before its coordinator gets it. */
   public RegionOperation member(RegionOperation operation) {
     return operation;
   }
-
-  public boolean joinsAnyPipeline() { return false; }
-
-  public boolean rollsBackAlone() { return false; }
-
-  public boolean splitsForgetRequests() { return false; }
-
-  public boolean forgetsSplits() { return false; }
-
-  public boolean tellsNobodyThatHeLeft() { return false; }
-
-  public boolean makesNoPeers() { return false; }
-
-  public boolean overlooksEarlierPrograms() { return false; }
-
-  public boolean asksNoVersion() { return false; }
-
-  public boolean ignoresDamage() { return false; }
-
-  public boolean keepsFirstUsers() { return false; }
 
   /** What the log of changes is told. */
   public ChangeFormat format(ChangeFormat format) { return format; }

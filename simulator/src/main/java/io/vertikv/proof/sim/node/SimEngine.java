@@ -64,11 +64,11 @@ public final class SimEngine implements Engine {
   public byte[] get(Family family, byte[] key, ReadTier tier) {
     if (family == Family.WRITE) touch(key, tier);
     boolean floors = family == Family.META && key.length == FLOORS_KEY && key[0] == 'r' && key[FLOORS_KEY - 1] == 2;
-    if (floors && mutation.hidesFloors()) return null;
-    if (family == Family.META && isMembership(key) && mutation.forgetsMembership()) return null;
+    if (floors && mutation == Mutation.FLOORS_FORGOTTEN) return null;
+    if (family == Family.META && isMembership(key) && mutation == Mutation.MEMBERSHIP_FORGOTTEN) return null;
     byte[] value = engine.get(family, key, tier);
     boolean state = family == Family.META && key.length == FLOORS_KEY && key[0] == 'r' && key[FLOORS_KEY - 1] == 1;
-    if (value != null && state && mutation.hidesClock()) Arrays.fill(value, CLOCK_AT, CLOCK_AT + 8, (byte) 0);
+    if (value != null && state && mutation == Mutation.REGION_CLOCK_FORGOTTEN) Arrays.fill(value, CLOCK_AT, CLOCK_AT + 8, (byte) 0);
     return value != null && family == Family.WRITE ? mutation.row(key, value) : value;
   }
 
@@ -88,8 +88,8 @@ public final class SimEngine implements Engine {
   public EngineCursor cursor(Family family, KeyRange range, ReadTier tier) {
     if (tier == ReadTier.MEMORY && random.nextDouble() < cold) throw NotInMemory.INSTANCE;
     boolean requests = family == Family.META && !range.unbounded() && range.start().length > 1;
-    boolean hidden = requests && mutation.hidesRequests()
-        || isTransactions(family, range) && mutation.hidesTransactions();
+    boolean hidden = requests && mutation == Mutation.REQUESTS_FORGOTTEN
+        || isTransactions(family, range) && mutation == Mutation.HOLDS_FORGOTTEN;
     return engine.cursor(family, hidden ? NOTHING : range, tier);
   }
 

@@ -40,7 +40,6 @@ import java.util.stream.Collectors;
 
 /** The Redis port of one incarnation of a store: a loop of its own, and the clients' connections. */
 public final class SimFront {
-
   private static final int USERS_WRITE_MICROS_MAX = 20_000;
   /** So little that the written rows sometimes overflow it. */
   private static final int EVICTION_BYTES = 16 << 10;
@@ -86,7 +85,7 @@ public final class SimFront {
   private void writeUsers(byte[] table, Runnable written) {
     cluster.time().after(node.frontRandom().nextLong(USERS_WRITE_MICROS_MAX) * SimScheduler.MICRO,
         () -> loop.execute(() -> {
-          if (!cluster.mutation().keepsFirstUsers() || Arrays.equals(node.users(), SharedUsers.none()))
+          if (cluster.mutation() != Mutation.COPY_OF_USERS_KEPT || Arrays.equals(node.users(), SharedUsers.none()))
             node.keepUsers(table);
           written.run();
         }));

@@ -56,7 +56,6 @@ import java.util.function.Supplier;
 
 /** Connects the checks and the run's mutation to the node core of one incarnation of a store. */
 final class SimProbe implements CoreProbe {
-
   private static final int SLOW_EVERY = 4;
   /** As {@code CheckRequest} has it. */
   private static final int REPLACE_REQUEST = 2;
@@ -85,11 +84,11 @@ final class SimProbe implements CoreProbe {
           && mutation != Mutation.STORE_WITHOUT_TIMESTAMPS_KEEPS_LEADERS;
       case RESIGN -> mutation != Mutation.STALLED_LEADER_NEVER_RESIGNS;
       case SCORE_SLOWNESS -> mutation != Mutation.SLOWNESS_NOT_SCORED;
-      case RECOVER_SPLITS -> !mutation.forgetsSplits();
-      case CHECK_LIVENESS -> !mutation.leavesSleepersAlone();
-      case NOTIFY_REMOVED_PEERS -> !mutation.tellsNobodyThatHeLeft();
-      case CREATE_PEERS -> !mutation.makesNoPeers();
-      case REMOVE_MERGED_REPLICAS -> !mutation.keepsMergedReplicas();
+      case RECOVER_SPLITS -> mutation != Mutation.SPLIT_FORGOTTEN;
+      case CHECK_LIVENESS -> mutation != Mutation.SLEEPERS_LEFT_ALONE;
+      case NOTIFY_REMOVED_PEERS -> mutation != Mutation.DEPARTED_NEVER_TOLD;
+      case CREATE_PEERS -> mutation != Mutation.NEW_PEERS_NEVER_MADE;
+      case REMOVE_MERGED_REPLICAS -> mutation != Mutation.MERGED_REPLICAS_KEPT;
       case UPGRADE -> cluster.programs().present() && !cluster.programs().earlier(store.id());
       // The workloads set no barriers, and their snapshots hold history by their demands.
       case HOLD_HISTORY -> false;
@@ -184,7 +183,7 @@ final class SimProbe implements CoreProbe {
 
   @Override
   public RaftGroup.Identity identity(RaftGroup.Identity identity) {
-    if (!mutation.forgetsMembership()) return identity;
+    if (mutation != Mutation.MEMBERSHIP_FORGOTTEN) return identity;
     return new RaftGroup.Identity(identity.group(), store.id(), cluster.founders(), PeerAddresses.of(cluster.homes()));
   }
 
@@ -356,7 +355,7 @@ final class SimProbe implements CoreProbe {
     }
 
     @Override
-    public boolean collects(Lane lane) { return coordinator.collects(lane) || mutation.joinsAnyPipeline(); }
+    public boolean collects(Lane lane) { return coordinator.collects(lane) || mutation == Mutation.BATCH_ORDER_IGNORED; }
 
     @Override
     public OpenTransaction begin() { return mutation.transaction(coordinator.begin()); }

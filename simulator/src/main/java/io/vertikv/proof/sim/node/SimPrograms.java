@@ -7,6 +7,7 @@ import io.vertikv.placement.version.StoreVersion;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimTrace;
 import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.bytes.ByteWriter;
@@ -159,14 +160,14 @@ public final class SimPrograms {
   /** What others have heard of it when they connected. */
   Optional<NodeVersion> told(long store) {
     if (cluster.store(store) == null) return Optional.empty();
-    return Optional.of(cluster.mutation().overlooksEarlierPrograms() ? NEWER : stores.get(store).program);
+    return Optional.of(cluster.mutation() == Mutation.EARLIER_PROGRAMS_OVERLOOKED ? NEWER : stores.get(store).program);
   }
 
   /** As the running program knows it; the same one until the store starts again. */
   ClusterVersion version(long store) {
     if (!present) return new ClusterVersion(NEWER, Feature.NEWEST);
     Installed installed = stores.get(store);
-    boolean asked = !cluster.mutation().asksNoVersion();
+    boolean asked = cluster.mutation() != Mutation.CLUSTER_VERSION_NOT_ASKED;
     if (installed.running == null) {
       installed.running = new ClusterVersion(NEWER, asked ? installed.remembered : Feature.NEWEST);
     }

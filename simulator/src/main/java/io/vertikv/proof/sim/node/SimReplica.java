@@ -100,9 +100,9 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   public void roleChanged(SoftState state) {
     store.trace("is " + state.role() + " under", state.leader(), state.term());
     Mutation mutation = store.mutation();
-    if (mutation.hidesLostLeadership() && executor.serving()) return;
+    if (mutation == Mutation.PENDING_LAYER_KEPT && executor.serving()) return;
     executor.roleChanged(state);
-    if (!mutation.servesBeforeItsOpeningEntry() || state.role() != RoleName.LEADER || appliedIndex == 0) return;
+    if (mutation != Mutation.SERVES_BEFORE_OPENING_ENTRY || state.role() != RoleName.LEADER || appliedIndex == 0) return;
     executor.applied(List.of(new LogEntry(appliedIndex, state.term(), EntryKind.NO_OP, Payload.NONE)));
   }
 
@@ -132,10 +132,10 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
       if (CheckEntry.isOne(entry)) store.acts(SimFeature.CONSISTENCY_CHECKS);
       store.ledger().applied(region, store.id(), entry, store.trueTime().hasFallen());
     }
-    if (store.mutation().splitsForgetRequests()) applyWithoutRequests(entries, batch);
+    if (store.mutation() == Mutation.SPLIT_WITHOUT_REQUESTS) applyWithoutRequests(entries, batch);
     else executor.apply(entries, batch);
-    if (store.mutation().losesNewestRow()) Sabotage.keepFirstRowOfEachKey(batch);
-    if (!store.mutation().writesAppliedIndexLater()) return;
+    if (store.mutation() == Mutation.WRITE_BEHIND_LOSES_NEWEST_ROW) Sabotage.keepFirstRowOfEachKey(batch);
+    if (store.mutation() != Mutation.APPLIED_INDEX_WRITTEN_LATER) return;
     // The other half of the same batch follows as a write of its own.
     EngineBatch late = Sabotage.withoutRegionRecords(batch);
     store.engine().write(late);

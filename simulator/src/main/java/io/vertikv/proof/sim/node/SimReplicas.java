@@ -1,6 +1,7 @@
 package io.vertikv.proof.sim.node;
 
 import io.vertikv.placement.tso.PlacementState;
+import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.server.core.PlacementPeer;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.RaftGroup;
@@ -16,7 +17,6 @@ import java.util.TreeMap;
 
 /** The replicas of one incarnation of a store, as the checks and the nemesis see them. */
 public final class SimReplicas {
-
   private final SimStore store;
   private final SortedMap<Long, SimReplica> held = new TreeMap<>();
   private final Map<RegionExecutor, SimReplica> unopened = new IdentityHashMap<>();
@@ -63,7 +63,7 @@ public final class SimReplicas {
     if (oracle() != null)
       compact(store.loop(), oracle().group(), PlacementState.read(store.engine(), ReadTier.FLUSHED).index(), pressed);
     for (SimReplica each : held.values()) {
-      long flushed = store.mutation().cutsBeforeFlush()
+      long flushed = store.mutation() == Mutation.LOG_CUT_BEFORE_FLUSH
           ? RegionHost.appliedIndex(store.engine(), each.region())
           : RegionHost.flushedIndex(store.engine(), each.region());
       compact(each.loop(), each.group(), flushed, pressed);

@@ -2,6 +2,7 @@ package io.vertikv.proof.sim.node;
 
 import io.vertikv.placement.tso.PlacementSnapshotSource;
 import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.mutation.Sabotage;
 import io.vertikv.raft.log.LogMark;
 import io.vertikv.raft.membership.MembershipCodec;
@@ -104,7 +105,7 @@ final class SimSnapshots implements SnapshotTransfer {
       }
       boolean grows = !here.executor().region().range().contains(snapshot.record.range());
       if (grows) store.trace("gets a snapshot from after a merge", group.id(), 0);
-      if (store.mutation().snapshotsIgnoreCoveredReplicas()) install(group.id(), snapshot, done);
+      if (store.mutation() == Mutation.SNAPSHOT_OVER_OPEN_REPLICAS) install(group.id(), snapshot, done);
       else
         replica.makeRoom(snapshot.record, made -> {
           if (made) install(group.id(), snapshot, done);
@@ -155,7 +156,7 @@ final class SimSnapshots implements SnapshotTransfer {
       for (FamilyRange part : ReplicaData.copied(region, range)) {
         try (EngineCursor cursor = engine.cursor(part.family(), part.range(), ReadTier.DISK)) {
           while (cursor.next()) {
-            if (store.mutation().snapshotsLackRequests() && Sabotage.isRequests(part.family(), cursor.key())) continue;
+            if (store.mutation() == Mutation.SNAPSHOT_WITHOUT_REQUESTS && Sabotage.isRequests(part.family(), cursor.key())) continue;
             out.u8(part.family().id()).sized(cursor.key()).sized(cursor.value());
           }
         }
@@ -217,6 +218,6 @@ final class SimSnapshots implements SnapshotTransfer {
     while (in.remaining() > 0) batch.put(Family.of(in.u8()), in.sized(), in.sized());
     GroupRecord.put(region, snapshot.membership, batch);
     store.engine().write(batch);
-    if (!store.mutation().resetsLogBeforeFlush()) store.engine().flush();
+    if (store.mutation() != Mutation.LOG_RESET_BEFORE_SNAPSHOT_IS_DURABLE) store.engine().flush();
   }
 }

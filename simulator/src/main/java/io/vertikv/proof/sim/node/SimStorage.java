@@ -37,7 +37,6 @@ import java.util.function.Consumer;
 
 /** The storage of one incarnation of a store. Each step of a thread is an event, delayed by the simulated disk. */
 final class SimStorage implements StoreStorage {
-
   private static final StoreReport.Disk SPACE = new StoreReport.Disk(1L << 40, 1L << 30, 1L << 39);
 
   private final SimNode node;
@@ -69,7 +68,7 @@ final class SimStorage implements StoreStorage {
   private static SegmentedLog open(LogDevice device, RaftLogConfig config, Mutation mutation) {
     try {
       SegmentedLog opened = SegmentedLog.open(device, config);
-      if (!opened.recovery().damage().isEmpty() && !mutation.ignoresDamage()) throw SimRefusal.damaged();
+      if (!opened.recovery().damage().isEmpty() && mutation != Mutation.DAMAGE_IGNORED) throw SimRefusal.damaged();
       return opened;
     } catch (CorruptLog damage) {
       throw SimRefusal.damaged();

@@ -265,7 +265,7 @@ public final class SimStore {
   public void connected(long store) { deliverToAll(mailbox -> mailbox.connected(store)); }
 
   public void disconnected(long store) {
-    if (!cluster.mutation().leavesSleepersAlone()) deliverToAll(mailbox -> mailbox.disconnected(store));
+    if (cluster.mutation() != Mutation.SLEEPERS_LEFT_ALONE) deliverToAll(mailbox -> mailbox.disconnected(store));
     if (front != null) front.disconnected(store);
   }
 
@@ -335,7 +335,7 @@ public final class SimStore {
   private void everySecond() {
     core.loops().onEach(each -> replicas.on(each.loop()).forEach(SimReplica::look));
     if (placement != null) placement.configure();
-    if (front != null && cluster.mutation().rollsBackAlone()) front.rollBackAll(core.routing().home());
+    if (front != null && cluster.mutation() == Mutation.SILENT_TRANSACTIONS_ROLLED_BACK) front.rollBackAll(core.routing().home());
     if (front != null && core.routing().counters().joint.sum() > 0) acts(SimFeature.SINGLE_NODE);
     core.everySecond();
     if (front != null) core.collectGarbage();
