@@ -1,10 +1,8 @@
 package io.vertikv.proof.sim.workload;
 
-import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
-import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.wire.WireReply;
@@ -36,7 +34,7 @@ import java.util.stream.Stream;
  * <p>Beside other workloads the policy evicts only keys with a TTL, which those do not rely on. Their data counts too, and may
  * fill the cache for good, so the limit is raised before their last checks.
  */
-final class BoundedCache implements SimTraffic {
+final class BoundedCache extends ClientGroup {
   private static final int CLIENTS = 4;
   private static final String VALUE = "v".repeat(3_000);
   /** Beside other workloads few of its writes succeed, so each takes this share of the limit. */
@@ -50,8 +48,6 @@ final class BoundedCache implements SimTraffic {
 
   private record Stored(boolean expires, long bytes) {}
 
-  private final SimCluster cluster;
-  private final RandomGenerator random;
   private final SizeLimit limit;
   private final boolean alone;
   private final boolean grows;
@@ -66,15 +62,10 @@ final class BoundedCache implements SimTraffic {
   private long bytes;
   private long entries;
   private long names;
-  private long acknowledged;
-  private long reads;
-  private long unknown;
   private int asking;
-  private boolean stopped;
 
   BoundedCache(SimCluster cluster, RandomGenerator random) {
-    this.cluster = cluster;
-    this.random = random;
+    super(cluster, random);
     alone = cluster.profile().swarm().cacheIsAlone();
     List<EvictionPolicy> policies = Stream.of(EvictionPolicy.values())
         .filter(policy -> alone || !policy.mayEvict(false)).toList();
@@ -184,18 +175,6 @@ final class BoundedCache implements SimTraffic {
   }
 
   @Override
-  public long acknowledged() { return acknowledged; }
-
-  @Override
-  public long reads() { return reads; }
-
-  @Override
-  public long unknown() { return unknown; }
-
-  @Override
-  public void stop() { stopped = true; }
-
-  @Override
   public boolean idle() {
     return isOver() && asking == 0 && (alone ? hasEvictedEnough() : !cluster.sizeLimit().equals(limit))
         && cluster.living().stream()
@@ -215,15 +194,11 @@ final class BoundedCache implements SimTraffic {
     /** The name of the first one that was sent. */
     private String command;
 
-    void later() {
-      cluster.time().after(random.nextLong(cluster.profile().restMillis * SimScheduler.MILLI), this::ask);
-    }
+    void later() { afterRest(this::ask); }
 
     private void ask() {
       if (isOver()) return;
-      SimStore store = connection == null ? cluster.store(1 + random.nextInt(cluster.nodes().size())) : null;
-      if (store != null) connectTo(cluster, store);
-      if (connection == null) {
+      if (connection == null && !tryConnect(cluster, anyNode())) {
         later();
         return;
       }
@@ -231,7 +206,7 @@ final class BoundedCache implements SimTraffic {
       command = commands.getFirst().split(" ", 2)[0];
       awaited = commands.size();
       asking++;
-      connection.ask(RespClients.encode(commands.stream().map(each -> List.of(each.split(" "))).toList()));
+      send(commands.stream().map(each -> List.of(each.split(" "))).toList());
     }
 
     @Override

@@ -3,8 +3,6 @@ package io.vertikv.proof.sim.workload;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimConnection;
-import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.store.version.Feature;
@@ -21,7 +19,7 @@ import java.util.random.RandomGenerator;
  * Clients that publish and clients that listen, each at any store. Whatever is lost: what one connection has published is heard at most once and in
  * its order, and never before the subscription is confirmed; and when all is well again, everybody hears everybody, and PUBLISH counts them all.
  */
-final class Broadcasts implements SimTraffic {
+final class Broadcasts extends ClientGroup {
   private static final int SPEAKERS = 2;
   private static final int LISTENERS = 3;
   /** Messages then overtake each other, but take most steps of the run. */
@@ -35,16 +33,13 @@ final class Broadcasts implements SimTraffic {
   /** Of PUBLISH and of SPUBLISH, by those subscriptions. */
   private static final long[] RECEIVERS = {2, 1};
 
-  private final SimCluster cluster;
-  private final RandomGenerator random;
   private final List<Listener> listeners = new ArrayList<>();
   private final List<Speaker> speakers = new ArrayList<>();
   private final int restMicros;
   private boolean calm;
 
   Broadcasts(SimCluster cluster, RandomGenerator random) {
-    this.cluster = cluster;
-    this.random = random;
+    super(cluster, random);
     restMicros = random.nextInt(4) == 0 ? BRIEF_REST_MICROS_MAX : REST_MICROS_MAX;
     for (int i = 0; i < LISTENERS; i++) listeners.add(new Listener(SUBSCRIPTIONS.get(i)));
     listeners.forEach(Client::later);
@@ -83,15 +78,10 @@ final class Broadcasts implements SimTraffic {
   }
 
   /** Somebody with a connection, who makes another one when it breaks. */
-  private abstract class Client implements SimConnection.Peer {
-    private ReplyParser parser;
-    private SimConnection connection;
+  private abstract class Client extends ConnectedClient {
     private boolean rests;
-    int era;
 
-    abstract void begin(SimConnection connection);
-
-    abstract void heard(WireReply answer);
+    abstract void begin();
 
     final void later() {
       if (rests) return;
@@ -101,48 +91,18 @@ final class Broadcasts implements SimTraffic {
 
     private void go() {
       rests = false;
-      if (connection == null && !connect()) {
+      if (connection == null && !tryConnect(cluster, anyNode())) {
         later();
         return;
       }
-      begin(connection);
-    }
-
-    private boolean connect() {
-      SimStore store = cluster.store(1 + random.nextInt(cluster.nodes().size()));
-      if (store == null) return false;
-      parser = new ReplyParser();
-      era++;
-      connection = store.front().connect(new Line(this, era));
-      return true;
+      begin();
     }
 
     @Override
-    public final void received(byte[] bytes) {
-      parser.append(bytes);
-      for (WireReply answer = parser.next(); answer != null; answer = parser.next()) heard(answer);
-    }
-
-    @Override
-    public final void ended() { broken(); }
-
-    @Override
-    public final void broken() {
+    final void lost() {
       connection = null;
       later();
     }
-  }
-
-  /** One connection of a client; what comes of an earlier one is not heard. */
-  private record Line(Client client, int era) implements SimConnection.Peer {
-    @Override
-    public void received(byte[] bytes) { if (era == client.era && client.connection != null) client.received(bytes); }
-
-    @Override
-    public void ended() { if (era == client.era && client.connection != null) client.ended(); }
-
-    @Override
-    public void broken() { if (era == client.era && client.connection != null) client.broken(); }
   }
 
   private final class Speaker extends Client {
@@ -156,12 +116,11 @@ final class Broadcasts implements SimTraffic {
 
     /** To those who listen to a channel, and to those who listen to a shard. */
     @Override
-    void begin(SimConnection connection) {
+    void begin() {
       halfAnswered = false;
       String channel = "c" + random.nextInt(2);
       String text = number + " " + era + " " + ++said;
-      connection.ask(RespClients.encode(
-          List.of(List.of("PUBLISH", channel, text), List.of("SPUBLISH", channel, text))));
+      send(List.of(List.of("PUBLISH", channel, text), List.of("SPUBLISH", channel, text)));
     }
 
     @Override
@@ -182,10 +141,10 @@ final class Broadcasts implements SimTraffic {
     Listener(List<List<String>> subscriptions) { this.subscriptions = subscriptions; }
 
     @Override
-    void begin(SimConnection connection) {
+    void begin() {
       last.clear();
       confirmed.clear();
-      connection.ask(RespClients.encode(subscriptions));
+      send(subscriptions);
     }
 
     @Override

@@ -21,30 +21,23 @@ import java.util.random.RandomGenerator;
  * Clients that cache what they read, and others that count up what they have cached, at any nodes, mostly once: the next count would tell what got lost of the last one. What a client has cached may hide a count that was acknowledged for
  * {@link ClusterTracking#HIDDEN_MILLIS_MAX} at most, in the time of {@link PlacementLoop}, while the node that he is connected to does not stand still.
  */
-final class Caches implements SimTraffic {
+final class Caches extends ClientGroup {
   private static final int READERS = 3;
   private static final int WRITERS = 2;
   private static final int REST_MILLIS_MAX = 8;
   private static final long HIDDEN_NANOS_MAX = ClusterTracking.HIDDEN_MILLIS_MAX * SimScheduler.MILLI
       / PlacementLoop.SPEED;
 
-  private final SimCluster cluster;
-  private final RandomGenerator random;
   private final HiddenWrites writes = new HiddenWrites(HIDDEN_NANOS_MAX);
   /** Keys that somebody has cached and that are to be counted up. */
   private final List<String> cached = new ArrayList<>();
   private int keys;
-  private boolean stopped;
 
   Caches(SimCluster cluster, RandomGenerator random) {
-    this.cluster = cluster;
-    this.random = random;
+    super(cluster, random);
     for (int i = 0; i < READERS; i++) new Reader(i).later();
     for (int i = 0; i < WRITERS; i++) new Writer().later();
   }
-
-  @Override
-  public void stop() { stopped = true; }
 
   @Override
   public boolean idle() { return true; }
@@ -72,7 +65,7 @@ final class Caches implements SimTraffic {
 
     private void go() {
       if (connection == null) {
-        store = cluster.store(1 + random.nextInt(cluster.nodes().size()));
+        store = cluster.store(anyNode());
         if (store == null) {
           later();
           return;
@@ -86,12 +79,7 @@ final class Caches implements SimTraffic {
 
     final void ask(List<List<String>> commands) {
       asked.addAll(commands);
-      connection.ask(RespClients.encode(commands));
-    }
-
-    final void hangUp() {
-      connection.hangUp();
-      lost();
+      send(commands);
     }
 
     @Override

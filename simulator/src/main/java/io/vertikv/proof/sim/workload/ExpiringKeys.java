@@ -1,14 +1,11 @@
 package io.vertikv.proof.sim.workload;
 
-import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.node.TrueTime;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.wire.WireReply;
-import io.vertikv.store.engine.EngineReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -17,7 +14,7 @@ import java.util.random.RandomGenerator;
  * Clients that set keys with a TTL and read them at any node, alone and two at a time. In true time, no key is gone before its deadline and none
  * is there after it, for as long as {@link TrueTime} says that expiry must be right.
  */
-final class ExpiringKeys implements SimTraffic {
+final class ExpiringKeys extends ClientGroup {
   private static final int CLIENTS = 3;
   private static final int KEYS_WATCHED = 6;
   private static final int SHORT_TTL_MILLIS_MAX = 200;
@@ -27,26 +24,16 @@ final class ExpiringKeys implements SimTraffic {
   /** The TTL began between the two times. */
   private record Key(String name, long ttlNanos, long sentNanos, long answeredNanos) {}
 
-  private final SimCluster cluster;
-  private final RandomGenerator random;
   private final List<Key> watched = new ArrayList<>();
   private int names;
-  private boolean stopped;
 
   ExpiringKeys(SimCluster cluster, RandomGenerator random) {
-    this.cluster = cluster;
-    this.random = random;
+    super(cluster, random);
     for (int i = 0; i < CLIENTS; i++) new Client().later();
   }
 
   @Override
-  public void stop() { stopped = true; }
-
-  @Override
   public boolean idle() { return true; }
-
-  @Override
-  public Verdict judge(EngineReader replica) { return new Verdict.Holds(); }
 
   private long now() { return cluster.time().nowNanos(); }
 
@@ -68,22 +55,16 @@ final class ExpiringKeys implements SimTraffic {
     private boolean writes;
     private List<Key> keys = List.of();
 
-    void later() {
-      cluster.time().after(random.nextLong(cluster.profile().restMillis * SimScheduler.MILLI), this::begin);
-    }
+    void later() { afterRest(this::begin); }
 
     private void begin() {
       if (stopped) return;
-      SimStore store = connection == null ? cluster.store(1 + random.nextInt(cluster.nodes().size())) : null;
-      if (store != null) {
-        repliesAwaited = 0;
-        connectTo(cluster, store);
-      }
-      if (connection != null && repliesAwaited == 0) send();
+      if (connection == null && tryConnect(cluster, anyNode())) repliesAwaited = 0;
+      if (connection != null && repliesAwaited == 0) ask();
       later();
     }
 
-    private void send() {
+    private void ask() {
       sentNanos = now();
       writes = watched.isEmpty() || random.nextInt(5) == 0;
       keys = random.nextBoolean() ? List.of(next()) : List.of(next(), next());
@@ -95,7 +76,7 @@ final class ExpiringKeys implements SimTraffic {
       commands.add(List.of("EXEC"));
       if (keys.size() == 1) commands = commands.subList(1, 2);
       repliesAwaited = commands.size();
-      connection.ask(RespClients.encode(commands));
+      send(commands);
     }
 
     private Key next() {

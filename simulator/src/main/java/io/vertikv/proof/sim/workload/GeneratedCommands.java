@@ -5,7 +5,6 @@ import io.vertikv.proof.generate.TestCommand;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.wire.WireReply;
@@ -89,7 +88,7 @@ final class GeneratedCommands extends ConnectedClient implements SimTraffic {
     if (unread.isEmpty()) draw();
     for (Read read : unread.subList(0, Math.min(unread.size(), PIPELINE_MAX)))
       Collections.addAll(open, select(read.database()), read.command());
-    connection.ask(RespClients.encode(open.stream().map(TestCommand::words).toList()));
+    send(open.stream().map(TestCommand::words).toList());
   }
 
   private void draw() {
@@ -100,9 +99,7 @@ final class GeneratedCommands extends ConnectedClient implements SimTraffic {
   private static TestCommand select(int database) { return TestCommand.of("SELECT", Integer.toString(database)); }
 
   private boolean connect() {
-    SimStore store = cluster.store(1 + random.nextInt(cluster.nodes().size()));
-    if (store == null) return false;
-    connectTo(cluster, store);
+    if (!tryConnect(cluster, 1 + random.nextInt(cluster.nodes().size()))) return false;
     reference.reconnect();
     return true;
   }
@@ -148,10 +145,7 @@ final class GeneratedCommands extends ConnectedClient implements SimTraffic {
     if (command.word(0).equals("SELECT") && !unread.isEmpty()) selected = Integer.parseInt(command.word(1));
     if (!outcomeUnknown) follow(command, reply);
     if (!open.isEmpty()) return;
-    if (outcomeUnknown) {
-      connection.hangUp();
-      lost();
-    }
+    if (outcomeUnknown) hangUp();
     over = auditsLast && unread.isEmpty();
     if (!over) later();
   }

@@ -1,9 +1,7 @@
 package io.vertikv.proof.sim.workload;
 
-import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.proof.workload.RequestOutcome;
@@ -18,7 +16,7 @@ import java.util.random.RandomGenerator;
  * A job queue of scripts that compute key names, sent in pipelines by clients that mostly share a node. So its transactions share batches, guess, and
  * start from the rows of the batch before. Each reply follows from the job's number, so it is checked at once. Single commands change and read the same keys.
  */
-final class Jobs implements SimTraffic {
+final class Jobs extends ClientGroup {
   private static final int CLIENTS = 6;
   private static final int PIPELINE_MAX = 4;
   /** The jobs count themselves in so many keys, which therefore are not absent, as a batch would guess. */
@@ -49,8 +47,6 @@ final class Jobs implements SimTraffic {
 
   private enum Kind { ADD, TAKE, MARK, COUNT }
 
-  private final SimCluster cluster;
-  private final RandomGenerator random;
   private final Series added = new Series();
   private final Series taken = new Series();
   private final Series marks = new Series();
@@ -58,17 +54,12 @@ final class Jobs implements SimTraffic {
   /** The ADDs that were sent and not refused. */
   private long addsMax;
   private int asking;
-  private boolean stopped;
 
   Jobs(SimCluster cluster, RandomGenerator random) {
-    this.cluster = cluster;
-    this.random = random;
-    favourite = 1 + random.nextInt(cluster.nodes().size());
+    super(cluster, random);
+    favourite = anyNode();
     for (int i = 0; i < CLIENTS; i++) new Client().later();
   }
-
-  @Override
-  public void stop() { stopped = true; }
 
   @Override
   public boolean idle() { return asking == 0; }
@@ -89,13 +80,11 @@ final class Jobs implements SimTraffic {
     private long leastTaken;
     private long leastMarks;
 
-    void later() {
-      cluster.time().after(random.nextLong(4 * cluster.profile().restMillis * SimScheduler.MILLI), this::begin);
-    }
+    void later() { within(4L * cluster.profile().restMillis, this::begin); }
 
     private void begin() {
       if (stopped) return;
-      if (connection == null && !connect()) {
+      if (connection == null && !tryConnect(cluster, random.nextInt(4) > 0 ? favourite : anyNode())) {
         later();
         return;
       }
@@ -109,13 +98,7 @@ final class Jobs implements SimTraffic {
       leastTaken = taken.greatest;
       leastMarks = marks.greatest;
       asking++;
-      connection.ask(RespClients.encode(open.stream().map(Jobs::command).toList()));
-    }
-
-    private boolean connect() {
-      SimStore store = cluster.store(random.nextInt(4) > 0 ? favourite : 1 + random.nextInt(cluster.nodes().size()));
-      if (store != null) connectTo(cluster, store);
-      return store != null;
+      send(open.stream().map(Jobs::command).toList());
     }
 
     @Override
@@ -135,8 +118,8 @@ final class Jobs implements SimTraffic {
 
     private void succeeded(Kind kind, WireReply reply) {
       List<Long> numbers = reply instanceof WireReply.Items(List<WireReply> items)
-          ? items.stream().map(Jobs::number).toList()
-          : List.of(number(reply));
+          ? items.stream().map(ConnectedClient::counter).toList()
+          : List.of(counter(reply));
       long first = numbers.getFirst();
       switch (kind) {
         case ADD -> leastAdded = next(added, leastAdded, first, kind);
@@ -178,10 +161,5 @@ final class Jobs implements SimTraffic {
       connection = null;
       if (!open.isEmpty()) end();
     }
-  }
-
-  private static long number(WireReply reply) {
-    if (reply instanceof WireReply.Nil) return 0;
-    return reply instanceof WireReply.Text(String text) ? Long.parseLong(text) : ((WireReply.Number) reply).value();
   }
 }

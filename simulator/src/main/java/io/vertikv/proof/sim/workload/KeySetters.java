@@ -1,11 +1,9 @@
 package io.vertikv.proof.sim.workload;
 
 import io.vertikv.proof.check.Verdict;
-import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.ledger.NotifiedKeys;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.version.Feature;
@@ -18,22 +16,18 @@ import java.util.random.RandomGenerator;
  * told is committed, so it must be there, though a transaction over several regions may have to be ended for it first. Nobody waits for the answers: that others
  * are answered in time is for other clients to see.
  */
-final class KeySetters implements SimTraffic {
+final class KeySetters extends ClientGroup {
   private static final int CLIENTS = 2;
   private static final int KEYS_MAX = 3;
   private static final int SYNC_EVERY = 16;
   private static final List<String> SYNC = List.of("WAITAOF", "1", "1", "20");
   private static final int ASKED_AT_ONCE = 200;
 
-  private final SimCluster cluster;
-  private final RandomGenerator random;
   private int keys;
   private int found;
-  private boolean stopped;
 
   KeySetters(SimCluster cluster, RandomGenerator random) {
-    this.cluster = cluster;
-    this.random = random;
+    super(cluster, random);
     for (int i = 0; i < CLIENTS; i++) new Client().later();
   }
 
@@ -57,22 +51,16 @@ final class KeySetters implements SimTraffic {
     private int asked;
     private final boolean looks = stopped;
 
-    void later() {
-      cluster.time().after(random.nextLong(cluster.profile().restMillis * SimScheduler.MILLI), this::begin);
-    }
+    void later() { afterRest(this::begin); }
 
     private void begin() {
       if (stopped && !looks) return;
-      SimStore store = connection == null ? cluster.store(1 + random.nextInt(cluster.nodes().size())) : null;
-      if (store != null) {
-        asked = 0;
-        connectTo(cluster, store);
-      }
+      if (connection == null && tryConnect(cluster, anyNode())) asked = 0;
       if (connection != null && asked == 0) {
         List<String> command = looks ? look() : set();
-        if (command.size() > 1) connection.ask(RespClients.encode(List.of(command)));
+        if (command.size() > 1) send(List.of(command));
         if (!looks && cluster.programs().supported(Feature.COPIES) && random.nextInt(SYNC_EVERY) == 0)
-          connection.ask(RespClients.encode(List.of(SYNC)));
+          send(List.of(SYNC));
       }
       later();
     }

@@ -1,10 +1,8 @@
 package io.vertikv.proof.sim.workload;
 
 import io.vertikv.proof.check.online.OnlineWorkload;
-import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.proof.workload.RequestOutcome;
@@ -13,22 +11,18 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
 /** Carries the questions of an {@link OnlineWorkload} to any nodes. */
-final class OnlineClients implements SimTraffic {
+final class OnlineClients extends ClientGroup {
   /** Of so many questions one goes to another node. */
   private static final int QUESTIONS_PER_NODE = 5;
   private static final int LOOK_MILLIS = 10;
 
-  private final SimCluster cluster;
-  private final RandomGenerator random;
   private final OnlineWorkload workload;
   private final SimFeature feature;
   private final Pattern acts;
   private int asking;
-  private boolean stopped;
 
   OnlineClients(SimCluster cluster, RandomGenerator random, OnlineWorkload workload, SimFeature feature, String acts) {
-    this.cluster = cluster;
-    this.random = random;
+    super(cluster, random);
     this.workload = workload;
     this.feature = feature;
     this.acts = Pattern.compile(acts);
@@ -58,7 +52,7 @@ final class OnlineClients implements SimTraffic {
     void later() { later(stopped ? LOOK_MILLIS : cluster.profile().restMillis); }
 
     private void later(int restMillis) {
-      cluster.time().after(random.nextLong(2 * restMillis * SimScheduler.MILLI), this::begin);
+      within(2L * restMillis, this::begin);
     }
 
     private void begin() {
@@ -70,24 +64,17 @@ final class OnlineClients implements SimTraffic {
         return;
       }
       asking++;
-      connection.ask(RespClients.encode(List.of(asked.command())));
+      send(List.of(asked.command()));
       OnlineWorkload.Question mine = asked;
       if (random.nextDouble() < cluster.profile().reset())
-        cluster.time().after(random.nextLong(20 * SimScheduler.MILLI), () -> {
+        within(20, () -> {
           if (asked == mine) hangUp();
         });
     }
 
     private boolean connect() {
-      node = 1 + random.nextInt(cluster.nodes().size());
-      SimStore store = cluster.store(node);
-      if (store != null) connectTo(cluster, store);
-      return store != null;
-    }
-
-    private void hangUp() {
-      connection.hangUp();
-      lost();
+      node = anyNode();
+      return tryConnect(cluster, node);
     }
 
     @Override

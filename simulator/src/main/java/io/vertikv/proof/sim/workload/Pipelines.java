@@ -3,7 +3,6 @@ package io.vertikv.proof.sim.workload;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.wire.WireReply;
@@ -16,7 +15,7 @@ import java.util.random.RandomGenerator;
  * {@link PipelineModel} knows what the replies must be. They have all the patience in the world: every reply has to come, unless the
  * connection breaks.
  */
-final class Pipelines implements SimTraffic {
+final class Pipelines extends ClientGroup {
   private static final int CLIENTS = FaultProfile.PIPELINE_CLIENTS;
   /** The databases of each client. They come after the database that other workloads share. */
   private static final int DATABASES = 7;
@@ -26,22 +25,15 @@ final class Pipelines implements SimTraffic {
   /** One of so many clients sends and asks for much at once. */
   private static final int LENGTHY = 8;
 
-  private final SimCluster cluster;
-  private final RandomGenerator random;
   private final List<Client> clients = new ArrayList<>();
-  private boolean stopped;
   /** Until then a large set may be waiting to be collected. */
   private long collectedNanos;
 
   Pipelines(SimCluster cluster, RandomGenerator random) {
-    this.cluster = cluster;
-    this.random = random;
+    super(cluster, random);
     for (int i = 1; i <= CLIENTS; i++) clients.add(new Client(i));
     clients.forEach(Client::later);
   }
-
-  @Override
-  public void stop() { stopped = true; }
 
   /** Nobody waits for a reply, and garbage has had its time. */
   @Override
@@ -69,9 +61,7 @@ final class Pipelines implements SimTraffic {
       cluster.writesIn(number, db);
     }
 
-    void later() {
-      cluster.time().after(random.nextLong(cluster.profile().restMillis * SimScheduler.MILLI), this::begin);
-    }
+    void later() { afterRest(this::begin); }
 
     private void begin() {
       if (stopped && !model.builds()) return;
@@ -81,22 +71,20 @@ final class Pipelines implements SimTraffic {
       }
       if (!greeted) greet();
       open = new ArrayList<>(model.draw(random));
-      connection.ask(RespClients.encode(open));
+      send(open);
       endsInput = random.nextInt(PIPELINES_PER_END) == 0;
       if (endsInput) connection.endInput();
       // Each time it would begin its large set anew, and the run would not end in time.
       boolean leaves = random.nextDouble() < cluster.profile().reset() && !stopped;
       int mine = era;
-      if (leaves) cluster.time().after(random.nextLong(5 * SimScheduler.MILLI), () -> {
-        if (mine == era && connection != null) leave();
+      if (leaves) within(5, () -> {
+        if (uses(mine)) hangUp();
       });
     }
 
     private boolean connect() {
-      home = 1 + random.nextInt(cluster.nodes().size());
-      SimStore store = cluster.store(home);
-      if (store == null) return false;
-      connectTo(cluster, store);
+      home = anyNode();
+      if (!tryConnect(cluster, home)) return false;
       greetings = 0;
       greeted = false;
       return true;
@@ -107,7 +95,7 @@ final class Pipelines implements SimTraffic {
       if (random.nextDouble() < cluster.profile().readsHere) greeting.add(List.of("READONLY"));
       greetings = greeting.size();
       greeted = true;
-      connection.ask(RespClients.encode(greeting));
+      send(greeting);
     }
 
     /** What may yet be done there cannot be told from what is counted wrongly: as long as there is one, the next database is better. */
@@ -143,13 +131,8 @@ final class Pipelines implements SimTraffic {
       if (!open.isEmpty()) return;
       cluster.trace().note(home, "answers a pipeline", db, era);
       doubts();
-      if (endsInput) leave();
+      if (endsInput) hangUp();
       later();
-    }
-
-    private void leave() {
-      connection.hangUp();
-      lost();
     }
 
     @Override

@@ -48,7 +48,7 @@ final class PlainServer implements AutoCloseable {
   }
 
   WireReply ask(List<String> command) {
-    client.connection.ask(RespClients.encode(List.of(command)));
+    client.send(List.of(command));
     for (long steps = 0; replies.isEmpty(); steps++) {
       SimViolation.check(steps < STEPS_PER_COMMAND_MAX, "the plain server does not answer %.300s", command);
       time.step();

@@ -1,10 +1,8 @@
 package io.vertikv.proof.sim.workload;
 
 import io.vertikv.proof.check.tally.QueueLedger;
-import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.proof.workload.RequestOutcome;
@@ -16,7 +14,7 @@ import java.util.random.RandomGenerator;
  * Clients that wait for elements of lists, and others that push them, at any nodes. In the end somebody pushes single elements until nobody waits any more, and
  * only to empty lists: a client whose wake-up was lost would wait for ever. Then all that is left is taken, and {@link QueueLedger} knows what is missing.
  */
-final class Queues implements SimTraffic {
+final class Queues extends ClientGroup {
   private static final int CONSUMERS = 4;
   private static final int PRODUCERS = 2;
   private static final List<String> NAMES = List.of("q1", "q2", "q3");
@@ -28,24 +26,17 @@ final class Queues implements SimTraffic {
   private static final int SECONDS_MAX = 3;
   private static final String TOO_EARLY = "ERR some nodes of the cluster run an older program";
 
-  private final SimCluster cluster;
-  private final RandomGenerator random;
   private final QueueLedger ledger = new QueueLedger(what -> {
     throw new SimViolation(what);
   });
   private final List<Client> clients = new ArrayList<>();
-  private boolean stopped;
   private boolean over;
 
   Queues(SimCluster cluster, RandomGenerator random) {
-    this.cluster = cluster;
-    this.random = random;
+    super(cluster, random);
     for (int i = 0; i < CONSUMERS + PRODUCERS; i++) clients.add(new Client(i));
     clients.forEach(Client::later);
   }
-
-  @Override
-  public void stop() { stopped = true; }
 
   /** All queues are empty, and nothing is missing. */
   @Override
@@ -72,16 +63,14 @@ final class Queues implements SimTraffic {
 
     Client(int number) { this.number = number; }
 
-    void later() {
-      cluster.time().after(random.nextLong(cluster.profile().restMillis * SimScheduler.MILLI), this::begin);
-    }
+    void later() { afterRest(this::begin); }
 
     private boolean isLast() { return number == CONSUMERS + PRODUCERS - 1; }
 
     private void begin() {
       boolean drains = stopped && isLast() && !anybodyWaits();
       if (stopped && !isLast() || over) return;
-      if (connection == null && !connect()) {
+      if (connection == null && !tryConnect(cluster, anyNode())) {
         later();
         return;
       }
@@ -95,13 +84,6 @@ final class Queues implements SimTraffic {
       String empty = emptyQueue;
       emptyQueue = null;
       return empty == null ? List.of("LLEN", queue()) : push(empty, 1);
-    }
-
-    private boolean connect() {
-      SimStore store = cluster.store(1 + random.nextInt(cluster.nodes().size()));
-      if (store == null) return false;
-      connectTo(cluster, store);
-      return true;
     }
 
     private List<String> take() {
@@ -126,13 +108,11 @@ final class Queues implements SimTraffic {
     private void ask(List<String> command) {
       asked = command;
       askedNanos = cluster.time().nowNanos();
-      connection.ask(RespClients.encode(List.of(command)));
+      send(List.of(command));
       int mine = era;
       boolean leaves = !stopped && random.nextDouble() < cluster.profile().reset();
-      if (leaves) cluster.time().after(random.nextLong(SECONDS_MAX * 300 * SimScheduler.MILLI), () -> {
-        if (mine != era || connection == null || asked != command) return;
-        connection.hangUp();
-        lost();
+      if (leaves) within(SECONDS_MAX * 300L, () -> {
+        if (uses(mine) && asked == command) hangUp();
       });
     }
 

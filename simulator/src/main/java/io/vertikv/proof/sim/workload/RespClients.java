@@ -32,7 +32,7 @@ import java.util.random.RandomGenerator;
  * connection that broke, or an answer that took too long, for an open fate. When all have ended, an auditor reads everything
  * once more.
  */
-final class RespClients implements SimTraffic {
+final class RespClients extends ClientGroup {
   private static final int CLIENTS = 6;
   private static final int AUDITOR = 1_000;
   /** Times that of a client: to go through many regions takes a slow network longer than clients wait, and the auditor has to know. */
@@ -53,21 +53,14 @@ final class RespClients implements SimTraffic {
     Task task(LoadRequest request) { return new Task(feature, recorder, request); }
   }
 
-  private final SimCluster cluster;
-  private final RandomGenerator random;
   private final FaultProfile profile;
   private final List<Course> courses = new ArrayList<>();
   private final List<Client> clients = new ArrayList<>();
   private final Queue<Task> audit = new ArrayDeque<>();
-  private boolean stopped;
   private boolean audited;
-  private long acknowledged;
-  private long reads;
-  private long unknown;
 
   RespClients(SimCluster cluster, RandomGenerator random) {
-    this.cluster = cluster;
-    this.random = random;
+    super(cluster, random);
     profile = cluster.profile();
     KINDS.forEach((feature, kind) -> add(feature, kind.on("x")));
     add(SimFeature.FLUSHES, new FlushedDatabases(cluster.programs()::isUpgraded));
@@ -90,7 +83,7 @@ final class RespClients implements SimTraffic {
     OverwrittenKeys workload = new OverwrittenKeys(!cluster.has(SimFeature.EVICTION));
     Course course = course(SimFeature.OVERWRITES, workload);
     courses.add(course);
-    int node = 1 + random.nextInt(cluster.nodes().size());
+    int node = anyNode();
     for (int i = 0; i < OverwrittenKeys.REGISTERS; i++) {
       int register = i;
       clients.add(new Client(CLIENTS + i, () -> course.task(workload.write(register, random)), () -> node));
@@ -105,15 +98,6 @@ final class RespClients implements SimTraffic {
   private static Course course(SimFeature feature, Workload workload) {
     return new Course(feature, workload, HistoryRecorder.ofOneThread());
   }
-
-  @Override
-  public long acknowledged() { return acknowledged; }
-
-  @Override
-  public long reads() { return reads; }
-
-  @Override
-  public long unknown() { return unknown; }
 
   @Override
   public void stop() {
@@ -171,7 +155,7 @@ final class RespClients implements SimTraffic {
     private boolean lastAsked;
     private final List<WireReply> replies = new ArrayList<>();
 
-    Client(int number) { this(number, RespClients.this::anyTask, () -> 1 + random.nextInt(cluster.nodes().size())); }
+    Client(int number) { this(number, RespClients.this::anyTask, () -> anyNode()); }
 
     Client(int number, Supplier<Task> tasks, LongSupplier homes) {
       this.number = number;
@@ -181,7 +165,7 @@ final class RespClients implements SimTraffic {
 
     void later() {
       int restMillis = audits() ? LOOK_MILLIS : profile.restMillis;
-      cluster.time().after(random.nextLong(restMillis * SimScheduler.MILLI), this::begin);
+      within(restMillis, this::begin);
     }
 
     private void begin() {
@@ -206,14 +190,14 @@ final class RespClients implements SimTraffic {
       greeted = random.nextDouble() >= profile.readsHere;
       lastAsked = false;
       connectTo(cluster, store);
-      if (!greeted) connection.ask(encode(List.of(List.of("READONLY"))));
+      if (!greeted) send(List.of(List.of("READONLY")));
       return true;
     }
 
     private void ask(LoadRequest request) {
       asked = request;
       replies.clear();
-      connection.ask(encode(request.commands()));
+      send(request.commands());
       lastAsked = !audits() && !WatchedCounters.isFirstHalf(request) && random.nextInt(REQUESTS_PER_END) == 0;
       if (lastAsked) connection.endInput();
       int mine = ++questions;

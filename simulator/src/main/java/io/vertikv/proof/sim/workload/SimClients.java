@@ -28,7 +28,7 @@ import java.util.random.RandomGenerator;
  * Clients, each with one request at a time. A request that was certainly not run is sent again, wherever it is told to; one
  * whose fate is open only if it has an id, by which the region knows it again. What each was told goes into a history.
  */
-final class SimClients implements SimTraffic {
+final class SimClients extends ClientGroup {
   /** These lock whole regions: for a flush or SWAPDB, for FUNCTION LOAD, and for KEYS or SCAN in a block. */
   private static final List<SimFeature> CLOSE_REGIONS = List.of(SimFeature.FLUSHES, SimFeature.LIBRARIES,
       SimFeature.GENERATED_COMMANDS, SimFeature.PREDICATES);
@@ -37,19 +37,12 @@ final class SimClients implements SimTraffic {
   private static final int PATIENCE_MILLIS = 300;
   private static final int RETRY_MILLIS_MAX = 8;
 
-  private final SimCluster cluster;
-  private final RandomGenerator random;
   private final FaultProfile profile;
   private final List<SimWorkload> workloads = new ArrayList<>();
   private final List<Client> clients = new ArrayList<>();
-  private boolean stopped;
-  private long acknowledged;
-  private long reads;
-  private long unknown;
 
   SimClients(SimCluster cluster, RandomGenerator random) {
-    this.cluster = cluster;
-    this.random = random;
+    super(cluster, random);
     profile = cluster.profile();
     for (SimWorkload each : List.of(new Registers(), Counters.plain(), new Lists(), new Bank()))
       if (!profile.front() && random.nextInt(3) != 0) workloads.add(each);
@@ -57,18 +50,6 @@ final class SimClients implements SimTraffic {
     for (int i = 0; i < (profile.front() ? CLIENTS_BESIDE_OTHERS : CLIENTS); i++) clients.add(new Client(i));
     clients.forEach(Client::later);
   }
-
-  @Override
-  public long acknowledged() { return acknowledged; }
-
-  @Override
-  public long reads() { return reads; }
-
-  @Override
-  public long unknown() { return unknown; }
-
-  @Override
-  public void stop() { stopped = true; }
 
   @Override
   public boolean idle() { return clients.stream().allMatch(client -> client.work == null); }
@@ -104,7 +85,7 @@ final class SimClients implements SimTraffic {
 
     Client(int number) { this.number = number; }
 
-    void later() { cluster.time().after(random.nextLong(profile.restMillis * SimScheduler.MILLI), this::begin); }
+    void later() { afterRest(this::begin); }
 
     private void begin() {
       if (stopped) return;
@@ -120,7 +101,7 @@ final class SimClients implements SimTraffic {
     private void send() {
       int mine = ++attempt;
       RequestId id = named() ? new RequestId(stream, sequence, open) : null;
-      long to = home != 0 && random.nextInt(10) != 0 ? home : 1 + random.nextInt(cluster.nodes().size());
+      long to = home != 0 && random.nextInt(10) != 0 ? home : anyNode();
       boolean here = work.reads() && random.nextDouble() < profile.readsHere;
       if (id != null && random.nextDouble() < profile.doubled()) {
         // As after a broken connection: an earlier copy is still on its way, and what that one is told nobody hears.
@@ -180,7 +161,7 @@ final class SimClients implements SimTraffic {
     private void again() {
       attempt++;
       Work wanted = work;
-      cluster.time().after(random.nextLong(RETRY_MILLIS_MAX * SimScheduler.MILLI), () -> {
+      within(RETRY_MILLIS_MAX, () -> {
         if (work == wanted) send();
       });
     }

@@ -139,7 +139,7 @@ public final class SteadyClient extends ConnectedClient {
     leastWhenAsked = current().getFirst().least;
     if (request != Request.READ) current().forEach(each -> each.most++);
     replies.clear();
-    connection.ask(RespClients.encode(commands()));
+    send(commands());
   }
 
   @Override
@@ -173,7 +173,7 @@ public final class SteadyClient extends ConnectedClient {
   private void succeeded(List<WireReply> values) {
     for (int i = 0; i < values.size(); i++) {
       Counter counter = current().get(i);
-      long value = number(values.get(i));
+      long value = counter(values.get(i));
       long least = request == Request.READ ? leastWhenAsked : counter.least + 1;
       check(least <= value && value <= counter.most, "%s got %s, but expected %s to %s", this, value, least,
           counter.most);
@@ -185,11 +185,6 @@ public final class SteadyClient extends ConnectedClient {
     unservedNanos = NOT_WAITING;
     if (++turn >= finishedAtTurn) stop();
     else after(finishedAtTurn == Long.MAX_VALUE ? random.nextLong(REST_NANOS_MAX) : 0);
-  }
-
-  private static long number(WireReply reply) {
-    if (reply instanceof WireReply.Nil) return 0;
-    return reply instanceof WireReply.Text(String text) ? Long.parseLong(text) : ((WireReply.Number) reply).value();
   }
 
   @Override
