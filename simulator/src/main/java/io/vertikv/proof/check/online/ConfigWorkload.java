@@ -14,13 +14,12 @@ import java.util.random.RandomGenerator;
  * A client sets a directive to ever new values and stores them, or drops the stored one, at any nodes. In between it checks that the
  * stored value is the last acknowledged one. In the end, each node must use that value without being asked to read it.
  */
-public final class ConfigWorkload implements OnlineWorkload {
+public final class ConfigWorkload extends CheckingWorkload {
   private static final String NAME = "latency-monitor-threshold";
   private static final String DEFAULT = "0";
   /** Enough to ask most nodes. */
   private static final int READS_AT_END = 40;
 
-  private final Consumer<String> violation;
   private String acknowledged = DEFAULT;
   /** Changes without a reply, which may take effect at any time. */
   private final Set<String> inDoubt = new HashSet<>();
@@ -32,12 +31,8 @@ public final class ConfigWorkload implements OnlineWorkload {
   private String toStore;
   private int values;
   private int reads;
-  private boolean stopped;
 
-  public ConfigWorkload(Consumer<String> violation) { this.violation = violation; }
-
-  @Override
-  public int clients() { return 1; }
+  public ConfigWorkload(Consumer<String> violation) { super(violation, 1); }
 
   @Override
   public Question next(int client, int node, RandomGenerator random) {
@@ -97,9 +92,6 @@ public final class ConfigWorkload implements OnlineWorkload {
 
   @Override
   public void disconnected(int client) { toStore = null; }
-
-  @Override
-  public void stop() { stopped = true; }
 
   @Override
   public boolean isOver() { return reads >= READS_AT_END && behind.isEmpty(); }

@@ -24,7 +24,7 @@ import java.util.random.RandomGenerator;
  * must never hold half of a pair, a value twice or one that was refused; in the end it must have all that was acknowledged, and equal the lists.
  * Now and then a writer drops the lease, as a node does at its size limit. The observer must then be refused and start over, and never see a gap.
  */
-public final class CopyWorkload implements OnlineWorkload {
+public final class CopyWorkload extends CheckingWorkload {
   private static final int WRITERS = 2;
   private static final int LISTS = 3;
   private static final String LIST = "copy:list:";
@@ -35,7 +35,6 @@ public final class CopyWorkload implements OnlineWorkload {
   private static final int PAGE_MAX = 20;
   private static final int WRITES_PER_DROP = 40;
 
-  private final Consumer<String> violation;
   private final LeaseLosses losses;
   private final boolean drops;
   private final Set<String> acknowledged = new HashSet<>();
@@ -54,7 +53,6 @@ public final class CopyWorkload implements OnlineWorkload {
   private String cursor;
   private long commits;
   private int writing;
-  private boolean stopped;
   private boolean behind;
   /** Behind the last write; 0: it is not known yet. */
   private long endTs;
@@ -62,13 +60,10 @@ public final class CopyWorkload implements OnlineWorkload {
 
   /** @param drops the lease is dropped now and then */
   public CopyWorkload(Consumer<String> violation, LeaseLosses losses, boolean drops) {
-    this.violation = violation;
+    super(violation, 1 + WRITERS);
     this.losses = losses;
     this.drops = drops;
   }
-
-  @Override
-  public int clients() { return 1 + WRITERS; }
 
   @Override
   public Question next(int client, int node, RandomGenerator random) {
@@ -215,9 +210,6 @@ public final class CopyWorkload implements OnlineWorkload {
   private static List<String> words(WireReply command) {
     return items(command).stream().skip(1).map(each -> ((WireReply.Text) each).value()).toList();
   }
-
-  @Override
-  public void stop() { stopped = true; }
 
   @Override
   public boolean isOver() { return compared == LISTS; }

@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
  * A filter must contain every acknowledged item, and the Cuckoo filter must have counted each write once.
  * Beside a {@link CopyWorkload}, a change that the feed cannot describe ends that workload's lease, which it reports.
  */
-public final class FilterWorkload implements OnlineWorkload {
+public final class FilterWorkload extends CheckingWorkload {
   private static final String BLOOM = "filter:bloom";
   private static final String CUCKOO = "filter:cuckoo";
   private static final String ADD_TO_BOTH = """
@@ -23,7 +23,6 @@ public final class FilterWorkload implements OnlineWorkload {
   private static final int ITEMS_IN_INFO = 7;
   private static final int FINAL_CHECKS = 3;
 
-  private final Consumer<String> violation;
   private final List<String> inBloom = new ArrayList<>();
   /** Acknowledged, and no CF.DEL was sent. */
   private final List<String> inCuckoo = new ArrayList<>();
@@ -31,13 +30,9 @@ public final class FilterWorkload implements OnlineWorkload {
   private int uncertain;
   private int items;
   private int checks;
-  private boolean stopped;
   private int writing;
 
-  public FilterWorkload(Consumer<String> violation) { this.violation = violation; }
-
-  @Override
-  public int clients() { return 2; }
+  public FilterWorkload(Consumer<String> violation) { super(violation, 2); }
 
   @Override
   public Question next(int client, int node, RandomGenerator random) {
@@ -97,9 +92,6 @@ public final class FilterWorkload implements OnlineWorkload {
   private void expectFound(String key, String item, WireReply reply) {
     if (!reply.equals(new WireReply.Number(1))) violation.accept(key + " has lost " + item + ": " + reply);
   }
-
-  @Override
-  public void stop() { stopped = true; }
 
   @Override
   public boolean isOver() { return checks == FINAL_CHECKS; }

@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
  * Clients change a large sorted set and a list of several blocks in quick succession, so that a leader changes them in memory. Each step pushes its
  * number and moves one member, so the list's head says what both must hold. A script may therefore run twice, or late.
  */
-public final class HotCollectionWorkload implements OnlineWorkload {
+public final class HotCollectionWorkload extends CheckingWorkload {
   /** Takes ARGV[1] steps, and then checks everything if ARGV[2] says so. A third key may put it into two regions. */
   private static final String SCRIPT = """
       local zset, list, members, kept, pad = KEYS[1], KEYS[2], 140, 40, string.rep('-', 240)
@@ -46,17 +46,12 @@ public final class HotCollectionWorkload implements OnlineWorkload {
   private static final int STEPS_MAX = 4;
   private static final int ONE_IN = 4;
 
-  private final Consumer<String> violation;
   /** The highest step that a reply has named. */
   private long reached;
   private int underWay;
-  private boolean stopped;
   private boolean checkedAtTheEnd;
 
-  public HotCollectionWorkload(Consumer<String> violation) { this.violation = violation; }
-
-  @Override
-  public int clients() { return 2; }
+  public HotCollectionWorkload(Consumer<String> violation) { super(violation, 2); }
 
   @Override
   public Question next(int client, int node, RandomGenerator random) {
@@ -75,9 +70,6 @@ public final class HotCollectionWorkload implements OnlineWorkload {
           checkedAtTheEnd |= last;
         }, _ -> underWay--);
   }
-
-  @Override
-  public void stop() { stopped = true; }
 
   @Override
   public boolean isOver() { return checkedAtTheEnd && underWay == 0; }

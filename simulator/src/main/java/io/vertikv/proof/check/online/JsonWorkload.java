@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
  * Clients append each new number to two JSON documents in one script, and read both with JSON.MGET. The arrays must be equal, and must have each
  * acknowledged number once. One document starts just below the size of a header, so that it moves into rows.
  */
-public final class JsonWorkload implements OnlineWorkload {
+public final class JsonWorkload extends CheckingWorkload {
   private static final String SMALL = "json:small";
   private static final String LARGE = "json:large";
   private static final String APPEND_TO_BOTH = """
@@ -26,17 +26,12 @@ public final class JsonWorkload implements OnlineWorkload {
       end
       return 1""";
 
-  private final Consumer<String> violation;
   private final List<String> acknowledged = new ArrayList<>();
   private int sent;
   private int reads;
-  private boolean stopped;
   private boolean over;
 
-  public JsonWorkload(Consumer<String> violation) { this.violation = violation; }
-
-  @Override
-  public int clients() { return 2; }
+  public JsonWorkload(Consumer<String> violation) { super(violation, 2); }
 
   @Override
   public Question next(int client, int node, RandomGenerator random) {
@@ -69,9 +64,6 @@ public final class JsonWorkload implements OnlineWorkload {
     }
     for (String number : expected) if (!found.contains(number)) violation.accept("the JSON documents lost " + number);
   }
-
-  @Override
-  public void stop() { stopped = true; }
 
   @Override
   public boolean isOver() { return over; }

@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
  * A sorted set and a list lose more elements than one write may delete, and get the same ones again while the
  * sweep is at work. Each script checks the value before and after its change, so it may run twice, or late.
  */
-public final class LargeRemovalWorkload implements OnlineWorkload {
+public final class LargeRemovalWorkload extends CheckingWorkload {
   /** Scripts begin with this. A second key may put them into two regions. */
   private static final String BEGIN = """
       local key, pad = KEYS[1], string.rep('-', 500)
@@ -55,19 +55,14 @@ public final class LargeRemovalWorkload implements OnlineWorkload {
   private static final List<String> SCRIPTS = List.of(SORTED_SET, LIST);
   private static final int STEPS_MIN = 2 * NAMES.size();
 
-  private final Consumer<String> violation;
   private int sent;
   private int steps;
   private int underWay;
-  private boolean stopped;
 
   /** For nodes with 512 KiB of {@code memory.work} and entries of 64 KiB or more. */
   public LargeRemovalWorkload(Consumer<String> violation) {
-    this.violation = violation;
+    super(violation, 1);
   }
-
-  @Override
-  public int clients() { return 1; }
 
   @Override
   public Question next(int client, int node, RandomGenerator random) {
@@ -81,9 +76,6 @@ public final class LargeRemovalWorkload implements OnlineWorkload {
           if (reply instanceof WireReply.Failure(String message)) violation.accept("large removal: " + message);
         }, _ -> underWay--);
   }
-
-  @Override
-  public void stop() { stopped = true; }
 
   @Override
   public boolean isOver() { return stopped && steps >= STEPS_MIN && underWay == 0; }

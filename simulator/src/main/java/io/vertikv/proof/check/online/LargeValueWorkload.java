@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * One set, too large for a log entry, is renamed and stored anew while members are added. It must always exist under exactly one of its names, with as
  * many members as it counts, all that were acknowledged and none that was refused.
  */
-public final class LargeValueWorkload implements OnlineWorkload {
+public final class LargeValueWorkload extends CheckingWorkload {
   private static final List<String> NAMES = List.of("large:a", "large:b", "large:c");
 
   private static final int LONG_MEMBERS = 4;
@@ -30,7 +30,6 @@ public final class LargeValueWorkload implements OnlineWorkload {
       + "if #names ~= redis.call('SCARD', key) then return redis.error_reply('ERR its size is wrong') end "
       + "for i = 1, #names do names[i] = names[i]:match('%w+') end return names";
 
-  private final Consumer<String> violation;
   private final int memberBytes;
   private final Set<String> acknowledged = new HashSet<>();
   /** Sent, and not refused. */
@@ -40,17 +39,13 @@ public final class LargeValueWorkload implements OnlineWorkload {
   private int writing;
   private int tried;
   private int renamed;
-  private boolean stopped;
   private boolean over;
 
   /** @param bytes of the set */
   public LargeValueWorkload(Consumer<String> violation, int bytes) {
-    this.violation = violation;
+    super(violation, 2);
     memberBytes = bytes / LONG_MEMBERS;
   }
-
-  @Override
-  public int clients() { return 2; }
 
   @Override
   public Question next(int client, int node, RandomGenerator random) {
@@ -117,9 +112,6 @@ public final class LargeValueWorkload implements OnlineWorkload {
     return Stream.of(List.of("EVAL", FIND + text, "" + NAMES.size()), NAMES, List.of(argument)).flatMap(List::stream)
         .toList();
   }
-
-  @Override
-  public void stop() { stopped = true; }
 
   @Override
   public boolean isOver() { return over; }

@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
  * A writer stamps the short fields of a hash with its next number in one command, and readers ask for the whole hash, which is too long for one reply. Each reply
  * must have every field once, with one stamp: that of a write which may have been the latest when the read was sent, or of a later one.
  */
-public final class LongReadWorkload implements OnlineWorkload {
+public final class LongReadWorkload extends CheckingWorkload {
   private static final String KEY = "long:hash";
   private static final int FIELDS = 12;
   private static final int READERS = 2;
@@ -27,7 +27,6 @@ public final class LongReadWorkload implements OnlineWorkload {
   /** Under faults most long reads are refused or cut off, so some must succeed afterwards. */
   private static final int READS_WHEN_WELL = 6;
 
-  private final Consumer<String> violation;
   private final Runnable checked;
   private final String filler;
   private final boolean snapshotsMayEnd;
@@ -44,14 +43,11 @@ public final class LongReadWorkload implements OnlineWorkload {
    * @param snapshotsMayEnd false: TOOOLD is a violation
    */
   public LongReadWorkload(Consumer<String> violation, Runnable checked, int replyBytesMax, boolean snapshotsMayEnd) {
-    this.violation = violation;
+    super(violation, 1 + READERS);
     this.checked = checked;
     this.snapshotsMayEnd = snapshotsMayEnd;
     filler = "x".repeat(replyBytesMax / FIELDS);
   }
-
-  @Override
-  public int clients() { return 1 + READERS; }
 
   @Override
   public Question next(int client, int node, RandomGenerator random) {

@@ -24,7 +24,7 @@ import java.util.random.RandomGenerator;
  * <p>With the commands of Redis 8, producers send entries again under their idempotent ids, and no entry may get a second id. Consumers also release entries,
  * and claim them as they read.
  */
-public final class StreamWorkload implements OnlineWorkload {
+public final class StreamWorkload extends CheckingWorkload {
   private static final int PRODUCERS = 2;
   private static final int CONSUMERS = 3;
   private static final String GROUP = "g";
@@ -51,7 +51,6 @@ public final class StreamWorkload implements OnlineWorkload {
     Known(String name) { this.name = name; }
   }
 
-  private final Consumer<String> violation;
   private final List<Known> streams;
   private final boolean redis8;
   /** By producer, its last XADD. */
@@ -64,16 +63,12 @@ public final class StreamWorkload implements OnlineWorkload {
   private final Set<String> refused = new HashSet<>();
   private long values;
   private int adding;
-  private boolean stopped;
 
   public StreamWorkload(Consumer<String> violation, boolean redis8) {
+    super(violation, PRODUCERS + CONSUMERS);
     this.redis8 = redis8;
-    this.violation = violation;
     streams = List.of(new Known("stream:1"), new Known("stream:2"));
   }
-
-  @Override
-  public int clients() { return PRODUCERS + CONSUMERS; }
 
   @Override
   public Question next(int client, int node, RandomGenerator random) {
@@ -212,9 +207,6 @@ public final class StreamWorkload implements OnlineWorkload {
       stream.drained = stream.claimedUpTo.equals(FIRST);
     }, "XAUTOCLAIM", stream.name, GROUP, "last", "0", stream.claimedUpTo);
   }
-
-  @Override
-  public void stop() { stopped = true; }
 
   @Override
   public boolean isOver() {

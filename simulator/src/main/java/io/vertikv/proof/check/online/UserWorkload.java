@@ -15,31 +15,26 @@ import java.util.random.RandomGenerator;
  * An operator changes one user's password again and again, or removes him, while others try old and new passwords at all nodes. A password is never set
  * twice. So a node that has shown that it knows better must never take it again, whatever happens to it; and in the end all take the last one.
  */
-public final class UserWorkload implements OnlineWorkload {
+public final class UserWorkload extends CheckingWorkload {
   private static final String USER = "changing";
   private static final int TRYING = 2;
   private static final int OLDEST_TRIED = 4;
   /** So many logins in a row, at any nodes, end it. */
   private static final int LOGINS_AT_END = 12;
 
-  private final Consumer<String> violation;
   /** Changes are numbered; each but a removal sets the password of its number. These were acknowledged, and so lie before all later ones. */
   private final NavigableSet<Integer> acknowledged = new TreeSet<>();
   private final Set<Integer> refused = new HashSet<>();
   /** The newest change that each node has shown to have. */
   private final Map<Integer, Integer> shown = new HashMap<>();
   private int changes;
-  private boolean stopped;
   /** The change that was asked for and acknowledged after the stop; 0: none yet. */
   private int last;
   private int loginsInARow;
   private long logins;
   private long turnedAway;
 
-  public UserWorkload(Consumer<String> violation) { this.violation = violation; }
-
-  @Override
-  public int clients() { return 1 + TRYING; }
+  public UserWorkload(Consumer<String> violation) { super(violation, 1 + TRYING); }
 
   @Override
   public Question next(int client, int node, RandomGenerator random) {
@@ -89,9 +84,6 @@ public final class UserWorkload implements OnlineWorkload {
       if (password == last) loginsInARow++;
     }, _ -> {});
   }
-
-  @Override
-  public void stop() { stopped = true; }
 
   @Override
   public boolean isOver() { return loginsInARow >= LOGINS_AT_END; }
