@@ -79,7 +79,7 @@ public final class SimRun {
     time = new SimScheduler(random.of("ties"));
     trace = new SimTrace(time, plan.text());
     cluster = new SimCluster(random, time, trace, plan.mutation(), plan.profile());
-    checks = new ArrayList<>(Checks.all(cluster.ledger()));
+    checks = new ArrayList<>(Checks.all());
     checks.add(new KnownToAll());
     checks.add(new StoreLives());
     checks.add(new HeldRangesStay());

@@ -4,7 +4,6 @@ import static io.vertikv.proof.sim.kernel.SimViolation.check;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.sim.kernel.SimScheduler;
-import io.vertikv.proof.sim.ledger.Ledger;
 import io.vertikv.proof.sim.ledger.RegionDigest;
 import io.vertikv.proof.sim.ledger.RegionLedger;
 import io.vertikv.proof.sim.node.SimCluster;
@@ -30,19 +29,19 @@ import java.util.Set;
 public final class Checks {
   private Checks() {}
 
-  public static List<Check> all(Ledger ledger) {
-    return List.of(new CommitsAgree(ledger), new OneLeaderPerTerm(), new LeaderCompleteness(ledger), new LogMatching(),
-        new AppliedIsAFunctionOfTheLog(ledger), new MembershipFollowsTheLog(ledger), new TermsNeverFall(),
-        new LeasesAreExclusive(ledger), new SleepersAreLed(), new ReplicasOfAStoreLieApart(),
-        new KnownSettingsAreCommitted(ledger));
+  public static List<Check> all() {
+    return List.of(new CommitsAgree(), new OneLeaderPerTerm(), new LeaderCompleteness(), new LogMatching(),
+        new AppliedIsAFunctionOfTheLog(), new MembershipFollowsTheLog(), new TermsNeverFall(),
+        new LeasesAreExclusive(), new SleepersAreLed(), new ReplicasOfAStoreLieApart(),
+        new KnownSettingsAreCommitted());
   }
 
   /** No replica commits another entry than the others did, and its commit index never falls. */
-  private record CommitsAgree(Ledger ledger) implements Check {
+  private static final class CommitsAgree implements Check {
     @Override
     public void look(SimCluster cluster) {
       for (SimReplica replica : cluster.touched())
-        ledger.of(replica.region()).look(replica.store().id(), replica.group());
+        cluster.ledger().of(replica.region()).look(replica.store().id(), replica.group());
     }
   }
 
@@ -69,10 +68,7 @@ public final class Checks {
 
   /** Leader completeness (§5.4). */
   static final class LeaderCompleteness implements Check {
-    private final Ledger ledger;
     private final Set<Reign> seen = new HashSet<>();
-
-    LeaderCompleteness(Ledger ledger) { this.ledger = ledger; }
 
     @Override
     public void look(SimCluster cluster) {
@@ -80,7 +76,7 @@ public final class Checks {
         if (!replica.group().leads()) continue;
         Reign reign = Reign.of(replica);
         if (seen.add(reign))
-          ledger.of(reign.region).mustHoldAll(replica.store().id(), replica.group(), replica.log(), reign.term);
+          cluster.ledger().of(reign.region).mustHoldAll(replica.store().id(), replica.group(), replica.log(), reign.term);
       }
     }
   }
@@ -121,10 +117,7 @@ public final class Checks {
   static final class AppliedIsAFunctionOfTheLog implements Check {
     private record Seen(Object version, long index) {}
 
-    private final Ledger ledger;
     private final Map<SimReplica, Seen> looked = new HashMap<>();
-
-    AppliedIsAFunctionOfTheLog(Ledger ledger) { this.ledger = ledger; }
 
     @Override
     public void look(SimCluster cluster) {
@@ -135,12 +128,12 @@ public final class Checks {
         long index = RegionHost.appliedIndex(engine, replica.region());
         looked.put(replica, new Seen(engine.version(), index));
         if (before != null && before.index == index || replica.isEmpty()) continue;
-        RegionLedger agreed = ledger.of(replica.region());
+        RegionLedger agreed = cluster.ledger().of(replica.region());
         check(agreed.hasBeenApplied(index), "the engine of store %s has applied %s of region %s, nobody else has",
             replica.store().id(), index, replica.region());
-        if (!ledger.reference().hasDigestAt(replica.region(), index)) continue;
+        if (!cluster.ledger().reference().hasDigestAt(replica.region(), index)) continue;
         KeyRange range = RegionRecord.read(engine, replica.region()).orElseThrow().range();
-        RegionDigest expected = ledger.reference().digestAt(replica.region(), index);
+        RegionDigest expected = cluster.ledger().reference().digestAt(replica.region(), index);
         check(RegionDigest.of(engine, replica.region(), range).agreesWith(expected),
             "the engine of store %s does not hold what the log of region %s makes of nothing up to %s",
             replica.store().id(), replica.region(), index);
@@ -151,10 +144,7 @@ public final class Checks {
   /** Who takes part is what the log says up to its end, also after a restart or a snapshot. */
   static final class MembershipFollowsTheLog implements Check {
     private static final int EVERY = 16;
-    private final Ledger ledger;
     private int looks;
-
-    MembershipFollowsTheLog(Ledger ledger) { this.ledger = ledger; }
 
     @Override
     public void look(SimCluster cluster) {
@@ -163,7 +153,7 @@ public final class Checks {
         RaftGroup group = replica.group();
         if (group.restoring() || replica.isEmpty()) continue;
         RaftStatus status = group.status();
-        RegionLedger log = ledger.of(replica.region());
+        RegionLedger log = cluster.ledger().of(replica.region());
         Membership agreed = log.membershipAt(status.lastIndex());
         if (agreed == null || !log.agreed(status.lastIndex(), group.logTerm(status.lastIndex()))) continue;
         check(agreed.equals(status.membership()),
@@ -195,23 +185,19 @@ public final class Checks {
 
   /** A leader inside its lease knows all that anybody has committed. */
   static final class LeasesAreExclusive implements Check {
-    private final Ledger ledger;
-
     private final Map<Long, Long> highestSeen = new HashMap<>();
-
-    LeasesAreExclusive(Ledger ledger) { this.ledger = ledger; }
 
     @Override
     public void look(SimCluster cluster) {
       boolean committed = false;
       for (SimReplica replica : cluster.touched()) {
-        Long now = ledger.of(replica.region()).highest();
+        Long now = cluster.ledger().of(replica.region()).highest();
         committed |= !now.equals(highestSeen.put(replica.region(), now));
       }
       for (SimReplica replica : committed ? cluster.replicas() : cluster.touched()) {
         if (!replica.group().leads() || !replica.group().leaseValid()) continue;
         long commit = replica.group().commitIndex();
-        long highest = ledger.of(replica.region()).highest();
+        long highest = cluster.ledger().of(replica.region()).highest();
         check(commit >= highest, "store %s holds a lease of region %s at commit %s, but %s is committed",
             replica.store().id(), replica.region(), commit, highest);
       }

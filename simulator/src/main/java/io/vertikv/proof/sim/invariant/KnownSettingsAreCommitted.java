@@ -1,7 +1,6 @@
 package io.vertikv.proof.sim.invariant;
 
 import io.vertikv.proof.sim.kernel.SimViolation;
-import io.vertikv.proof.sim.ledger.Ledger;
 import io.vertikv.proof.sim.ledger.RegionLedger;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
@@ -14,22 +13,19 @@ import java.util.Map;
 final class KnownSettingsAreCommitted implements Check {
   private record Commit(RegionLedger region, long index) {}
 
-  private final Ledger ledger;
   /** Settings that no replica has applied yet, and how far the regions were committed when a store first knew them. */
   private final Map<SharedSettings, List<Commit>> unproven = new HashMap<>();
-
-  KnownSettingsAreCommitted(Ledger ledger) { this.ledger = ledger; }
 
   @Override
   public void look(SimCluster cluster) {
     for (SimNode node : cluster.nodes()) {
       if (!node.up()) continue;
       SharedSettings known = node.store().knownSettings();
-      if (known.number() != 0 && !ledger.reference().hasHad(known))
+      if (known.number() != 0 && !cluster.ledger().reference().hasHad(known))
         unproven.computeIfAbsent(known,
-            _ -> ledger.all().stream().map(each -> new Commit(each, each.highest())).toList());
+            _ -> cluster.ledger().all().stream().map(each -> new Commit(each, each.highest())).toList());
     }
-    unproven.keySet().removeIf(ledger.reference()::hasHad);
+    unproven.keySet().removeIf(cluster.ledger().reference()::hasHad);
     unproven.forEach((settings, commits) -> SimViolation.check(
         commits.stream().anyMatch(each -> !each.region.hasBeenApplied(each.index)),
         "a store has learned shared settings of number %s before any region committed them", settings.number()));

@@ -1,7 +1,6 @@
 package io.vertikv.proof.sim.node;
 
 import io.vertikv.placement.tso.PlacementSnapshotSource;
-import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.raft.log.LogMark;
 import io.vertikv.raft.membership.MembershipCodec;
 import io.vertikv.raft.message.InstallSnapshot;
@@ -19,7 +18,6 @@ import io.vertikv.store.group.GroupSnapshots;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.SnapshotPort;
 import io.vertikv.store.rpc.RequestKind;
-import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.snapshot.RegionPoint;
 import java.util.function.Consumer;
 
@@ -32,7 +30,6 @@ import java.util.function.Consumer;
  * </pre>
  */
 final class PlacementSnapshots implements SnapshotPort {
-  private static final long DEADLINE_NANOS = 400 * SimScheduler.MILLI;
   private static final byte[] TAKEN = {1};
 
   private record Arrived(SnapshotMark mark, byte[] rows) {}
@@ -52,14 +49,7 @@ final class PlacementSnapshots implements SnapshotPort {
   @Override
   public void send(RaftGroup group, SnapshotNeed need, long toStore) {
     store.trace("sends a snapshot of placement to", toStore, need.atLeast());
-    long deadline = store.loop().nanoTime() + DEADLINE_NANOS;
-    store.transport(store.loop()).request(toStore, encode(group, need), deadline, new Transport.ReplyTarget() {
-      @Override
-      public void answered(byte[] payload) { group.snapshotSent(need.peer(), true); }
-
-      @Override
-      public void failed(Transport.RequestFailure failure) { group.snapshotSent(need.peer(), false); }
-    });
+    SimSnapshots.request(store, store.loop(), group, need, toStore, encode(group, need));
   }
 
   private byte[] encode(RaftGroup group, SnapshotNeed need) {

@@ -93,7 +93,11 @@ final class SimSnapshots implements SnapshotTransfer {
     Port(GroupSnapshots.Replica replica) { this.replica = replica; }
 
     @Override
-    public void send(RaftGroup group, SnapshotNeed need, long toStore) { SimSnapshots.this.send(group, need, toStore); }
+    public void send(RaftGroup group, SnapshotNeed need, long toStore) {
+      byte[] bytes = encode(group, need);
+      store.trace("sends a snapshot to", toStore, need.atLeast());
+      request(store, loop, group, need, toStore, bytes);
+    }
 
     @Override
     public void restore(RaftGroup group, SnapshotMark mark, RestoreListener done) {
@@ -128,11 +132,9 @@ final class SimSnapshots implements SnapshotTransfer {
     }
   }
 
-  private void send(RaftGroup group, SnapshotNeed need, long toStore) {
-    byte[] bytes = encode(group, need);
-    store.trace("sends a snapshot to", toStore, need.atLeast());
-    long deadline = loop.nanoTime() + DEADLINE_NANOS;
-    store.transport(loop).request(toStore, bytes, deadline, new Transport.ReplyTarget() {
+  /** Tells the group whether the other store has taken it. */
+  static void request(SimStore store, Loop loop, RaftGroup group, SnapshotNeed need, long toStore, byte[] bytes) {
+    store.transport(loop).request(toStore, bytes, loop.nanoTime() + DEADLINE_NANOS, new Transport.ReplyTarget() {
       @Override
       public void answered(byte[] payload) { group.snapshotSent(need.peer(), true); }
 
