@@ -76,7 +76,8 @@ public final class Checks {
         if (!replica.group().leads()) continue;
         Reign reign = Reign.of(replica);
         if (seen.add(reign))
-          cluster.ledger().of(reign.region).mustHoldAll(replica.store().id(), replica.group(), replica.log(), reign.term);
+          cluster.ledger().of(reign.region).mustHoldAll(replica.store().id(), replica.group(), replica.log(),
+              reign.term);
       }
     }
   }

@@ -612,8 +612,8 @@ public enum Mutation {
       case CONFLICTS_IGNORED -> StepSabotage.of(operation, StepSabotage.Fault.ALWAYS_PREPARED);
       case UNITS_NOT_HELD -> StepSabotage.of(operation, StepSabotage.Fault.NOTHING_HELD);
       case LOCKS_NOT_AWAITED -> StepSabotage.of(operation, StepSabotage.Fault.NOT_AWAITED);
-      case CLOSURES_IGNORED ->
-        StepSabotage.of(StepSabotage.of(operation, StepSabotage.Fault.NEVER_CLOSED), StepSabotage.Fault.CLOSURE_BELIEVED);
+      case CLOSURES_IGNORED -> StepSabotage.of(StepSabotage.of(operation, StepSabotage.Fault.NEVER_CLOSED),
+          StepSabotage.Fault.CLOSURE_BELIEVED);
       case READ_MARKS_IGNORED -> StepSabotage.of(operation, StepSabotage.Fault.ALWAYS_STABLE);
       case WAKE_UP_LOST -> new BatchSabotage(operation, BatchSabotage.Fault.WAKES_TOO_FEW);
       case PREDECESSORS_BELIEVED -> StepSabotage.of(operation, StepSabotage.Fault.PREDECESSOR_BELIEVED);

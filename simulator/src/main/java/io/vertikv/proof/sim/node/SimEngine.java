@@ -68,7 +68,8 @@ public final class SimEngine implements Engine {
     if (family == Family.META && isMembership(key) && mutation == Mutation.MEMBERSHIP_FORGOTTEN) return null;
     byte[] value = engine.get(family, key, tier);
     boolean state = family == Family.META && key.length == FLOORS_KEY && key[0] == 'r' && key[FLOORS_KEY - 1] == 1;
-    if (value != null && state && mutation == Mutation.REGION_CLOCK_FORGOTTEN) Arrays.fill(value, CLOCK_AT, CLOCK_AT + 8, (byte) 0);
+    if (value != null && state && mutation == Mutation.REGION_CLOCK_FORGOTTEN)
+      Arrays.fill(value, CLOCK_AT, CLOCK_AT + 8, (byte) 0);
     return value != null && family == Family.WRITE ? mutation.row(key, value) : value;
   }
 

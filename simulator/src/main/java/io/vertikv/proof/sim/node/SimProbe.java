@@ -355,7 +355,9 @@ final class SimProbe implements CoreProbe {
     }
 
     @Override
-    public boolean collects(Lane lane) { return coordinator.collects(lane) || mutation == Mutation.BATCH_ORDER_IGNORED; }
+    public boolean collects(Lane lane) {
+      return coordinator.collects(lane) || mutation == Mutation.BATCH_ORDER_IGNORED;
+    }
 
     @Override
     public OpenTransaction begin() { return mutation.transaction(coordinator.begin()); }

@@ -102,7 +102,8 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
     Mutation mutation = store.mutation();
     if (mutation == Mutation.PENDING_LAYER_KEPT && executor.serving()) return;
     executor.roleChanged(state);
-    if (mutation != Mutation.SERVES_BEFORE_OPENING_ENTRY || state.role() != RoleName.LEADER || appliedIndex == 0) return;
+    if (mutation != Mutation.SERVES_BEFORE_OPENING_ENTRY || state.role() != RoleName.LEADER || appliedIndex == 0)
+      return;
     executor.applied(List.of(new LogEntry(appliedIndex, state.term(), EntryKind.NO_OP, Payload.NONE)));
   }
 

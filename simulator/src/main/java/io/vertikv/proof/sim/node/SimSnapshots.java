@@ -158,7 +158,9 @@ final class SimSnapshots implements SnapshotTransfer {
       for (FamilyRange part : ReplicaData.copied(region, range)) {
         try (EngineCursor cursor = engine.cursor(part.family(), part.range(), ReadTier.DISK)) {
           while (cursor.next()) {
-            if (store.mutation() == Mutation.SNAPSHOT_WITHOUT_REQUESTS && Sabotage.isRequests(part.family(), cursor.key())) continue;
+            if (store.mutation() == Mutation.SNAPSHOT_WITHOUT_REQUESTS
+                && Sabotage.isRequests(part.family(), cursor.key()))
+              continue;
             out.u8(part.family().id()).sized(cursor.key()).sized(cursor.value());
           }
         }

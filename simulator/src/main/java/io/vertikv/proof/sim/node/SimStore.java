@@ -335,7 +335,8 @@ public final class SimStore {
   private void everySecond() {
     core.loops().onEach(each -> replicas.on(each.loop()).forEach(SimReplica::look));
     if (placement != null) placement.configure();
-    if (front != null && cluster.mutation() == Mutation.SILENT_TRANSACTIONS_ROLLED_BACK) front.rollBackAll(core.routing().home());
+    if (front != null && cluster.mutation() == Mutation.SILENT_TRANSACTIONS_ROLLED_BACK)
+      front.rollBackAll(core.routing().home());
     if (front != null && core.routing().counters().joint.sum() > 0) acts(SimFeature.SINGLE_NODE);
     core.everySecond();
     if (front != null) core.collectGarbage();

@@ -51,9 +51,7 @@ final class OnlineClients extends ClientGroup {
 
     void later() { later(stopped ? LOOK_MILLIS : cluster.profile().restMillis); }
 
-    private void later(int restMillis) {
-      within(2L * restMillis, this::begin);
-    }
+    private void later(int restMillis) { within(2L * restMillis, this::begin); }
 
     private void begin() {
       if (idle()) return;

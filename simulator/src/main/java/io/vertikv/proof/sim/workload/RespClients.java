@@ -155,7 +155,7 @@ final class RespClients extends ClientGroup {
     private boolean lastAsked;
     private final List<WireReply> replies = new ArrayList<>();
 
-    Client(int number) { this(number, RespClients.this::anyTask, () -> anyNode()); }
+    Client(int number) { this(number, RespClients.this::anyTask, RespClients.this::anyNode); }
 
     Client(int number, Supplier<Task> tasks, LongSupplier homes) {
       this.number = number;
