@@ -16,7 +16,9 @@ public final class VertikvException extends RuntimeException {
   }
 
   /** @param text an error reply: a word that says what it is, then what happened */
-  static VertikvException of(String text) { return of(text, null); }
+  static VertikvException of(String text) {
+    return of(text, null);
+  }
 
   static VertikvException of(String text, Throwable cause) {
     return new VertikvException(FailureCode.of(text), text, cause);
@@ -25,5 +27,7 @@ public final class VertikvException extends RuntimeException {
   public FailureCode code() { return code; }
 
   /** Tells some failures apart that share a {@link #code}. Later versions may add kinds. */
-  public FailureKind kind() { return FailureKind.of(getMessage()); }
+  public FailureKind kind() {
+    return FailureKind.of(getMessage());
+  }
 }

@@ -75,7 +75,8 @@ public final class NodeAssembly implements NodeServices {
         System::nanoTime);
     // The front end answers REPLICAOF through the replication, which writes through the front end's loops.
     AtomicReference<FrontEndService> served = new AtomicReference<>();
-    ReplicationService replication = new ReplicationService(context.vertx(), context.config().replication(), context.data(), member.store(), () -> served.get().loops());
+    ReplicationService replication = new ReplicationService(context.vertx(), context.config().replication(),
+        context.data(), member.store(), () -> served.get().loops());
     AdminFeature adminCommands = new AdminFeature(store.facts(), new NetDialer(context.vertx()), replication,
         store::memoryAccounts);
     ConfigFeature directives = new ConfigFeature(new ConfigCommands(store.facts()));

@@ -174,7 +174,8 @@ class ReplicationTest {
       assertEquals(2, PastReader.changes(link, first, "0").commits().size());
       assertTrue(assertThrows(Refusal.class, () -> PastReader.changes(link, start, "0")).is(ErrorKind.TOO_OLD));
       assertEquals(RespReply.integer(1), link.call("RETENTION", "DROP", "feed"));
-      assertTrue(assertThrows(Refusal.class, () -> PastReader.changes(link, changes.untilTs(), "0")).is(ErrorKind.TOO_OLD));
+      assertTrue(
+          assertThrows(Refusal.class, () -> PastReader.changes(link, changes.untilTs(), "0")).is(ErrorKind.TOO_OLD));
     }
   }
 }

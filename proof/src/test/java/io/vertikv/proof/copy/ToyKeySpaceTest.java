@@ -70,7 +70,8 @@ public class ToyKeySpaceTest {
       backUpAndRestore(source, one, other, folder.resolve("backups"));
       compare(one, other).expect(0, "1,389 keys compared", "0 differences");
       target.call("TOY.SET", "k7", "another");
-      compare(one, other).expect(4, "toy key \"k7\": the value is \"changed\" at the source, \"another\" at the target");
+      compare(one, other).expect(4,
+          "toy key \"k7\": the value is \"changed\" at the source, \"another\" at the target");
       compare(one, other, "--leave-out", "toy-keys").expect(0, "not compared: toy-keys");
       assertTrue(assertThrows(Refusal.class, () -> source.call("SAVE")).getMessage().contains("add toy-keys to"));
       String followed = LocalServer.ctlFollow("127.0.0.1:" + other.adminPort(), "127.0.0.1:" + one.port());
@@ -89,7 +90,8 @@ public class ToyKeySpaceTest {
   }
 
   private static List<JsonObject> regions(RunningNode node) throws IOException {
-    try (InputStream page = URI.create("http://127.0.0.1:" + node.adminPort() + "/console/api/regions").toURL().openStream()) {
+    try (InputStream page = URI.create("http://127.0.0.1:" + node.adminPort() + "/console/api/regions").toURL()
+        .openStream()) {
       return NodeQuestions.objects(new JsonObject(Buffer.buffer(page.readAllBytes())), "regions");
     }
   }

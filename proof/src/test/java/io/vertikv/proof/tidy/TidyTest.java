@@ -17,7 +17,8 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TidyTest {
   private static final List<String> NO_VIOLATIONS = List.of();
-  private static final String[] SHELL = {"/vertikv/transfer/", "/vertikv/server/", "/vertikv/embedded/", "/vertikv/tools/",
+  private static final String[] SHELL = {"/vertikv/transfer/", "/vertikv/server/", "/vertikv/embedded/",
+      "/vertikv/tools/",
       "/vertikv/proof/"};
   /**
    * The first two know our own texts. The others know those of a library that has no type for them: Vert.x,

@@ -83,6 +83,8 @@ public final class ToyKeySpace extends OrderedKeySpace {
 
   private static RespReply inNextRegion(Tx tx, Args args) {
     KeyRange here = tx.region().range();
-    return !here.unbounded() && range(args).contains(here.end()) ? RespReply.bulk(KEYS.keyOf(here.end())) : RespReply.NIL;
+    return !here.unbounded() && range(args).contains(here.end())
+        ? RespReply.bulk(KEYS.keyOf(here.end()))
+        : RespReply.NIL;
   }
 }

@@ -8,7 +8,8 @@ import java.util.Locale;
 
 /** The error texts of the front end, Redis' own wherever it has one (server.c, multi.c). */
 public final class Errors {
-  public static final CommandError OOM = new CommandError(ErrorKind.OOM, "command not allowed when used memory > 'maxmemory'.");
+  public static final CommandError OOM = new CommandError(ErrorKind.OOM,
+      "command not allowed when used memory > 'maxmemory'.");
   public static final CommandError NO_AUTH = new CommandError("NOAUTH Authentication required.");
   public static final CommandError NOT_OPEN = new CommandError("ERR no transaction is open: BEGIN one first");
   public static final CommandError IN_TRANSACTION = new CommandError(
@@ -105,7 +106,8 @@ public final class Errors {
   public static String text(RegionFailure failure) {
     return switch (failure) {
       case RegionFailure.NotLeader _ -> ErrorKind.TRY_AGAIN.text("The leader of the data has moved. Nothing was done.");
-      case RegionFailure.EpochNotMatch _ -> ErrorKind.TRY_AGAIN.text("The data has moved between regions. Nothing was done.");
+      case RegionFailure.EpochNotMatch _ ->
+        ErrorKind.TRY_AGAIN.text("The data has moved between regions. Nothing was done.");
       case RegionFailure.OtherSettings _ -> ErrorKind.TRY_AGAIN.text("Databases are being swapped. Nothing was done.");
       case RegionFailure.SeveralRegions _ ->
         "CROSSREGION This needs the whole key space at once, which lies in several regions. Nothing was done.";
@@ -113,7 +115,8 @@ public final class Errors {
         "CONFLICT Another client has changed or locked data that this "
             + "transaction read. Nothing was done. Retry the transaction.";
       case RegionFailure.LockTimeout _ ->
-        ErrorKind.LOCK_TIMEOUT.text("Another transaction has locked the data and did not end in time. Nothing was done.");
+        ErrorKind.LOCK_TIMEOUT
+            .text("Another transaction has locked the data and did not end in time. Nothing was done.");
       case RegionFailure.Deadlock(String circle) ->
         "DEADLOCK Transactions wait for each other, and this one was "
             + "aborted. Nothing was done. Retry the transaction. " + circle;
@@ -129,7 +132,8 @@ public final class Errors {
         ErrorKind.UNKNOWN.text("The outcome is not known: the command may or may not take effect. " + reason);
       // A script keeps others waiting: in Redis' words.
       case RegionFailure.Busy(String reason) when ErrorKind.of(reason).is(ErrorKind.BUSY) -> reason;
-      case RegionFailure.Busy(String reason) -> ErrorKind.BUSY.text("The server is overloaded. Nothing was done. " + reason);
+      case RegionFailure.Busy(String reason) ->
+        ErrorKind.BUSY.text("The server is overloaded. Nothing was done. " + reason);
       case RegionFailure.DiskFull(String reason) -> noRoom(reason).text();
       case RegionFailure.Defect(String message) ->
         "ERR internal error: " + message + ". Nothing was done; please report this with the server's log.";

@@ -7,7 +7,9 @@ public enum ExpireCondition {
   private static final ExpireCondition[] VALUES = values();
 
   /** The option that stands at this position, or null. */
-  public static ExpireCondition option(Args args, int at) { return args.option(at, VALUES); }
+  public static ExpireCondition option(Args args, int at) {
+    return args.option(at, VALUES);
+  }
 
   /** @param before 0: never, which is later than any time */
   public boolean holds(long before, long wanted) {

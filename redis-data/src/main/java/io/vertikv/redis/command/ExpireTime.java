@@ -16,12 +16,16 @@ public enum ExpireTime {
   }
 
   /** The option that stands at this position, or null. */
-  public static ExpireTime option(Args args, int at) { return args.option(at, VALUES); }
+  public static ExpireTime option(Args args, int at) {
+    return args.option(at, VALUES);
+  }
 
   private static final ExpireTime[] VALUES = values();
 
   /** What the command reference calls such a time. */
-  public String argument() { return (fromNow ? "" : "unix-time-") + (unitMillis == 1 ? "milliseconds" : "seconds"); }
+  public String argument() {
+    return (fromNow ? "" : "unix-time-") + (unitMillis == 1 ? "milliseconds" : "seconds");
+  }
 
   /** For EXPIRE and its like: any time, past or future, in milliseconds since 1970. */
   public long any(Tx tx, Args args, int at, String command) {

@@ -11,7 +11,9 @@ public final class Parse {
   private Parse() {}
 
   /** What a command answers that takes arguments up to a number, and got more. */
-  public static CommandError wrongArity(Args args) { return Errors.arity(args.text(0)); }
+  public static CommandError wrongArity(Args args) {
+    return Errors.arity(args.text(0));
+  }
 
   public static long within(long value, long min, long max, CommandError otherwise) {
     if (value < min || value > max) throw otherwise;

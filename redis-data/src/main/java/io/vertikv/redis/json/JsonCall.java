@@ -33,7 +33,8 @@ record JsonCall(Tx tx, Args args, JsonWork work) {
   static CommandError noPathOr(String problem) { return new CommandError(NO_PATH.text() + " or " + problem); }
 
   static CommandError expected(Kind kind) {
-    return new CommandError(ErrorKind.WRONG_TYPE, "wrong type of path value - expected " + kind.name().toLowerCase(Locale.ROOT));
+    return new CommandError(ErrorKind.WRONG_TYPE,
+        "wrong type of path value - expected " + kind.name().toLowerCase(Locale.ROOT));
   }
 
   /** @throws CommandError if a new child of this height would lie too deep */

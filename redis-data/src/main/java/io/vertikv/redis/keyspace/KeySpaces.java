@@ -26,7 +26,8 @@ public final class KeySpaces {
   public static final OrderedKeySpace RAW = new RawKeySpace();
   /** All but Redis'. */
   public static final List<OrderedKeySpace> ORDERED = Stream.concat(Stream.of(RAW),
-      ServiceLoader.load(OrderedKeySpace.class, KeySpaces.class.getClassLoader()).stream().map(ServiceLoader.Provider::get))
+      ServiceLoader.load(OrderedKeySpace.class, KeySpaces.class.getClassLoader()).stream()
+          .map(ServiceLoader.Provider::get))
       .toList();
   public static final List<KeySpace> ALL = Stream.concat(Stream.of(REDIS), ORDERED.stream()).toList();
   public static final KeyUnits UNITS = new Units();
@@ -90,7 +91,8 @@ public final class KeySpaces {
 
     @Override
     public byte[] possibleIn(KeyRange region) {
-      return ALL.stream().map(space -> space.units().possibleIn(region)).filter(Objects::nonNull).findFirst().orElse(null);
+      return ALL.stream().map(space -> space.units().possibleIn(region)).filter(Objects::nonNull).findFirst()
+          .orElse(null);
     }
 
     @Override
@@ -118,13 +120,17 @@ public final class KeySpaces {
     public int counterOf(byte[] start) { return at(start).counterOf(start); }
 
     @Override
-    public boolean isUnexpired(byte[] start, byte[] value, long nowMillis) { return at(start).isUnexpired(start, value, nowMillis); }
+    public boolean isUnexpired(byte[] start, byte[] value, long nowMillis) {
+      return at(start).isUnexpired(start, value, nowMillis);
+    }
 
     @Override
     public boolean hasRows(byte[] start, byte[] value) { return at(start).hasRows(start, value); }
 
     @Override
-    public boolean changesOnlyWithVersion(byte[] start, byte[] value) { return at(start).changesOnlyWithVersion(start, value); }
+    public boolean changesOnlyWithVersion(byte[] start, byte[] value) {
+      return at(start).changesOnlyWithVersion(start, value);
+    }
 
     @Override
     public long uniqueIdOf(byte[] start, byte[] key) { return at(start).uniqueIdOf(start, key); }

@@ -40,7 +40,9 @@ public abstract non-sealed class OrderedKeySpace implements KeySpace {
     return prefix + "." + verb;
   }
 
-  public final boolean has(String verb) { return commands.stream().anyMatch(each -> each.name().equals(command(verb))); }
+  public final boolean has(String verb) {
+    return commands.stream().anyMatch(each -> each.name().equals(command(verb)));
+  }
 
   /** Together they cover all keys. */
   public List<Section> sections() {
@@ -76,6 +78,7 @@ public abstract non-sealed class OrderedKeySpace implements KeySpace {
 
   @Override
   public final WriteCommand deletionOf(KeyRange rows, IntUnaryOperator numberOf) {
-    return WriteCommand.of(WriteCommand.NO_DATABASE, command("DELRANGE"), keys.keyAt(rows.start()), keys.keyAt(rows.end()));
+    return WriteCommand.of(WriteCommand.NO_DATABASE, command("DELRANGE"), keys.keyAt(rows.start()),
+        keys.keyAt(rows.end()));
   }
 }

@@ -23,7 +23,9 @@ public class CommandError extends RuntimeException {
   public boolean is(ErrorKind kind) { return ErrorKind.of(text()).is(kind); }
 
   /** For use inside another message: the text without the general code ERR. */
-  public String reason() { return is(ErrorKind.ERR) ? text().substring("ERR ".length()) : text(); }
+  public String reason() {
+    return is(ErrorKind.ERR) ? text().substring("ERR ".length()) : text();
+  }
 
   /** The whole error line, code first. */
   public String text() { return getMessage(); }

@@ -25,7 +25,8 @@ public enum ErrorKind {
   NOT_REPLAYABLE("ERR '%s' cannot be replayed"),
   REPLY_TOO_LONG("ERR the reply would be too long (%s): nothing was done, ask for less at once"),
   PIECE_TOO_LONG("ERR more than %s bytes of a string in one command, use GETRANGE, SETRANGE or APPEND in parts"),
-  DUMP_TOO_LONG("ERR the value is larger than %s bytes, which only a DUMP outside of MULTI, BEGIN and scripts can return"),
+  DUMP_TOO_LONG(
+      "ERR the value is larger than %s bytes, which only a DUMP outside of MULTI, BEGIN and scripts can return"),
   REPLIES_OVERLOAD("BUSY The server is overloaded. Nothing was done. "
       + "Long replies that clients have not read fill their memory limit (limits.total-output-buffer)."),
   /** The reply to a stop of following that outlasts its "answerSeconds". The same order waits for it again. */
@@ -78,7 +79,9 @@ public enum ErrorKind {
   }
 
   /** Also true for a single error and its code: {@link #SYNTAX} is an {@link #ERR}. */
-  public boolean is(ErrorKind wider) { return wider.matches(form); }
+  public boolean is(ErrorKind wider) {
+    return wider.matches(form);
+  }
 
   /** The error line of a kind without a detail. */
   public String text() {

@@ -74,7 +74,9 @@ public sealed interface RespReply {
   record Several(List<RespReply> replies) implements RespReply {}
 
   /** Whether this is an error of that kind. */
-  default boolean is(ErrorKind kind) { return this instanceof Failure failure && failure.kind().is(kind); }
+  default boolean is(ErrorKind kind) {
+    return this instanceof Failure failure && failure.kind().is(kind);
+  }
 
   static RespReply integer(long value) {
     return value >= 0 && value < Integers.CACHED ? Integers.SMALL[(int) value] : new Int(value);
@@ -85,7 +87,9 @@ public sealed interface RespReply {
   static RespReply bulk(String text) { return bulk(text.getBytes(StandardCharsets.UTF_8)); }
 
   /** Text for people, as of INFO. */
-  static RespReply verbatim(String text) { return new Verbatim("txt", text.getBytes(StandardCharsets.UTF_8)); }
+  static RespReply verbatim(String text) {
+    return new Verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
+  }
 
   static RespReply simple(String text) { return new Simple(text); }
 

@@ -22,7 +22,8 @@ public final class Keyspace {
     try (Cursor due = Reminder.expiring(tx)) {
       for (int looked = 0; looked < EXPIRED_MAX && due.next(); looked++) {
         byte[] header = Reminder.of(due).header();
-        if (!RedisUnits.INSTANCE.contains(header) || RedisKeys.keyOf(header).db() != db || !seen.add(Bytes.of(header))) continue;
+        if (!RedisUnits.INSTANCE.contains(header) || RedisKeys.keyOf(header).db() != db || !seen.add(Bytes.of(header)))
+          continue;
         byte[] stored = tx.get(header);
         if (stored != null && !KeyEntry.isCounted(tx, header, Header.decode(stored))) size--;
       }

@@ -79,7 +79,9 @@ public final class RedisKeys {
   }
 
   /** Where in an element's key the field or member begins; it goes to the end. */
-  public static int subOffset(Key key) { return withinOffset(key) + Integer.BYTES; }
+  public static int subOffset(Key key) {
+    return withinOffset(key) + Integer.BYTES;
+  }
 
   /** The field or member in an element's key. */
   public static byte[] subOf(Key key, byte[] element) {
@@ -207,7 +209,9 @@ public final class RedisKeys {
   }
 
   /** Names the garbage of a generation; nothing is stored under it. */
-  static byte[] garbage(Key key, long generation) { return row(key, GARBAGE, generation, 0, NOTHING); }
+  static byte[] garbage(Key key, long generation) {
+    return row(key, GARBAGE, generation, 0, NOTHING);
+  }
 
   /** Names the garbage in a range whose ends both lie among the elements of one generation. */
   static byte[] garbage(KeyRange elements) {
@@ -304,13 +308,19 @@ public final class RedisKeys {
   }
 
   /** All libraries of functions are in this record. */
-  public static byte[] libraries() { return header(OWN_DATABASE, "libraries".getBytes(StandardCharsets.US_ASCII)); }
+  public static byte[] libraries() {
+    return header(OWN_DATABASE, "libraries".getBytes(StandardCharsets.US_ASCII));
+  }
 
   /** All users are in this record. */
-  public static byte[] users() { return header(OWN_DATABASE, "users".getBytes(StandardCharsets.US_ASCII)); }
+  public static byte[] users() {
+    return header(OWN_DATABASE, "users".getBytes(StandardCharsets.US_ASCII));
+  }
 
   /** The stored directives of CONFIG are in this record. */
-  public static byte[] config() { return header(OWN_DATABASE, "config".getBytes(StandardCharsets.US_ASCII)); }
+  public static byte[] config() {
+    return header(OWN_DATABASE, "config".getBytes(StandardCharsets.US_ASCII));
+  }
 
   /** How far the REPLAYs of a name have come. */
   public static byte[] checkpoint(byte[] name) {

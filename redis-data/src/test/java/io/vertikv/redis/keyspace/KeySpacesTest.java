@@ -61,7 +61,8 @@ class KeySpacesTest {
     assertSame(KeySpaces.REDIS, KeySpaces.of(header));
     assertArrayEquals(NAME, KeySpaces.RAW.nameOf(raw));
     assertArrayEquals(NAME, KeySpaces.REDIS.nameOf(header));
-    for (byte[] own : List.of(RedisKeys.users(), RedisKeys.meta("databases"))) assertNull(KeySpaces.of(own).nameOf(own));
+    for (byte[] own : List.of(RedisKeys.users(), RedisKeys.meta("databases")))
+      assertNull(KeySpaces.of(own).nameOf(own));
     assertSame(KeySpaces.RAW, KeySpaces.ofCommand("RAW.CAS"));
     assertSame(KeySpaces.REDIS, KeySpaces.ofCommand("SET"));
     assertNull(KeySpaces.ofCommand(WriteCommand.of(0, "SET", "k", "v"), "SET"));

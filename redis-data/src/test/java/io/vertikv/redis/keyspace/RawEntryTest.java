@@ -46,7 +46,8 @@ class RawEntryTest {
       byte[] one = drawn(random);
       byte[] two = drawn(random);
       int order = Integer.signum(Arrays.compareUnsigned(one, two));
-      assertEquals(order, Integer.signum(Arrays.compareUnsigned(OrderedKeys.RAW.place(one), OrderedKeys.RAW.place(two))));
+      assertEquals(order,
+          Integer.signum(Arrays.compareUnsigned(OrderedKeys.RAW.place(one), OrderedKeys.RAW.place(two))));
       assertArrayEquals(one, OrderedKeys.RAW.keyOf(OrderedKeys.RAW.place(one)));
       if (order < 0) {
         byte[] between = OrderedKeys.RAW.placeBefore(two);

@@ -18,47 +18,48 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ErrorKindTest {
   /** Other programs and older nodes send these, so they are spelled out. */
   @ParameterizedTest
-  @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-      SYNTAX | ERR syntax error
-      ERR | ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX
-      ARITY | ERR wrong number of arguments for 'raw.scan' command
-      UNKNOWN_COMMAND | ERR unknown command `RAW.SCAN`, with args beginning with:
-      UNKNOWN_SUBCOMMAND | ERR unknown subcommand 'x'. Try CONFIG HELP.
-      UNKNOWN_TO_SOME | ERR some nodes of the cluster run an older program, which does not know this command
-      TOO_MANY_WORDS | ERR Protocol error: invalid multibulk length
-      TOO_MANY_WORDS | ERR Protocol error: unauthenticated multibulk length
-      ERR | ERR Protocol error: invalid bulk length
-      IN_BLOCK | ERR Command not allowed inside a transaction
-      NO_SUCH_KEY | ERR no such key
-      NO_DATABASE | ERR DB index is out of range
-      IN_CLUSTER_MODE | ERR SELECT is not allowed in cluster mode
-      BAD_PAYLOAD_FRAME | ERR DUMP payload version or checksum are wrong
-      BAD_PAYLOAD_CONTENT | ERR Bad data format
-      NOT_REPLAYABLE | ERR 'XIDMPRECORD' cannot be replayed
-      REPLY_TOO_LONG | ERR the reply would be too long (limits.total-output-buffer): nothing was done, ask for less at once
-      STILL_STOPPING | TRYAGAIN the last writes of the master are still being applied
-      TRY_AGAIN | TRYAGAIN Multiple keys request during rehashing of slot
-      BUSY | BUSY Redis is busy running a script.
-      OTHER | BUSYKEY Target key name already exists.
-      UNKNOWN | UNKNOWN The outcome is not known
-      LOADING | LOADING Redis is loading the dataset in memory
-      LOCK_TIMEOUT | LOCKTIMEOUT Another transaction has locked the data
-      TOO_OLD | TOOOLD That data is not kept
-      NO_PERMISSION | NOPERM No permissions to access a key
-      OOM | OOM command not allowed when used memory > 'maxmemory'.
-      NO_ROOM | MISCONF There is no room on disk for writes.
-      WRONG_TYPE | WRONGTYPE Operation against a key holding the wrong kind of value
-      NO_GROUP | NOGROUP No such key 's' or consumer group 'g'
-      NO_LEASE | NOLEASE there is no such lease
-      CHECKPOINT | CHECKPOINT it matches neither of the two values
-      LOOP | LOOP a:1 belongs to this cluster or follows it
-      SWITCHED | SWITCHED this cluster has stopped following
-      INCOMPLETE | INCOMPLETE following has stopped
-      MOVED | MOVED 3999 127.0.0.1:6381
-      ASK | ASK 3999 127.0.0.1:6381
-      CLUSTER_DOWN | CLUSTERDOWN The cluster is down
-      MASTER_DOWN | MASTERDOWN Link with MASTER is down
-      """)
+  @CsvSource(delimiter = '|', quoteCharacter = '"',
+      textBlock = """
+          SYNTAX | ERR syntax error
+          ERR | ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX
+          ARITY | ERR wrong number of arguments for 'raw.scan' command
+          UNKNOWN_COMMAND | ERR unknown command `RAW.SCAN`, with args beginning with:
+          UNKNOWN_SUBCOMMAND | ERR unknown subcommand 'x'. Try CONFIG HELP.
+          UNKNOWN_TO_SOME | ERR some nodes of the cluster run an older program, which does not know this command
+          TOO_MANY_WORDS | ERR Protocol error: invalid multibulk length
+          TOO_MANY_WORDS | ERR Protocol error: unauthenticated multibulk length
+          ERR | ERR Protocol error: invalid bulk length
+          IN_BLOCK | ERR Command not allowed inside a transaction
+          NO_SUCH_KEY | ERR no such key
+          NO_DATABASE | ERR DB index is out of range
+          IN_CLUSTER_MODE | ERR SELECT is not allowed in cluster mode
+          BAD_PAYLOAD_FRAME | ERR DUMP payload version or checksum are wrong
+          BAD_PAYLOAD_CONTENT | ERR Bad data format
+          NOT_REPLAYABLE | ERR 'XIDMPRECORD' cannot be replayed
+          REPLY_TOO_LONG | ERR the reply would be too long (limits.total-output-buffer): nothing was done, ask for less at once
+          STILL_STOPPING | TRYAGAIN the last writes of the master are still being applied
+          TRY_AGAIN | TRYAGAIN Multiple keys request during rehashing of slot
+          BUSY | BUSY Redis is busy running a script.
+          OTHER | BUSYKEY Target key name already exists.
+          UNKNOWN | UNKNOWN The outcome is not known
+          LOADING | LOADING Redis is loading the dataset in memory
+          LOCK_TIMEOUT | LOCKTIMEOUT Another transaction has locked the data
+          TOO_OLD | TOOOLD That data is not kept
+          NO_PERMISSION | NOPERM No permissions to access a key
+          OOM | OOM command not allowed when used memory > 'maxmemory'.
+          NO_ROOM | MISCONF There is no room on disk for writes.
+          WRONG_TYPE | WRONGTYPE Operation against a key holding the wrong kind of value
+          NO_GROUP | NOGROUP No such key 's' or consumer group 'g'
+          NO_LEASE | NOLEASE there is no such lease
+          CHECKPOINT | CHECKPOINT it matches neither of the two values
+          LOOP | LOOP a:1 belongs to this cluster or follows it
+          SWITCHED | SWITCHED this cluster has stopped following
+          INCOMPLETE | INCOMPLETE following has stopped
+          MOVED | MOVED 3999 127.0.0.1:6381
+          ASK | ASK 3999 127.0.0.1:6381
+          CLUSTER_DOWN | CLUSTERDOWN The cluster is down
+          MASTER_DOWN | MASTERDOWN Link with MASTER is down
+          """)
   void aTextFromTheWireHasItsNarrowestKind(ErrorKind kind, String text) {
     assertEquals(kind, ErrorKind.of(text));
   }

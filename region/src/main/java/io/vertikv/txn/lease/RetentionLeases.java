@@ -54,7 +54,9 @@ public record RetentionLeases(List<RetentionLease> all) {
   }
 
   /** True if any lease outlasts deletions: all others have lapsed at the greatest time. */
-  public boolean outlastDeletions() { return snapshotsFrom(Long.MAX_VALUE) != Long.MAX_VALUE; }
+  public boolean outlastDeletions() {
+    return snapshotsFrom(Long.MAX_VALUE) != Long.MAX_VALUE;
+  }
 
   public Optional<RetentionLease> find(Bytes name) {
     return all.stream().filter(lease -> lease.name().equals(name)).findFirst();

@@ -49,7 +49,9 @@ public interface RegionOperation {
   default void routingKeys(Consumer<byte[]> each) { keys(each); }
 
   /** Operations of one lane run in the order of their submission, whatever has to be loaded for them; null: no lane. */
-  default Lane lane() { return null; }
+  default Lane lane() {
+    return null;
+  }
 
   /**
    * One that reads may want the state at a timestamp that was given out before it was submitted; 0: the newest. If it names no {@link #keys}, it

@@ -7,7 +7,9 @@ public interface RequestContext {
   RequestContext NONE = new RequestContext() {};
 
   /** The id under which all replicas remember its outcome; null: they do not. */
-  default RequestId request() { return null; }
+  default RequestId request() {
+    return null;
+  }
 
   /**
    * Requests of its lane that were answered before it, and that no replica remembers: refused ones, most of all. They are remembered with this

@@ -206,7 +206,8 @@ public final class ConfigCommands {
   /** Rules from a Redis that forbid CONFIG SET cannot name this subcommand. */
   private static void requireRightToSet(Session session, String subcommand) {
     if (!session.frontEnd().access().grants(session.login().user(), Access.Right.CHANGE))
-      throw new CommandError(ErrorKind.NO_PERMISSION, "CONFIG " + subcommand + " needs the permission to run 'config|set'");
+      throw new CommandError(ErrorKind.NO_PERMISSION,
+          "CONFIG " + subcommand + " needs the permission to run 'config|set'");
   }
 
   private RespReply stored(Session session, Args args) {

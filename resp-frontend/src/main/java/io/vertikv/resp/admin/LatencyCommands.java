@@ -45,7 +45,8 @@ final class LatencyCommands {
         "LATENCY|HISTORY", LatencyCommands::history,
         "LATENCY|RESET", LatencyCommands::reset,
         "LATENCY|HISTOGRAM", LatencyCommands::histogram,
-        "LATENCY|DOCTOR", (session, args) -> RespReply.verbatim(LatencyReport.advice(session.frontEnd().latencyEvents())),
+        "LATENCY|DOCTOR",
+        (session, args) -> RespReply.verbatim(LatencyReport.advice(session.frontEnd().latencyEvents())),
         "LATENCY|GRAPH", LatencyCommands::graph,
         "LATENCY|HELP", HELP);
   }

@@ -72,8 +72,9 @@ final class SlowScripts {
 
   /** What clients are told that would have to wait for it. */
   static String busy(boolean isFunction) {
-    return ErrorKind.BUSY.text("Redis is busy running a script. You can only call " + (isFunction ? "FUNCTION" : "SCRIPT")
-        + " KILL or SHUTDOWN NOSAVE.");
+    return ErrorKind.BUSY
+        .text("Redis is busy running a script. You can only call " + (isFunction ? "FUNCTION" : "SCRIPT")
+            + " KILL or SHUTDOWN NOSAVE.");
   }
 
   static RespReply reply(KillOutcome came, boolean functions) {

@@ -35,7 +35,9 @@ public final class InProcessConnection implements Connection {
     void closed(boolean complete);
 
     /** False: the collected bytes count as unsent, like those of a slow client. */
-    default boolean awaitsReplies() { return true; }
+    default boolean awaitsReplies() {
+      return true;
+    }
 
     /** As {@link Connection#hearsMessages}. */
     default boolean hearsMessages() { return true; }

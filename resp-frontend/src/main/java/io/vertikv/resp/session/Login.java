@@ -32,7 +32,7 @@ public final class Login {
 
   private static final String NO_LONGER = ErrorKind.NO_PERMISSION.text(
       "ACLs rules changed between the moment the transaction was accumulated and the EXEC call. "
-      + "This command is no longer allowed for the following reason: ");
+          + "This command is no longer allowed for the following reason: ");
 
   private final Session session;
   private final Access access;

@@ -106,7 +106,9 @@ final class OutputBuffer {
   boolean isMuted() { return muted; }
 
   /** The end of a long reply waits for the client. */
-  boolean isUnfinished() { return unfinished != null || nextPage != null; }
+  boolean isUnfinished() {
+    return unfinished != null || nextPage != null;
+  }
 
   private void finish() {
     if (unfinished != null && nextPage != null) session.loop().execute(nextPage);
@@ -213,7 +215,9 @@ final class OutputBuffer {
   }
 
   /** A message is being delivered: what the socket says meanwhile must not start the client's next command. The end of the turn does. */
-  boolean isFlushingEarly() { return flushingEarly; }
+  boolean isFlushingEarly() {
+    return flushingEarly;
+  }
 
   private void sendPart() {
     adjustWindow();

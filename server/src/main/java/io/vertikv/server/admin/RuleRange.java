@@ -44,7 +44,8 @@ record RuleRange(Bytes start, Bytes end) {
 
   /** No key lies behind the raw ones, so no region needs to begin there. */
   private static RuleRange raw(byte[] from, byte[] to) {
-    return new RuleRange(Bytes.of(OrderedKeys.RAW.place(from)), to.length == 0 ? Bytes.EMPTY : Bytes.of(OrderedKeys.RAW.place(to)));
+    return new RuleRange(Bytes.of(OrderedKeys.RAW.place(from)),
+        to.length == 0 ? Bytes.EMPTY : Bytes.of(OrderedKeys.RAW.place(to)));
   }
 
   private static RuleRange slots(String text) {

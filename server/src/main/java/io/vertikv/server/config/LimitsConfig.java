@@ -18,7 +18,8 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
       SettingType.autoInteger(1, 1_000_000, machine -> machine.budget().connections()), "auto",
       "Maximum number of client connections. Further connections get an error and are closed.",
       "auto: 10000 with 4GiB of memory or more, fewer with less.");
-  static final Setting<Long> BULK = Setting.of("limits.bulk-length", SettingType.size(1024, RespConfig.BULK_BYTES_HARD), "16MiB",
+  static final Setting<Long> BULK = Setting.of("limits.bulk-length", SettingType.size(1024, RespConfig.BULK_BYTES_HARD),
+      "16MiB",
       "Maximum length of an argument, such as a key or a value.");
   static final Setting<Integer> MULTIBULK = Setting.of("limits.multibulk-count", SettingType.integer(64, 16 << 20),
       "4194304",
@@ -97,7 +98,9 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
 
   /** The default makes room for a limits.bulk-length that was raised. */
   private static long pipelineBytes(SettingValues values) {
-    long least = values.isDefault(PIPELINE_BYTES) ? Math.min(RespConfig.BULK_BYTES_HARD, values.get(BULK) + (1 << 20)) : 0;
+    long least = values.isDefault(PIPELINE_BYTES)
+        ? Math.min(RespConfig.BULK_BYTES_HARD, values.get(BULK) + (1 << 20))
+        : 0;
     return Math.max(least, values.get(PIPELINE_BYTES));
   }
 }

@@ -12,7 +12,8 @@ import java.util.Set;
 
 /** A node as a replica of a Redis, and as a writer of its files. Empty texts: there is no such thing. */
 public record ReplicationConfig(String masteruser, String masterauth, boolean tls, String tlsCa, String tlsCert,
-    String tlsKey, String rdbFile, RdbDialect rdbDialect, Set<ExtraData> leaveOut) implements ReplicationService.Settings {
+    String tlsKey, String rdbFile, RdbDialect rdbDialect,
+    Set<ExtraData> leaveOut) implements ReplicationService.Settings {
   static final Setting<String> MASTERUSER = Setting.of("replication.masteruser", TextFormats.PASSWORD, "",
       "User name with which REPLICAOF logs in to Redis. Empty: the default user.");
   static final Setting<String> MASTERAUTH = Setting

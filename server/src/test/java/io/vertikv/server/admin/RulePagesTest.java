@@ -68,7 +68,8 @@ class RulePagesTest {
     RuleRange range = RuleRange.of(question("prefix=b"));
     KeyRange keys = new KeyRange(range.start().array(), range.end().array());
     for (String key : List.of("a", "az", "b", "b\0", "bz", "c"))
-      assertEquals(key.startsWith("b"), keys.contains(OrderedKeys.RAW.place(key.getBytes(StandardCharsets.UTF_8))), key);
+      assertEquals(key.startsWith("b"), keys.contains(OrderedKeys.RAW.place(key.getBytes(StandardCharsets.UTF_8))),
+          key);
   }
 
   @ParameterizedTest

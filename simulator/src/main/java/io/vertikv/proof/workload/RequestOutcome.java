@@ -14,7 +14,9 @@ public sealed interface RequestOutcome {
   /** It has not happened and never will. */
   record Refused(String why) implements RequestOutcome {
     /** A cluster in the best of health may say so. */
-    public boolean isOrdinary() { return ORDINARY.contains(code(why)); }
+    public boolean isOrdinary() {
+      return ORDINARY.contains(code(why));
+    }
 
     public boolean endsSnapshot() { return code(why).equals(TOO_OLD); }
 

@@ -45,7 +45,8 @@ final class HistoryReader {
 
   private static void head(JsonNode json) {
     if (!HistoryFile.FORMAT.equals(json.path("format").asText()) || json.path("version").asInt() != HistoryFile.VERSION)
-      throw new HistoryRefused("must be {\"format\":\"" + HistoryFile.FORMAT + "\",\"version\":" + HistoryFile.VERSION + "}, is " + json);
+      throw new HistoryRefused(
+          "must be {\"format\":\"" + HistoryFile.FORMAT + "\",\"version\":" + HistoryFile.VERSION + "}, is " + json);
   }
 
   private void event(JsonNode json) {

@@ -107,7 +107,9 @@ public final class ByteWriter {
   }
 
   /** {@link #sized} bytes of UTF-8. */
-  public ByteWriter text(String text) { return sized(text.getBytes(StandardCharsets.UTF_8)); }
+  public ByteWriter text(String text) {
+    return sized(text.getBytes(StandardCharsets.UTF_8));
+  }
 
   public ByteWriter setU32(int position, int value) {
     U32.set(buffer, position, value);

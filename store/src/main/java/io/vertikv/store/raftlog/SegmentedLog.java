@@ -189,7 +189,9 @@ public final class SegmentedLog implements AutoCloseable {
   }
 
   /** Bytes in the segments that groups still need. This and the next are for metrics: any thread, roughly up to date. */
-  public long liveBytes() { return segments.liveBytes(); }
+  public long liveBytes() {
+    return segments.liveBytes();
+  }
 
   public int segmentCount() { return segments.size(); }
 

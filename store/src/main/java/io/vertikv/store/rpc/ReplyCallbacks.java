@@ -4,7 +4,8 @@ import java.util.function.Consumer;
 
 /** A {@link Transport.ReplyTarget} of two functions, for requests that are not on a hot path. Both run on the caller's loop. */
 public record ReplyCallbacks(Consumer<byte[]> onAnswer, Consumer<Transport.RequestFailure> onFailure)
-    implements Transport.ReplyTarget {
+    implements
+      Transport.ReplyTarget {
   @Override
   public void answered(byte[] payload) { onAnswer.accept(payload); }
 

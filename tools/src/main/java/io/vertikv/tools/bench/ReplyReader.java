@@ -36,7 +36,9 @@ final class ReplyReader implements ReplyDecoder.Builder<Void, ReplyReader.ReplyB
   String firstError() { return firstError; }
 
   /** The greeting has been answered; what comes now are replies to requests. */
-  void requestsBegin() { each = repliesEach; }
+  void requestsBegin() {
+    each = repliesEach;
+  }
 
   void read(byte[] bytes, int length) {
     int at = 0;

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * @param catchUp of a full backup: the commits after its snapshot, up to {@code untilTs}; see {@link SnapshotCatchUp}
  * @param users lines of ACL LIST
  */
-public record BackupManifest(String id, long untilTs, Source source, List<Part> parts, List<Part> catchUp, List<String> users,
+public record BackupManifest(String id, long untilTs, Source source, List<Part> parts, List<Part> catchUp,
+    List<String> users,
     ClusterSettings settings) {
   /** @param name in the set's folder. @param count keys of a snapshot, else commands */
   public record Part(String name, long bytes, long count, String sha256) {}

@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
  *
  * @param untilTs 0: it is not complete
  */
-public record BackupSet(String id, long fromTs, boolean full, String chain, long untilTs, long bytes, List<String> files) {
+public record BackupSet(String id, long fromTs, boolean full, String chain, long untilTs, long bytes,
+    List<String> files) {
   private static final Pattern ID = Pattern.compile("([0-8]\\d{18})-(full|changes)-(\\p{XDigit}{8})-\\p{XDigit}{8}");
   private static final Pattern MANIFEST = Pattern.compile(".*/manifest-([0-8]\\d{18})\\.json");
 

@@ -47,7 +47,8 @@ public final class BackupWriter {
   /** An archive names each only once. */
   private final Set<String> leftOut = new HashSet<>();
 
-  public BackupWriter(RespLink.Opener cluster, BackupStorage storage, int threads, ReadThrottle throttle, Report report) {
+  public BackupWriter(RespLink.Opener cluster, BackupStorage storage, int threads, ReadThrottle throttle,
+      Report report) {
     this.cluster = cluster;
     this.storage = storage;
     this.threads = threads;

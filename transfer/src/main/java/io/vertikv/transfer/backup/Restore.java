@@ -130,7 +130,8 @@ public final class Restore {
   private static boolean isEmpty(ClusterLink link) throws IOException {
     for (OrderedKeySpace space : KeySpaces.ORDERED) {
       for (RespReply from = RespReply.bulk(""); !(from instanceof RespReply.Nil);) {
-        List<RespReply> page = ReplyParts.items(link.call(space.command("SCAN"), ReplyParts.bytes(from), "", "COUNT", 1));
+        List<RespReply> page = ReplyParts
+            .items(link.call(space.command("SCAN"), ReplyParts.bytes(from), "", "COUNT", 1));
         if (!ReplyParts.items(page.getLast()).isEmpty()) return false;
         from = page.getFirst();
       }

@@ -33,7 +33,8 @@ public final class RestoreCheck {
       WriteCommand.of(0, "REPLAY", "name"), WriteCommand.of(0, "RETENTION", "RENEW", "name"),
       WriteCommand.of(0, "RETENTION", "DROP", "name"));
   /** Each section may need a permission of its own. */
-  private static final List<WriteCommand> DELETIONS = KeySpaces.ORDERED.stream().flatMap(space -> space.sections().stream())
+  private static final List<WriteCommand> DELETIONS = KeySpaces.ORDERED.stream()
+      .flatMap(space -> space.sections().stream())
       .flatMap(keys -> keys.ranges().stream()
           .map(range -> WriteCommand.of(0, keys.space().command("DELRANGE"), range.start(), range.end())))
       .toList();
@@ -63,7 +64,8 @@ public final class RestoreCheck {
     // A sample that exceeds a limit would end its connection.
     if (check.obstacles.isEmpty())
       check.obstacles.addAll(
-          check.refusals(Stream.of(ALWAYS_SENT, DELETIONS, contents.samples(), users.samples()).flatMap(List::stream).toList()));
+          check.refusals(
+              Stream.of(ALWAYS_SENT, DELETIONS, contents.samples(), users.samples()).flatMap(List::stream).toList()));
     if (check.obstacles.isEmpty()) {
       List<String> refusals = check.refusals(settings.samples());
       for (String obstacle : refusals.isEmpty() ? settings.obstacles(check.node) : refusals)

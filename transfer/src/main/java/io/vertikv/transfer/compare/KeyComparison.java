@@ -225,7 +225,9 @@ public final class KeyComparison {
     public String describe(byte[] key) { return "db " + db + " " + ReplyValues.name(key); }
 
     @Override
-    public String[] check(List<byte[]> page) throws IOException { return KeyComparison.this.check(db, page, KeyCheck::first); }
+    public String[] check(List<byte[]> page) throws IOException {
+      return KeyComparison.this.check(db, page, KeyCheck::first);
+    }
   }
 
   /** Reports the differences that are still there at the last recheck. */

@@ -118,7 +118,8 @@ final class RangeComparison implements KeyComparison.Part {
   private List<Long> ttls(ClusterLink link, List<byte[]> keys) throws IOException {
     List<Long> ttls = new ArrayList<>();
     for (RespReply reply : link
-        .pipeline(keys.stream().map(key -> WriteCommand.of(WriteCommand.NO_DATABASE, space.command("PTTL"), key)).toList()))
+        .pipeline(
+            keys.stream().map(key -> WriteCommand.of(WriteCommand.NO_DATABASE, space.command("PTTL"), key)).toList()))
       ttls.add(ReplyParts.integer(Refusal.unless(reply)));
     return ttls;
   }

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 public record ExtraData(OrderedKeySpace.Section keys) {
   public static final ExtraData USERS = new ExtraData(null);
   public static final List<ExtraData> ALL = Stream.concat(
-      KeySpaces.ORDERED.stream().flatMap(space -> space.sections().stream()).map(ExtraData::new), Stream.of(USERS)).toList();
+      KeySpaces.ORDERED.stream().flatMap(space -> space.sections().stream()).map(ExtraData::new), Stream.of(USERS))
+      .toList();
 
   /** In any letter case. @throws IllegalArgumentException no kind has this word */
   public static ExtraData named(String word) {

@@ -236,7 +236,8 @@ public final class Replayer implements Closeable {
     RespReply own = link.patiently(() -> {
       String now = link.checkpoint(name);
       if (now.equals(checkpoint)) return RespReply.OK;
-      if (!now.equals(committed)) throw new Refusal(ErrorKind.CHECKPOINT, "another client replays under the name " + name);
+      if (!now.equals(committed))
+        throw new Refusal(ErrorKind.CHECKPOINT, "another client replays under the name " + name);
       return ReplyParts.items(Refusal.unless(link.once(block).getLast())).getFirst();
     });
     committed = checkpoint;

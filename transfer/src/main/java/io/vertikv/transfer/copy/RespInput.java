@@ -30,7 +30,9 @@ public final class RespInput {
   public ByteSource source() { return source; }
 
   /** Up to a line feed, without it and a carriage return before it. */
-  public String line() throws IOException { return ReplyParts.text(readAs('+')); }
+  public String line() throws IOException {
+    return ReplyParts.text(readAs('+'));
+  }
 
   /** A master that prepares its data sends empty lines meanwhile. */
   public void skipEmptyLines() throws IOException {

@@ -72,7 +72,9 @@ public final class RespLink implements Closeable {
   }
 
   /** The kind, the digits, CR and LF. */
-  private static int headBytes(int number) { return number < 10 ? 4 : 1 + headBytes(number / 10); }
+  private static int headBytes(int number) {
+    return number < 10 ? 4 : 1 + headBytes(number / 10);
+  }
 
   /** Without waiting for a reply. @see WriteCommand#of */
   public void tell(Object... words) throws IOException {

@@ -93,7 +93,8 @@ final class FollowClaim {
     do {
       stored = FollowRecord.read(cluster);
       if (!stored.token().equals(token) && !stored.equals(admitted))
-        throw new Refusal(ErrorKind.CHECKPOINT, "the node of store " + stored.store() + " has taken over or ended following");
+        throw new Refusal(ErrorKind.CHECKPOINT,
+            "the node of store " + stored.store() + " has taken over or ended following");
     } while (!stored.replaceBy(next.apply(stored), cluster));
   }
 }

@@ -37,8 +37,9 @@ final class FollowGuard {
     // Without the lease, following was given up or has lain idle for long: clients may be using the cluster.
     boolean ended = record.phase() == Phase.SWITCHED || record.phase() == Phase.FOLLOWING && !hasLease(cluster);
     if (ended && !force)
-      throw new Refusal(ErrorKind.SWITCHED, "this cluster has stopped following and may hold newer writes than any master. "
-          + "To erase them and follow again: REPLICAOF host port FORCE, or ctl follow --force");
+      throw new Refusal(ErrorKind.SWITCHED,
+          "this cluster has stopped following and may hold newer writes than any master. "
+              + "To erase them and follow again: REPLICAOF host port FORCE, or ctl follow --force");
     return record;
   }
 
@@ -94,6 +95,8 @@ final class FollowGuard {
   }
 
   static RespReply outcome(String missing) {
-    return missing.isEmpty() ? RespReply.OK : RespReply.error(ErrorKind.INCOMPLETE.text("following has stopped, but " + missing));
+    return missing.isEmpty()
+        ? RespReply.OK
+        : RespReply.error(ErrorKind.INCOMPLETE.text("following has stopped, but " + missing));
   }
 }

@@ -60,10 +60,14 @@ final class Following {
   }
 
   /** See {@link FollowClaim#leaseTs}. */
-  long leaseTs(ClusterLink cluster) throws IOException { return claim.leaseTs(cluster); }
+  long leaseTs(ClusterLink cluster) throws IOException {
+    return claim.leaseTs(cluster);
+  }
 
   /** Must precede the first change of data. Returns the lease that keeps expired keys. */
-  LeaseKeeper claim(ClusterLink cluster) throws IOException { return claim.take(node, cluster); }
+  LeaseKeeper claim(ClusterLink cluster) throws IOException {
+    return claim.take(node, cluster);
+  }
 
   /** Tells all nodes of a changed link. */
   void publish(ClusterLink cluster) throws IOException {

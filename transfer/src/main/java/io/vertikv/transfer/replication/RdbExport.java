@@ -50,7 +50,8 @@ final class RdbExport {
       byte[] key = command.words().get(1);
       ExtraData kind = ExtraData.shownBy(space, key).orElse(null);
       if (kind != null && !accepted.contains(kind))
-        of("Redis has no place for the " + ExtraDataReader.describe(space, key) + ". To leave out such data, add " + kind
+        of("Redis has no place for the " + ExtraDataReader.describe(space, key) + ". To leave out such data, add "
+            + kind
             + " to replication.leave-out; `vertikv backup` keeps it");
     }
   }

@@ -69,7 +69,9 @@ public final class ReplicationService implements RedisReplication {
    */
   record Host(Supplier<List<FrontLoop>> loops, Path scratch, long store, Set<ExtraData> leaveOut) {
     /** Sessions that may do everything. */
-    RespLink.Opener cluster() { return () -> InternalLink.open(loops.get().getLast()); }
+    RespLink.Opener cluster() {
+      return () -> InternalLink.open(loops.get().getLast());
+    }
 
     /** Where clients reach it. */
     int port() { return loops.get().getFirst().frontEnd().config().port(); }

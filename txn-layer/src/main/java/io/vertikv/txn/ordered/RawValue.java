@@ -24,7 +24,8 @@ public record RawValue(byte[] array, int offset, int length, long expireAtMillis
 
   /** Without a copy. @throws MalformedBytes it is none */
   public static RawValue decode(byte[] stored) {
-    if (stored.length < FIXED || stored[0] != VERSION) throw new MalformedBytes("not a raw value of version " + VERSION);
+    if (stored.length < FIXED || stored[0] != VERSION)
+      throw new MalformedBytes("not a raw value of version " + VERSION);
     boolean expires = (stored[FLAGS_AT] & EXPIRES) != 0;
     int offset = expires ? FIXED + Long.BYTES : FIXED;
     if (stored.length < offset) throw new MalformedBytes("a raw value of " + stored.length + " bytes");

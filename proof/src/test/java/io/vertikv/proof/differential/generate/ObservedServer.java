@@ -103,7 +103,8 @@ final class ObservedServer implements AutoCloseable {
     boolean raw = OrderedKeys.RAW.contains(unit);
     if (!raw && !RedisKeys.isOfKey(unit) || stored.length >= unit.length && stored[unit.length - 1] == COMMIT_RECORD)
       return;
-    String key = new String(raw ? OrderedKeys.RAW.keyOf(unit) : RedisKeys.keyOf(unit).name(), StandardCharsets.ISO_8859_1);
+    String key = new String(raw ? OrderedKeys.RAW.keyOf(unit) : RedisKeys.keyOf(unit).name(),
+        StandardCharsets.ISO_8859_1);
     if (keys.contains(key)) touched.computeIfAbsent(key, _ -> EnumSet.noneOf(Touch.class)).add(touch);
   }
 

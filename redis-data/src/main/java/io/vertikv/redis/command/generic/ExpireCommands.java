@@ -29,7 +29,6 @@ public final class ExpireCommands {
   private static final RespReply NO_KEY = RespReply.integer(-2);
   private static final RespReply NO_TIME = RespReply.integer(-1);
 
-
   public static final List<CommandSpec> TABLE = List.of(
       expire("EXPIRE", ExpireTime.EX, "1.0.0", "Sets the TTL of a key in seconds."),
       expire("PEXPIRE", ExpireTime.PX, "2.6.0", "Sets the TTL of a key in milliseconds."),

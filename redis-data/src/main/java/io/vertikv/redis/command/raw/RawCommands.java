@@ -33,7 +33,8 @@ public final class RawCommands {
   private static final String EXPIRY = "[EX seconds | PX milliseconds | EXAT unix-time-seconds | PXAT unix-time-milliseconds]";
 
   public static final List<CommandSpec> TABLE = List.of(
-      CommandSpec.read("RAW.GET", 2, raw(Keys.at(1)), (tx, args) -> reply(RawEntry.of(tx, args.bytes(1)).value())).syntax("key")
+      CommandSpec.read("RAW.GET", 2, raw(Keys.at(1)), (tx, args) -> reply(RawEntry.of(tx, args.bytes(1)).value()))
+          .syntax("key")
           .fast().doc(RAW, SINCE, "O(1)", "Returns the value of a raw key."),
       CommandSpec.read("RAW.MGET", -2, raw(Keys.range(1, -1, 1)), RawCommands::getMany).syntax("key...").fast()
           .doc(RAW, SINCE, "O(N) with N keys", "Returns the values of many raw keys, nulls where there is none."),

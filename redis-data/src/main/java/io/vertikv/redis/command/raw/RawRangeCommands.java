@@ -31,8 +31,9 @@ import java.util.function.IntConsumer;
  * next {@code to}, null when that was all. So one command never stands in the way of others for long, however much there is.
  */
 public final class RawRangeCommands {
-  private static final CommandError NOT_DELETED = new CommandError(ErrorKind.NO_PERMISSION, "the range contains keys of SQL, which need "
-      + "+sql.login. Delete the ranges before \"\\x02sql\\x00\" and from \"\\x02sql\\x00\\xff\" instead");
+  private static final CommandError NOT_DELETED = new CommandError(ErrorKind.NO_PERMISSION,
+      "the range contains keys of SQL, which need "
+          + "+sql.login. Delete the ranges before \"\\x02sql\\x00\" and from \"\\x02sql\\x00\\xff\" instead");
 
   public static final List<CommandSpec> TABLE = List.of(
       CommandSpec.read("RAW.SCAN", -3, new RangeKeys(), RawRangeCommands::scan).over(Scope.RANGE)

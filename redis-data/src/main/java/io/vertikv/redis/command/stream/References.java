@@ -16,7 +16,9 @@ enum References {
   ACKED;
 
   /** The option that stands at this position, or null. */
-  static References option(Args args, int at) { return args.option(at, values()); }
+  static References option(Args args, int at) {
+    return args.option(at, values());
+  }
 
   /** The groups that have a say. */
   List<StreamGroup> groups(RedisStream stream) {

@@ -17,7 +17,9 @@ enum StringCondition {
   private static final StringCondition[] VALUES = values();
 
   /** The option that stands at this position, or null. */
-  static StringCondition option(Args args, int at) { return args.option(at, VALUES); }
+  static StringCondition option(Args args, int at) {
+    return args.option(at, VALUES);
+  }
 
   /** XXH3 of 64 bits, as clients compute it by themselves. */
   static String digest(Slice value) {

@@ -96,7 +96,9 @@ public final class HistoryHolds {
   public HistoryScope demanded() { return combined.scope(); }
 
   /** True if history is kept only while it is demanded or leased. */
-  public boolean isOnlyOnDemand() { return onlyOnDemand; }
+  public boolean isOnlyOnDemand() {
+    return onlyOnDemand;
+  }
 
   /** A replica has put versions into the history, in entries up to this timestamp. */
   void kept(long bytes, long commitTs) {

@@ -180,7 +180,9 @@ public final class OperationRunner implements MergeIntake {
   public RegionTraffic traffic() { return traffic; }
 
   /** Of transactions over several regions that have come here so far; a new reign counts as one. */
-  public long steps() { return steps; }
+  public long steps() {
+    return steps;
+  }
 
   void trim() { table.trim(); }
 

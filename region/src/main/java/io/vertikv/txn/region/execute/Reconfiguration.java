@@ -86,7 +86,9 @@ public final class Reconfiguration implements ApplyGate {
   boolean busy() { return splitting.busy() || handover.busy() || merges.isMerging(); }
 
   /** The intake is stopped, or about to be. */
-  boolean isClosing() { return splitting.isClosing() || handover.busy() || merges.isMerging(); }
+  boolean isClosing() {
+    return splitting.isClosing() || handover.busy() || merges.isMerging();
+  }
 
   boolean wantsTicks() { return splitting.busy() || handover.busy() || role.leading() && merges.isMerging(); }
 

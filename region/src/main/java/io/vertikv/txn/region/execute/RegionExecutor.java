@@ -175,7 +175,9 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   public boolean leading() { return role.leading(); }
 
   /** Runs the task, once, as soon as operations are run; on the loop. */
-  public void whenServing(Runnable task) { role.whenServing(task); }
+  public void whenServing(Runnable task) {
+    role.whenServing(task);
+  }
 
   // ---- intake
 

@@ -52,7 +52,9 @@ public final class VersionCollector {
   }
 
   /** Versions that were replaced up to this timestamp may go. */
-  public long safePointTs() { return applier.get().safePoint(nowTs()); }
+  public long safePointTs() {
+    return applier.get().safePoint(nowTs());
+  }
 
   private long nowTs() {
     return parts.loop().timeTrust() == TimeTrust.UNKNOWN ? 0 : Timestamps.of(parts.loop().wallMillis(), 0);
@@ -85,7 +87,9 @@ public final class VersionCollector {
   }
 
   /** How many replaced versions were forgotten so far, and so are left to a scan. Any thread, a moment's view. */
-  public long forgotten() { return forgottenBefore + applier.get().garbageForgotten(); }
+  public long forgotten() {
+    return forgottenBefore + applier.get().garbageForgotten();
+  }
 
   /**
    * One pass over the replica for replaced versions that the applier does not remember: after a restart, or when too many were replaced at once.

@@ -7,7 +7,9 @@ public interface ReadHints {
   ReadHints NONE = new ReadHints() {};
 
   /** The key that it reads first, if that is cheap to tell; else null. On the region's loop. */
-  default byte[] firstKey() { return null; }
+  default byte[] firstKey() {
+    return null;
+  }
 
   /**
    * The same for a key that depends on the first one's value, such as that of a hash's field.
@@ -17,5 +19,7 @@ public interface ReadHints {
   default byte[] secondKey(UnaryOperator<byte[]> values) { return null; }
 
   /** How many rows its scan passes; 0: not known. Sizes the first page that an open transaction fetches. */
-  default int expectedRows() { return 0; }
+  default int expectedRows() {
+    return 0;
+  }
 }

@@ -63,7 +63,8 @@ public final class PlacementCommands {
     String page = (change ? CHANGEABLE : READABLE).get(args.text(2).toUpperCase(Locale.ROOT));
     if (page == null || args.count() % 2 == 0) throw CommandError.SYNTAX;
     if (!session.frontEnd().access().grants(session.login().user(), change ? Access.Right.CHANGE : Access.Right.READ))
-      throw new CommandError(ErrorKind.NO_PERMISSION, "PLACEMENT needs the permission to run 'config|" + (change ? "set'" : "get'"));
+      throw new CommandError(ErrorKind.NO_PERMISSION,
+          "PLACEMENT needs the permission to run 'config|" + (change ? "set'" : "get'"));
     Map<String, String> parameters = new TreeMap<>();
     for (int i = 3; i < args.count(); i += 2) parameters.put(args.text(i), args.text(i + 1));
     ReplyPromise answer = session.later();

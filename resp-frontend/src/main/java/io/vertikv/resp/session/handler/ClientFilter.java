@@ -22,7 +22,6 @@ record ClientFilter(String address, String localAddress, ClientType type, long i
     long ageSecondsMin, boolean selfToo) {
   private static final CommandError BAD_ID = new CommandError("ERR client-id should be greater than 0");
 
-
   /** {@code CLIENT KILL addr:port}: may be oneself. */
   public static ClientFilter ofAddress(String address) {
     return new ClientFilter(address, null, ClientType.ANY, 0, null, 0, true);

@@ -21,7 +21,9 @@ abstract class ClientGroup implements SimTraffic {
   final int anyNode() { return 1 + random.nextInt(cluster.nodes().size()); }
 
   /** Runs the task after a client's usual rest. */
-  final void afterRest(Runnable task) { within(cluster.profile().restMillis, task); }
+  final void afterRest(Runnable task) {
+    within(cluster.profile().restMillis, task);
+  }
 
   /** Runs the task after a random time below that one. */
   final void within(long millis, Runnable task) {

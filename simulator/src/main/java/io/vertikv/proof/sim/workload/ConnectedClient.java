@@ -32,7 +32,9 @@ abstract class ConnectedClient {
   }
 
   /** False: it has left that connection. */
-  final boolean uses(int era) { return era == this.era && connection != null; }
+  final boolean uses(int era) {
+    return era == this.era && connection != null;
+  }
 
   /** The value of a counter, as GET or INCR answers it. */
   static long counter(WireReply reply) {

@@ -42,7 +42,9 @@ public final class RunFootprint {
   boolean followsWriterOf(GatheredUnit unit) { return unit.writers > (unit.lastWriter == this ? 1 : 0); }
 
   /** Its own tasks among those of the whole batch. */
-  public List<Runnable> partOf(List<Runnable> tasks) { return tasks.subList(following, followingEnd); }
+  public List<Runnable> partOf(List<Runnable> tasks) {
+    return tasks.subList(following, followingEnd);
+  }
 
   public boolean isOutdated() {
     for (GatheredUnit unit : touched) if (unit.outdated) return true;

@@ -62,7 +62,9 @@ public final class RowMeter {
   void wrote(byte[] value) { written += 1 + weight(value); }
 
   /** What is fetched here stays in the heap; on a worker it does not. */
-  void beforeFetch() { if (scanned > scannedMax) takeTime(); }
+  void beforeFetch() {
+    if (scanned > scannedMax) takeTime();
+  }
 
   void fetched(byte[] value) { scanned += weight(value); }
 
