@@ -9,7 +9,6 @@ import io.vertikv.txn.region.role.ReadHints;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;
-import org.h2.engine.Mode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

@@ -146,7 +146,7 @@ public final class RegionHost {
   /** Before anything is opened. */
   public void mergeThrough(Function<Hosted, MergeHost> hosts) { mergeHosts = hosts; }
 
-  /** Before anything is opened; see {@link RegionExecutor#beforeCheck}. */
+  /** Before anything is opened; see {@code Reconfiguration.beforeCheck}. */
   public void beforeCheck(ObjLongConsumer<Hosted> task) {
     beforeCheck = task;
   }
