@@ -5,7 +5,7 @@ import io.vertikv.resp.pubsub.Message;
 import io.vertikv.resp.session.client.CloseReason;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -31,7 +31,7 @@ final class SubscriberBacklog {
   }
 
   private final FrontEnd frontEnd;
-  private final Map<Session, Debt> behind = new HashMap<>();
+  private final Map<Session, Debt> behind = new LinkedHashMap<>();
   private long keptBytes;
   private long copiedBytes;
   private long queuedBytes;

@@ -145,6 +145,16 @@ class SimRunTest {
     assertEquals(once, again);
   }
 
+  /** Each run has new objects, so a walk through a hash table of objects without hashCode takes another order. */
+  @Test
+  @Tag("slow")
+  void waitingForTheCopiesOfManyRegionsRepeatsToo() {
+    for (long seed = 1; seed <= 4; seed++) {
+      SimPlan plan = SimPlan.of(seed, SimFeature.REGIONS, SimFeature.KEYSPACE_EVENTS);
+      assertEquals(SimRun.run(plan), SimRun.run(plan));
+    }
+  }
+
   @Test
   void anotherSeedDoesSomethingElse() {
     assertNotEquals(SimRun.run(SimPlan.of(1)).traceHash(), SimRun.run(SimPlan.of(2)).traceHash());

@@ -10,7 +10,7 @@ import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntConsumer;
@@ -29,7 +29,7 @@ final class ReplicationWait implements ReplicationWaitHandle {
   private final RegionGateway regions;
   private final int wanted;
   private final IntConsumer told;
-  private final Set<Part> open = new HashSet<>();
+  private final Set<Part> open = new LinkedHashSet<>();
   private final List<Set<Long>> holders = new ArrayList<>();
   private int least = Integer.MAX_VALUE;
   private boolean withdrawn;
