@@ -52,6 +52,11 @@ public final class Tuple implements Comparable<Tuple> {
 
   public Buffer pack() { return Buffer.buffer(packed); }
 
+  /** The bytes of {@link #pack}, as a new array. */
+  public byte[] toByteArray() {
+    return packed.clone();
+  }
+
   /**
    * A key after all tuples that begin with this one's fields, and before all other tuples that are greater. It is not a
    * tuple itself.

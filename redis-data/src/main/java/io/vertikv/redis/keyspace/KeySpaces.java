@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * The list of key spaces, and the ways to find one. A module that this one cannot name adds its own as a service of the type
- * {@link OrderedKeySpace}.
+ * {@link OrderedKeySpace}. The list is made while the settings are read, so making a key space must make no logger.
  */
 public final class KeySpaces {
   public static final KeySpace REDIS = new RedisKeySpace();

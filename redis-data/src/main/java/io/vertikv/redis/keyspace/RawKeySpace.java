@@ -14,10 +14,8 @@ import java.util.stream.Stream;
 
 /** The raw keys, with SQL's tables among them. */
 final class RawKeySpace extends OrderedKeySpace {
-  private static final Tuple CATALOG_PREFIX = Tuple.of("sql", "catalog");
   /** Counters and a version stay when the last table is dropped, so only these keys show that SQL has data. */
-  private static final KeyRange CATALOG = new KeyRange(CATALOG_PREFIX.pack().getBytes(),
-      CATALOG_PREFIX.packEnd().getBytes());
+  private static final KeyRange CATALOG = SqlRange.beginningWith("sql", "catalog");
   /** ("sql", "catalog", kind, schema, name) */
   private static final int CATALOG_FIELDS = 5;
 

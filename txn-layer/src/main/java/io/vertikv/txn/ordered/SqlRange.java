@@ -6,16 +6,23 @@ import java.util.Arrays;
 
 /** The raw keys that hold SQL's tables and catalog: the tuples that begin with {@code "sql"}. Any thread. */
 public final class SqlRange {
-  public static final KeyRange KEYS = new KeyRange(Tuple.of("sql").pack().getBytes(),
-      Tuple.of("sql").packEnd().getBytes());
+  public static final KeyRange KEYS = beginningWith("sql");
   /** Where they are stored. */
   public static final KeyRange STORED = OrderedKeys.RAW.range(KEYS.start(), KEYS.end());
-  private static final byte[] VERSION = Tuple.of("sql", "version").pack().getBytes();
-  private static final byte[] ID_COUNTER = Tuple.of("sql", "counter", 0L).pack().getBytes();
-  private static final KeyRange CATALOG = KeyRange.prefix(Tuple.of("sql", "catalog").pack().getBytes());
-  private static final KeyRange GARBAGE = KeyRange.prefix(Tuple.of("sql", "garbage").pack().getBytes());
+  private static final byte[] VERSION = Tuple.of("sql", "version").toByteArray();
+  private static final byte[] ID_COUNTER = Tuple.of("sql", "counter", 0L).toByteArray();
+  private static final KeyRange CATALOG = KeyRange.prefix(Tuple.of("sql", "catalog").toByteArray());
+  private static final KeyRange GARBAGE = KeyRange.prefix(Tuple.of("sql", "garbage").toByteArray());
 
   private SqlRange() {}
+
+  /** From {@link Tuple#pack} to {@link Tuple#packEnd}, without a Buffer: making one would start logging before it is configured. */
+  public static KeyRange beginningWith(Object... fields) {
+    byte[] start = Tuple.of(fields).toByteArray();
+    byte[] end = Arrays.copyOf(start, start.length + 1);
+    end[start.length] = (byte) 0xff;
+    return new KeyRange(start, end);
+  }
 
   /** True for the keys that DROP and TRUNCATE must set before they can delete rows. */
   public static boolean isOfSchema(byte[] key) {
