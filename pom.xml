@@ -31,6 +31,7 @@
     <module>txn-layer</module>
     <module>redis-data</module>
     <module>resp-frontend</module>
+    <module>tikv-frontend</module>
     <module>transfer</module>
     <module>server</module>
     <module>embedded</module>
@@ -51,7 +52,7 @@
 
     <netty.version>4.2.22.Final</netty.version>
     <vertx.version>5.2.5</vertx.version>
-    <!-- vertx-web and what it uses, and the PostgreSQL client of the tests. The BOM names a later patch, which not every Maven mirror has. -->
+    <!-- vertx-web and what it uses, gRPC, and the PostgreSQL client of the tests. The BOM names a later patch, which not every Maven mirror has. -->
     <vertx-web.version>5.2.3</vertx-web.version>
     <!-- Only patches of 5.6: open-source Hazelcast refuses a member of another minor version. With 5.7, no node could be added
          during a rolling upgrade, and programs on the event bus would have to change at the same moment as the nodes. -->
@@ -78,6 +79,7 @@
     <jedis.version>8.0.2</jedis.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
+    <tikv-client.version>3.3.5</tikv-client.version>
     <lincheck.version>3.7</lincheck.version>
   </properties>
 
@@ -141,6 +143,7 @@
       </dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>region</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>redis-data</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.vertikv</groupId><artifactId>tikv-frontend</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>transfer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>embedded</artifactId><version>${project.version}</version></dependency>
@@ -164,6 +167,8 @@
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-auth-common</artifactId><version>${vertx-web.version}</version></dependency>
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-bridge-common</artifactId><version>${vertx-web.version}</version></dependency>
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-eventbus-bridge-common</artifactId><version>${vertx-web.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-grpc-server</artifactId><version>${vertx-web.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-grpc-common</artifactId><version>${vertx-web.version}</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
       <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>${hazelcast.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
@@ -187,6 +192,15 @@
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>
       <dependency><groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId><version>${lettuce.version}</version></dependency>
       <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><version>${lincheck.version}</version></dependency>
+      <!-- The jar contains its libraries under other names. -->
+      <dependency>
+        <groupId>org.tikv</groupId>
+        <artifactId>tikv-client-java</artifactId>
+        <version>${tikv-client.version}</version>
+        <exclusions>
+          <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+        </exclusions>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

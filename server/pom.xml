@@ -17,6 +17,10 @@
     </dependency>
     <dependency>
       <groupId>io.vertikv</groupId>
+      <artifactId>tikv-frontend</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertikv</groupId>
       <artifactId>sql-layer</artifactId>
     </dependency>
     <dependency>

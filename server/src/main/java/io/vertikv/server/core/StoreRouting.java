@@ -6,6 +6,9 @@ import io.vertikv.resp.node.DiskRoom;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.tikv.call.RegionSender;
+import io.vertikv.tikv.service.TikvCalls;
+import io.vertikv.tikv.service.TikvMethods;
 import io.vertikv.txn.coordinate.Coordinator;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.coordinate.TransactionCleaner;
@@ -29,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 
 /** How a node's commands reach regions, here or on other stores: routes, routers and coordinators of transactions. */
 public final class StoreRouting {
@@ -46,6 +50,7 @@ public final class StoreRouting {
   private final TransactionCounters counters = new TransactionCounters();
   private final UnitClaims claims = new UnitClaims();
   private final JointCommits jointCommits = new JointCommits(this::jointReplica);
+  private final TikvMethods tikv = new TikvMethods();
   private final StoreReplicas replicas;
   /** By loop. */
   private final List<OfLoop> ofLoops = new ArrayList<>();
@@ -93,6 +98,17 @@ public final class StoreRouting {
     return router;
   }
 
+  /**
+   * Creates the way of TiKV's clients from a loop to the regions. Call it on that loop.
+   *
+   * @param servesClients whether clients can be sent to a store
+   */
+  public TikvCalls tikvCalls(Loop at, LongPredicate servesClients) {
+    return new TikvCalls(tikv, new RegionSender(new RegionSender.Environment(at, router(at), routes,
+        new RouteLookup(at, ports.links().transport(at), this::others), told -> timestamp(at, told), ports.version(),
+        room()::lacking)), other -> other != ports.store() && servesClients.test(other));
+  }
+
   private Coordinator coordinator(Loop at, RegionRouter router) {
     Coordinator coordinator = new Coordinator(
         new Coordinator.Environment(at, router.steps(), routes, KeySpaces.UNITS,
@@ -128,7 +144,7 @@ public final class StoreRouting {
     List<OperationDispatcher> dispatchers = new ArrayList<>();
     for (StoreLoop each : loops.all()) {
       Loop at = each.loop();
-      dispatchers.add(new OperationDispatcher(at, ports.links().transport(at), replicas, () -> readers.apply(at),
+      dispatchers.add(new OperationDispatcher(at, ports.links().transport(at), replicas, () -> tikv.reader(readers.apply(at), room()::lacking),
           KeySpaces.UNITS, config.limits(), ofLoops.get(each.index()).coordinator));
       each.handle(RequestKind.OPERATIONS, dispatchers.getLast());
     }

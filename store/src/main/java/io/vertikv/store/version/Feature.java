@@ -131,7 +131,9 @@ public enum Feature {
   /** A member that leaves a large sorted set may stay in its block, hidden by a mask in the node above. */
   MEMBER_MASKS(16),
   /** A forwarded command travels as the bytes that its client sent. */
-  PASSED_COMMANDS(17);
+  PASSED_COMMANDS(17),
+  /** Leaders run the calls of TiKV's clients, the keys of their transactions are among the data, and regions have a safe point. */
+  TIKV(18);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

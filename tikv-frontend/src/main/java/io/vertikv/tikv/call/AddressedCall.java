@@ -1,0 +1,23 @@
+package io.vertikv.tikv.call;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.tikv.mvcc.TxnRows;
+import io.vertikv.tikv.proto.ProtoMessage;
+import io.vertikv.tikv.proto.ProtoWriter;
+
+/**
+ * A request and where it goes.
+ *
+ * @param bounds stored rows that must all lie in one region; else the call gets a region error
+ */
+public record AddressedCall(TikvApi api, KeyRange bounds, TikvMethod method, ProtoMessage request) {
+  /** Another call to the same region. */
+  public AddressedCall with(TikvMethod other, ProtoWriter itsRequest) {
+    return new AddressedCall(api, bounds, other, itsRequest.toMessage());
+  }
+
+  /** For the region of one row of the transactions' key space. */
+  public static AddressedCall at(byte[] row, TikvMethod method, ProtoWriter request) {
+    return new AddressedCall(TikvApi.TXN, new KeyRange(row, TxnRows.KEYS.endOf(row)), method, request.toMessage());
+  }
+}

@@ -1,0 +1,154 @@
+package io.vertikv.tikv.call;
+
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.tikv.proto.ProtoMessage;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.Waiter;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.WaitingOperation;
+import io.vertikv.txn.region.role.OperationTrait;
+import io.vertikv.txn.route.wire.PortableOperation;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+
+/**
+ * A call as an operation of a region. It is routed by one key and checks its bounds before it touches a row, so it never becomes a
+ * transaction over several regions.
+ *
+ * <pre>
+ * operation  mark u8 = 0xA8, which no other operation begins with | method varint | start sized | end sized | request
+ * outcome    0 | response;  1 | reason: refused;  2 | reason: undetermined;  3: the bounds are not in one region
+ * </pre>
+ */
+public sealed class CallOperation implements PortableOperation {
+  private static final int MARK = 0xA8;
+  private static final int ANSWERED = 0;
+  private static final int REFUSED = 1;
+  private static final int UNDETERMINED = 2;
+  private static final int STALE = 3;
+
+  private final int method;
+  private final KeyRange bounds;
+  private final ProtoMessage request;
+  private final RegionCall call;
+  private final BiConsumer<CallResult, RegionFailure> end;
+  /** Null: the bounds are not in one region. */
+  private CallResult result;
+
+  private CallOperation(int method, KeyRange bounds, ProtoMessage request, RegionCall call,
+      BiConsumer<CallResult, RegionFailure> end) {
+    this.method = method;
+    this.bounds = bounds;
+    this.request = request;
+    this.call = call;
+    this.end = end;
+  }
+
+  /** @param end gets a result or a failure, or neither if the bounds are not in one region */
+  static CallOperation of(TikvMethod method, KeyRange bounds, ProtoMessage request,
+      BiConsumer<CallResult, RegionFailure> end) {
+    RegionCall call = method.decoder().apply(request);
+    return call.waiter() == null
+        ? new CallOperation(method.code(), bounds, request, call, end)
+        : new WaitingCall(method.code(), bounds, request, call, end);
+  }
+
+  public static boolean isNext(ByteReader in) { return in.remaining() > 0 && in.peek() == MARK; }
+
+  /** One that another node has sent, and completes. */
+  public static CallOperation read(ByteReader in, IntFunction<TikvMethod> methods) {
+    in.u8();
+    long code = in.varint();
+    TikvMethod method = methods.apply((int) code);
+    if (method == null) throw new MalformedBytes("a TiKV call of unknown method " + code);
+    try {
+      return of(method, new KeyRange(in.sized(), in.sized()), ProtoMessage.of(in.rest()), (_, _) -> {
+        throw new IllegalStateException("a call of another node has no end here");
+      });
+    } catch (CallEnded ended) {
+      throw new MalformedBytes(method.name() + " of another node: " + ended.result());
+    }
+  }
+
+  public RegionCall call() { return call; }
+
+  @Override
+  public Mode mode() { return call.mode(); }
+
+  @Override
+  public void keys(Consumer<byte[]> each) { call.rows(each); }
+
+  @Override
+  public void routingKeys(Consumer<byte[]> each) { each.accept(bounds.start()); }
+
+  @Override
+  public boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT; }
+
+  @Override
+  public void run(Tx tx) {
+    result = null;
+    if (!tx.region().range().contains(bounds)) return;
+    int before = tx.execution().savepoint();
+    try {
+      result = new CallResult.Answered(call.run(tx, bounds).toByteArray());
+    } catch (CallEnded ended) {
+      tx.execution().rollbackTo(before);
+      result = ended.result();
+    }
+  }
+
+  @Override
+  public void writeTo(ByteWriter out) {
+    request.writeTo(out.u8(MARK).varint(method).sized(bounds.start()).sized(bounds.end()));
+  }
+
+  @Override
+  public byte[] outcome() {
+    ByteWriter out = new ByteWriter();
+    return switch (result) {
+      case null -> out.u8(STALE).finish();
+      case CallResult.Answered(byte[] response) -> out.u8(ANSWERED).followedBy(response);
+      case CallResult.Refused(String reason) -> out.u8(REFUSED).text(reason).finish();
+      case CallResult.Undetermined(String reason) -> out.u8(UNDETERMINED).text(reason).finish();
+    };
+  }
+
+  @Override
+  public void recall(byte[] outcome) { recall(new ByteReader(outcome)); }
+
+  @Override
+  public void recall(ByteReader in) {
+    int kind = in.u8();
+    result = switch (kind) {
+      case ANSWERED -> new CallResult.Answered(in.rest());
+      case REFUSED -> new CallResult.Refused(in.text());
+      case UNDETERMINED -> new CallResult.Undetermined(in.text());
+      case STALE -> null;
+      default -> throw new MalformedBytes("the outcome of a TiKV call of kind " + kind);
+    };
+    in.expectEnd();
+  }
+
+  @Override
+  public void completed() { end.accept(result, null); }
+
+  @Override
+  public void failed(RegionFailure failure) { end.accept(null, failure); }
+
+  @Override
+  public String toString() { return "TiKV call " + method; }
+
+  private static final class WaitingCall extends CallOperation implements WaitingOperation {
+    WaitingCall(int method, KeyRange bounds, ProtoMessage request, RegionCall call,
+        BiConsumer<CallResult, RegionFailure> end) {
+      super(method, bounds, request, call, end);
+    }
+
+    @Override
+    public Waiter waiter() { return call().waiter(); }
+  }
+}

@@ -1,0 +1,30 @@
+package io.vertikv.tikv.call;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.Waiter;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import java.util.function.Consumer;
+
+/** A decoded request, as its region's leader runs it. It may run several times, on the region's loop or on a worker. */
+public interface RegionCall {
+  Mode mode();
+
+  /** The stored rows that it names. They are loaded together, and must lie in the region. */
+  default void rows(Consumer<byte[]> each) {}
+
+  /** True if it is refused while the disk is nearly full. */
+  default boolean addsData() { return false; }
+
+  /** Its place, if it {@linkplain RegionSender#await waits} for a write; else null. */
+  default Waiter waiter() { return null; }
+
+  /**
+   * Returns the response.
+   *
+   * @param bounds the stored rows of the region as the client knows it, all of which are here. Ranges must be cut to them
+   * @throws CallEnded to end without writes
+   */
+  ProtoWriter run(Tx tx, KeyRange bounds);
+}

@@ -1,0 +1,112 @@
+package io.vertikv.tikv.call;
+
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionGateway;
+import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.region.WaitHandle;
+import io.vertikv.txn.region.WaitingOperation;
+import io.vertikv.txn.route.cache.RouteCache;
+import io.vertikv.txn.route.cache.RouteSource;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+
+/** Sends one loop's calls to the leaders of their regions, here or on other stores. Calls of one turn of the loop leave together. For that loop. */
+public final class RegionSender {
+  private static final int CURRENT_REGIONS_MAX = 64;
+
+  /**
+   * @param lookup      asks other stores for routes
+   * @param timestamps  gives a fresh timestamp, later and on the loop; it waits while the oracle has no leader
+   * @param roomLacking why no data may be added; null: it may
+   */
+  public record Environment(Loop loop, RegionGateway regions, RouteCache routes, RouteSource lookup,
+      Consumer<LongConsumer> timestamps, ClusterVersion version, Supplier<String> roomLacking) {}
+
+  private final Environment environment;
+  private boolean flushScheduled;
+
+  public RegionSender(Environment environment) { this.environment = environment; }
+
+  public Environment environment() { return environment; }
+
+  /** @param done told once, perhaps within this call */
+  public void send(AddressedCall call, Consumer<CallResult> done) {
+    CallOperation operation;
+    try {
+      operation = admit(call, done);
+    } catch (CallEnded ended) {
+      done.accept(ended.result());
+      return;
+    } catch (MalformedBytes damaged) {
+      done.accept(damaged(call.method(), damaged));
+      return;
+    }
+    environment.regions.submit(operation);
+    flushSoon();
+  }
+
+  public static CallResult damaged(TikvMethod method, MalformedBytes cause) {
+    return new CallResult.Refused("a damaged request of " + method.name() + ": " + cause.getMessage());
+  }
+
+  /** Sends a call of our own that has a {@link RegionCall#waiter}. It may end before what it waits for has happened. */
+  public WaitHandle await(AddressedCall call, Runnable ended) {
+    WaitHandle handle = environment.regions
+        .await((WaitingOperation) CallOperation.of(call.method(), call.bounds(), call.request(), (_, _) -> ended.run()));
+    flushSoon();
+    return handle;
+  }
+
+  private CallOperation admit(AddressedCall call, Consumer<CallResult> done) {
+    if (!environment.version.supports(Feature.TIKV))
+      throw CallEnded.refused("TiKV's protocol needs cluster version " + Feature.TIKV.since() + ": upgrade all nodes");
+    CallOperation operation = CallOperation.of(call.method(), call.bounds(), call.request(),
+        (result, failure) -> done.accept(failure != null ? resultOf(call, failure) : result != null ? result : stale(call)));
+    operation.keys(row -> {
+      if (!call.bounds().contains(row)) throw new CallEnded(RegionMessages.keyNotInRegion(call.api().keys().keyAt(row)));
+    });
+    String lacking = operation.call().addsData() ? environment.roomLacking.get() : null;
+    if (lacking != null) throw new CallEnded(resultOf(call, new RegionFailure.DiskFull(lacking)));
+    return operation;
+  }
+
+  private void flushSoon() {
+    if (flushScheduled) return;
+    flushScheduled = true;
+    environment.loop.execute(() -> {
+      flushScheduled = false;
+      environment.regions.flush();
+    });
+  }
+
+  private CallResult stale(AddressedCall call) {
+    return RegionMessages.epochNotMatch(call.api(), environment.routes.within(call.bounds(), CURRENT_REGIONS_MAX));
+  }
+
+  private CallResult resultOf(AddressedCall call, RegionFailure failure) {
+    return switch (failure) {
+      case RegionFailure.Unknown(String reason) -> new CallResult.Undetermined(reason);
+      case RegionFailure.EpochNotMatch _, RegionFailure.SeveralRegions _ -> stale(call);
+      case RegionFailure.NotLeader _ -> unavailable(call, "the region has no leader");
+      case RegionFailure.Unavailable(String reason) -> unavailable(call, reason);
+      case RegionFailure.Busy(String reason) -> RegionMessages.busy(reason);
+      case RegionFailure.OtherSettings _, RegionFailure.LockTimeout _, RegionFailure.Deadlock _,
+          RegionFailure.Conflict _, RegionFailure.IdleTimeout _, RegionFailure.TooOld _ ->
+        RegionMessages.busy("a transaction of a Redis client holds the keys");
+      case RegionFailure.DiskFull(String reason) -> new CallResult.Refused("the disk is full: " + reason);
+      case RegionFailure.Defect(String message) -> new CallResult.Refused("internal error: " + message);
+      case RegionFailure.TooLarge(long bytes, long max) ->
+        new CallResult.Refused("the call needs " + bytes + " bytes, and the limit is " + max + ": use fewer keys at once");
+    };
+  }
+
+  private CallResult unavailable(AddressedCall call, String reason) {
+    RegionRoute route = environment.routes.find(call.bounds().start());
+    return RegionMessages.notFound(route == null ? 0 : route.region(), reason);
+  }
+}

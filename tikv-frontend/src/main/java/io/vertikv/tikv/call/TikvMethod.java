@@ -1,0 +1,48 @@
+package io.vertikv.tikv.call;
+
+import io.vertikv.tikv.proto.ProtoMessage;
+import io.vertikv.tikv.proto.ProtoWriter;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * One row of a table of methods.
+ *
+ * @param name    in the service {@code tikvpb.Tikv}
+ * @param code    its field in a request and a response of BatchCommands, or from {@link #UNBATCHED} on. Nodes send it to each other, so it never changes
+ * @param decoder throws {@link CallEnded} or {@link io.vertikv.store.bytes.MalformedBytes}
+ */
+public record TikvMethod(String name, int code, ErrorField error, Function<ProtoMessage, RegionCall> decoder, Flow flow) {
+  public static final int UNBATCHED = 2000;
+
+  /** What the client's node does with a call. Most calls are sent to the leader once. */
+  public interface Flow {
+    /** May throw as a decoder does, but only before it has begun anything. */
+    void begin(RegionSender sender, AddressedCall call, Consumer<CallResult> done);
+  }
+
+  /**
+   * Where the response has room for the reason of a refusal.
+   *
+   * @param field 0: nowhere
+   */
+  public record ErrorField(int field, boolean isKeyError) {
+    public static final ErrorField NONE = new ErrorField(0, false);
+    public static final ErrorField TEXT = new ErrorField(2, false);
+    public static final ErrorField KEY_ERROR = new ErrorField(2, true);
+    private static final int ABORT = 3;
+
+    /** The result as a client gets it. */
+    public CallResult apply(CallResult result) {
+      if (field == 0 || !(result instanceof CallResult.Refused(String reason))) return result;
+      ProtoWriter response = new ProtoWriter();
+      if (isKeyError) response.message(field, new ProtoWriter().text(ABORT, reason));
+      else response.text(field, reason);
+      return new CallResult.Answered(response.toByteArray());
+    }
+  }
+
+  public TikvMethod(String name, int code, ErrorField error, Function<ProtoMessage, RegionCall> decoder) {
+    this(name, code, error, decoder, RegionSender::send);
+  }
+}

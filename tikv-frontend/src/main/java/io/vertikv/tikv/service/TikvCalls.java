@@ -1,0 +1,113 @@
+package io.vertikv.tikv.service;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.tikv.call.AddressedCall;
+import io.vertikv.tikv.call.CallEnded;
+import io.vertikv.tikv.call.CallResult;
+import io.vertikv.tikv.call.RegionMessages;
+import io.vertikv.tikv.call.RegionSender;
+import io.vertikv.tikv.call.TikvApi;
+import io.vertikv.tikv.call.TikvMethod;
+import io.vertikv.tikv.proto.ProtoMessage;
+import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.route.cache.RouteMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+
+/**
+ * Takes the calls of one loop's clients, and checks their context. A client that has asked a follower is sent to the leader, which
+ * saves its later calls a hop. If it cannot go there, or no leader is known, the call is forwarded. For that loop.
+ */
+public final class TikvCalls {
+  private static final int CONTEXT = 1;
+  private static final int REGION_ID = 1;
+  private static final int REGION_EPOCH = 2;
+  private static final int REPLICA_READ = 12;
+  private static final int STALE_READ = 17;
+  private static final int API_VERSION = 21;
+  private static final int EPOCH_VERSION = 2;
+  private static final int V1_WITH_TTL = 1;
+  private static final long LOOKUP_NANOS_MIN = 200_000_000;
+
+  private final TikvMethods methods;
+  private final RegionSender sender;
+  private final LongPredicate redirectsTo;
+  private final Map<Long, RegionRoute> byId = new HashMap<>();
+  /** What {@link #byId} was made of. */
+  private RouteMap indexed;
+  private long nextLookupNanos;
+
+  /** @param redirectsTo true for another store that serves clients */
+  public TikvCalls(TikvMethods methods, RegionSender sender, LongPredicate redirectsTo) {
+    this.methods = methods;
+    this.sender = sender;
+    this.redirectsTo = redirectsTo;
+    nextLookupNanos = sender.environment().loop().nanoTime();
+  }
+
+  public List<TikvMethod> methods(TikvApi api) { return methods.of(api); }
+
+  public RegionSender sender() { return sender; }
+
+  /**
+   * @param method one of the API's {@link #methods}
+   * @param done   told once, on this loop, perhaps within this call
+   */
+  public void call(TikvApi api, TikvMethod method, ProtoMessage request, Consumer<CallResult> done) {
+    Consumer<CallResult> reply = result -> done.accept(method.error().apply(result));
+    try {
+      KeyRange bounds = api.rows().intersect(check(api, request.message(CONTEXT)).range());
+      method.flow().begin(sender, new AddressedCall(api, bounds, method, request), reply);
+    } catch (CallEnded ended) {
+      reply.accept(ended.result());
+    } catch (MalformedBytes damaged) {
+      reply.accept(RegionSender.damaged(method, damaged));
+    }
+  }
+
+  private RegionRoute check(TikvApi api, ProtoMessage context) {
+    if (Long.compareUnsigned(context.number(API_VERSION), V1_WITH_TTL) > 0)
+      throw CallEnded.unsupported("API version " + context.number(API_VERSION) + " and its keyspaces");
+    long id = context.number(REGION_ID);
+    RegionRoute route = find(id);
+    if (route == null || !route.range().overlaps(api.rows())) {
+      if (route == null) lookUp(api.rows());
+      throw new CallEnded(RegionMessages.notFound(id, "region " + id + " is not known here"));
+    }
+    long version = context.message(REGION_EPOCH).number(EPOCH_VERSION);
+    if (version != route.epoch().version()) {
+      if (version > route.epoch().version()) lookUp(route.range());
+      throw new CallEnded(RegionMessages.epochNotMatch(api, List.of(route)));
+    }
+    long leader = route.leaderStore();
+    if (leader != 0 && redirectsTo.test(leader) && !context.flag(REPLICA_READ) && !context.flag(STALE_READ))
+      throw new CallEnded(RegionMessages.notLeader(route));
+    return route;
+  }
+
+  private RegionRoute find(long id) {
+    RouteMap map = sender.environment().routes().map();
+    RegionRoute known = byId.get(id);
+    if (map == indexed) return known;
+    // Leaders change often, and a region keeps its start.
+    RegionRoute there = known == null ? null : map.find(known.range().start());
+    if (there != null && there.region() == id) return there;
+    indexed = map;
+    byId.clear();
+    for (int i = 0; i < map.count(); i++) byId.put(map.at(i).region(), map.at(i));
+    return byId.get(id);
+  }
+
+  /** The client may know more than this store, which hears only of its own replicas. */
+  private void lookUp(KeyRange range) {
+    RegionSender.Environment environment = sender.environment();
+    long nowNanos = environment.loop().nanoTime();
+    if (nowNanos - nextLookupNanos < 0) return;
+    nextLookupNanos = nowNanos + LOOKUP_NANOS_MIN;
+    environment.lookup().load(range, environment.routes()::put);
+  }
+}
