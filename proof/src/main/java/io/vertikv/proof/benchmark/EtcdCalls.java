@@ -1,7 +1,8 @@
 package io.vertikv.proof.benchmark;
 
+import io.vertikv.tikv.proto.ProtoMessage;
+import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.tools.bench.etcd.EtcdRpc;
-import io.vertikv.tools.bench.etcd.ProtoMessage;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
@@ -24,18 +25,18 @@ final class EtcdCalls {
   }
 
   /** @param method such as KV/Put */
-  Future<ProtoMessage> call(String method, ProtoMessage message) {
+  Future<ProtoMessage> call(String method, ProtoWriter message) {
     return call(ports.get(Math.floorMod(turn.getAndIncrement(), ports.size())), method, message);
   }
 
   /** False also if the member does not answer yet. */
   Future<Boolean> leads(int port) {
-    return call(port, "Maintenance/Status", new ProtoMessage())
-        .map(status -> status.number(STATUS_LEADER) == status.all(STATUS_HEADER).getFirst().number(HEADER_MEMBER))
+    return call(port, "Maintenance/Status", new ProtoWriter())
+        .map(status -> status.number(STATUS_LEADER) == status.message(STATUS_HEADER).number(HEADER_MEMBER))
         .otherwise(false);
   }
 
-  private Future<ProtoMessage> call(int port, String method, ProtoMessage message) {
+  private Future<ProtoMessage> call(int port, String method, ProtoWriter message) {
     return EtcdRpc.call(http, "127.0.0.1", port, method, message);
   }
 }

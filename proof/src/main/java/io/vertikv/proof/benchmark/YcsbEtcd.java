@@ -1,7 +1,8 @@
 package io.vertikv.proof.benchmark;
 
+import io.vertikv.tikv.proto.ProtoMessage;
+import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.tools.bench.etcd.EtcdRpc;
-import io.vertikv.tools.bench.etcd.ProtoMessage;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
@@ -28,12 +29,13 @@ record YcsbEtcd(EtcdCalls calls, boolean transactional) implements YcsbStore {
 
   @Override
   public Future<Buffer> read(Buffer key) {
-    return get(key).map(found -> found.isEmpty() ? null : found.getFirst().all(RECORD_VALUE).getFirst().bytes());
+    return get(key).map(found -> found.isEmpty() ? null : Buffer.buffer(found.getFirst().bytes(RECORD_VALUE)));
   }
 
   @Override
   public Future<Integer> scan(Buffer from, Buffer to, int limit) {
-    return range(new ProtoMessage().add(KEY, from).add(RANGE_END, to).add(RANGE_LIMIT, limit)).map(List::size);
+    return range(new ProtoWriter().bytes(KEY, from.getBytes()).bytes(RANGE_END, to.getBytes())
+        .number(RANGE_LIMIT, limit)).map(List::size);
   }
 
   @Override
@@ -49,17 +51,17 @@ record YcsbEtcd(EtcdCalls calls, boolean transactional) implements YcsbStore {
   }
 
   private Future<Boolean> putIfUnchanged(Buffer key, Buffer value, List<ProtoMessage> found) {
-    ProtoMessage unchanged = new ProtoMessage().add(COMPARE_TARGET, TARGET_IS_REVISION).add(COMPARE_KEY, key)
-        .add(COMPARE_REVISION, found.isEmpty() ? 0 : found.getFirst().number(RECORD_REVISION));
-    ProtoMessage operation = new ProtoMessage().add(OPERATION_PUT, EtcdRpc.put(key, value).bytes());
+    ProtoWriter unchanged = new ProtoWriter().number(COMPARE_TARGET, TARGET_IS_REVISION).bytes(COMPARE_KEY, key.getBytes())
+        .item(COMPARE_REVISION, found.isEmpty() ? 0 : found.getFirst().number(RECORD_REVISION));
+    ProtoWriter operation = new ProtoWriter().message(OPERATION_PUT, EtcdRpc.put(key, value));
     return calls
-        .call("KV/Txn", new ProtoMessage().add(TXN_COMPARE, unchanged.bytes()).add(TXN_SUCCESS, operation.bytes()))
+        .call("KV/Txn", new ProtoWriter().message(TXN_COMPARE, unchanged).message(TXN_SUCCESS, operation))
         .map(reply -> reply.number(TXN_SUCCEEDED) == 1);
   }
 
-  private Future<List<ProtoMessage>> get(Buffer key) { return range(new ProtoMessage().add(KEY, key)); }
+  private Future<List<ProtoMessage>> get(Buffer key) { return range(new ProtoWriter().bytes(KEY, key.getBytes())); }
 
-  private Future<List<ProtoMessage>> range(ProtoMessage request) {
-    return calls.call("KV/Range", request).map(reply -> reply.all(RANGE_RECORDS));
+  private Future<List<ProtoMessage>> range(ProtoWriter request) {
+    return calls.call("KV/Range", request).map(reply -> reply.messages(RANGE_RECORDS, record -> record));
   }
 }

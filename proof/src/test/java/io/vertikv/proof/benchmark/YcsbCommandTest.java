@@ -3,7 +3,8 @@ package io.vertikv.proof.benchmark;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.tools.bench.etcd.ProtoMessage;
+import io.vertikv.tikv.proto.ProtoMessage;
+import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertx.core.buffer.Buffer;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -27,10 +28,11 @@ class YcsbCommandTest {
 
   @Test
   void messagesHaveTheEncodingOfProtocolBuffers() {
-    ProtoMessage message = new ProtoMessage().add(2, Buffer.buffer("a")).add(1, 150).add(2, Buffer.buffer("bc"));
-    assertEquals("120161" + "089601" + "12026263", HexFormat.of().formatHex(message.bytes().getBytes()));
+    byte[] bytes = new ProtoWriter().text(2, "a").number(1, 150).text(2, "bc").toByteArray();
+    ProtoMessage message = ProtoMessage.of(bytes);
+    assertEquals("120161" + "089601" + "12026263", HexFormat.of().formatHex(bytes));
     assertEquals(150, message.number(1));
     assertEquals(0, message.number(3));
-    assertEquals("[a, bc]", message.all(2).stream().map(ProtoMessage::bytes).toList().toString());
+    assertEquals("[a, bc]", message.byteStrings(2).stream().map(Buffer::buffer).toList().toString());
   }
 }

@@ -1,7 +1,7 @@
 package io.vertikv.tools.bench;
 
+import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.tools.bench.etcd.EtcdRpc;
-import io.vertikv.tools.bench.etcd.ProtoMessage;
 import io.vertikv.tools.bench.keys.BenchKeys;
 import io.vertikv.tools.bench.keys.KeyGenerator;
 import io.vertx.core.buffer.Buffer;
@@ -47,7 +47,7 @@ final class EtcdPuts implements BenchProtocol {
     }, cause -> client.unreachable(target, cause));
   }
 
-  private ProtoMessage put(long key, int valueAt) {
+  private ProtoWriter put(long key, int valueAt) {
     String number = Long.toString(key);
     return EtcdRpc.put(Buffer.buffer(KEY_PREFIX + "0".repeat(digits - number.length()) + number),
         letters.slice(valueAt, valueAt + valueBytes));

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.vertikv.server.shell.ExitCode;
-import io.vertikv.tools.bench.etcd.ProtoMessage;
+import io.vertikv.tikv.proto.ProtoMessage;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -49,8 +49,8 @@ class EtcdPutsTest {
   void stop() { vertx.close().await(); }
 
   private void received(HttpServerRequest request, Buffer body) {
-    ProtoMessage put = new ProtoMessage(body.slice(PREFIX_BYTES, body.length()));
-    puts.add(request.path() + " " + put.all(1).getFirst().bytes() + " " + put.all(2).getFirst().bytes().length());
+    ProtoMessage put = ProtoMessage.of(body.getBytes(PREFIX_BYTES, body.length()));
+    puts.add(request.path() + " " + put.text(1) + " " + put.bytes(2).length);
     connections.add(request.connection());
     answer.accept(request);
   }

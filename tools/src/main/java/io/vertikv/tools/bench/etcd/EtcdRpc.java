@@ -1,5 +1,7 @@
 package io.vertikv.tools.bench.etcd;
 
+import io.vertikv.tikv.proto.ProtoMessage;
+import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.Http2Settings;
@@ -27,14 +29,14 @@ public final class EtcdRpc {
         .setInitialSettings(new Http2Settings().setInitialWindowSize(WINDOW_BYTES));
   }
 
-  public static ProtoMessage put(Buffer key, Buffer value) {
-    return new ProtoMessage().add(PUT_KEY, key).add(PUT_VALUE, value);
+  public static ProtoWriter put(Buffer key, Buffer value) {
+    return new ProtoWriter().bytes(PUT_KEY, key.getBytes()).bytes(PUT_VALUE, value.getBytes());
   }
 
   /** Fails with {@link Refused}, or with the failure of the stream. @param method such as KV/Put */
-  public static Future<ProtoMessage> call(HttpClient http, String host, int port, String method, ProtoMessage message) {
-    Buffer framed = Buffer.buffer(PREFIX_BYTES + message.bytes().length()).appendByte((byte) 0)
-        .appendInt(message.bytes().length()).appendBuffer(message.bytes());
+  public static Future<ProtoMessage> call(HttpClient http, String host, int port, String method, ProtoWriter message) {
+    Buffer framed = Buffer.buffer(PREFIX_BYTES + message.length()).appendByte((byte) 0)
+        .appendInt(message.length()).appendBytes(message.toByteArray());
     return http.request(HttpMethod.POST, port, host, "/etcdserverpb." + method)
         .compose(request -> request.putHeader("content-type", "application/grpc").putHeader("te", "trailers")
             .send(framed).compose(response -> response.body().map(body -> reply(response, body))));
@@ -43,7 +45,7 @@ public final class EtcdRpc {
   private static ProtoMessage reply(HttpClientResponse response, Buffer body) {
     if (!"0".equals(response.getTrailer("grpc-status")))
       throw new Refused("etcd refuses a call: " + response.headers() + response.trailers());
-    return new ProtoMessage(body.slice(PREFIX_BYTES, body.length()));
+    return ProtoMessage.of(body.getBytes(PREFIX_BYTES, body.length()));
   }
 
   /** The reply has a status other than OK. */
