@@ -37,9 +37,9 @@ record MergeRequest(List<Bytes> boundaries) {
 
   /** @throws IllegalArgumentException when it is not understood */
   static MergeRequest of(PlacementQuestion question) {
-    if (Stream.of("at", "slot", "key", "raw", "even").filter(question.parameters()::containsKey).count() != 1
+    if (Stream.of("at", "slot", "key", "raw", "tikv", "even").filter(question.parameters()::containsKey).count() != 1
         || question.parameter("id").isPresent())
-      throw new IllegalArgumentException("name the boundary by one of at=, slot=, key=, raw= and even=");
+      throw new IllegalArgumentException("name the boundary by one of at=, slot=, key=, raw=, tikv= and even=");
     Optional<String> at = question.parameter("at");
     if (at.isEmpty()) return new MergeRequest(SplitRequest.cuts(question));
     if (at.get().isEmpty()) throw new IllegalArgumentException("at= is empty: the first region has no left neighbour");

@@ -7,6 +7,7 @@ import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.redis.type.KeyHash;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.tikv.mvcc.TxnRows;
 import io.vertikv.txn.ordered.OrderedKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which regions have to be split so that some begin where somebody wants them to: {@code slot=N}, {@code key=K}, {@code raw=K}, {@code even=N}
+ * Which regions have to be split so that some begin where somebody wants them to: {@code slot=N}, {@code key=K}, {@code raw=K}, {@code tikv=K}, {@code even=N}
  * pieces by slots; or {@code id=R} with {@code pieces=N}, where its leader sees fit. A region that begins there already is left
  * alone, so that asking twice does no harm.
  *
@@ -42,6 +43,8 @@ record SplitRequest(Map<Long, OperatorGoal.SplitRegion> regions, boolean known) 
     if (question.parameter("id").isPresent()) return List.of();
     if (question.parameter("raw").isPresent())
       return List.of(Bytes.of(OrderedKeys.RAW.place(question.parameter("raw").get().getBytes(StandardCharsets.UTF_8))));
+    if (question.parameter("tikv").isPresent())
+      return List.of(Bytes.of(TxnRows.KEYS.place(question.parameter("tikv").get().getBytes(StandardCharsets.UTF_8))));
     if (question.parameter("key").isPresent()) {
       byte[] key = question.parameter("key").get().getBytes(StandardCharsets.UTF_8);
       return List.of(Bytes.of(RedisKeys.header(0, key)));

@@ -26,6 +26,9 @@ final class MergeCommand extends CtlSubcommand {
     @Option(names = "--raw", paramLabel = "KEY", description = "The boundary before this raw key.")
     private String raw;
 
+    @Option(names = "--tikv", paramLabel = "KEY", description = "The boundary before this key of TiKV's transactions.")
+    private String tikv;
+
     @Option(names = "--even", paramLabel = "N", description = "The boundaries that `ctl split --even N` makes.")
     private Integer even;
 
@@ -51,6 +54,7 @@ final class MergeCommand extends CtlSubcommand {
     if (choice.slot != null) return "?slot=" + choice.slot;
     if (choice.key != null) return "?key=" + encoded(choice.key);
     if (choice.raw != null) return "?raw=" + encoded(choice.raw);
+    if (choice.tikv != null) return "?tikv=" + encoded(choice.tikv);
     if (choice.even != null) return "?even=" + choice.even;
     String end = client.placement("regions?id=" + choice.region).getString("end");
     if (end.isEmpty()) throw new CtlFailed("region " + choice.region + " is the last one: name the one before it");

@@ -22,6 +22,8 @@ final class SplitCommand extends CtlSubcommand {
     private String key;
     @Option(names = "--raw", paramLabel = "KEY", description = "Start a region at this raw key.")
     private String raw;
+    @Option(names = "--tikv", paramLabel = "KEY", description = "Start a region at this key of TiKV's transactions.")
+    private String tikv;
 
     @Option(names = "--even", paramLabel = "N",
         description = "Divide database 0 into N regions with about the same number of slots. Existing boundaries stay.")
@@ -34,6 +36,7 @@ final class SplitCommand extends CtlSubcommand {
       if (slot != null) return "?slot=" + slot;
       if (key != null) return "?key=" + encoded(key);
       if (raw != null) return "?raw=" + encoded(raw);
+      if (tikv != null) return "?tikv=" + encoded(tikv);
       if (even != null) return "?even=" + even;
       return "?id=" + region;
     }

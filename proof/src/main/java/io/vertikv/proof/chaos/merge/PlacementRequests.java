@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -31,7 +32,7 @@ public final class PlacementRequests {
     }
   }
 
-  List<JsonObject> regions() throws IOException, InterruptedException {
+  public List<JsonObject> regions() throws IOException, InterruptedException {
     return rows("regions", "regions");
   }
 
@@ -44,8 +45,18 @@ public final class PlacementRequests {
 
   /** Asks for a change until it is done. */
   void reach(String page) throws IOException, InterruptedException {
+    reach(List.of(page));
+  }
+
+  /** The same for several changes, which proceed together where placement allows it. */
+  public void reach(List<String> pages) throws IOException, InterruptedException {
+    List<String> open = new ArrayList<>(pages);
     try (AdminPort admin = admin()) {
-      await(page, () -> new JsonObject(admin.changeOnce(page)).getBoolean("done", false));
+      await(String.join(", ", pages), () -> {
+        for (String page : List.copyOf(open))
+          if (new JsonObject(admin.changeOnce(page)).getBoolean("done", false)) open.remove(page);
+        return open.isEmpty();
+      });
     }
   }
 

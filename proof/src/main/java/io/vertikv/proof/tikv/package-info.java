@@ -1,0 +1,2 @@
+/** TiKV's protocol on real nodes. */
+package io.vertikv.proof.tikv;
