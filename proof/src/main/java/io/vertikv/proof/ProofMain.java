@@ -2,6 +2,7 @@ package io.vertikv.proof;
 
 import io.vertikv.proof.benchmark.BenchmarkCommand;
 import io.vertikv.proof.benchmark.DistanceCommand;
+import io.vertikv.proof.benchmark.GoYcsbCommand;
 import io.vertikv.proof.benchmark.YcsbCommand;
 import io.vertikv.proof.chaos.AwayCommand;
 import io.vertikv.proof.chaos.BankCommand;
@@ -73,6 +74,7 @@ public final class ProofMain {
         new HotCommand(), new BankCommand(), new BusyCommand(), new MemoryCommand(), new GrowthCommand(),
         new ScaleCommand(), new BenchmarkCommand(), new PauseCommand(), new ManyCommand(), new OracleCommand(),
         new MonitoringCommand(), new MergeTrialCommand(), new RenameTrialCommand(), new YcsbCommand(),
+        new GoYcsbCommand(),
         new MoveTestCommand(), new RoundTripCommand(),
         new BackupTestCommand(), new KubernetesCommand(),
         new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new ConsoleCommand(),

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /** Starts and stops the servers of a run, on loopback and on new data. A node's output stays in the run's folder. All methods block. */
@@ -81,14 +82,20 @@ final class Contenders {
 
   /** One node or three that sync every write, in the production shape without a password or a lease. A peer is one plain server. */
   Contender shaped(Competitor competitor, int nodeCount, int regions) throws IOException, InterruptedException {
+    return shaped(competitor, nodeCount, regions, _ -> List.of());
+  }
+
+  /** @param further flags of each node, by its number from 0 */
+  Contender shaped(Competitor competitor, int nodeCount, int regions, IntFunction<List<String>> further)
+      throws IOException, InterruptedException {
     if (competitor.isPeer()) return single(competitor, "always");
     List<ChaosPorts> ports = new ArrayList<>();
     while (ports.size() < nodeCount) ports.add(ports(PORTS_PER_NODE));
-    List<String> flags = Shape.OPEN.flags(List.of());
+    IntFunction<List<String>> flags = index -> Shape.OPEN.flags(further.apply(index));
     ChaosPorts first = ports.getFirst();
     List<Long> pids;
     if (nodeCount == 1) {
-      List<String> options = new ArrayList<>(flags);
+      List<String> options = new ArrayList<>(flags.apply(0));
       options.addAll(
           List.of("--port=" + first.redis(), "--node-port=0", "--admin-port=" + first.admin(), "--sync=always"));
       NodeProcess node = startNode(competitor, newFolder(), options);
@@ -110,6 +117,14 @@ final class Contenders {
     }
   }
 
+  /** Pins a boundary in one that is {@link #shaped}. @param space raw or tikv */
+  void splitAt(Contender contender, String space, String key) throws IOException, InterruptedException {
+    try (AdminPort admin = new AdminPort(clusters.get(contender.pids()).getFirst().admin())) {
+      await("a split at " + key,
+          () -> new JsonObject(admin.changeOnce("regions/split?" + space + "=" + key)).getBoolean("done", false));
+    }
+  }
+
   /** Three processes that sync every write: a master with two replicas, or a cluster with one region. */
   Contender replicated(Competitor competitor) throws IOException, InterruptedException {
     if (!competitor.isPeer()) return cluster(competitor);
@@ -127,20 +142,20 @@ final class Contenders {
   private Contender cluster(Competitor competitor) throws IOException, InterruptedException {
     List<ChaosPorts> ports = new ArrayList<>();
     while (ports.size() < NODES) ports.add(ports(PORTS_PER_NODE));
-    Contender cluster = new Contender(competitor.name(), false, 0, 0, startCluster(competitor, ports, List.of()));
+    Contender cluster = new Contender(competitor.name(), false, 0, 0, startCluster(competitor, ports, _ -> List.of()));
     clusters.put(cluster.pids(), ports);
     return split(cluster, 1);
   }
 
   /** Returns the process ids. */
-  private List<Long> startCluster(Competitor competitor, List<ChaosPorts> ports, List<String> flags)
+  private List<Long> startCluster(Competitor competitor, List<ChaosPorts> ports, IntFunction<List<String>> flags)
       throws IOException, InterruptedException {
     String join = ports.stream().map(each -> "127.0.0.1:" + each.node()).collect(Collectors.joining(","));
     List<NodeProcess> started = new ArrayList<>();
     for (ChaosPorts own : ports) {
       List<String> options = new ArrayList<>(List.of("--cluster=compare-" + ports.getFirst().node(), "--join=" + join,
           "--port=" + own.redis(), "--node-port=" + own.node(), "--admin-port=" + own.admin(), "--sync=always"));
-      options.addAll(flags);
+      options.addAll(flags.apply(started.size()));
       if (firstPort != 0)
         options.addAll(List.of("--discovery-port=" + (own.node() + 1), "--discovery-bus-port=" + (own.node() + 2),
             "--server-cluster-client-offset=" + (PORTS_PER_NODE - 1)));
