@@ -78,7 +78,9 @@ public final class CommandSpec {
     /** Outside of blocks and transactions, the node runs it on all slices of its range and merges their replies. */
     AGGREGATES,
     /** May read any number of keys or elements, and keeps none of them: it counts or removes them. */
-    READS_MANY
+    READS_MANY,
+    /** Of its ACL categories only {@code +@admin} allows it, while each of them can forbid it. */
+    GRANTED_ONLY_AS_ADMIN
   }
 
   /** What a user needs permission for, beside the command itself. */
@@ -98,7 +100,7 @@ public final class CommandSpec {
   public enum Group {
     GENERIC(Category.KEYSPACE), STRING(Category.STRING), LIST(Category.LIST), SET(Category.SET),
     SORTED_SET(Category.SORTEDSET), HASH(Category.HASH), STREAM(Category.STREAM), GEO(Category.GEO),
-    HYPERLOGLOG(Category.HYPERLOGLOG), BITMAP(Category.BITMAP), MODULE(null), RAW(null),
+    HYPERLOGLOG(Category.HYPERLOGLOG), BITMAP(Category.BITMAP), MODULE(null), RAW(null), TIKV(null),
     TRANSACTIONS(Category.TRANSACTION),
     SCRIPTING(Category.SCRIPTING), PUBSUB(null), CONNECTION(Category.CONNECTION), SERVER(null), CLUSTER(null);
 

@@ -3,6 +3,7 @@ package io.vertikv.redis.keyspace;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.change.CommittedWrite;
 import io.vertikv.txn.split.NamedUnits;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
@@ -36,6 +37,11 @@ public sealed interface KeySpace permits RedisKeySpace, OrderedKeySpace {
    * @return null: the row is not copied, or its {@linkplain io.vertikv.redis.datatype.DataType data type} describes it
    */
   WriteCommand commandFor(byte[] row, byte[] value);
+
+  /** The same in the change feed, where the rows before the commit can tell what is new. On the apply thread. */
+  default WriteCommand commandForChange(byte[] row, byte[] value, CommittedWrite.Rows before) {
+    return commandFor(row, value);
+  }
 
   /**
    * The command that deletes this range of its rows at a copy; null: none is needed.

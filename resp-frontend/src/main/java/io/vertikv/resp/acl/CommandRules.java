@@ -2,6 +2,7 @@ package io.vertikv.resp.acl;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Category;
+import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Flag;
 import io.vertikv.resp.table.BoundCommand;
 import java.util.ArrayList;
@@ -46,8 +47,11 @@ final class CommandRules {
 
   private boolean category(String name, boolean allow) {
     BitSet commands = catalog.inCategory(name);
-    if (commands != null) commands.stream().forEach(index -> set(catalog.at(index), allow));
-    return commands != null;
+    if (commands == null) return false;
+    boolean ofAll = !allow || name.equals(Category.ADMIN.text());
+    commands.stream().mapToObj(catalog::at).filter(each -> ofAll || !each.is(CommandSpec.Trait.GRANTED_ONLY_AS_ADMIN))
+        .forEach(each -> set(each, allow));
+    return true;
   }
 
   private boolean command(String name, boolean allow) {

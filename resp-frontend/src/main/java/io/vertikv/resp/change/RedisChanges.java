@@ -99,7 +99,8 @@ public final class RedisChanges {
     CommitView is = CommitView.behind(write, limits.work);
     write.rows().forEach((key, value) -> {
       if (RedisKeys.isOfKey(key)) changed(RedisKeys.keyOf(key), value == null ? null : Header.decode(value), was, is);
-      else emit(commandFor(key, value));
+      else if (Arrays.equals(key, LIBRARIES)) emit(LibraryRecord.command(value));
+      else emit(KeySpaces.of(key).commandForChange(key, value, write.before()));
       was.dropKept();
       is.dropKept();
     });

@@ -27,6 +27,7 @@ class SimulatedCommandsTest {
           SENTINEL SHUTDOWN SLOWLOG TIME WAIT"""),
       "they need a connection to a Redis", names("MIGRATE PSYNC REPLCONF REPLICAOF SLAVEOF SYNC"),
       "it would delete the keys of all workloads; FLUSHDB takes the same path", names("FLUSHALL"),
+      "they bypass the transactions of TiKV's workload", names("TIKV.DEL TIKV.DELRANGE TIKV.ROW TIKV.SCAN TIKV.SET"),
       "only the copy of WholeCopy gets them, which has no faults", names("REPLAY RESTORE-PART"),
       "no workload has a check for them yet", names("""
           ALLOW-LONG-ARGUMENTS ALLOW-OOM EVALSHA EVALSHA_RO FCALL_RO LOCK MONITOR PUBSUB PUNSUBSCRIBE QUIT RESET
