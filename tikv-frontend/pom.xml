@@ -17,6 +17,11 @@
       <groupId>io.vertikv</groupId>
       <artifactId>redis-data</artifactId>
     </dependency>
+    <!-- FarmHash, for the reports of deadlocks. -->
+    <dependency>
+      <groupId>com.dynatrace.hash4j</groupId>
+      <artifactId>hash4j</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-grpc-server</artifactId>

@@ -6,7 +6,7 @@ import java.util.Set;
 
 /**
  * What a region's leader does for steps of distributed transactions and for background work. Commands do not use it. For the operation's thread.
- * On a worker, {@link #participant}, {@link #retain}, {@link #writeAsOf} and {@link #copies} throw {@link IllegalStateException}.
+ * On a worker, {@link #participant}, {@link #retain}, {@link #raiseSafePoint}, {@link #writeAsOf} and {@link #copies} throw {@link IllegalStateException}.
  */
 public interface LeaderDuties {
   /** For {@link #writeAsOf}: the writes get the timestamp of their batch although they were visible before, so earlier snapshots end. */
@@ -51,6 +51,24 @@ public interface LeaderDuties {
 
   /** Later writes of the operation became visible at this timestamp, which precedes that of its batch; 0: with its batch. */
   void writeAsOf(long commitTs);
+
+  /**
+   * For a key space whose clients choose their own timestamps: the operation reads at this one. Call it before anything that could
+   * move the operation to a worker, where it has no effect.
+   */
+  void noteRead(long ts);
+
+  /**
+   * No leader of these keys has {@linkplain #noteRead noted} a later read. On a worker it is {@link Long#MAX_VALUE}, because reads go on
+   * beside the operation.
+   */
+  long readTs();
+
+  /** Such a key space may lack versions below this timestamp. It is stored with the region, and never falls for any key. */
+  long safePoint();
+
+  /** Needs {@link io.vertikv.store.version.Feature#TIKV}. */
+  void raiseSafePoint(long ts);
 
   /** Replaces {@link RegionAccess#leases}, from the next log entry on. */
   void retain(RetentionLeases next);

@@ -54,6 +54,8 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
   private final long[] counters = new long[64];
   private final List<Runnable> undo = new ArrayList<>();
   private final RandomGenerator random = new Random(42);
+  private long readTs;
+  private long safePoint;
   private long nowMillis = 1_700_000_000_000L;
   private long uniqueId = 1000;
   private final AccessCounts tally = new AccessCounts();
@@ -578,6 +580,18 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
 
   @Override
   public void writeAsOf(long commitTs) {}
+
+  @Override
+  public void noteRead(long ts) { readTs = Math.max(readTs, ts); }
+
+  @Override
+  public long readTs() { return readTs; }
+
+  @Override
+  public long safePoint() { return safePoint; }
+
+  @Override
+  public void raiseSafePoint(long ts) { safePoint = Math.max(safePoint, ts); }
 
   @Override
   public void retain(RetentionLeases next) { throw new UnsupportedOperationException(); }

@@ -16,8 +16,18 @@ public record AddressedCall(TikvApi api, KeyRange bounds, TikvMethod method, Pro
     return new AddressedCall(api, bounds, other, itsRequest.toMessage());
   }
 
+  /** With a field that only nodes know. */
+  public AddressedCall plus(int field, long value) {
+    return with(method, new ProtoWriter().fieldsOf(request).item(field, value));
+  }
+
   /** For the region of one row of the transactions' key space. */
   public static AddressedCall at(byte[] row, TikvMethod method, ProtoWriter request) {
-    return new AddressedCall(TikvApi.TXN, new KeyRange(row, TxnRows.KEYS.endOf(row)), method, request.toMessage());
+    return within(new KeyRange(row, TxnRows.KEYS.endOf(row)), method, request);
+  }
+
+  /** For rows of the transactions' key space. */
+  public static AddressedCall within(KeyRange rows, TikvMethod method, ProtoWriter request) {
+    return new AddressedCall(TikvApi.TXN, rows, method, request.toMessage());
   }
 }

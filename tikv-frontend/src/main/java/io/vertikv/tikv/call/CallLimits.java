@@ -24,6 +24,12 @@ public final class CallLimits {
     return bytes;
   }
 
+  /** Adds a message to a response. */
+  public static void add(Tx tx, ProtoWriter response, int field, ProtoWriter item) {
+    reserve(tx, response, ProtoWriter.sizeOf(field, item.length()));
+    response.message(field, item);
+  }
+
   /** Call it before a response grows by so many bytes. They count twice in {@code memory.work}, since the response is copied once. */
   public static void reserve(Tx tx, ProtoWriter response, int bytes) {
     if ((long) response.length() + bytes > RESPONSE_BYTES_MAX)

@@ -86,7 +86,7 @@ public sealed class CallOperation implements PortableOperation {
   public void routingKeys(Consumer<byte[]> each) { each.accept(bounds.start()); }
 
   @Override
-  public boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT; }
+  public boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT && !call.isBounded(); }
 
   @Override
   public void run(Tx tx) {

@@ -1,13 +1,42 @@
 package io.vertikv.tikv.call;
 
+import io.vertikv.tikv.proto.ProtoMessage;
+import io.vertikv.tikv.proto.ProtoWriter;
+import java.util.function.Consumer;
+
 /** The end of a call. */
 public sealed interface CallResult {
   /** The method's response, which may carry a region error or a key error. */
-  record Answered(byte[] response) implements CallResult {}
+  record Answered(byte[] response) implements CallResult {
+    @Override
+    public String reason() { return ProtoMessage.of(response).message(RegionMessages.REGION_ERROR).text(1); }
+  }
 
   /** Nothing was done, and a retry is of no use. Clients get it only where the response has no field for an error. */
   record Refused(String reason) implements CallResult {}
 
   /** The call may have taken effect. Every error in a response says that it has not, so the call or its stream must break. */
   record Undetermined(String reason) implements CallResult {}
+
+  static CallResult of(ProtoWriter response) { return new Answered(response.toByteArray()); }
+
+  /** For a step of a longer call: a {@link #message} goes to {@code next}, and any other result to {@code failed}. */
+  static Consumer<CallResult> then(Consumer<CallResult> failed, Consumer<ProtoMessage> next) {
+    return result -> {
+      ProtoMessage response = result.message();
+      if (response == null) failed.accept(result);
+      else next.accept(response);
+    };
+  }
+
+  /** For people: why there is no {@link #message}. */
+  String reason();
+
+  default boolean isRegionError() { return this instanceof Answered && message() == null; }
+
+  /** The response of a call that its region has run; else null. */
+  default ProtoMessage message() {
+    ProtoMessage message = this instanceof Answered(byte[] response) ? ProtoMessage.of(response) : null;
+    return message == null || message.has(RegionMessages.REGION_ERROR) ? null : message;
+  }
 }

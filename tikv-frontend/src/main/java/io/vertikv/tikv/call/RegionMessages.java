@@ -44,7 +44,7 @@ public final class RegionMessages {
     return error(reason, REGION_NOT_FOUND, new ProtoWriter().number(1, region));
   }
 
-  static CallResult keyNotInRegion(byte[] key) {
+  public static CallResult keyNotInRegion(byte[] key) {
     return error("a key is not in the region", KEY_NOT_IN_REGION, new ProtoWriter().bytes(1, key));
   }
 

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 /** Sends one loop's calls to the leaders of their regions, here or on other stores. Calls of one turn of the loop leave together. For that loop. */
 public final class RegionSender {
   private static final int CURRENT_REGIONS_MAX = 64;
+  private static final long TIMESTAMP_MILLIS_MAX = 5_000;
 
   /**
    * @param lookup      asks other stores for routes
@@ -29,6 +30,7 @@ public final class RegionSender {
 
   private final Environment environment;
   private boolean flushScheduled;
+  private long newestTs;
 
   public RegionSender(Environment environment) { this.environment = environment; }
 
@@ -50,16 +52,38 @@ public final class RegionSender {
     flushSoon();
   }
 
+  /** Fetches a fresh timestamp, and tells one of the two once. */
+  public void timestamp(Consumer<CallResult> failed, LongConsumer then) {
+    boolean[] late = {false};
+    Loop.Cancellable deadline = environment.loop.schedule(TIMESTAMP_MILLIS_MAX, () -> {
+      late[0] = true;
+      failed.accept(RegionMessages.busy("the node gets no timestamps"));
+    });
+    environment.timestamps.accept(ts -> {
+      deadline.cancel();
+      newestTs = Math.max(newestTs, ts);
+      if (!late[0]) then.accept(ts);
+    });
+  }
+
+  /** The last that {@link #timestamp} has fetched. */
+  public long newestTs() { return newestTs; }
+
   public static CallResult damaged(TikvMethod method, MalformedBytes cause) {
     return new CallResult.Refused("a damaged request of " + method.name() + ": " + cause.getMessage());
   }
 
-  /** Sends a call of our own that has a {@link RegionCall#waiter}. It may end before what it waits for has happened. */
+  /** Sends a call of our own that has a {@link RegionCall#waiter}. It ends in a later task, perhaps before what it waits for has happened. */
   public WaitHandle await(AddressedCall call, Runnable ended) {
     WaitHandle handle = environment.regions
-        .await((WaitingOperation) CallOperation.of(call.method(), call.bounds(), call.request(), (_, _) -> ended.run()));
+        .await((WaitingOperation) CallOperation.of(call.method(), call.bounds(), call.request(), (_, _) -> environment.loop.execute(ended)));
     flushSoon();
     return handle;
+  }
+
+  public void withdraw(WaitHandle wait) {
+    wait.withdraw();
+    flushSoon();
   }
 
   private CallOperation admit(AddressedCall call, Consumer<CallResult> done) {

@@ -14,6 +14,7 @@ import java.util.function.Function;
  */
 public record TikvMethod(String name, int code, ErrorField error, Function<ProtoMessage, RegionCall> decoder, Flow flow) {
   public static final int UNBATCHED = 2000;
+  private static final int STEPS = 3000;
 
   /** What the client's node does with a call. Most calls are sent to the leader once. */
   public interface Flow {
@@ -45,4 +46,11 @@ public record TikvMethod(String name, int code, ErrorField error, Function<Proto
   public TikvMethod(String name, int code, ErrorField error, Function<ProtoMessage, RegionCall> decoder) {
     this(name, code, error, decoder, RegionSender::send);
   }
+
+  /** A method that only nodes send. @param number different for each, from 0 on */
+  public static TikvMethod step(String name, int number, Function<ProtoMessage, RegionCall> decoder) {
+    return new TikvMethod(name, STEPS + number, ErrorField.NONE, decoder);
+  }
+
+  public TikvMethod with(Flow other) { return new TikvMethod(name, code, error, decoder, other); }
 }

@@ -40,7 +40,7 @@ public record KeyLock(Intent intent, long startTs, long ttlMillis, long forUpdat
 
     public int code() { return code; }
 
-    static Intent of(int code) {
+    public static Intent of(int code) {
       for (Intent each : ALL) if (each.code == code) return each;
       throw new MalformedBytes("a lock of kind " + code);
     }
@@ -73,8 +73,10 @@ public record KeyLock(Intent intent, long startTs, long ttlMillis, long forUpdat
 
   public boolean changesValue() { return intent == Intent.PUT || intent == Intent.DELETE; }
 
+  public boolean isExpiredAt(long ts) { return isExpired(startTs, ttlMillis, ts); }
+
   /** The greatest timestamp ends every lock. */
-  public boolean isExpiredAt(long ts) {
+  public static boolean isExpired(long startTs, long ttlMillis, long ts) {
     return ts == Long.MAX_VALUE || Timestamps.millis(ts) - Timestamps.millis(startTs) > ttlMillis;
   }
 

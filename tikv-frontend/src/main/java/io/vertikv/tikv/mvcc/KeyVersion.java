@@ -45,6 +45,13 @@ public record KeyVersion(long startTs, long commitTs, long previousTs, long lock
   /** A transaction that has read the key before this timestamp must not write it. */
   public long conflictTs() { return Math.max(commitTs, lockedTs); }
 
+  /** The head once the rows that this safe point allows are deleted; null: it goes too. */
+  public KeyVersion collected(long safePoint) {
+    long marks = markTs < safePoint ? 0 : markTs;
+    if (!exists() && marks == 0 && conflictTs() <= safePoint) return null;
+    return new KeyVersion(startTs, commitTs, commitTs <= safePoint ? 0 : previousTs, lockedTs, marks, value);
+  }
+
   /** True for a head if a later safe point lets a row of its key be deleted. */
   public boolean hasGarbage() { return previousTs != 0 || markTs != 0 || !exists(); }
 }

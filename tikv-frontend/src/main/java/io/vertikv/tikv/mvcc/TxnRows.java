@@ -39,6 +39,9 @@ public final class TxnRows {
 
   public static byte[] lock(byte[] head) { return sibling(head, LOCK); }
 
+  /** The position after a key's head and lock, and before its other rows. */
+  static byte[] afterLock(byte[] head) { return sibling(head, OLDER); }
+
   static byte[] older(byte[] head, long commitTs) { return sibling(head, OLDER, ~commitTs); }
 
   static byte[] mark(byte[] head, long startTs) { return sibling(head, MARK, startTs); }
@@ -46,7 +49,7 @@ public final class TxnRows {
   /** The older versions up to this timestamp, newest first. */
   public static KeyRange olderUpTo(byte[] head, long ts) { return new KeyRange(older(head, ts), sibling(head, MARK)); }
 
-  static KeyRange olderAfter(byte[] head, long ts) { return new KeyRange(sibling(head, OLDER), older(head, ts)); }
+  static KeyRange olderAfter(byte[] head, long ts) { return new KeyRange(afterLock(head), older(head, ts)); }
 
   public static KeyRange marksBefore(byte[] head, long ts) { return new KeyRange(sibling(head, MARK), mark(head, ts)); }
 

@@ -1,6 +1,7 @@
 package io.vertikv.tikv.proto;
 
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Span;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -22,6 +23,8 @@ public final class ProtoWriter {
   public ProtoWriter flag(int field, boolean value) { return number(field, value ? 1 : 0); }
 
   public ProtoWriter bytes(int field, byte[] value) { return bytes(field, value, 0, value.length); }
+
+  public ProtoWriter bytes(int field, Span value) { return bytes(field, value.bytes(), value.at(), value.length()); }
 
   public ProtoWriter bytes(int field, byte[] array, int offset, int length) {
     begin(field, length);

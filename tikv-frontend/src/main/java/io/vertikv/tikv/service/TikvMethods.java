@@ -4,23 +4,30 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.tikv.call.CallOperation;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.call.TikvMethod;
+import io.vertikv.tikv.gc.GarbageSteps;
+import io.vertikv.tikv.gc.RangeDeletion;
+import io.vertikv.tikv.gc.SafePointMethods;
+import io.vertikv.tikv.percolator.LockScan;
+import io.vertikv.tikv.percolator.TxnMethods;
 import io.vertikv.tikv.raw.RawMethods;
+import io.vertikv.tikv.wait.LockWaits;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.route.wire.OperationReader;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** All methods of a node: those of both APIs, and those that only nodes send. Any thread. */
 public final class TikvMethods {
-  private final Map<Integer, TikvMethod> byCode = new HashMap<>();
-  private final List<TikvMethod> transactional = List.of();
-
-  public TikvMethods() {
-    for (TikvApi api : TikvApi.values()) for (TikvMethod method : of(api)) byCode.put(method.code(), method);
-  }
+  private final LockWaits waits = new LockWaits();
+  private final List<TikvMethod> transactional = Stream.concat(TxnMethods.TABLE.stream(),
+      Stream.of(waits.lockMethod(), RangeDeletion.METHOD)).toList();
+  private final Map<Integer, TikvMethod> byCode = Stream
+      .of(RawMethods.TABLE, transactional, LockScan.STEPS, waits.steps(), SafePointMethods.STEPS, GarbageSteps.STEPS)
+      .flatMap(List::stream).collect(Collectors.toUnmodifiableMap(TikvMethod::code, method -> method));
 
   /** Those that clients of the API may call. */
   public List<TikvMethod> of(TikvApi api) { return api == TikvApi.RAW ? RawMethods.TABLE : transactional; }

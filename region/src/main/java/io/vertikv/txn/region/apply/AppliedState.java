@@ -22,6 +22,7 @@ import java.util.Arrays;
  * version 3, while there are leases or logged changes: as 2, and behind the settings {@link RetentionLeases} | floor of changes u64 | last change u64
  * version 4, while raw keys have a longer history than others: as 3, and behind the last change: history floor of raw keys u64
  * version 5, while unique ids are above the last commit_ts: as 4, and behind that floor: last unique id u64
+ * version 6, once there is a safe point: as 5, and behind that id: safe point u64
  * </pre>
  */
 public final class AppliedState {
@@ -30,6 +31,7 @@ public final class AppliedState {
   private static final int LEASED = 3;
   private static final int RAW_HISTORY = 4;
   private static final int UNIQUE_IDS = 5;
+  private static final int SAFE_POINT = 6;
 
   public long index;
   public long term;
@@ -37,6 +39,8 @@ public final class AppliedState {
   public long clockMillis;
   /** Counts only while it is above {@link #commitTs}: a new leader's ids begin above both. */
   public long lastUniqueId;
+  /** See {@link io.vertikv.txn.LeaderDuties#safePoint}. */
+  public long safePoint;
   /** Readers at or after this timestamp find every version that they need. */
   public long historyFloor;
   /** The same for readers of raw keys; never above {@link #historyFloor}. */
@@ -73,6 +77,7 @@ public final class AppliedState {
     child.commitTs = commitTs;
     child.clockMillis = clockMillis;
     child.lastUniqueId = lastUniqueId;
+    child.safePoint = safePoint;
     child.raiseFloors(this);
     child.settings = settings;
     child.leases = leases;
@@ -82,12 +87,12 @@ public final class AppliedState {
 
   public byte[] encode() {
     ByteWriter out = new ByteWriter(64 + 8 * counters.length);
-    boolean ids = lastUniqueId > commitTs;
+    boolean ids = safePoint != 0 || lastUniqueId > commitTs;
     boolean raw = ids || rawHistoryFloor < historyFloor;
     boolean leased = raw || !leases.isEmpty() || changesFloor < lastChangeTs;
     boolean settled = leased || settings.number() != 0;
-    out.u8(ids ? UNIQUE_IDS : raw ? RAW_HISTORY : leased ? LEASED : settled ? SETTLED : VERSION).u64(index).u64(term)
-        .u64(commitTs).u64(clockMillis).u64(historyFloor);
+    int version = ids ? UNIQUE_IDS : raw ? RAW_HISTORY : leased ? LEASED : settled ? SETTLED : VERSION;
+    out.u8(safePoint != 0 ? SAFE_POINT : version).u64(index).u64(term).u64(commitTs).u64(clockMillis).u64(historyFloor);
     if (settled) settings.writeTo(out);
     if (leased) {
       leases.writeTo(out);
@@ -95,6 +100,7 @@ public final class AppliedState {
     }
     if (raw) out.u64(rawHistoryFloor);
     if (ids) out.u64(lastUniqueId);
+    if (safePoint != 0) out.u64(safePoint);
     out.varint(counters.length);
     for (long counter : counters) out.u64(counter);
     return out.toByteArray();
@@ -106,7 +112,7 @@ public final class AppliedState {
     if (bytes == null) return state;
     ByteReader in = new ByteReader(bytes);
     int version = in.u8();
-    if (version < VERSION || version > UNIQUE_IDS) throw new MalformedBytes("applied state of an unknown version");
+    if (version < VERSION || version > SAFE_POINT) throw new MalformedBytes("applied state of an unknown version");
     state.index = in.u64();
     state.term = in.u64();
     state.commitTs = in.u64();
@@ -121,6 +127,7 @@ public final class AppliedState {
     }
     state.rawHistoryFloor = version >= RAW_HISTORY ? in.u64() : state.historyFloor;
     if (version >= UNIQUE_IDS) state.lastUniqueId = in.u64();
+    if (version >= SAFE_POINT) state.safePoint = in.u64();
     // Earlier releases let a clock that was ahead raise the floors. No version was replaced after the last commit.
     state.historyFloor = Math.min(state.historyFloor, state.commitTs);
     state.rawHistoryFloor = Math.min(state.rawHistoryFloor, state.commitTs);

@@ -31,6 +31,7 @@ final class MergeEffects {
     left.commitTs = Math.max(left.commitTs, right.commitTs);
     left.clockMillis = Math.max(left.clockMillis, right.clockMillis);
     left.lastUniqueId = Math.max(left.lastUniqueId, right.lastUniqueId);
+    left.safePoint = Math.max(left.safePoint, right.safePoint);
     joinFloors(left, leftRange, right, rightRange);
     if (right.settings.number() > left.settings.number()) left.settings = right.settings;
     left.leases = left.leases.at(left.clockMillis).with(right.leases.at(left.clockMillis));

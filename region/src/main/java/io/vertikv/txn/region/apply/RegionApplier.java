@@ -481,6 +481,9 @@ public final class RegionApplier implements RegionWrite.Visitor {
   @Override
   public void lastUniqueId(long id) { state.lastUniqueId = id; }
 
+  @Override
+  public void raiseSafePoint(long ts) { state.safePoint = ts; }
+
   /** Everything in the range was written by earlier entries, so the engine may drop it as a whole, and its history unless that is kept. */
   @Override
   public void deleteRange(KeyRange range) {

@@ -31,6 +31,7 @@ import java.util.List;
  *         SETTINGS     u8 = 6 | {@link SharedSettings}: what all regions agree on from here on
  *         LEASES       u8 = 7 | {@link RetentionLeases}: all that there are behind this entry
  *         UNIQUE_ID    u8 = 8 | the greatest unique id so far u64, if it is above commit_ts
+ *         SAFE_POINT   u8 = 9 | the new safe point u64
  * sized: length varint | bytes
  * </pre>
  */
@@ -47,6 +48,7 @@ public final class RegionWrite {
   private static final int SETTINGS = 6;
   private static final int LEASES = 7;
   private static final int UNIQUE_ID = 8;
+  private static final int SAFE_POINT = 9;
 
   private RegionWrite() {}
 
@@ -78,6 +80,8 @@ public final class RegionWrite {
     void retain(RetentionLeases leases);
 
     default void lastUniqueId(long id) {}
+
+    default void raiseSafePoint(long ts) {}
   }
 
   public static void encode(Batch batch, long regionVersion, long clockMillis, KeptHistory kept, ByteWriter out) {
@@ -106,6 +110,7 @@ public final class RegionWrite {
     for (Batch.Reminder r : batch.reminders) out.u8(REMIND).sized(r.key()).u64(r.oldDueMillis()).u64(r.newDueMillis());
     if (batch.leases != null) batch.leases.writeTo(out.u8(LEASES));
     if (batch.lastUniqueId > batch.commitTs) out.u8(UNIQUE_ID).u64(batch.lastUniqueId);
+    if (batch.safePoint != 0) out.u8(SAFE_POINT).u64(batch.safePoint);
   }
 
   private static void encodeCounters(long[] deltas, ByteWriter out) {
@@ -137,6 +142,7 @@ public final class RegionWrite {
         case SETTINGS -> to.settle(SharedSettings.readFrom(in));
         case LEASES -> to.retain(RetentionLeases.readFrom(in));
         case UNIQUE_ID -> to.lastUniqueId(in.u64());
+        case SAFE_POINT -> to.raiseSafePoint(in.u64());
         default -> throw new MalformedBytes("unknown effect " + effect);
       }
     }

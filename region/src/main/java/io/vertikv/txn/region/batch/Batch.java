@@ -55,6 +55,8 @@ public final class Batch implements Version, CommitTimes {
   public RetentionLeases leases;
   /** The greatest that the region had given out when the batch ended; 0: the entry does not record it. */
   public long lastUniqueId;
+  /** To which it raises the region's safe point; 0: it does not. */
+  public long safePoint;
   /** What it has done of requests that are remembered. */
   public final ArrayList<RequestGroup> requests = new ArrayList<>(0);
   /** Ran before the batch was proposed: that it commits proves that this replica led after they ran. */
@@ -115,7 +117,7 @@ public final class Batch implements Version, CommitTimes {
   public boolean isEmpty() {
     // What was written and taken back again has been done all the same.
     if (tellsTime || settings != null || leases != null || !requests.isEmpty() || !reminders.isEmpty()
-        || bypassesTable())
+        || safePoint != 0 || bypassesTable())
       return false;
     for (KeyState state : states) if (state.batch == this && state.changes()) return false;
     for (long delta : counterDeltas) if (delta != 0) return false;

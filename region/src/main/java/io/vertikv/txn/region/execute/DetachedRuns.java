@@ -123,7 +123,7 @@ final class DetachedRuns {
             DuePartitions.read(snapshot, region.id(), region.range(), ReadTier.DISK));
         AppliedState state = AppliedState.read(snapshot, bounds.region().id(), ReadTier.DISK);
         DetachedTx.Moment moment = new DetachedTx.Moment(region, time.after(state.clockMillis), 0,
-            random, state.counters, state.settings, 0, state.leases.at(time.wallMillis()), false, parts.version());
+            random, state.counters, state.settings, 0, state.leases.at(time.wallMillis()), false, state.safePoint, parts.version());
         for (RegionOperation operation : operations) {
           if (operation.asOf() != 0) outcomes.add(readPast(operation, snapshot, state, moment, time));
           else
@@ -180,7 +180,7 @@ final class DetachedRuns {
     SplittableRandom random = new SplittableRandom(parts.random().nextLong());
     DetachedTx.Moment moment = new DetachedTx.Moment(bounds.region(), tx.nowMillis(), tx.uniqueId(), random,
         tx.state().counters().clone(), tx.state().agreed(), tx.locks().closedSince(), tx.state().leasesNow(),
-        tx.duties().keepsHistory(), parts.version());
+        tx.duties().keepsHistory(), tx.duties().safePoint(), parts.version());
     DetachedTx detached = new DetachedTx(snapshot, pending, unreadable, moment, parts.work());
     detached.tally().recordUsageIn(tx.tally().usage());
     return new Detached(detached, snapshot);

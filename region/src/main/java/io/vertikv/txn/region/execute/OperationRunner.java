@@ -201,6 +201,7 @@ public final class OperationRunner implements MergeIntake {
     clockMillis = Math.max(table.shared().advanceClock(ExpiryTime.of(loop)), state.clockMillis);
     table.shared().raiseClock(clockMillis);
     tx.state().restore(state, ended);
+    tx.duties().noteRead(freshTs);
     long byClock = Timestamps.of(state.clockMillis + 1, 0);
     tx.raiseUniqueId(Math.max(Math.max(batches.maxTs(), byClock), state.lastUniqueId));
     uniqueIdMillis = byClock > batches.maxTs() ? state.clockMillis + 1 : 0;

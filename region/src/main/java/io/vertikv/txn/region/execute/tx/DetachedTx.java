@@ -40,7 +40,7 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
   /** What only the region's loop can hand out; taken before the operation leaves it. */
   public record Moment(Region region, long nowMillis, long firstUniqueId, RandomGenerator random, long[] counters,
       SharedSettings settings, long closedSince, RetentionLeases leases, boolean keepsHistory,
-      ClusterVersion version) {}
+      long safePoint, ClusterVersion version) {}
 
   private final EngineReader engine;
   private final PendingRows pending;
@@ -307,6 +307,18 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
 
   @Override
   public long evictedVersion(byte[] key) { throw onlyOnLoop(); }
+
+  @Override
+  public void noteRead(long ts) {}
+
+  @Override
+  public long readTs() { return Long.MAX_VALUE; }
+
+  @Override
+  public long safePoint() { return moment.safePoint(); }
+
+  @Override
+  public void raiseSafePoint(long ts) { throw onlyOnLoop(); }
 
   @Override
   public void retain(RetentionLeases next) { throw onlyOnLoop(); }

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a leader keeps of its region beside the rows, unapplied batches included: counters, reminders, deleted ranges, settings and leases.
+ * What a leader keeps of its region beside the rows, unapplied batches included: counters, reminders, deleted ranges, settings, leases and the safe point.
  * For the region's loop.
  */
 public final class LeaderState {
@@ -44,6 +44,9 @@ public final class LeaderState {
   /** The batch that has changed them, while that may be uncommitted. */
   private Batch settledIn;
   private RetentionLeases leases = RetentionLeases.NONE;
+  private long safePoint;
+  /** The batch that has raised it, while that may be uncommitted. */
+  private Batch safePointIn;
 
   LeaderState(RegionTx.Layers layers, LockTable locks, OpenRun run, UndoStack undo, LeaderRows rows) {
     this.engine = layers.engine();
@@ -62,6 +65,8 @@ public final class LeaderState {
     settings = applied.settings;
     settledIn = null;
     leases = applied.leases;
+    safePoint = applied.safePoint;
+    safePointIn = null;
   }
 
   public long[] counters() { return counters; }
@@ -164,6 +169,29 @@ public final class LeaderState {
     settledIn = batch;
     batch.settings = next;
     batch.settledAsOf = run.asOf();
+    run.gateOnOpen();
+  }
+
+  long safePoint() {
+    if (safePointIn != null && safePointIn.committed) safePointIn = null;
+    if (safePointIn != null) run.gateOn(safePointIn);
+    return safePoint;
+  }
+
+  void raiseSafePoint(long ts) {
+    long before = safePoint();
+    if (ts <= before) return;
+    Batch batch = run.batch();
+    long ofBatch = batch.safePoint;
+    Batch beforeIn = safePointIn;
+    undo.add(UndoStack.Kind.SAFE_POINT, () -> {
+      safePoint = before;
+      safePointIn = beforeIn;
+      batch.safePoint = ofBatch;
+    });
+    safePoint = ts;
+    safePointIn = batch;
+    batch.safePoint = ts;
     run.gateOnOpen();
   }
 

@@ -34,6 +34,7 @@ public final class LoopDuties implements LeaderDuties {
   private final RecentDeletes deletes = new RecentDeletes();
   /** Null: the operation does not wait for anybody. */
   private Waiter waiter;
+  private long readTs;
 
   LoopDuties(RegionTx tx, RegionBounds bounds, HistoryHolds holds, Turns turns,
       Predicate<RequestId> isNew) {
@@ -79,6 +80,18 @@ public final class LoopDuties implements LeaderDuties {
   public long evictedVersion(byte[] key) { return rows.row(key).evictedVersion(); }
 
   public RecentDeletes deletes() { return deletes; }
+
+  @Override
+  public void noteRead(long ts) { readTs = Math.max(readTs, ts); }
+
+  @Override
+  public long readTs() { return readTs; }
+
+  @Override
+  public long safePoint() { return state.safePoint(); }
+
+  @Override
+  public void raiseSafePoint(long ts) { state.raiseSafePoint(ts); }
 
   @Override
   public void retain(RetentionLeases next) { state.retain(next); }

@@ -15,7 +15,7 @@ public final class UndoStack {
   /** What it takes to undo one. */
   private static final int DRAFT_CHANGE_BYTES = 112;
 
-  enum Kind { ROW, DRAFT, COUNTER, REMINDER, RANGE, BULK, SETTINGS, LEASES }
+  enum Kind { ROW, DRAFT, COUNTER, REMINDER, RANGE, BULK, SETTINGS, LEASES, SAFE_POINT }
 
   interface Counters {
     void add(int counter, long delta);
@@ -120,7 +120,7 @@ public final class UndoStack {
   /** For the last reminder or range of the batch, or its bulk. */
   void add(Kind kind) { nextUndo(kind); }
 
-  /** For settings and leases. */
+  /** For settings, leases and the safe point. */
   void add(Kind kind, Runnable step) { nextUndo(kind).step = step; }
 
   private Undo nextUndo(Kind kind) {
@@ -148,7 +148,7 @@ public final class UndoStack {
         case REMINDER -> run.batch().reminders.removeLast();
         case RANGE -> run.batch().deletedRanges.removeLast();
         case BULK -> run.batch().bulk = Batch.Bulk.NONE;
-        case SETTINGS, LEASES -> u.step.run();
+        case SETTINGS, LEASES, SAFE_POINT -> u.step.run();
       }
       u.forget();
     }

@@ -1,0 +1,46 @@
+package io.vertikv.tikv.percolator;
+
+import io.vertikv.tikv.call.CallLimits;
+import io.vertikv.tikv.call.RegionCall;
+import io.vertikv.tikv.mvcc.KeyLock;
+import io.vertikv.tikv.mvcc.TxnKey;
+import io.vertikv.tikv.proto.ProtoMessage;
+import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import java.util.List;
+
+/** KvTxnHeartBeat, and KvCleanup, which older clients use in place of {@link StatusCheck}. */
+final class PrimaryCalls {
+  private static final int LOCK_TTL = 3;
+  private static final int COMMIT_VERSION = 3;
+
+  private PrimaryCalls() {}
+
+  static RegionCall heartbeat(ProtoMessage request) {
+    LockRelease.refuseTxnFile(request);
+    byte[] primary = request.bytes(2);
+    long startTs = ClientTimestamps.start(request, 3);
+    long ttlMillis = ClientTimestamps.capped(request, 4);
+    return new TxnCall(Mode.WRITE, List.of(primary), (tx, _) -> {
+      TxnKey key = TxnKey.of(tx, primary);
+      KeyLock own = key.lockOf(startTs);
+      if (own == null) throw KeyErrors.end(KeyErrors.txnNotFound(key, startTs));
+      if (own.ttlMillis() < ttlMillis) key.putLock(own.raised(ttlMillis, 0));
+      return new ProtoWriter().number(LOCK_TTL, key.lock().ttlMillis());
+    });
+  }
+
+  static RegionCall cleanup(ProtoMessage request) {
+    byte[] primary = CallLimits.key(request.bytes(2));
+    long startTs = ClientTimestamps.start(request, 3);
+    long currentTs = ClientTimestamps.capped(request, 4);
+    return new TxnCall(Mode.WRITE, List.of(primary), (tx, _) -> {
+      TxnKey key = TxnKey.of(tx, primary);
+      KeyLock own = key.lockOf(startTs);
+      // An async commit may have been acknowledged, which only its secondaries show.
+      if (own != null && (own.isAsync() || (currentTs != 0 && !own.isExpiredAt(currentTs))))
+        throw KeyErrors.end(KeyErrors.locked(LockInfo.of(key)));
+      return new ProtoWriter().number(COMMIT_VERSION, key.rollBack(startTs));
+    });
+  }
+}

@@ -1,0 +1,74 @@
+package io.vertikv.tikv.percolator;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.tikv.call.CallEnded;
+import io.vertikv.tikv.mvcc.KeyLock;
+import io.vertikv.tikv.mvcc.KeyVersion;
+import io.vertikv.tikv.mvcc.TxnKey;
+import io.vertikv.tikv.proto.ProtoMessage;
+import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.txn.LeaderDuties;
+import io.vertikv.txn.Tx;
+import java.util.Arrays;
+
+/** What a read sees of a key: its timestamp, its isolation level, and the transactions whose state its client has found out. */
+final class ReadView {
+  private static final int READ_COMMITTED = 1;
+  private static final int READ_COMMITTED_CHECKING = 2;
+
+  private final long ts;
+  private final long notedTs;
+  private final long isolation;
+  /** Sorted start timestamps of transactions that are not visible to the read, and of those that are. */
+  private final long[] resolved;
+  private final long[] committed;
+
+  /** @param needsCommitTs a lock cannot serve as the value, since it has no commit timestamp */
+  ReadView(ProtoMessage request, int versionField, boolean needsCommitTs) {
+    ts = ClientTimestamps.capped(request, versionField);
+    notedTs = ClientTimestamps.toNote(request, versionField);
+    ProtoMessage context = request.message(1);
+    isolation = context.number(7);
+    if (isolation < 0 || isolation > READ_COMMITTED_CHECKING) throw CallEnded.unsupported("isolation_level " + isolation);
+    resolved = context.numbers(13);
+    committed = needsCommitTs ? new long[0] : context.numbers(22);
+    Arrays.sort(resolved);
+    Arrays.sort(committed);
+  }
+
+  /** Before the first row is read. */
+  void begin(Tx tx) {
+    LeaderDuties.of(tx).noteRead(notedTs);
+    ClientTimestamps.requireKept(tx, ts);
+  }
+
+  /** The key error that the read gets instead of a value; null: none. */
+  ProtoWriter errorAt(TxnKey key) {
+    KeyLock lock = key.lock();
+    if (isolation != READ_COMMITTED_CHECKING)
+      return mayBeVisible(key) && !isIn(committed, lock) ? KeyErrors.locked(LockInfo.of(key)) : null;
+    if (lock != null && lock.changesValue() && !isIn(resolved, lock))
+      return KeyErrors.conflict(key, ts, lock.primary(), KeyErrors.ConflictReason.RC_CHECK_TS, lock.startTs(), 0);
+    return key.head().conflictTs() > ts ? KeyErrors.conflict(key, ts, Bytes.EMPTY, KeyErrors.ConflictReason.RC_CHECK_TS) : null;
+  }
+
+  /** For a key without an {@linkplain #errorAt error}. */
+  KeyVersion versionOf(TxnKey key) {
+    if (!mayBeVisible(key)) return key.versionAt(ts);
+    KeyLock lock = key.lock();
+    return new KeyVersion(lock.startTs(), 0, 0, 0, 0, lock.intent() == KeyLock.Intent.PUT ? lock.value() : null);
+  }
+
+  /** True if the key's lock may commit at or before the read's timestamp. */
+  private boolean mayBeVisible(TxnKey key) {
+    KeyLock lock = key.lock();
+    if (lock == null || isolation == READ_COMMITTED || !lock.changesValue()) return false;
+    if (lock.startTs() > ts || lock.minCommitTs() > ts || isIn(resolved, lock)) return false;
+    // The greatest timestamp asks for the newest commit, and a locked primary shows that there was none.
+    return ts != Long.MAX_VALUE || lock.isAsync() || !Arrays.equals(lock.primary().array(), key.key());
+  }
+
+  private static boolean isIn(long[] transactions, KeyLock lock) {
+    return Arrays.binarySearch(transactions, lock.startTs()) >= 0;
+  }
+}

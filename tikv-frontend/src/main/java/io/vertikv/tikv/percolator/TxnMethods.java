@@ -1,0 +1,34 @@
+package io.vertikv.tikv.percolator;
+
+import io.vertikv.tikv.call.TikvMethod;
+import java.util.List;
+
+/** The methods of the transactional API, apart from KvPessimisticLock, which waits, and KvDeleteRange. */
+public final class TxnMethods {
+  private static final TikvMethod.ErrorField ERROR = TikvMethod.ErrorField.KEY_ERROR;
+
+  public static final TikvMethod CHECK_STATUS = new TikvMethod("KvCheckTxnStatus", 25, ERROR, StatusCheck::new,
+      ClientTimestamps.checking(StatusCheck.CALLER_START_TS));
+  public static final TikvMethod CHECK_SECONDARIES = new TikvMethod("KvCheckSecondaryLocks", 33, ERROR,
+      SecondariesCheck::of);
+  public static final TikvMethod RESOLVE = new TikvMethod("KvResolveLock", 10, ERROR, LockRelease::resolve,
+      ReleaseFlows::resolve);
+  public static final TikvMethod PESSIMISTIC_ROLLBACK = new TikvMethod("KVPessimisticRollback", 24, ERROR,
+      LockRelease::pessimisticRollback, ReleaseFlows::pessimisticRollback);
+
+  public static final List<TikvMethod> TABLE = List.of(CHECK_STATUS, CHECK_SECONDARIES, RESOLVE, PESSIMISTIC_ROLLBACK,
+      new TikvMethod("KvGet", 1, ERROR, SnapshotReads::get, ClientTimestamps.checking(SnapshotReads.GET_VERSION)),
+      new TikvMethod("KvBatchGet", 7, new TikvMethod.ErrorField(SnapshotReads.BATCH_GET_ERROR, true),
+          SnapshotReads::batchGet, ClientTimestamps.checking(SnapshotReads.GET_VERSION)),
+      new TikvMethod("KvScan", 2, new TikvMethod.ErrorField(SnapshotReads.SCAN_ERROR, true), SnapshotReads::scan,
+          ClientTimestamps.checking(SnapshotReads.SCAN_VERSION)),
+      new TikvMethod("KvPrewrite", 3, ERROR, PrewriteCall::new, ClientTimestamps.checking(PrewriteCall.START_VERSION)),
+      new TikvMethod("KvCommit", 4, ERROR, LockRelease::commit, ReleaseFlows::commit),
+      new TikvMethod("KvCleanup", 6, ERROR, PrimaryCalls::cleanup),
+      new TikvMethod("KvBatchRollback", 8, ERROR, LockRelease::rollback, ReleaseFlows::inParts),
+      new TikvMethod("KvScanLock", 9, ERROR, LockScan::ofClient, LockScan::afterBarrier),
+      new TikvMethod("KvTxnHeartBeat", 26, ERROR, PrimaryCalls::heartbeat),
+      new TikvMethod("MvccGetByKey", TikvMethod.UNBATCHED + 20, TikvMethod.ErrorField.TEXT, VersionListing::of));
+
+  private TxnMethods() {}
+}
