@@ -27,9 +27,11 @@ import io.vertikv.server.node.StartRefused;
 import io.vertikv.server.shell.NodeServices;
 import io.vertikv.server.store.StoreService;
 import io.vertikv.server.store.StoreVolume;
+import io.vertikv.server.tikv.TikvService;
 import io.vertikv.server.tracing.TraceCounts;
 import io.vertikv.server.tracing.TraceExport;
 import io.vertikv.store.version.Feature;
+import io.vertikv.tikv.grpc.PortBudget;
 import io.vertikv.transfer.replication.ReplicationService;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -77,6 +79,7 @@ public final class NodeAssembly implements NodeServices {
     AtomicReference<FrontEndService> served = new AtomicReference<>();
     ReplicationService replication = new ReplicationService(context.vertx(), context.config().replication(),
         context.data(), member.store(), () -> served.get().loops());
+    PortBudget tikv = new PortBudget(context.config().tikv().memoryBytes(), context.config().tikv().connectionsMax());
     AdminFeature adminCommands = new AdminFeature(store.facts(), new NetDialer(context.vertx()), replication,
         store::memoryAccounts);
     ConfigFeature directives = new ConfigFeature(new ConfigCommands(store.facts()));
@@ -109,6 +112,8 @@ public final class NodeAssembly implements NodeServices {
       scripts.stop();
       return Future.succeededFuture();
     }));
+    // Before the front end, which tells the other nodes when this one begins and ends to serve.
+    services.addAll(TikvService.all(context, store.core(), frontEnd.access(), tikv));
     FrontEndService clients = new FrontEndService(context, frontEnd, store, member);
     served.set(clients);
     services.add(clients);

@@ -1,11 +1,13 @@
 package io.vertikv.placement.tso;
 
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.Transport;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,6 +93,17 @@ public final class TimestampClient implements TimestampSource {
     askAtEndOfTurn();
   }
 
+  /**
+   * Gives the first of so many consecutive timestamps of one millisecond, perhaps within this call.
+   *
+   * @param count at most {@link TimestampWire#RUN_MAX}
+   */
+  public void fetchRun(int count, LongConsumer first) {
+    RunNeed need = new RunNeed(count, first);
+    if (oracle.leads()) need.run();
+    else whenAvailable(need);
+  }
+
   /** Whether a task waits for a timestamp. */
   public boolean isWaiting() {
     return !waiting.isEmpty() || oracle.hasWaiting();
@@ -132,10 +145,19 @@ public final class TimestampClient implements TimestampSource {
       return;
     }
     round = new Round(store, hint != 0);
-    transport.request(store, TimestampWire.request(Math.min(waiting.size(), TimestampWire.TIMESTAMPS_MAX)),
+    transport.request(store, TimestampWire.request(wanted()),
         round.sentNanos + TIMEOUT_MILLIS * NANOS_PER_MILLI, round);
     transport.flush();
   }
+
+  private int wanted() {
+    int most = Math.max(TimestampWire.TIMESTAMPS_MAX, countOf(waiting.firstEntry().getKey()));
+    long count = 0;
+    for (Runnable task : waiting.keySet()) count += countOf(task);
+    return (int) Math.min(count, most);
+  }
+
+  private static int countOf(Runnable task) { return task instanceof RunNeed need ? need.count : 1; }
 
   private long leaderStore() {
     long known = oracle.leaderStore();
@@ -156,6 +178,25 @@ public final class TimestampClient implements TimestampSource {
       pausing = false;
       ask(0);
     });
+  }
+
+  /** A task for which {@link #inHand} is the first of several. */
+  private final class RunNeed implements Runnable {
+    private final int count;
+    private final LongConsumer told;
+
+    RunNeed(int count, LongConsumer told) {
+      this.count = count;
+      this.told = told;
+    }
+
+    @Override
+    public void run() {
+      TimestampRun run = oracle.leads() ? oracle.next(count) : new TimestampRun(next(), count);
+      if (run.first() == 0) whenAvailable(this);
+      else if (run.count() < count || Timestamps.millis(run.first()) != Timestamps.millis(run.last())) run();
+      else told.accept(run.first());
+    }
   }
 
   /** One request. */
@@ -205,8 +246,10 @@ public final class TimestampClient implements TimestampSource {
       complained = false;
       delivering = true;
       try {
-        for (int i = 0; i < run.count() && !waiting.isEmpty() && waiting.firstEntry().getValue() <= number; i++) {
-          inHand = run.first() + i;
+        for (int used = 0; !waiting.isEmpty() && waiting.firstEntry().getValue() <= number;) {
+          inHand = run.first() + used;
+          used += countOf(waiting.firstEntry().getKey());
+          if (used > run.count()) break;
           waiting.pollFirstEntry().getKey().run();
         }
       } finally {

@@ -9,9 +9,9 @@ import io.vertikv.store.rpc.RequestKind;
  * How stores ask for timestamps.
  *
  * <pre>
- * request  kind u8 = 3 (TIMESTAMPS) | version u8 = 2 | count u16, 1 to 4096
+ * request  kind u8 = 3 (TIMESTAMPS) | version u8 = 2 | count u16, 1 to 32768
  * answer   version u8 = 2 | kind u8 | ...
- *   1 GIVEN      first u64 | count u16, 1 to 4096: the first and those that follow it, perhaps fewer than asked for
+ *   1 GIVEN      first u64 | count u16, 1 to 32768: the first and those that follow it, perhaps fewer than asked for
  *   2 ELSEWHERE  the leader's store u64, 0: not known
  *   3 NOT_NOW                               the leader, but it has none
  *   4 REFUSED    reason sized, UTF-8
@@ -20,6 +20,8 @@ import io.vertikv.store.rpc.RequestKind;
 public final class TimestampWire {
   /** In one request: more than there are regions that have something to write at the same moment. */
   public static final int TIMESTAMPS_MAX = 4096;
+  /** Only TiKV's clients ask for more than {@link #TIMESTAMPS_MAX}, which nodes before cluster version 18 refuse. */
+  public static final int RUN_MAX = 32_768;
   private static final int VERSION = 2;
   private static final int GIVEN = 1;
   private static final int ELSEWHERE = 2;
@@ -88,7 +90,7 @@ public final class TimestampWire {
   }
 
   private static int checked(int count) {
-    if (count < 1 || count > TIMESTAMPS_MAX) throw new MalformedBytes(count + " timestamps");
+    if (count < 1 || count > RUN_MAX) throw new MalformedBytes(count + " timestamps");
     return count;
   }
 }

@@ -91,7 +91,7 @@ class OracleFormatTest {
     assertArrayEquals(hex("03 02 0005"), TimestampWire.request(5));
     assertEquals(5, TimestampWire.count(hex("03 02 0005")));
     refusesOtherLengths(hex("03 02 0005"), TimestampWire::count);
-    for (String bad : List.of("03 01 0005", "03 02 0000", "03 02 1001", "04 02 0005")) {
+    for (String bad : List.of("03 01 0005", "03 02 0000", "03 02 8001", "04 02 0005")) {
       assertThrows(MalformedBytes.class, () -> TimestampWire.count(hex(bad)), bad);
     }
     pinned("02 01 0000000000000007 0002", new TimestampWire.Answer.Given(new TimestampRun(7, 2)));

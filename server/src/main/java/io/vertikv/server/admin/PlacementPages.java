@@ -27,7 +27,7 @@ public final class PlacementPages {
   }
 
   /** @param page below {@link #PATH} */
-  Future<PlacementQuestion.Answer> ask(boolean change, String page, Map<String, String> parameters) {
+  public Future<PlacementQuestion.Answer> ask(boolean change, String page, Map<String, String> parameters) {
     Promise<PlacementQuestion.Answer> promise = Promise.promise();
     String question = new PlacementQuestion(change, page, parameters).text();
     loop.execute(() -> client.ask(new PlacementRequest.Question(question), PATIENCE_MILLIS,

@@ -7,13 +7,18 @@ import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.redis.type.KeyHash;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.mvcc.TxnRows;
 import io.vertikv.txn.ordered.OrderedKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Which regions have to be split so that some begin where somebody wants them to: {@code slot=N}, {@code key=K}, {@code raw=K}, {@code tikv=K}, {@code even=N}
@@ -41,6 +46,8 @@ record SplitRequest(Map<Long, OperatorGoal.SplitRegion> regions, boolean known) 
   /** The stored keys at which regions are to begin; none for {@code id=R}. */
   static List<Bytes> cuts(PlacementQuestion question) {
     if (question.parameter("id").isPresent()) return List.of();
+    if (question.parameter("rows").isPresent())
+      return Stream.of(question.parameter("rows").get().split(",")).map(SplitRequest::row).sorted().distinct().toList();
     if (question.parameter("raw").isPresent())
       return List.of(Bytes.of(OrderedKeys.RAW.place(question.parameter("raw").get().getBytes(StandardCharsets.UTF_8))));
     if (question.parameter("tikv").isPresent())
@@ -54,6 +61,18 @@ record SplitRequest(Map<Long, OperatorGoal.SplitRegion> regions, boolean known) 
     List<Bytes> cuts = new ArrayList<>();
     for (int i = 1; i < pieces; i++) cuts.add(slot((int) ((long) KeyHash.SLOTS * i / pieces)));
     return cuts;
+  }
+
+  /** For TiKV's clients, whose keys may be any bytes: the place of a key, in hexadecimal digits. */
+  private static Bytes row(String hex) {
+    byte[] row = HexFormat.of().parseHex(hex);
+    try {
+      for (TikvApi api : TikvApi.values())
+        if (api.rows().contains(row) && Arrays.equals(row, api.keys().place(api.keys().keyAt(row)))) return Bytes.of(row);
+    } catch (MalformedBytes damaged) {
+      throw new IllegalArgumentException("rows=" + hex + ": " + damaged.getMessage(), damaged);
+    }
+    throw new IllegalArgumentException("rows=" + hex + ": no key begins there");
   }
 
   private static Bytes slot(int slot) { return Bytes.of(RedisKeys.slot(0, slot).start()); }

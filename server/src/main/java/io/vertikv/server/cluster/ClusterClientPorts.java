@@ -90,6 +90,7 @@ public final class ClusterClientPorts {
     if (Math.max(announced.port(), announced.tlsPort()) + offset > PORT_MAX)
       return "the announced port would be above " + PORT_MAX;
     List<Integer> own = new ArrayList<>(clientPorts());
+    own.addAll(config.tikv().openPorts());
     own.addAll(config.sentinel().openPorts());
     own.addAll(
         List.of(config.listen().adminPort(), config.listen().nodePort(), config.discoveryPort(), config.busPort()));

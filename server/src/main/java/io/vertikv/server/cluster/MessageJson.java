@@ -65,6 +65,8 @@ final class MessageJson {
     JsonObject json = new JsonObject().put("host", clients.host())
         .put("port", clients.port()).put("tls-port", clients.tlsPort())
         .put("cluster-client-offset", clients.clusterClientOffset()).put("since", Formation.hex(clients.sinceMillis()));
+    if (clients.tikvPort() != 0) json.put("tikv-port", clients.tikvPort());
+    if (clients.tikvRawPort() != 0) json.put("tikv-raw-port", clients.tikvRawPort());
     SentinelPorts ports = clients.sentinel();
     if (ports.equals(SentinelPorts.NONE)) return json;
     return json.put("sentinel",
@@ -74,7 +76,7 @@ final class MessageJson {
   private static ClientAddress clients(JsonObject json) {
     return new ClientAddress(text(json, "host"), (int) number(json, "port"), (int) number(json, "tls-port"),
         json.getInteger("cluster-client-offset", 0), json.containsKey("since") ? id(json, "since") : 0,
-        sentinel(json.getJsonObject("sentinel")));
+        sentinel(json.getJsonObject("sentinel")), json.getInteger("tikv-port", 0), json.getInteger("tikv-raw-port", 0));
   }
 
   private static SentinelPorts sentinel(JsonObject json) {

@@ -20,7 +20,7 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
     DiagnosticsConfig watch,
     TlsConfig tls, StoreConfig store, AclConfig acl, ReplicationConfig replication, TracingConfig tracing,
     ConsoleConfig console, SqlConfig sql, SentinelConfig sentinel, UnixSocketConfig unixSocket,
-    EvictionConfig eviction, CheckSettings check) {
+    EvictionConfig eviction, CheckSettings check, TikvConfig tikv) {
   /** Every setting there is, in the order of the reference file. */
   static final List<ConfigSection> ROOMS = List.of(
       new ConfigSection("", "The most common settings.", topLevel()),
@@ -30,6 +30,7 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
       new ConfigSection("acl", "Users and permissions.", AclConfig.SETTINGS),
       new ConfigSection("console", "The web console.", ConsoleConfig.SETTINGS),
       new ConfigSection("sql", "Limits of SQL, which sql-port turns on.", SqlConfig.SETTINGS),
+      new ConfigSection("tikv", "Optional ports for clients of TiKV.", TikvConfig.SETTINGS),
       new ConfigSection("replication", "Replication from Redis, and RDB files.", ReplicationConfig.SETTINGS),
       new ConfigSection("tls", "Encryption. It is off until a certificate is set.", TlsConfig.SETTINGS),
       new ConfigSection("limits", "Limits for clients. They are checked before memory is allocated.",
@@ -82,6 +83,9 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
       if (!taken.add(port))
         throw new IllegalArgumentException(
             "sentinel.port, sentinel.replica-port: " + port + " is another port of this node");
+    for (int port : tikv.openPorts())
+      if (!taken.add(port))
+        throw new IllegalArgumentException("tikv.port, tikv.raw-port: " + port + " is another port of this node");
   }
 
   /** What a single node may leave open, the others of a cluster must know. */
@@ -135,7 +139,7 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
         CleaningConfig.from(values), DiagnosticsConfig.from(values), TlsConfig.from(values), StoreConfig.from(values),
         AclConfig.from(values), ReplicationConfig.from(values), TracingConfig.from(values), ConsoleConfig.from(values),
         SqlConfig.from(values), SentinelConfig.from(values), UnixSocketConfig.from(values),
-        EvictionConfig.from(values), CheckSettings.from(values));
+        EvictionConfig.from(values), CheckSettings.from(values), TikvConfig.from(values));
   }
 
   private static List<Setting<?>> topLevel() {

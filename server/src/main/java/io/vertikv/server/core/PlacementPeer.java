@@ -132,7 +132,7 @@ public final class PlacementPeer {
     return group.leads() ? List.of(new LeaderHandOver.Led(group, group::transferLeader)) : List.of();
   }
 
-  TimestampClient timestampClient() { return client; }
+  public TimestampClient timestampClient() { return client; }
 
   public IdClient ids() { return ids; }
 

@@ -45,7 +45,7 @@ public record StoreMembership(String cluster, StoreIdentity identity, SortedSet<
   public boolean isAlone() { return identity.cluster() == NO_CLUSTER; }
 
   /** All other stores that are known at present. */
-  List<Long> otherStores() {
+  public List<Long> otherStores() {
     return addresses.get().keySet().stream().filter(id -> id != store()).toList();
   }
 

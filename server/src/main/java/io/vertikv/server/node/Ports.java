@@ -35,6 +35,8 @@ public final class Ports {
     if (config.tls().plainPort()) ports.put("port", config.listen().port());
     ports.put("tls.port", config.tls().port());
     ports.put("sql-port", config.sql().port());
+    ports.put("tikv.port", config.tikv().port());
+    ports.put("tikv.raw-port", config.tikv().rawPort());
     ports.put("sentinel.port", config.sentinel().ports().port());
     ports.put("sentinel.replica-port", config.sentinel().ports().replicaPort());
     if (member) {

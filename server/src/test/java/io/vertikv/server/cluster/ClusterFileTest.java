@@ -102,7 +102,7 @@ class ClusterFileTest {
   @Test
   void anAnnouncementNamesThePortsForSentinelClients() {
     Announcement said = new Announcement(1, 2, 3, new StoreAddress("a", 1), STANDINGS.getFirst(),
-        Optional.of(new ClientAddress("a", 6379, 0, 0, 255, new SentinelPorts(26379, 6381, true))));
+        Optional.of(new ClientAddress("a", 6379, 0, 0, 255, new SentinelPorts(26379, 6381, true), 2379, 2380)));
     sameAfterTheWire(said);
     assertEquals("{\"port\":26379,\"replica-port\":6381,\"tls\":true}",
         MessageJson.write(said).getJsonObject("clients").getJsonObject("sentinel").encode());

@@ -1,0 +1,120 @@
+package io.vertikv.server.tikv;
+
+import io.vertikv.placement.cluster.StoreRecord;
+import io.vertikv.server.admin.PlacementPages;
+import io.vertikv.server.cluster.ClientAddress;
+import io.vertikv.server.core.NodeCore;
+import io.vertikv.server.core.StoreLinks;
+import io.vertikv.server.core.StoreMembership;
+import io.vertikv.server.node.Ports;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.tikv.call.TikvApi;
+import io.vertikv.tikv.pd.PdCluster;
+import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.route.cache.RouteCache;
+import io.vertikv.txn.route.cache.RouteLookup;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+
+/** The cluster as this node shows it to the clients of one API. Its state belongs to the home loop. */
+final class NodeAsPd implements PdCluster {
+  private static final long LOOK_MILLIS = 100;
+  /** Looks without a timestamp; longer than an election. */
+  private static final int CUT_OFF_LOOKS = 40;
+  /** Between two looks. */
+  private static final int VERIFIED_MAX = 32;
+
+  private final TikvApi api;
+  private final NodeCore core;
+  private final StoreMembership member;
+  private final StoreLinks links;
+  private final Loop home;
+  private final ClientAddress own;
+  private final RouteLookup anyStore;
+  private final Set<Long> verified = new HashSet<>();
+  private volatile View view;
+  private volatile boolean stopped;
+  private int fetches;
+  private int looksWithoutTimestamp;
+
+  NodeAsPd(TikvApi api, NodeCore core, ClientAddress own) {
+    this.api = api;
+    this.core = core;
+    this.own = own;
+    member = core.store().ports().member();
+    links = core.store().ports().links();
+    home = links.home();
+    anyStore = new RouteLookup(home, links.transport(home), member::otherStores);
+  }
+
+  /** On the home loop, before the first {@link #view}. Repeats until {@link #stop}. */
+  void look() {
+    if (stopped) return;
+    home.schedule(LOOK_MILLIS, this::look);
+    verified.clear();
+    if (fetches > 0) looksWithoutTimestamp++;
+    SortedMap<Long, StoreView> stores = new TreeMap<>(Map.of(member.store(), store(member.store(), own, true)));
+    for (long id : member.otherStores()) {
+      ClientAddress at = member.clients().known().get().get(id);
+      stores.put(id, store(id, at, at != null && at.serves() && links.canAsk(id)));
+    }
+    // A single node has no id of a cluster, and clients take 0 as none.
+    long cluster = Math.max(1, member.identity().cluster() & Long.MAX_VALUE);
+    view = new View(cluster, member.store(), stores, core.placementPeer().oracle().leaderStore(),
+        looksWithoutTimestamp > CUT_OFF_LOOKS);
+  }
+
+  private StoreView store(long id, ClientAddress at, boolean reached) {
+    int port = at == null ? 0 : api == TikvApi.RAW ? at.tikvRawPort() : at.tikvPort();
+    StoreRecord record = core.placementPeer().oracle().cluster().stores().get(id);
+    Map<String, String> labels = record == null ? Map.of() : record.labels().values();
+    if (port == 0) return new StoreView(id, null, false, false, labels);
+    return new StoreView(id, Ports.reachable(at.host(), port), at.tlsPort() != 0, reached, labels);
+  }
+
+  void stop() { stopped = true; }
+
+  @Override
+  public View view() { return view; }
+
+  @Override
+  public void timestamps(int count, LongConsumer first) {
+    home.execute(() -> {
+      fetches++;
+      core.placementPeer().timestampClient().fetchRun(count, ts -> {
+        fetches--;
+        looksWithoutTimestamp = 0;
+        first.accept(ts);
+      });
+    });
+  }
+
+  /** The leader knows best, but may have lost its replica, so every other store is asked in turn as well. */
+  @Override
+  public void verify(RegionRoute route) {
+    if (core.routing().replicas().find(route.region()) != null) return;
+    home.execute(() -> {
+      if (verified.size() == VERIFIED_MAX || !verified.add(route.region())) return;
+      RouteCache routes = core.routing().routes();
+      anyStore.load(route.range(), routes::put);
+      new RouteLookup(home, links.transport(home),
+          () -> member.otherStores().stream().filter(store -> store == route.leaderStore()).toList())
+          .load(route.range(), routes::put);
+    });
+  }
+
+  @Override
+  public void split(List<byte[]> rows, Consumer<String> refusal) {
+    String cuts = rows.stream().map(HexFormat.of()::formatHex).collect(Collectors.joining(","));
+    new PlacementPages(home, core.placement().client()).ask(true, "regions/split", Map.of("rows", cuts))
+        .onSuccess(answer -> refusal.accept(answer.status() == 503 ? null : answer.body().getString("error")));
+  }
+}

@@ -1,0 +1,27 @@
+package io.vertikv.server.tikv;
+
+import io.vertikv.resp.acl.Access;
+import io.vertikv.server.config.TlsConfig;
+import io.vertikv.server.config.choice.ClientCertificates;
+import io.vertikv.tikv.grpc.GrpcPort;
+
+/** TiKV's clients send no password, so one without a certificate is served only where a Redis client without one may do everything. Any thread. */
+record TikvGuard(Access access, boolean allowAnonymous) implements GrpcPort.Guard {
+  private static final String REMEDY = ": use client certificates (tls.port, tls.auth-clients), or set tikv.allow-anonymous = true";
+
+  @Override
+  public String refusal(boolean onThisMachine) {
+    if (allowAnonymous) return null;
+    Access.State users = access.state();
+    if (users.table() == null) return "this node does not know the cluster's users yet";
+    if (!users.byDefault().isOpen() || !users.byDefault().isUnrestricted())
+      return "the default user has a password, is off or is restricted, and TiKV's clients cannot log in" + REMEDY;
+    return onThisMachine || !access.isProtected() ? null : "acl.protected-mode admits only clients on the node's machine" + REMEDY;
+  }
+
+  /** Why no client could be served; null: some could, or that is not known yet. */
+  String refusalOfAll(TlsConfig tls) {
+    boolean verifies = tls.port() != 0 && tls.authClients() != ClientCertificates.NO;
+    return verifies || access.state().table() == null ? null : refusal(true);
+  }
+}

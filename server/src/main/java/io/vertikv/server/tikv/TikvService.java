@@ -1,0 +1,121 @@
+package io.vertikv.server.tikv;
+
+import io.vertikv.resp.acl.Access;
+import io.vertikv.server.cluster.ClientAddress;
+import io.vertikv.server.config.NodeConfig;
+import io.vertikv.server.core.NodeCore;
+import io.vertikv.server.node.Certificates;
+import io.vertikv.server.node.NodeContext;
+import io.vertikv.server.node.OpenPort;
+import io.vertikv.server.node.Ports;
+import io.vertikv.server.node.Service;
+import io.vertikv.server.node.StartRefused;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.tikv.call.TikvApi;
+import io.vertikv.tikv.grpc.GrpcPort;
+import io.vertikv.tikv.grpc.PortBudget;
+import io.vertikv.tikv.grpc.TikvRpcs;
+import io.vertikv.tikv.pd.PdService;
+import io.vertikv.tikv.service.TikvCalls;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** The port of one of TiKV's APIs, on every loop that runs regions. */
+public final class TikvService implements Service {
+  /** Streams never end by themselves, and a call that takes longer waits for a lock or a leader. */
+  private static final long DRAIN_MILLIS = 1_000;
+
+  private final TikvApi api;
+  private final NodeContext context;
+  private final NodeConfig config;
+  private final NodeCore core;
+  private final PortBudget budget;
+  private final TikvGuard guard;
+  private final NodeAsPd cluster;
+  private final Map<Context, GrpcPort> ports = new ConcurrentHashMap<>();
+
+  private TikvService(TikvApi api, NodeContext context, NodeCore core, Access access, PortBudget budget) {
+    this.api = api;
+    this.context = context;
+    this.core = core;
+    this.budget = budget;
+    config = context.config();
+    guard = new TikvGuard(access, config.tikv().allowAnonymous());
+    cluster = new NodeAsPd(api, core, ClientAddress.of(config, ClientAddress.hostOf(config), port()));
+  }
+
+  /** One for each port that is on. May block. */
+  public static List<Service> all(NodeContext context, NodeCore core, Access access, PortBudget budget) {
+    List<Service> all = new ArrayList<>();
+    if (context.config().tikv().port() != 0) all.add(new TikvService(TikvApi.TXN, context, core, access, budget));
+    if (context.config().tikv().rawPort() != 0) all.add(new TikvService(TikvApi.RAW, context, core, access, budget));
+    return all;
+  }
+
+  @Override
+  public String name() { return api == TikvApi.RAW ? "TiKV raw" : "TiKV txn"; }
+
+  private String setting() { return api == TikvApi.RAW ? "tikv.raw-port" : "tikv.port"; }
+
+  private int port() { return api == TikvApi.RAW ? config.tikv().rawPort() : config.tikv().port(); }
+
+  @Override
+  public Future<?> start() {
+    String refusal = guard.refusalOfAll(config.tls());
+    if (refusal != null) return Future.failedFuture(new StartRefused(setting() + " = " + port() + ": " + refusal));
+    List<Loop> loops = core.store().ports().links().loops();
+    Future<?> opened = on(context.loops().getFirst(), () -> {
+      cluster.look();
+      return Future.succeededFuture();
+    });
+    for (int i = 0; i < loops.size(); i++) {
+      Context at = context.loops().get(i);
+      Loop loop = loops.get(i);
+      opened = opened.compose(_ -> on(at, () -> open(at, loop)));
+    }
+    return opened;
+  }
+
+  private static <T> Future<T> on(Context at, Supplier<Future<T>> task) {
+    Promise<Void> there = Promise.promise();
+    Future<T> done = there.future().compose(_ -> task.get());
+    at.runOnContext(there::complete);
+    return done;
+  }
+
+  private Future<HttpServer> open(Context at, Loop loop) {
+    TikvCalls calls = core.routing().tikvCalls(loop, store -> cluster.view().serves(store));
+    PdService pd = new PdService(api, cluster, calls.sender());
+    GrpcPort port = new GrpcPort(new GrpcPort.Environment(loop, budget, guard, (_, _, _) -> {}),
+        new TikvRpcs(api, calls, cluster.view().self()), pd.rpcs(), pd::page);
+    HttpServerOptions options = new HttpServerOptions().setHost(config.listen().bind()).setPort(port());
+    Optional<Certificates> tls = context.certificates().filter(_ -> config.tls().port() != 0);
+    tls.ifPresent(certificates -> certificates.applyTo(options));
+    Future<HttpServer> listening = port.listen(context.vertx(), options);
+    ports.put(at, port);
+    return Ports.explain(listening, setting(), config.listen().bind(), port()).onSuccess(server -> tls
+        .ifPresent(certificates -> certificates.renewed(renewed -> server.updateSSLOptions(renewed.setUseAlpn(true)))));
+  }
+
+  @Override
+  public Future<?> stop() {
+    cluster.stop();
+    long drainMillis = context.lifetime().hasFailed() ? 0 : DRAIN_MILLIS;
+    return Future.join(ports.entrySet().stream().map(each -> on(each.getKey(), () -> each.getValue().close(drainMillis))).toList());
+  }
+
+  @Override
+  public Optional<OpenPort> listening() {
+    return Optional.of(new OpenPort(name(), config.listen().bind(), port(), "PD's address for TiKV's "
+        + (api == TikvApi.RAW ? "raw" : "transactional") + " clients" + (config.tls().port() != 0 ? ", with TLS" : "")));
+  }
+}

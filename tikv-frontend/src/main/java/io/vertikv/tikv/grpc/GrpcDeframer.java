@@ -1,0 +1,97 @@
+package io.vertikv.tikv.grpc;
+
+import io.vertikv.tikv.call.CallLimits;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.grpc.common.GrpcStatus;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+import java.util.zip.GZIPInputStream;
+
+/**
+ * Cuts a stream's bytes into messages. Vert.x's own reader is not used, because the part of a message that it holds can be neither
+ * counted nor dropped.
+ *
+ * <pre>
+ * message  compressed u8 | length u32 | bytes
+ * </pre>
+ */
+final class GrpcDeframer {
+  /** Room for the largest value, and for a batch around it. Also of a message after it is inflated. */
+  static final int MESSAGE_BYTES_MAX = 2 * CallLimits.VALUE_BYTES_MAX;
+  private static final int HEADER_BYTES = 5;
+
+  private final PortMemory.Holding memory;
+  private final String encoding;
+  private final Consumer<byte[]> messages;
+  private final byte[] header = new byte[HEADER_BYTES];
+  /** Null: the header is being read. */
+  private byte[] body;
+  private int filled;
+  private long takenBytes;
+
+  /** @param encoding of compressed messages; null: the client named none */
+  GrpcDeframer(PortMemory.Holding memory, String encoding, Consumer<byte[]> messages) {
+    this.memory = memory;
+    this.encoding = encoding;
+    this.messages = messages;
+  }
+
+  /** @throws StreamFailure after which only {@link #drop} may be called */
+  void read(Buffer chunk) {
+    int at = 0;
+    while (true) {
+      byte[] target = body == null ? header : body;
+      int count = Math.min(target.length - filled, chunk.length() - at);
+      chunk.getBytes(at, at + count, target, filled);
+      at += count;
+      filled += count;
+      if (filled < target.length) return;
+      filled = 0;
+      if (body == null) body = allocate(ByteBuffer.wrap(header).getInt(1));
+      else deliver();
+    }
+  }
+
+  private void deliver() {
+    byte[] received = body;
+    drop();
+    byte[] message = header[0] == 0 ? received : inflate(received);
+    drop();
+    messages.accept(message);
+  }
+
+  private byte[] allocate(int length) {
+    if (length < 0 || length > MESSAGE_BYTES_MAX)
+      throw new StreamFailure(GrpcStatus.RESOURCE_EXHAUSTED,
+          "a message of " + Integer.toUnsignedString(length) + " bytes exceeds the limit of " + MESSAGE_BYTES_MAX + " bytes");
+    if (!memory.take(length))
+      throw new StreamFailure(GrpcStatus.RESOURCE_EXHAUSTED, "other requests fill tikv.memory: try again");
+    takenBytes = length;
+    return new byte[length];
+  }
+
+  /** Gzip ends with the inflated length, so that is checked before anything is inflated. */
+  private byte[] inflate(byte[] packed) {
+    if (header[0] != 1 || !"gzip".equals(encoding))
+      throw new StreamFailure(GrpcStatus.UNIMPLEMENTED, "VertiKV supports no compression but gzip");
+    try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(packed))) {
+      byte[] plain = allocate(Integer.reverseBytes(ByteBuffer.wrap(packed).getInt(packed.length - Integer.BYTES)));
+      if (in.readNBytes(plain, 0, plain.length) < plain.length || in.read() >= 0)
+        throw new IOException("it has another length than it says");
+      return plain;
+    } catch (IOException damaged) {
+      throw new StreamFailure(GrpcStatus.INVALID_ARGUMENT, "a damaged gzip message: " + damaged);
+    }
+  }
+
+  boolean isWithinMessage() { return body != null || filled > 0; }
+
+  void drop() {
+    if (takenBytes != 0) memory.add(-takenBytes);
+    takenBytes = 0;
+    body = null;
+    filled = 0;
+  }
+}

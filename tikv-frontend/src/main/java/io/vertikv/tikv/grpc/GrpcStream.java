@@ -1,0 +1,158 @@
+package io.vertikv.tikv.grpc;
+
+import io.netty.buffer.Unpooled;
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.tikv.call.CallResult;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.internal.buffer.BufferInternal;
+import io.vertx.grpc.common.GrpcMessage;
+import io.vertx.grpc.common.GrpcStatus;
+import io.vertx.grpc.server.GrpcServerResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One stream of HTTP/2. It ends when the client has ended its side and every request has its response. For its connection's loop. */
+abstract class GrpcStream {
+  private static final Logger LOG = LoggerFactory.getLogger(GrpcStream.class);
+  /** What the objects around an unsent message take. */
+  private static final int WRITE_BYTES = 512;
+
+  final GrpcConnection connection;
+  private final HttpServerRequest http;
+  private final GrpcServerResponse<Buffer, Buffer> response;
+  private final GrpcDeframer deframer;
+  private int unanswered;
+  private boolean requestsEnded;
+  private boolean paused;
+  private boolean ended;
+  private boolean disposed;
+  private long unsentBytes;
+  private int readingSeconds;
+  private int writingSeconds;
+
+  GrpcStream(GrpcConnection connection, HttpServerRequest http, GrpcServerResponse<Buffer, Buffer> response) {
+    this.connection = connection;
+    this.http = http;
+    this.response = response;
+    deframer = new GrpcDeframer(connection.requests, http.getHeader("grpc-encoding"), this::admit);
+  }
+
+  /** Makes its calls with {@link #call}. May throw {@link StreamFailure} or {@link MalformedBytes}. */
+  abstract void received(byte[] message);
+
+  /** The end of a call. Not called after the stream has ended. */
+  abstract void answer(long id, int field, CallResult result);
+
+  final void open() {
+    http.handler(this::read).endHandler(_ -> {
+      requestsEnded = true;
+      if (deframer.isWithinMessage()) fail(GrpcStatus.INVALID_ARGUMENT, "the stream ends within a message");
+      else endIfAnswered();
+    });
+    http.response().exceptionHandler(this::broken).closeHandler(_ -> dispose());
+    http.exceptionHandler(this::broken);
+  }
+
+  private void broken(Throwable cause) {
+    LOG.debug("a stream of {} broke", http.remoteAddress(), cause);
+    dispose();
+  }
+
+  private void read(Buffer chunk) {
+    if (ended) return;
+    try {
+      deframer.read(chunk);
+    } catch (StreamFailure failure) {
+      fail(failure.status(), failure.getMessage());
+    } catch (MalformedBytes damaged) {
+      fail(GrpcStatus.INVALID_ARGUMENT, "a damaged message: " + damaged.getMessage());
+    }
+    connection.runCalls();
+    if (!ended && unanswered > 0 && connection.requests.isHalfFull()) {
+      http.pause();
+      paused = true;
+    }
+  }
+
+  private void admit(byte[] message) {
+    readingSeconds = 0;
+    String refusal = connection.refusal();
+    if (refusal != null) throw new StreamFailure(GrpcStatus.UNAUTHENTICATED, refusal);
+    received(message);
+  }
+
+  final void call(Rpc rpc, byte[] request, long id, int field) {
+    unanswered++;
+    connection.queue(this, rpc, request, id, field);
+  }
+
+  /** @param answers how many calls the message answers */
+  final void send(byte[] message, int answers) {
+    if (ended) return;
+    long bytes = (long) message.length + WRITE_BYTES;
+    unsentBytes += bytes;
+    connection.responses.add(bytes);
+    unanswered -= answers;
+    response.writeMessage(GrpcMessage.message("identity", BufferInternal.buffer(Unpooled.wrappedBuffer(message))))
+        .onComplete(_ -> sent(bytes), this::broken);
+    endIfAnswered();
+    if (unanswered == 0 || !connection.requests.isHalfFull()) resume();
+  }
+
+  private void sent(long bytes) {
+    if (disposed) return;
+    writingSeconds = 0;
+    unsentBytes -= bytes;
+    connection.responses.add(-bytes);
+    if (ended && unsentBytes == 0) dispose();
+    connection.runCallsSoon();
+  }
+
+  private void resume() {
+    if (!paused) return;
+    paused = false;
+    http.resume();
+  }
+
+  private void endIfAnswered() {
+    if (!ended && requestsEnded && unanswered == 0) end();
+  }
+
+  /** Its other calls get no response, so clients take their outcome as unknown. */
+  final void fail(GrpcStatus status, String reason) {
+    if (ended) return;
+    response.status(status).statusMessage(reason);
+    end();
+  }
+
+  private void end() {
+    ended = true;
+    deframer.drop();
+    response.end().onFailure(this::broken);
+    resume();
+    if (unsentBytes == 0) dispose();
+  }
+
+  final boolean isIdle() { return unanswered == 0 && unsentBytes == 0; }
+
+  final boolean hasEnded() { return ended; }
+
+  /** Call it once a second. Returns for how many seconds it has waited for the rest of a message, or for the client to read one. */
+  final int countStall() {
+    readingSeconds = deframer.isWithinMessage() && !paused ? readingSeconds + 1 : 0;
+    writingSeconds = unsentBytes > 0 ? writingSeconds + 1 : 0;
+    return Math.max(readingSeconds, writingSeconds);
+  }
+
+  /** Nothing more can be sent. */
+  final void dispose() {
+    if (disposed) return;
+    disposed = true;
+    ended = true;
+    deframer.drop();
+    connection.responses.add(-unsentBytes);
+    connection.forget(this);
+    resume();
+  }
+}

@@ -1,0 +1,54 @@
+package io.vertikv.tikv.grpc;
+
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.tikv.call.CallEnded;
+import io.vertikv.tikv.call.CallResult;
+import io.vertikv.tikv.proto.ProtoMessage;
+import io.vertikv.tikv.proto.ProtoWriter;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * A method of a gRPC service that gives one response for each request. On a stream, it must answer in the order of the requests.
+ *
+ * @param room in bytes: what is reserved for the response at the first attempt
+ */
+public record Rpc(String service, String name, int room, Body body) {
+  public static final int USUAL_ROOM = 8 << 10;
+
+  /** Runs on the port's loop. */
+  public interface Body {
+    /**
+     * May throw {@link CallEnded} or {@link MalformedBytes} before it has begun anything.
+     *
+     * @param room in bytes. A call that ends with {@link CallLimits#NEEDS_ROOM} is made again with more
+     * @param done told once, on the same loop
+     */
+    void call(ProtoMessage request, int room, Consumer<CallResult> done);
+  }
+
+  /** One whose responses do not grow with the data. */
+  public static Rpc of(String service, String name, BiConsumer<ProtoMessage, Consumer<CallResult>> body) {
+    return new Rpc(service, name, USUAL_ROOM, (request, _, done) -> body.accept(request, done));
+  }
+
+  public static Rpc atOnce(String service, String name, Function<ProtoMessage, ProtoWriter> body) {
+    return of(service, name, (request, done) -> done.accept(answer(body.apply(request))));
+  }
+
+  public static CallResult answer(ProtoWriter response) { return new CallResult.Answered(response.toByteArray()); }
+
+  String path() { return "/" + service + "/" + name; }
+
+  /** @param done told once, also if the request is damaged */
+  public void call(byte[] request, int reserved, Consumer<CallResult> done) {
+    try {
+      body.call(ProtoMessage.of(request), reserved, done);
+    } catch (CallEnded ended) {
+      done.accept(ended.result());
+    } catch (MalformedBytes damaged) {
+      done.accept(new CallResult.Refused("a damaged request of " + name + ": " + damaged.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package io.vertikv.tikv.grpc;
+
+import io.vertikv.store.loop.Loop;
+import io.vertikv.tikv.call.CallEnded;
+import io.vertikv.tikv.call.CallResult;
+import io.vertikv.tikv.call.TikvApi;
+import io.vertikv.tikv.call.TikvMethod;
+import io.vertikv.tikv.call.TikvMethod.ErrorField;
+import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.tikv.service.TikvCalls;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The service {@code tikvpb.Tikv} at one port: its API's methods, and refusals for the others. For one loop. */
+public final class TikvRpcs {
+  public static final String SERVICE = "tikvpb.Tikv";
+  static final int GET_HEALTH_FEEDBACK = 39;
+  static final int EMPTY = 255;
+  private static final int RANGE_ROOM = 128 << 10;
+  /** The least score: not slow. */
+  private static final int SLOW_SCORE = 1;
+
+  private final Map<String, Rpc> byName = new HashMap<>();
+  private final Rpc[] byField = new Rpc[EMPTY + 1];
+  private final Loop loop;
+  private final long store;
+
+  public TikvRpcs(TikvApi api, TikvCalls calls, long store) {
+    this.store = store;
+    loop = calls.sender().environment().loop();
+    addLacking();
+    boolean raw = api == TikvApi.RAW;
+    for (TikvMethod method : calls.methods(raw ? TikvApi.TXN : TikvApi.RAW))
+      refuse(method.name(), method.code(), method.error(), method.name() + " belongs to the "
+          + (raw ? "transactional API: connect to tikv.port" : "raw API: connect to tikv.raw-port"));
+    for (TikvMethod method : calls.methods(api)) {
+      boolean many = method.name().contains("Scan") || method.name().endsWith("BatchGet");
+      add(method.code(), new Rpc(SERVICE, method.name(), many ? RANGE_ROOM : Rpc.USUAL_ROOM,
+          (request, _, done) -> calls.call(api, method, request, done)));
+    }
+    add(GET_HEALTH_FEEDBACK, Rpc.atOnce(SERVICE, "GetHealthFeedback", _ -> new ProtoWriter().message(2, healthFeedback())));
+    byField[EMPTY] = Rpc.atOnce(SERVICE, "Empty", request -> new ProtoWriter().number(1, request.number(1)));
+  }
+
+  /** Those that may come in a batch. All others get the status UNIMPLEMENTED. */
+  private void addLacking() {
+    lack("KvImport", 5, ErrorField.TEXT, "imports");
+    lack("Coprocessor", 22, new ErrorField(4, false), "the coprocessor");
+    lack("RawCoprocessor", 34, ErrorField.TEXT, "the coprocessor");
+    lack("KvFlashbackToVersion", 35, ErrorField.TEXT, "flashback");
+    lack("KvPrepareFlashbackToVersion", 36, ErrorField.TEXT, "flashback");
+    lack("KvFlush", 37, ErrorField.KEY_ERROR, "pipelined transactions");
+    lack("KvBufferBatchGet", 38, ErrorField.KEY_ERROR, "pipelined transactions");
+    lack("BroadcastTxnStatus", 40, ErrorField.NONE, "pipelined transactions");
+  }
+
+  private void lack(String name, int field, ErrorField error, String feature) {
+    refuse(name, field, error, "VertiKV does not support " + feature + " (" + name + ")");
+  }
+
+  private void refuse(String name, int field, ErrorField error, String reason) {
+    CallResult refusal = error.apply(new CallResult.Refused(reason));
+    add(field, Rpc.of(SERVICE, name, (_, done) -> done.accept(refusal)));
+  }
+
+  private void add(int field, Rpc rpc) {
+    byName.put(rpc.name(), rpc);
+    if (field < byField.length) byField[field] = rpc;
+  }
+
+  List<Rpc> all() { return List.copyOf(byName.values()); }
+
+  Rpc inBatch(int field) {
+    if (field < byField.length && byField[field] != null) return byField[field];
+    return Rpc.atOnce(SERVICE, "Unknown", _ -> {
+      throw CallEnded.unsupported("command " + field + " of BatchCommands");
+    });
+  }
+
+  /** The time serves as the sequence number, which must rise on all loops together. */
+  ProtoWriter healthFeedback() { return new ProtoWriter().number(1, store).number(2, loop.wallMillis()).number(3, SLOW_SCORE); }
+}

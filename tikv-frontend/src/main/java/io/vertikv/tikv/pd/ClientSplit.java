@@ -1,0 +1,86 @@
+package io.vertikv.tikv.pd;
+
+import io.vertikv.store.loop.Loop;
+import io.vertikv.tikv.call.CallEnded;
+import io.vertikv.tikv.call.CallLimits;
+import io.vertikv.tikv.call.CallResult;
+import io.vertikv.tikv.call.RegionMessages;
+import io.vertikv.tikv.call.TikvApi;
+import io.vertikv.tikv.grpc.Rpc;
+import io.vertikv.tikv.proto.ProtoMessage;
+import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.txn.ordered.SqlRange;
+import io.vertikv.txn.region.RegionRoute;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** One call of SplitRegion: asks placement until a region begins at each key. The bounds are pinned, like those of an operator. */
+final class ClientSplit {
+  /** The Go client sends up to 2,048 keys at once. */
+  private static final int KEYS_MAX = 2048;
+  private static final int KEY_BYTES_IN_ALL_MAX = 256 << 10;
+  private static final long PAUSE_MILLIS = 50;
+  private static final long DEADLINE_NANOS = TimeUnit.SECONDS.toNanos(20);
+  private static final int SPLIT_KEY = 2;
+  private static final int SPLIT_KEYS = 3;
+  private static final int LEFT = 2;
+  private static final int RIGHT = 3;
+  private static final int REGIONS = 4;
+
+  private final PdRegions regions;
+  private final Loop loop;
+  private final Consumer<CallResult> done;
+  private final SortedSet<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
+  private final long startNanos;
+
+  ClientSplit(PdRegions regions, Loop loop, ProtoMessage request, Consumer<CallResult> done) {
+    this.regions = regions;
+    this.loop = loop;
+    this.done = done;
+    startNanos = loop.nanoTime();
+    List<byte[]> given = request.has(SPLIT_KEYS) ? request.byteStrings(SPLIT_KEYS) : List.of(request.bytes(SPLIT_KEY));
+    if (given.size() > KEYS_MAX || request.length() > KEY_BYTES_IN_ALL_MAX)
+      throw CallEnded.refused("a split takes up to " + KEYS_MAX + " keys of " + KEY_BYTES_IN_ALL_MAX + " bytes in all");
+    for (byte[] key : given) {
+      if (regions.api() == TikvApi.RAW && SqlRange.contains(key)) throw CallEnded.refused("a split key belongs to SQL");
+      if (key.length > 0) keys.add(CallLimits.key(key));
+    }
+    if (keys.isEmpty()) throw CallEnded.refused("a split needs a key that is not empty");
+  }
+
+  void proceed() {
+    ApiRegions now = regions.now();
+    List<RegionRoute> parts = new ArrayList<>();
+    List<byte[]> missing = new ArrayList<>();
+    for (byte[] key : keys) {
+      byte[] bound = regions.api().encodeBound(key);
+      RegionRoute route = now.at(bound);
+      if (route != null) regions.cluster().verify(route);
+      if (route != null && Arrays.equals(now.bounds(route).start(), bound)) parts.add(route);
+      else missing.add(regions.api().keys().place(key));
+    }
+    RegionRoute first = now.before(regions.api().encodeBound(keys.first()));
+    if (missing.isEmpty() && first != null) answer(first, parts);
+    else if (loop.nanoTime() - startNanos > DEADLINE_NANOS) done.accept(new CallResult.Undetermined("the split has not finished in time"));
+    else if (missing.isEmpty()) asked(null);
+    else regions.cluster().split(missing, refusal -> loop.execute(() -> asked(refusal)));
+  }
+
+  private void asked(String refusal) {
+    if (refusal == null) loop.schedule(PAUSE_MILLIS, this::proceed);
+    else done.accept(new CallResult.Refused(refusal));
+  }
+
+  private void answer(RegionRoute first, List<RegionRoute> parts) {
+    ProtoWriter left = RegionMessages.region(regions.api(), first);
+    ProtoWriter response = new ProtoWriter().message(REGIONS, left);
+    for (RegionRoute part : parts) response.message(REGIONS, RegionMessages.region(regions.api(), part));
+    if (parts.size() == 1) response.message(LEFT, left).message(RIGHT, RegionMessages.region(regions.api(), parts.getFirst()));
+    done.accept(Rpc.answer(response));
+  }
+}

@@ -1,0 +1,111 @@
+package io.vertikv.tikv.pd;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.tikv.call.CallEnded;
+import io.vertikv.tikv.call.RegionMessages;
+import io.vertikv.tikv.call.TikvApi;
+import io.vertikv.tikv.grpc.Rpc;
+import io.vertikv.tikv.proto.ProtoMessage;
+import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.route.cache.RouteCache;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** PD's methods on regions, answered from this node's routes. */
+record PdRegions(TikvApi api, RouteCache routes, PdCluster cluster, PdHeaders headers) {
+  /** Keys or ranges of one request. The Go client sends up to 10,000. */
+  static final int KEYS_MAX = 16_384;
+  private static final int PERCENT = 100;
+
+  List<Rpc> rpcs() {
+    int subject = 2;
+    return List.of(headers.atOnce("GetRegion", request -> one(now().at(request.bytes(subject)))),
+        headers.atOnce("GetPrevRegion", request -> one(now().before(request.bytes(subject)))),
+        headers.atOnce("GetRegionByID",
+            request -> one(now().withIds(request.number(subject)).stream().findAny().orElse(null))),
+        headers.atOnce("ScanRegions", this::scan), headers.atOnce("BatchScanRegions", this::batchScan),
+        headers.atOnce("QueryRegion", this::query),
+        // Placement spreads regions by itself, so a client that waits for a scatter is told that no operator runs.
+        headers.atOnce("ScatterRegion", _ -> headers.response().number(2, PERCENT)),
+        headers.atOnce("GetOperator", _ -> headers.error(PdHeaders.REGION_NOT_FOUND, "the region has no operator")));
+  }
+
+  ApiRegions now() { return new ApiRegions(api, routes.routes()); }
+
+  private ProtoWriter one(RegionRoute route) {
+    return route == null ? headers.response() : withLeader(headers.response(), 2, route);
+  }
+
+  private ProtoWriter scan(ProtoMessage request) {
+    KeyRange range = new KeyRange(request.bytes(2), request.bytes(4));
+    int limit = (int) request.number(3);
+    List<RegionRoute> found = now().scan(List.of(range), limit);
+    if (found == null) return missing();
+    ProtoWriter response = headers.response();
+    // Older clients read the lists of regions and of leaders, and newer ones the list of both.
+    for (RegionRoute route : found) withLeader(response, 2, route).message(4, region(route));
+    return response;
+  }
+
+  private ProtoWriter batchScan(ProtoMessage request) {
+    List<KeyRange> ranges = bounded(request.messages(3, range -> new KeyRange(range.bytes(1), range.bytes(2))));
+    for (int i = 1; i < ranges.size(); i++)
+      if (Arrays.compareUnsigned(ranges.get(i - 1).start(), ranges.get(i).start()) > 0)
+        return headers.error(PdHeaders.UNKNOWN, "the ranges are not in ascending order");
+    int limit = (int) request.number(4);
+    List<RegionRoute> found = now().scan(ranges, limit);
+    if (found == null) return missing();
+    ProtoWriter response = headers.response();
+    for (RegionRoute route : found) response.message(2, region(route));
+    return response;
+  }
+
+  private ProtoWriter missing() {
+    return headers.error(PdHeaders.REGIONS_MISSING, "this node does not know all regions of the range yet");
+  }
+
+  private ProtoWriter query(ProtoMessage request) {
+    long[] ids = request.numbers(3);
+    List<byte[]> keys = bounded(request.byteStrings(4));
+    List<byte[]> previousKeys = bounded(request.byteStrings(5));
+    ApiRegions regions = now();
+    Set<RegionRoute> found = new LinkedHashSet<>(regions.withIds(ids));
+    ProtoWriter response = headers.response();
+    for (byte[] key : keys) response.item(2, note(regions.at(key), found));
+    for (byte[] key : previousKeys) response.item(3, note(regions.before(key), found));
+    for (RegionRoute route : found) response.message(4, new ProtoWriter().number(1, route.region()).message(2, region(route)));
+    return response;
+  }
+
+  private static long note(RegionRoute route, Set<RegionRoute> found) {
+    if (route == null) return 0;
+    found.add(route);
+    return route.region();
+  }
+
+  private static <T> List<T> bounded(List<T> keys) {
+    if (keys.size() > KEYS_MAX) throw CallEnded.refused("a request has more than " + KEYS_MAX + " keys or ranges");
+    return keys;
+  }
+
+  private ProtoWriter region(RegionRoute route) { return withLeader(new ProtoWriter(), 1, route); }
+
+  /** In every message the leader is the field after the region. */
+  private ProtoWriter withLeader(ProtoWriter message, int field, RegionRoute route) {
+    cluster.verify(route);
+    return message.message(field, RegionMessages.region(api, route)).message(field + 1,
+        RegionMessages.peer(route.region(), leaderOf(route)));
+  }
+
+  /** If clients cannot go to the leader, they are told of another replica, which forwards their calls. */
+  long leaderOf(RegionRoute route) {
+    PdCluster.View view = cluster.view();
+    if (view.serves(route.leaderStore()) && route.stores().contains(route.leaderStore())) return route.leaderStore();
+    return route.stores().stream().filter(view::serves).findFirst()
+        .or(() -> route.stores().stream().filter(store -> view.store(store).address() == null).findFirst())
+        .orElse(route.leaderStore());
+  }
+}

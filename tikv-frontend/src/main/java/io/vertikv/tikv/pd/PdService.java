@@ -1,0 +1,101 @@
+package io.vertikv.tikv.pd;
+
+import io.vertikv.placement.time.Timestamps;
+import io.vertikv.store.version.Feature;
+import io.vertikv.tikv.call.CallEnded;
+import io.vertikv.tikv.call.CallResult;
+import io.vertikv.tikv.call.RegionSender;
+import io.vertikv.tikv.call.TikvApi;
+import io.vertikv.tikv.grpc.Rpc;
+import io.vertikv.tikv.grpc.TikvRpcs;
+import io.vertikv.tikv.proto.ProtoMessage;
+import io.vertikv.tikv.proto.ProtoWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** All that one port answers as PD. For the sender's loop. */
+public final class PdService {
+  private static final int PD_MODE = 1;
+  private static final int SERVING = 1;
+
+  private final PdCluster cluster;
+  private final RegionSender sender;
+  private final PdHeaders headers;
+  private final PdRegions regions;
+  private final TsoQueue timestamps;
+
+  public PdService(TikvApi api, PdCluster cluster, RegionSender sender) {
+    this.cluster = cluster;
+    this.sender = sender;
+    headers = new PdHeaders(cluster.view().cluster());
+    regions = new PdRegions(api, sender.environment().routes(), cluster, headers);
+    timestamps = new TsoQueue(sender.environment().loop(), cluster);
+  }
+
+  public List<Rpc> rpcs() {
+    List<Rpc> all = new ArrayList<>(List.of(headers.atOnce("GetMembers", _ -> members()), headers.rpc("Tso", this::tso),
+        headers.atOnce("GetClusterInfo", _ -> headers.response().item(2, PD_MODE)),
+        headers.atOnce("IsBootstrapped", _ -> headers.response().flag(2, true)),
+        headers.atOnce("GetStore", request -> store(request.number(2))), headers.atOnce("GetAllStores", _ -> stores())));
+    all.addAll(regions.rpcs());
+    all.addAll(new EtcdService(cluster, sender).rpcs());
+    all.add(Rpc.of(TikvRpcs.SERVICE, "SplitRegion",
+        (request, done) -> new ClientSplit(regions, sender.environment().loop(), request, done).proceed()));
+    return all;
+  }
+
+  /** The JSON value at a path of HTTP; null: there is none. */
+  public Object page(String path) { return new PdPages(cluster.view(), regions).at(path); }
+
+  private ProtoWriter members() {
+    PdCluster.View view = cluster.view();
+    // Clients follow the first member that answers.
+    if (view.cutOff()) throw new CallEnded(noOracle());
+    ProtoWriter response = headers.response();
+    for (PdCluster.StoreView member : view.members()) response.message(2, member(member));
+    ProtoWriter leader = member(view.leader());
+    return response.message(3, leader).message(4, leader);
+  }
+
+  private static ProtoWriter member(PdCluster.StoreView store) {
+    return new ProtoWriter().text(1, store.name()).number(2, store.id()).text(3, store.url()).text(4, store.url()).text(7,
+        PdCluster.VERSION);
+  }
+
+  private void tso(ProtoMessage request, Consumer<CallResult> done) {
+    long count = request.number(2);
+    String location = request.text(3);
+    if (!location.isEmpty() && !location.equals("global")) throw CallEnded.unsupported("local timestamps (dc_location)");
+    if (!sender.environment().version().supports(Feature.TIKV))
+      throw CallEnded.refused("TiKV's protocol needs cluster version " + Feature.TIKV.since() + ": upgrade all nodes");
+    timestamps.ask(count, last -> done.accept(last == 0
+        ? noOracle()
+        : Rpc.answer(headers.response().number(2, count).message(3,
+            new ProtoWriter().number(1, Timestamps.millis(last)).number(2, Timestamps.logical(last))))));
+  }
+
+  private static CallResult noOracle() { return new CallResult.Undetermined("this node reaches no placement leader"); }
+
+  private ProtoWriter store(long id) {
+    PdCluster.View view = cluster.view();
+    // The Go client looks for these words, and then never asks for the store again.
+    if (!view.stores().containsKey(id) && regions.now().all().stream().noneMatch(route -> route.stores().contains(id)))
+      return headers.error(PdHeaders.UNKNOWN, "invalid store ID " + id + ", not found");
+    return headers.response().message(2, store(view, view.store(id)));
+  }
+
+  private ProtoWriter stores() {
+    PdCluster.View view = cluster.view();
+    ProtoWriter response = headers.response();
+    for (PdCluster.StoreView store : view.stores().values()) response.message(2, store(view, store));
+    return response;
+  }
+
+  private static ProtoWriter store(PdCluster.View view, PdCluster.StoreView store) {
+    int statusAddress = 7;
+    ProtoWriter message = new ProtoWriter().number(1, store.id()).text(2, view.addressOf(store));
+    store.labels().forEach((name, value) -> message.message(4, new ProtoWriter().text(1, name).text(2, value)));
+    return message.text(5, PdCluster.VERSION).text(statusAddress, view.addressOf(store)).number(13, SERVING);
+  }
+}
