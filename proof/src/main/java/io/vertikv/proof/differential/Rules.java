@@ -101,6 +101,8 @@ public final class Rules {
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT, "they need another server, or a file", "MIGRATE",
         "REPLICAOF", "SLAVEOF", "PSYNC", "SYNC",
         "REPLCONF", "SAVE", "BGSAVE", "RESTORE-PART", "RESTORE-KEYS", "REPLAY");
+    rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT, "they copy the rows of TiKV's transactions", "TIKV.SET",
+        "TIKV.DEL", "TIKV.ROW", "TIKV.SCAN", "TIKV.DELRANGE");
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT, "timestamps and regions differ by design",
         "RAW.LEADS", "RETENTION|CREATE", "RETENTION|RENEW",
         "RETENTION|DROP", "RETENTION|LIST", "CHANGES", "SNAPSHOT|CURSORS", "SNAPSHOT|SCAN", "RETENTION|HELP",

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class DataImage {
   /** The kinds of data. Not every copy is meant to have all. */
   enum Space {
-    KEYS, FUNCTIONS, RAW_KEYS, USERS, SETTINGS
+    KEYS, FUNCTIONS, RAW_KEYS, TIKV_KEYS, USERS, SETTINGS
   }
 
   /** The keys that match the pattern, in the databases below that number. */
@@ -65,6 +65,7 @@ final class DataImage {
       image.readDatabase(db, scope.pattern);
     node.call("SELECT", "0");
     image.readRawKeys();
+    image.readTikvKeys();
     for (WireReply library : items(node.call("FUNCTION", "LIST", "WITHCODE")))
       image.digest(Space.FUNCTIONS, "library " + text(items(library).get(1)), "code", 0)
           .accept(items(library).getLast());
@@ -196,6 +197,16 @@ final class DataImage {
         long ttl = ((WireReply.Number) ttls.get(i)).value();
         rawExpiryMillis.put("raw key " + questions.get(i).getLast(), ttl < 0 ? 0 : System.currentTimeMillis() + ttl);
       }
+      from = reply.getFirst();
+    }
+  }
+
+  private void readTikvKeys() throws IOException {
+    for (WireReply from = new WireReply.Text(""); from instanceof WireReply.Text(String start);) {
+      List<WireReply> reply = items(node.call("TIKV.SCAN", start, "", "COUNT", "" + PAGE));
+      List<WireReply> page = items(reply.getLast());
+      for (int i = 0; i < page.size(); i += 2)
+        digest(Space.TIKV_KEYS, "tikv key " + text(page.get(i)), "value", 0).accept(page.get(i + 1));
       from = reply.getFirst();
     }
   }

@@ -1,6 +1,7 @@
 package io.vertikv.proof.roundtrip;
 
 import io.vertikv.redis.keyspace.KeySpaces;
+import io.vertikv.redis.keyspace.OrderedKeySpace;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.copy.ClusterLink;
@@ -59,9 +60,9 @@ final class FeedConsumer implements AutoCloseable {
   }
 
   private void apply(WriteCommand command) throws IOException {
-    if (command.name().equals("RAW.DELRANGE")) {
+    if (KeySpaces.ofCommand(command, "DELRANGE") instanceof OrderedKeySpace space) {
       flush();
-      target.deleteRange(KeySpaces.RAW, command.words().get(1), command.words().get(2));
+      target.deleteRange(space, command.words().get(1), command.words().get(2));
       return;
     }
     if (batch.size() == BATCH_COMMANDS || batchBytes + command.bytes() > BATCH_BYTES) flush();

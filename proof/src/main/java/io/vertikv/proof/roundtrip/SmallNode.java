@@ -120,8 +120,10 @@ final class SmallNode implements AutoCloseable {
       if (!List.of("default", LOGIN.user()).contains(text(user))) call("ACL", "DELUSER", text(user));
     List<WireReply> stored = items(call("CONFIG", "STORED"));
     for (int i = 0; i < stored.size(); i += 2) call("CONFIG", "UNSET", text(stored.get(i)));
-    String from = "";
-    while (call("RAW.DELRANGE", from, "") instanceof WireReply.Text(String next)) from = next;
+    for (String deletion : List.of("RAW.DELRANGE", "TIKV.DELRANGE")) {
+      String from = "";
+      while (call(deletion, from, "") instanceof WireReply.Text(String next)) from = next;
+    }
   }
 
   /** Waits that long for the process to end. */

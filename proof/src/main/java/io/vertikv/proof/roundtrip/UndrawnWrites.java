@@ -32,6 +32,7 @@ final class UndrawnWrites {
     send(List.of("FLUSHALL"));
     node.call("RAW.SET", "flushed", "v");
     send(List.of("RAW.DELRANGE", "f", "g"));
+    tikvKeys();
     node.call("RPUSH", "list", "a", "b");
     send(List.of("RESTORE-PART", "part", "NEW", "4000000000000", text(node.call("DUMP", "list"))));
     ByteWriter batch = new ByteWriter();
@@ -51,6 +52,14 @@ final class UndrawnWrites {
     node.call("CONFIG", "SET", "slowlog-max-len", "77");
     node.call("CONFIG", "REWRITE");
     copies.check(DataImage.Scope.ALL);
+  }
+
+  private void tikvKeys() throws IOException {
+    for (String key : List.of("deleted", "flushed", "kept", "removed"))
+      send(List.of("TIKV.SET", key, "v", "2", "NEWEST", "1", "0", "0", "0"));
+    send(List.of("TIKV.DEL", "deleted", "4", "NEWEST", "3", "0", "0", "0"));
+    send(List.of("TIKV.DELRANGE", "f", "g"));
+    send(List.of("TIKV.ROW", "removed", "\0"));
   }
 
   /** Each CF.DEL may compact the filter too, so room is made by loading an empty first sub-filter. */

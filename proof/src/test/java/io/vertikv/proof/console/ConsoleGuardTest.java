@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.proof.run.Shape;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.Socket;
@@ -142,7 +141,8 @@ class ConsoleGuardTest {
   void destructiveCommandsAskFirst() throws IOException {
     redis.set("k", "v");
     for (String line : List.of("flushall", "\"FLUSH\\x44B\"", "SWAPDB 0 1", "SHUTDOWN", "ACL DELUSER x",
-        "FUNCTION FLUSH", "RAW.DELRANGE a b", "REPLICAOF NO ONE", "RETENTION DROP x", "CONFIG SET timeout 0"))
+        "FUNCTION FLUSH", "RAW.DELRANGE a b", "TIKV.DELRANGE a b", "TIKV.ROW k x",
+        "REPLICAOF NO ONE", "RETENTION DROP x", "CONFIG SET timeout 0"))
       assertEquals(409, run("DEL k", line).status, line);
     assertTrue(redis.exists("k"));
     assertEquals(200, send(COMMAND, "{\"commands\":[\"FLUSHALL\"],\"confirmed\":true}", CONSOLE).status);

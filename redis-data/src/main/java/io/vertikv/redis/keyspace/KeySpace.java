@@ -25,6 +25,9 @@ public sealed interface KeySpace permits RedisKeySpace, OrderedKeySpace {
   /** The name under which ACL patterns and caching clients know the key with this first row; null: no client knows it. */
   byte[] nameOf(byte[] row);
 
+  /** False if caching clients hear nothing of its keys. */
+  default boolean isTracked() { return true; }
+
   /** True for the names that only users with the right to SQL may use, and of which caching clients hear nothing. */
   default boolean isOfSql(byte[] name) {
     return false;

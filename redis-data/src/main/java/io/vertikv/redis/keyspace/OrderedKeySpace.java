@@ -44,6 +44,18 @@ public abstract non-sealed class OrderedKeySpace implements KeySpace {
     return commands.stream().anyMatch(each -> each.name().equals(command(verb)));
   }
 
+  /**
+   * True if a cluster may be too old for it, or a user's permissions may be older. Tools take it as empty in the first case, and say
+   * that they have not read it in the second.
+   */
+  public boolean isOptional() { return false; }
+
+  /**
+   * True if its rows hold timestamps of the oracle, and a key may have rows but no value. Its SCAN then takes {@code WITHABSENT}, which
+   * lists such keys too.
+   */
+  public boolean keepsVersions() { return false; }
+
   /** Together they cover all keys. */
   public List<Section> sections() {
     return List.of(section(List.of(KeyRange.ALL)));

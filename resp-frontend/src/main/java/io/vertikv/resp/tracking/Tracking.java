@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
  * there are none, regions are not listened to. Any thread.
  */
 public final class Tracking {
-  private static final List<KeyRange> ANNOUNCED_RANGES = KeySpaces.ORDERED.stream()
+  private static final List<KeyRange> ANNOUNCED_RANGES = KeySpaces.ORDERED.stream().filter(KeySpace::isTracked)
       .flatMap(space -> space.units().all().without(List.of(SqlRange.STORED)).stream()).toList();
 
   private final TrackingFigures figures;
@@ -100,7 +100,7 @@ public final class Tracking {
       Set<Bytes> names = new LinkedHashSet<>();
       for (byte[] each : keys) {
         KeySpace space = KeySpaces.of(each);
-        byte[] name = space.nameOf(each);
+        byte[] name = space.isTracked() ? space.nameOf(each) : null;
         if (name != null && !space.isOfSql(name)) names.add(Bytes.of(name));
       }
       if (!names.isEmpty()) tell(new ChangedKeys(origin, List.copyOf(names)));

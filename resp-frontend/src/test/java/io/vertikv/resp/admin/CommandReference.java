@@ -29,7 +29,7 @@ public final class CommandReference {
 
       Every command has all options of Redis 8.8, with its replies and its error texts, unless the last section says
       otherwise. A command that is not here answers `ERR unknown command`. *Since* is the version of Redis that had the
-      command first.
+      command first. The commands `TIKV.*` are described with [the change feed](changes.md#tikvs-transactions).
       """;
 
   private CommandReference() {}

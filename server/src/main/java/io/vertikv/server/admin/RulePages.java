@@ -11,6 +11,7 @@ import io.vertikv.placement.rule.DemandRole;
 import io.vertikv.placement.rule.LabelConstraint;
 import io.vertikv.placement.rule.PlacementRule;
 import io.vertikv.placement.scheduler.RuleProgress;
+import io.vertikv.store.version.Feature;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -31,6 +32,8 @@ final class RulePages {
   /** @throws IllegalArgumentException if the question describes no rule */
   static Change put(PlacementQuestion question, ClusterState record) {
     PlacementRule rule = rule(question, record.config());
+    if (new RuleRange(rule.start(), rule.end()).isOfTikv() && record.versions().cluster() < Feature.TIKV.since())
+      throw new IllegalArgumentException("a rule for tikv keys needs cluster version " + Feature.TIKV.since());
     RuleReview review = new RuleReview(record);
     Optional<String> rival = review.rivalOf(rule).map(other -> "rule " + other.id() + " covers some of these keys with "
         + "the same priority, " + rule.priority() + ": give the rule that shall count there a higher one");

@@ -5,6 +5,7 @@ import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.tikv.mvcc.TxnRows;
 import io.vertikv.txn.ordered.OrderedKeys;
 import io.vertikv.txn.split.KeyUnits;
 import io.vertx.core.json.JsonObject;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,10 +33,8 @@ record RuleRange(Bytes start, Bytes end) {
   static RuleRange of(PlacementQuestion question) {
     List<RuleRange> named = new ArrayList<>();
     if (question.flag("all")) named.add(ALL);
-    question.parameter("prefix").map(text -> KeyRange.prefix(key(text)))
-        .ifPresent(keys -> named.add(raw(keys.start(), keys.end())));
-    if (question.parameter("from").isPresent() || question.parameter("to").isPresent())
-      named.add(raw(key(question.parameter("from").orElse("")), key(question.parameter("to").orElse(""))));
+    addOrdered(question, OrderedKeys.RAW, named);
+    addOrdered(question, TxnRows.KEYS, named);
     question.parameter("tag").map(tag -> KeyHash.slot(key(tag))).ifPresent(slot -> named.add(slots(slot, slot)));
     question.parameter("slots").ifPresent(text -> named.add(slots(text)));
     if (named.size() != 1)
@@ -42,10 +42,21 @@ record RuleRange(Bytes start, Bytes end) {
     return named.getFirst();
   }
 
-  /** No key lies behind the raw ones, so no region needs to begin there. */
-  private static RuleRange raw(byte[] from, byte[] to) {
-    return new RuleRange(Bytes.of(OrderedKeys.RAW.place(from)),
-        to.length == 0 ? Bytes.EMPTY : Bytes.of(OrderedKeys.RAW.place(to)));
+  private static void addOrdered(PlacementQuestion question, OrderedKeys space, List<RuleRange> named) {
+    question.parameter(parameter(space, "prefix")).map(text -> KeyRange.prefix(key(text)))
+        .ifPresent(keys -> named.add(ordered(space, keys.start(), keys.end())));
+    Optional<String> from = question.parameter(parameter(space, "from"));
+    Optional<String> to = question.parameter(parameter(space, "to"));
+    if (from.isPresent() || to.isPresent()) named.add(ordered(space, key(from.orElse("")), key(to.orElse(""))));
+  }
+
+  /** The tikv keys have parameters of their own: an older leader would ignore a flag, and make a rule for raw keys. */
+  private static String parameter(OrderedKeys space, String name) { return space == OrderedKeys.RAW ? name : "tikv-" + name; }
+
+  /** The tikv keys follow the raw ones. No key lies behind them, so no region needs to begin there. */
+  private static RuleRange ordered(OrderedKeys space, byte[] from, byte[] to) {
+    Bytes behindAll = space == OrderedKeys.RAW ? Bytes.of(TxnRows.KEYS.place(new byte[0])) : Bytes.EMPTY;
+    return new RuleRange(Bytes.of(space.place(from)), to.length == 0 ? behindAll : Bytes.of(space.place(to)));
   }
 
   private static RuleRange slots(String text) {
@@ -81,31 +92,39 @@ record RuleRange(Bytes start, Bytes end) {
 
   boolean isAll() { return equals(ALL); }
 
+  boolean isOfTikv() { return TxnRows.KEYS.contains(start.array()); }
+
+  /** Its key space, unless it is of slots. */
+  private OrderedKeys space() { return isOfTikv() ? TxnRows.KEYS : OrderedKeys.RAW; }
+
   /** For a range that {@link #of} has made. */
   String text() {
     if (isAll()) return "all";
-    if (!OrderedKeys.RAW.contains(start.array())) {
+    if (!space().contains(start.array())) {
       int first = RedisKeys.firstSlotFrom(start.array());
       int last = RedisKeys.firstSlotFrom(end.array()) - 1;
       return first == last ? "slot " + first : "slots " + first + "-" + last;
     }
-    byte[] from = OrderedKeys.RAW.keyOf(start.array());
-    byte[] to = end.length() == 0 ? new byte[0] : OrderedKeys.RAW.keyOf(end.array());
-    if (Arrays.equals(KeyRange.prefix(from).end(), to)) return "raw prefix " + shown(from);
-    return "raw from " + shown(from) + (to.length == 0 ? "" : " to " + shown(to));
+    byte[] from = space().keyAt(start.array());
+    byte[] to = space().keyAt(end.array());
+    String keys = Arrays.equals(KeyRange.prefix(from).end(), to)
+        ? "prefix " + shown(from)
+        : "from " + shown(from) + (to.length == 0 ? "" : " to " + shown(to));
+    // A release without tikv keys has stored an open range of raw keys without an end.
+    return isOfTikv() ? "tikv " + keys : "raw " + keys + (end.length() == 0 ? ", and all tikv keys" : "");
   }
 
   /** The parameters from which {@link #of} makes this range again. */
   JsonObject parameters() {
     if (isAll()) return JsonObject.of("all", "true");
-    if (!OrderedKeys.RAW.contains(start.array()))
+    if (!space().contains(start.array()))
       return JsonObject.of("slots",
           RedisKeys.firstSlotFrom(start.array()) + "-" + (RedisKeys.firstSlotFrom(end.array()) - 1));
-    return JsonObject.of("from", escaped(start), "to", end.length() == 0 ? "" : escaped(end));
+    return JsonObject.of(parameter(space(), "from"), escaped(start), parameter(space(), "to"), escaped(end));
   }
 
-  private static String escaped(Bytes place) {
-    return HexFormat.of().withPrefix("\\x").formatHex(OrderedKeys.RAW.keyOf(place.array()));
+  private String escaped(Bytes place) {
+    return HexFormat.of().withPrefix("\\x").formatHex(space().keyAt(place.array()));
   }
 
   private static String shown(byte[] key) { return KeyUnits.printable(key, SHOWN_BYTES_MAX); }

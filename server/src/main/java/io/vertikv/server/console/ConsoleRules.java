@@ -108,6 +108,8 @@ record ConsoleRules(CommandCatalog catalog, long limitMillis) {
   private static String consequence(BoundCommand command) {
     for (OrderedKeySpace space : KeySpaces.ORDERED)
       if (title(command).equals(space.command("DELRANGE"))) return "deletes all " + space.title() + " of a range";
+    if (command.space instanceof OrderedKeySpace space && space.keepsVersions() && command.command.mayWrite())
+      return "changes " + space.title() + " outside of their transactions";
     return CONSEQUENCES.get(command.name);
   }
 

@@ -8,12 +8,14 @@ import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.rule.StoreLabels;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.ordered.OrderedKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,12 +57,25 @@ class RulePagesTest {
       prefix=\\xff      | raw prefix "\\xff"
       from=a&to=c       | raw from "a" to "c"
       from=a            | raw from "a"
+      tikv-prefix=a     | tikv prefix "a"
+      tikv-from=a       | tikv from "a"
+      tikv-to=c         | tikv from "" to "c"
       tag=foo           | slot 12182
       slots=0-255       | slots 0-255
       slots=256-16383   | slots 256-16383
       """)
   void aRangeIsListedAsItWasGiven(String query, String listed) {
-    assertEquals(listed, RuleRange.of(question(query)).text());
+    RuleRange range = RuleRange.of(question(query));
+    assertEquals(listed, range.text());
+    assertEquals(range, RuleRange.of(question(range.parameters().stream()
+        .map(each -> each.getKey() + "=" + each.getValue()).collect(Collectors.joining("&")))));
+  }
+
+  @Test
+  void aRuleForRawKeysEndsBeforeTheTikvKeysOrSaysThatItDoesNot() {
+    RuleRange raw = RuleRange.of(question("from=a"));
+    assertEquals(RuleRange.of(question("tikv-from=")).start(), raw.end());
+    assertEquals("raw from \"a\", and all tikv keys", new RuleRange(raw.start(), Bytes.EMPTY).text());
   }
 
   @Test
@@ -78,6 +93,12 @@ class RulePagesTest {
       "name=r&all=true&leader==a", "name=r&all=true&priority=-1"})
   void whatIsNoRuleIsRefused(String query) {
     assertThrows(IllegalArgumentException.class, () -> RulePages.put(question(query), record));
+  }
+
+  @Test
+  void aRuleForTikvKeysNeedsItsClusterVersion() {
+    String refusal = assertThrows(IllegalArgumentException.class, () -> put("name=r&tikv-prefix=a", "")).getMessage();
+    assertEquals("a rule for tikv keys needs cluster version 18", refusal);
   }
 
   @Test

@@ -14,6 +14,16 @@ public final class TikvKeySpace extends OrderedKeySpace {
   public TikvKeySpace() { super(TxnRows.KEYS, "TIKV", TikvCommands.TABLE); }
 
   @Override
+  public boolean isOptional() { return true; }
+
+  @Override
+  public boolean keepsVersions() { return true; }
+
+  /** No Redis client caches these keys, and each lock would invalidate the Redis key of the same name. */
+  @Override
+  public boolean isTracked() { return false; }
+
+  @Override
   public WriteCommand commandFor(byte[] row, byte[] value) {
     if (!RowCommands.isOfKey(row)) return null;
     boolean isNewest = value != null && TxnRows.kindOf(row) == TxnRows.HEAD && KeyVersion.decode(value).commitTs() != 0;

@@ -21,14 +21,19 @@ final class RulesCommand extends CtlSubcommand {
     private String from;
     @Option(names = "--to", paramLabel = "KEY", description = "The raw keys before this one.")
     private String to;
+    @Option(names = "--tikv", description = "The keys of TiKV's transactions: all, or by --prefix, --from and --to.")
+    private boolean tikv;
     @Option(names = "--tag", paramLabel = "TAG", description = "The slot of the Redis keys with this hash tag.")
     private String tag;
     @Option(names = "--slots", paramLabel = "FIRST[-LAST]", description = "These slots of database 0.")
     private String slots;
 
     private String query() {
-      return given("all", all) + given("prefix", prefix) + given("from", from) + given("to", to) + given("tag", tag)
-          + given("slots", slots);
+      String space = tikv ? "tikv-" : "";
+      // By itself --tikv names all of its keys, so that it is refused beside --all, --tag and --slots.
+      String start = tikv && prefix == null && from == null ? "" : from;
+      return given("all", all) + given(space + "prefix", prefix) + given(space + "from", start) + given(space + "to", to)
+          + given("tag", tag) + given("slots", slots);
     }
   }
 

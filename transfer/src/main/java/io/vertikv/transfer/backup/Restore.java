@@ -1,8 +1,8 @@
 package io.vertikv.transfer.backup;
 
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.keyspace.OrderedKeySpace;
-import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.copy.BulkLoader;
 import io.vertikv.transfer.copy.ClusterLink;
@@ -10,7 +10,6 @@ import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.PastReader;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.Replayer;
-import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.load.Report;
 import io.vertikv.txn.lease.RetentionLease;
@@ -76,24 +75,27 @@ public final class Restore {
     BackupManifest last = changes.isEmpty() ? full : changes.getLast();
     try (ClusterLink link = new ClusterLink(cluster)) {
       RestoreCheck.requireNotFollowing(link);
-      if (!replaces && !isEmpty(link))
+      RestoredKeySpaces spaces = new RestoredKeySpaces(link, report);
+      if (!replaces && (!spaces.areEmpty() || link.hasRedisKeys()))
         throw new IOException("the cluster has keys. Nothing was done; see --replace");
       Optional<WriteCommand> functions = Optional.empty();
+      List<OrderedKeySpace> cleared = replaces ? spaces.toClear() : List.of();
       if (replaces) {
         BackupContents contents = new BackupContents(storage, report);
         contents.read(plan.full(), full, _ -> true);
         for (int i = 0; i < changes.size(); i++)
           contents.read(plan.changes().get(i), changes.get(i), commitTs -> commitTs > full.untilTs() && commitTs <= ts);
-        refuse(RestoreCheck.obstacles(cluster, link, contents, full.bytes(), new RestoredUsers(link, last.users()),
+        refuse(RestoreCheck.obstacles(cluster, link, cleared, contents, full.bytes(), new RestoredUsers(link, last.users()),
             new RestoredSettings(link, last.settings(), keepsSettings)));
         functions = contents.functions();
       }
       // The lease stops expiry and eviction, on whose absence the changes rely. Its creation shows that all regions take writes.
       try (LeaseKeeper lease = LeaseKeeper.create(cluster, LeaseKeeper.newName("restore"), LeaseKeeper.SHORT,
           RetentionLease.Kind.EXPIRED)) {
+        if (Timestamps.millis(lease.ts()) <= Timestamps.millis(ts) && hasVersions(full, changes)) spaces.awaitOracle(ts);
         if (functions.isPresent()) tryFunctions(link, functions.get());
         try {
-          if (replaces) clear(link);
+          if (replaces) clear(link, cleared);
           load(full, cluster);
           replay(full, changes, ts, cluster);
           lease.check();
@@ -127,22 +129,20 @@ public final class Restore {
     }
   }
 
-  private static boolean isEmpty(ClusterLink link) throws IOException {
-    for (OrderedKeySpace space : KeySpaces.ORDERED) {
-      for (RespReply from = RespReply.bulk(""); !(from instanceof RespReply.Nil);) {
-        List<RespReply> page = ReplyParts
-            .items(link.call(space.command("SCAN"), ReplyParts.bytes(from), "", "COUNT", 1));
-        if (!ReplyParts.items(page.getLast()).isEmpty()) return false;
-        from = page.getFirst();
-      }
-    }
-    return !link.hasRedisKeys();
+  private boolean hasVersions(BackupManifest full, List<BackupManifest> changes) throws IOException {
+    boolean[] found = {false};
+    PastReader.Sink search = commit -> found[0] |= commit.commands().stream()
+        .anyMatch(each -> KeySpaces.ofCommand(each.name()) instanceof OrderedKeySpace space && space.keepsVersions());
+    full.read(storage, search);
+    full.readCatchUp(storage, search);
+    for (BackupManifest set : changes) if (!found[0]) set.read(storage, search);
+    return found[0];
   }
 
-  private static void clear(ClusterLink link) throws IOException {
+  private static void clear(ClusterLink link, List<OrderedKeySpace> spaces) throws IOException {
     link.call("FLUSHALL");
     link.call("FUNCTION", "FLUSH");
-    for (OrderedKeySpace space : KeySpaces.ORDERED) link.deleteRange(space, new byte[0], new byte[0]);
+    for (OrderedKeySpace space : spaces) link.deleteRange(space, new byte[0], new byte[0]);
   }
 
   private String progress() { return Report.count(keys) + " keys, then " + Report.count(commands) + " commands"; }

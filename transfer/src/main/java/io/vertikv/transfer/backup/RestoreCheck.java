@@ -1,7 +1,7 @@
 package io.vertikv.transfer.backup;
 
 import io.vertikv.placement.cluster.PlacementSetting;
-import io.vertikv.redis.keyspace.KeySpaces;
+import io.vertikv.redis.keyspace.OrderedKeySpace;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.copy.BulkLoader;
@@ -32,12 +32,6 @@ public final class RestoreCheck {
       WriteCommand.of(0, "FUNCTION", "FLUSH"),
       WriteCommand.of(0, "REPLAY", "name"), WriteCommand.of(0, "RETENTION", "RENEW", "name"),
       WriteCommand.of(0, "RETENTION", "DROP", "name"));
-  /** Each section may need a permission of its own. */
-  private static final List<WriteCommand> DELETIONS = KeySpaces.ORDERED.stream()
-      .flatMap(space -> space.sections().stream())
-      .flatMap(keys -> keys.ranges().stream()
-          .map(range -> WriteCommand.of(0, keys.space().command("DELRANGE"), range.start(), range.end())))
-      .toList();
   private static final WriteCommand ALLOW_OOM = WriteCommand.of(0, "ALLOW-OOM");
 
   private final RespLink.Opener cluster;
@@ -56,7 +50,8 @@ public final class RestoreCheck {
    *
    * @param storedBytes of the full backup's files
    */
-  static List<String> obstacles(RespLink.Opener cluster, ClusterLink link, BackupContents contents, long storedBytes,
+  static List<String> obstacles(RespLink.Opener cluster, ClusterLink link, List<OrderedKeySpace> cleared,
+      BackupContents contents, long storedBytes,
       RestoredUsers users, RestoredSettings settings) throws IOException {
     RestoreCheck check = new RestoreCheck(cluster, link);
     check.limits(contents);
@@ -65,7 +60,7 @@ public final class RestoreCheck {
     if (check.obstacles.isEmpty())
       check.obstacles.addAll(
           check.refusals(
-              Stream.of(ALWAYS_SENT, DELETIONS, contents.samples(), users.samples()).flatMap(List::stream).toList()));
+              Stream.of(ALWAYS_SENT, deletions(cleared), contents.samples(), users.samples()).flatMap(List::stream).toList()));
     if (check.obstacles.isEmpty()) {
       List<String> refusals = check.refusals(settings.samples());
       for (String obstacle : refusals.isEmpty() ? settings.obstacles(check.node) : refusals)
@@ -73,6 +68,14 @@ public final class RestoreCheck {
       check.obstacles.addAll(users.obstacles());
     }
     return List.copyOf(check.obstacles);
+  }
+
+  /** Each section may need a permission of its own. */
+  private static List<WriteCommand> deletions(List<OrderedKeySpace> spaces) {
+    return spaces.stream().flatMap(space -> space.sections().stream())
+        .flatMap(keys -> keys.ranges().stream()
+            .map(range -> WriteCommand.of(0, keys.space().command("DELRANGE"), range.start(), range.end())))
+        .toList();
   }
 
   /** @throws IOException the cluster follows another server, which would write to it during and after a restore */

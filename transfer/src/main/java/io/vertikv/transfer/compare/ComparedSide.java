@@ -1,5 +1,6 @@
 package io.vertikv.transfer.compare;
 
+import io.vertikv.redis.keyspace.OrderedKeySpace;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.KeyHash;
@@ -130,6 +131,8 @@ final class ComparedSide implements Closeable {
           : refused(refusal);
     }
   }
+
+  boolean hides(OrderedKeySpace space) throws IOException { return ours && ask(link -> link.hides(space)); }
 
   boolean sharesServerWith(ComparedSide other) { return identities.stream().anyMatch(other.identities::contains); }
 

@@ -126,6 +126,8 @@ public final class KeyComparison {
     } else if (kind == ExtraData.USERS) {
       if (both) reportLasting(() -> differing("user ", users(source), users(target), "the rules or passwords differ"));
       else listener.skipped("users, because Redis writes the same rules in other words");
+    } else if (source.hides(kind.keys().space()) || target.hides(kind.keys().space())) {
+      listener.skipped(kind + ", because a user may not run " + kind.keys().space().command("SCAN"));
     } else if (both) {
       for (KeyRange range : kind.keys().ranges()) compareRange(kind.keys().space(), range);
     } else {

@@ -103,8 +103,7 @@ final class RangeComparison implements KeyComparison.Part {
   }
 
   private Page page(ComparedSide side, KeyRange range) throws IOException {
-    List<RespReply> reply = ReplyParts
-        .items(side.ask(link -> link.call(space.command("SCAN"), range.start(), range.end(), "COUNT", PAGE_KEYS)));
+    List<RespReply> reply = side.ask(link -> link.scan(space, range.start(), range.end(), "COUNT", PAGE_KEYS));
     List<RespReply> items = ReplyParts.items(reply.getLast());
     NavigableMap<byte[], RespReply> values = new TreeMap<>(Arrays::compareUnsigned);
     for (int i = 0; i + 1 < items.size(); i += 2) values.put(ReplyParts.bytes(items.get(i)), items.get(i + 1));

@@ -80,6 +80,24 @@ public final class ClusterLink implements Closeable {
             WriteCommand.of(WriteCommand.NO_DATABASE, "ROLLBACK"))).getFirst())));
   }
 
+  /** One page: the key to go on from or nil, and the items. It is empty if the cluster is too old for the key space. */
+  public List<RespReply> scan(OrderedKeySpace space, byte[] from, byte[] to, Object... options) throws IOException {
+    try {
+      return ReplyParts.items(call(space.command("SCAN"), from, to, List.of(options)));
+    } catch (Refusal refusal) {
+      if (space.isOptional() && refusal.isUnknownCommand()) return List.of(RespReply.NIL, RespReply.EMPTY_ARRAY);
+      throw refusal;
+    }
+  }
+
+  /** True for an {@linkplain OrderedKeySpace#isOptional optional} key space that the user may not read. */
+  public boolean hides(OrderedKeySpace space) throws IOException {
+    // The range is empty.
+    return space.isOptional()
+        && pipeline(List.of(WriteCommand.of(WriteCommand.NO_DATABASE, space.command("SCAN"), "a", "a"))).getFirst()
+            .is(ErrorKind.NO_PERMISSION);
+  }
+
   /** Through all regions. An empty {@code end} is beyond the last key. */
   public void deleteRange(OrderedKeySpace space, byte[] start, byte[] end) throws IOException {
     for (RespReply from = RespReply.bulk(start); !(from instanceof RespReply.Nil);)

@@ -31,6 +31,9 @@ public record ExtraData(OrderedKeySpace.Section keys) {
         && each.keys.evidence().stream().anyMatch(range -> range.contains(key))).findFirst();
   }
 
+  /** See {@link OrderedKeySpace#isOptional}. */
+  public boolean isOptional() { return keys != null && keys.space().isOptional(); }
+
   /** The word in options and settings. */
   @Override
   public String toString() { return keys == null ? "users" : keys.word(); }

@@ -45,11 +45,11 @@ public final class ExtraDataReader {
     List<RespReply> page;
     int itemsPerKey = 1;
     try {
-      page = ReplyParts.items(cluster.call(space.command("SCAN"), from, to, "COUNT", NAMES_MAX + 1, "KEYSONLY"));
+      page = cluster.scan(space, from, to, "COUNT", NAMES_MAX + 1, "KEYSONLY");
     } catch (Refusal refusal) {
       // KEYSONLY needs cluster version 11.
       if (!refusal.is(ErrorKind.ERR)) throw refusal;
-      page = ReplyParts.items(cluster.call(space.command("SCAN"), from, to, "COUNT", NAMES_MAX + 1));
+      page = cluster.scan(space, from, to, "COUNT", NAMES_MAX + 1);
       itemsPerKey = 2;
     }
     List<RespReply> items = ReplyParts.items(page.getLast());

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -41,6 +42,8 @@ final class OmissionWatch {
   private final Supplier<RedisServer> master;
   private final RespLink.Opener cluster;
   private final Set<ExtraData> accepted;
+  /** The optional kinds that the replication user may not read. Each is logged once. */
+  private final Set<ExtraData> unread = ConcurrentHashMap.newKeySet();
   private final Thread thread = Thread.ofPlatform().daemon().name("omission watch").unstarted(this::watch);
   private volatile Product product = Product.UNKNOWN;
   private volatile List<Omission> found = List.of();
@@ -93,8 +96,7 @@ final class OmissionWatch {
     try {
       return check();
     } catch (IOException failure) {
-      if (accepted.size() == ExtraData.ALL.size()) return "";
-      return found.isEmpty()
+      return found.isEmpty() && !ExtraData.ALL.stream().allMatch(kind -> kind.isOptional() || accepted.contains(kind))
           ? "the master's raw keys and users could not be checked: " + failure.getMessage()
           : summary();
     }
@@ -128,7 +130,10 @@ final class OmissionWatch {
       return kind == ExtraData.USERS ? missingUsers(source) : ExtraDataReader.find(source, kind.keys());
     } catch (Refusal refusal) {
       if (refusal.isPassing()) throw refusal;
-      return Optional.of(kind + ", if it has any (" + refusal.getMessage() + ")");
+      String doubt = kind + ", if it has any (" + refusal.getMessage() + ")";
+      if (!kind.isOptional() || !refusal.is(ErrorKind.NO_PERMISSION)) return Optional.of(doubt);
+      if (unread.add(kind)) LOG.warn("master {}: following leaves out its {}", master.get(), doubt);
+      return Optional.empty();
     }
   }
 

@@ -9,7 +9,6 @@ import io.vertikv.redis.memory.MemoryTx.Touch;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.server.TestServer;
 import io.vertikv.resp.server.Wire;
-import io.vertikv.txn.ordered.OrderedKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -84,6 +83,7 @@ final class ObservedServer implements AutoCloseable {
   private static void fill(Wire wire, String key) {
     List<String> commands = new ArrayList<>(CONTENTS.get(key.charAt(key.startsWith("{") ? 3 : 0)));
     commands.add("RAW.SET KEY VALUE");
+    commands.add("TIKV.SET KEY VALUE 2 NEWEST 1 0 0 0");
     for (String command : commands)
       assertFalse(wire.ask(command.replace("KEY", key).replace("VALUE", secret(key)).split(" ")).startsWith("(error)"));
   }
@@ -100,10 +100,10 @@ final class ObservedServer implements AutoCloseable {
 
   private void note(byte[] stored, Touch touch) {
     byte[] unit = KeySpaces.UNITS.startOf(stored);
-    boolean raw = OrderedKeys.RAW.contains(unit);
-    if (!raw && !RedisKeys.isOfKey(unit) || stored.length >= unit.length && stored[unit.length - 1] == COMMIT_RECORD)
+    boolean ordered = KeySpaces.of(unit) != KeySpaces.REDIS;
+    if (!ordered && !RedisKeys.isOfKey(unit) || stored.length >= unit.length && stored[unit.length - 1] == COMMIT_RECORD)
       return;
-    String key = new String(raw ? OrderedKeys.RAW.keyOf(unit) : RedisKeys.keyOf(unit).name(),
+    String key = new String(ordered ? KeySpaces.of(unit).nameOf(unit) : RedisKeys.keyOf(unit).name(),
         StandardCharsets.ISO_8859_1);
     if (keys.contains(key)) touched.computeIfAbsent(key, _ -> EnumSet.noneOf(Touch.class)).add(touch);
   }
