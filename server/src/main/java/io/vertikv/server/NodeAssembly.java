@@ -27,11 +27,10 @@ import io.vertikv.server.node.StartRefused;
 import io.vertikv.server.shell.NodeServices;
 import io.vertikv.server.store.StoreService;
 import io.vertikv.server.store.StoreVolume;
-import io.vertikv.server.tikv.TikvService;
+import io.vertikv.server.tikv.TikvPorts;
 import io.vertikv.server.tracing.TraceCounts;
 import io.vertikv.server.tracing.TraceExport;
 import io.vertikv.store.version.Feature;
-import io.vertikv.tikv.grpc.PortBudget;
 import io.vertikv.transfer.replication.ReplicationService;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -79,9 +78,9 @@ public final class NodeAssembly implements NodeServices {
     AtomicReference<FrontEndService> served = new AtomicReference<>();
     ReplicationService replication = new ReplicationService(context.vertx(), context.config().replication(),
         context.data(), member.store(), () -> served.get().loops());
-    PortBudget tikv = new PortBudget(context.config().tikv().memoryBytes(), context.config().tikv().connectionsMax());
+    TikvPorts tikv = new TikvPorts(context);
     AdminFeature adminCommands = new AdminFeature(store.facts(), new NetDialer(context.vertx()), replication,
-        store::memoryAccounts);
+        () -> tikv.withAccount(store.memoryAccounts()));
     ConfigFeature directives = new ConfigFeature(new ConfigCommands(store.facts()));
     FrontEnd frontEnd = store.core().openFrontEnd(
         NodeFeatures.all(adminCommands, users.feature(), directives, scripts));
@@ -100,7 +99,7 @@ public final class NodeAssembly implements NodeServices {
         new ServerMetrics(() -> new ServerReadings(frontEnd.statistics(), frontEnd.stageTimes(), frontEnd.channels(),
             frontEnd.tracking().figures(), store.readings(), frontEnd.events().lost(), frontEnd.replyMemory().bytes(),
             frontEnd.scripts().figures(), frontEnd.memoryAccounts(), frontEnd.eviction(), replication.masters(),
-            store.leases(), leaseLimit.dropped())));
+            store.leases(), leaseLimit.dropped(), tikv.readings())));
     trace(context, member, frontEnd).ifPresent(services::add);
     services.add(new ScriptService(context.vertx(), scripts));
     services.add(store);
@@ -113,7 +112,7 @@ public final class NodeAssembly implements NodeServices {
       return Future.succeededFuture();
     }));
     // Before the front end, which tells the other nodes when this one begins and ends to serve.
-    services.addAll(TikvService.all(context, store.core(), frontEnd.access(), tikv));
+    services.addAll(tikv.services(store.core(), frontEnd.access()));
     FrontEndService clients = new FrontEndService(context, frontEnd, store, member);
     served.set(clients);
     services.add(clients);

@@ -20,4 +20,4 @@ import java.util.List;
 public record ServerReadings(Statistics front, StageTimes stages, Channels channels, TrackingFigures tracking,
     StoreReadings store, long lostEvents, long replyBytes, ScriptReport.Figures scripts,
     List<MemoryAccount> accounts, Eviction eviction, List<MasterLink> masters, LeaseReadings leases,
-    long leasesDropped) {}
+    long leasesDropped, TikvReadings tikv) {}

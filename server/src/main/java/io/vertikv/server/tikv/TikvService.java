@@ -4,6 +4,7 @@ import io.vertikv.resp.acl.Access;
 import io.vertikv.server.cluster.ClientAddress;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.core.NodeCore;
+import io.vertikv.server.metrics.TikvReadings;
 import io.vertikv.server.node.Certificates;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.OpenPort;
@@ -11,9 +12,10 @@ import io.vertikv.server.node.Ports;
 import io.vertikv.server.node.Service;
 import io.vertikv.server.node.StartRefused;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvApi;
+import io.vertikv.tikv.gc.TxnCollector;
 import io.vertikv.tikv.grpc.GrpcPort;
-import io.vertikv.tikv.grpc.PortBudget;
 import io.vertikv.tikv.grpc.TikvRpcs;
 import io.vertikv.tikv.pd.PdService;
 import io.vertikv.tikv.service.TikvCalls;
@@ -22,7 +24,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** The port of one of TiKV's APIs, on every loop that runs regions. */
-public final class TikvService implements Service {
+final class TikvService implements Service {
   /** Streams never end by themselves, and a call that takes longer waits for a lock or a leader. */
   private static final long DRAIN_MILLIS = 1_000;
 
@@ -38,27 +39,21 @@ public final class TikvService implements Service {
   private final NodeContext context;
   private final NodeConfig config;
   private final NodeCore core;
-  private final PortBudget budget;
+  private final TikvReadings readings;
   private final TikvGuard guard;
   private final NodeAsPd cluster;
   private final Map<Context, GrpcPort> ports = new ConcurrentHashMap<>();
+  /** For the home loop; null: none runs. */
+  private TxnCollector collector;
 
-  private TikvService(TikvApi api, NodeContext context, NodeCore core, Access access, PortBudget budget) {
+  TikvService(TikvApi api, NodeContext context, NodeCore core, Access access, TikvReadings readings) {
     this.api = api;
     this.context = context;
     this.core = core;
-    this.budget = budget;
+    this.readings = readings;
     config = context.config();
     guard = new TikvGuard(access, config.tikv().allowAnonymous());
     cluster = new NodeAsPd(api, core, ClientAddress.of(config, ClientAddress.hostOf(config), port()));
-  }
-
-  /** One for each port that is on. May block. */
-  public static List<Service> all(NodeContext context, NodeCore core, Access access, PortBudget budget) {
-    List<Service> all = new ArrayList<>();
-    if (context.config().tikv().port() != 0) all.add(new TikvService(TikvApi.TXN, context, core, access, budget));
-    if (context.config().tikv().rawPort() != 0) all.add(new TikvService(TikvApi.RAW, context, core, access, budget));
-    return all;
   }
 
   @Override
@@ -94,8 +89,9 @@ public final class TikvService implements Service {
 
   private Future<HttpServer> open(Context at, Loop loop) {
     TikvCalls calls = core.routing().tikvCalls(loop, store -> cluster.view().serves(store));
+    if (api == TikvApi.TXN && at.equals(context.loops().getFirst())) collect(calls.sender());
     PdService pd = new PdService(api, cluster, calls.sender());
-    GrpcPort port = new GrpcPort(new GrpcPort.Environment(loop, budget, guard, (_, _, _) -> {}),
+    GrpcPort port = new GrpcPort(new GrpcPort.Environment(loop, readings.budget(), guard, readings.newMeter()),
         new TikvRpcs(api, calls, cluster.view().self()), pd.rpcs(), pd::page);
     HttpServerOptions options = new HttpServerOptions().setHost(config.listen().bind()).setPort(port());
     Optional<Certificates> tls = context.certificates().filter(_ -> config.tls().port() != 0);
@@ -106,8 +102,17 @@ public final class TikvService implements Service {
         .ifPresent(certificates -> certificates.renewed(renewed -> server.updateSSLOptions(renewed.setUseAlpn(true)))));
   }
 
+  private void collect(RegionSender sender) {
+    collector = new TxnCollector(sender, config.tikv().gcLifeMillis());
+    readings.watch(collector);
+    collector.start();
+  }
+
   @Override
   public Future<?> stop() {
+    context.loops().getFirst().runOnContext(_ -> {
+      if (collector != null) collector.stop();
+    });
     cluster.stop();
     long drainMillis = context.lifetime().hasFailed() ? 0 : DRAIN_MILLIS;
     return Future.join(ports.entrySet().stream().map(each -> on(each.getKey(), () -> each.getValue().close(drainMillis))).toList());

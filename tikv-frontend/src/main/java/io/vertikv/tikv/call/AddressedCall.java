@@ -9,11 +9,16 @@ import io.vertikv.tikv.proto.ProtoWriter;
  * A request and where it goes.
  *
  * @param bounds stored rows that must all lie in one region; else the call gets a region error
+ * @param room   in bytes: what the client's node has reserved for the response. The leader runs many calls before that node sees a response
  */
-public record AddressedCall(TikvApi api, KeyRange bounds, TikvMethod method, ProtoMessage request) {
+public record AddressedCall(TikvApi api, KeyRange bounds, TikvMethod method, ProtoMessage request, int room) {
+  public AddressedCall(TikvApi api, KeyRange bounds, TikvMethod method, ProtoMessage request) {
+    this(api, bounds, method, request, CallLimits.RESPONSE_BYTES_MAX);
+  }
+
   /** Another call to the same region. */
   public AddressedCall with(TikvMethod other, ProtoWriter itsRequest) {
-    return new AddressedCall(api, bounds, other, itsRequest.toMessage());
+    return new AddressedCall(api, bounds, other, itsRequest.toMessage(), other.code() == method.code() ? room : CallLimits.RESPONSE_BYTES_MAX);
   }
 
   /** With a field that only nodes know. */

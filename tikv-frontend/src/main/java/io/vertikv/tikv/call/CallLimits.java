@@ -10,6 +10,10 @@ public final class CallLimits {
   public static final int VALUE_BYTES_MAX = 16 << 20;
   /** A short page means the end of a region, so a longer response is refused and not cut. */
   public static final int RESPONSE_BYTES_MAX = 64 << 20;
+  /** The end of a call whose response would exceed its {@linkplain AddressedCall#room room}. Its node may send it again with more. */
+  public static final CallResult NEEDS_ROOM = new CallResult.Refused("the response needs more room");
+  /** Of the call that is running. */
+  static final ScopedValue<Integer> ROOM = ScopedValue.newInstance();
 
   private CallLimits() {}
 
@@ -34,6 +38,7 @@ public final class CallLimits {
   public static void reserve(Tx tx, ProtoWriter response, int bytes) {
     if ((long) response.length() + bytes > RESPONSE_BYTES_MAX)
       throw CallEnded.refused("the response exceeds the limit of " + RESPONSE_BYTES_MAX + " bytes: ask for fewer keys");
+    if (ROOM.isBound() && response.length() + bytes > ROOM.get()) throw new CallEnded(NEEDS_ROOM);
     tx.execution().keep(2L * bytes);
   }
 }

@@ -20,7 +20,7 @@ import java.util.function.IntFunction;
  * transaction over several regions.
  *
  * <pre>
- * operation  mark u8 = 0xA8, which no other operation begins with | method varint | start sized | end sized | request
+ * operation  mark u8 = 0xA8, which no other operation begins with | method varint | start sized | end sized | room varint | request
  * outcome    0 | response;  1 | reason: refused;  2 | reason: undetermined;  3: the bounds are not in one region
  * </pre>
  */
@@ -33,28 +33,30 @@ public sealed class CallOperation implements PortableOperation {
 
   private final int method;
   private final KeyRange bounds;
+  private final int room;
   private final ProtoMessage request;
   private final RegionCall call;
   private final BiConsumer<CallResult, RegionFailure> end;
   /** Null: the bounds are not in one region. */
   private CallResult result;
 
-  private CallOperation(int method, KeyRange bounds, ProtoMessage request, RegionCall call,
+  private CallOperation(int method, KeyRange bounds, int room, ProtoMessage request, RegionCall call,
       BiConsumer<CallResult, RegionFailure> end) {
     this.method = method;
     this.bounds = bounds;
+    this.room = room;
     this.request = request;
     this.call = call;
     this.end = end;
   }
 
   /** @param end gets a result or a failure, or neither if the bounds are not in one region */
-  static CallOperation of(TikvMethod method, KeyRange bounds, ProtoMessage request,
+  static CallOperation of(TikvMethod method, KeyRange bounds, int room, ProtoMessage request,
       BiConsumer<CallResult, RegionFailure> end) {
     RegionCall call = method.decoder().apply(request);
     return call.waiter() == null
-        ? new CallOperation(method.code(), bounds, request, call, end)
-        : new WaitingCall(method.code(), bounds, request, call, end);
+        ? new CallOperation(method.code(), bounds, room, request, call, end)
+        : new WaitingCall(method.code(), bounds, room, request, call, end);
   }
 
   public static boolean isNext(ByteReader in) { return in.remaining() > 0 && in.peek() == MARK; }
@@ -66,7 +68,7 @@ public sealed class CallOperation implements PortableOperation {
     TikvMethod method = methods.apply((int) code);
     if (method == null) throw new MalformedBytes("a TiKV call of unknown method " + code);
     try {
-      return of(method, new KeyRange(in.sized(), in.sized()), ProtoMessage.of(in.rest()), (_, _) -> {
+      return of(method, new KeyRange(in.sized(), in.sized()), (int) in.varint(), ProtoMessage.of(in.rest()), (_, _) -> {
         throw new IllegalStateException("a call of another node has no end here");
       });
     } catch (CallEnded ended) {
@@ -94,7 +96,7 @@ public sealed class CallOperation implements PortableOperation {
     if (!tx.region().range().contains(bounds)) return;
     int before = tx.execution().savepoint();
     try {
-      result = new CallResult.Answered(call.run(tx, bounds).toByteArray());
+      result = new CallResult.Answered(ScopedValue.where(CallLimits.ROOM, room).call(() -> call.run(tx, bounds)).toByteArray());
     } catch (CallEnded ended) {
       tx.execution().rollbackTo(before);
       result = ended.result();
@@ -103,7 +105,7 @@ public sealed class CallOperation implements PortableOperation {
 
   @Override
   public void writeTo(ByteWriter out) {
-    request.writeTo(out.u8(MARK).varint(method).sized(bounds.start()).sized(bounds.end()));
+    request.writeTo(out.u8(MARK).varint(method).sized(bounds.start()).sized(bounds.end()).varint(room));
   }
 
   @Override
@@ -143,9 +145,9 @@ public sealed class CallOperation implements PortableOperation {
   public String toString() { return "TiKV call " + method; }
 
   private static final class WaitingCall extends CallOperation implements WaitingOperation {
-    WaitingCall(int method, KeyRange bounds, ProtoMessage request, RegionCall call,
+    WaitingCall(int method, KeyRange bounds, int room, ProtoMessage request, RegionCall call,
         BiConsumer<CallResult, RegionFailure> end) {
-      super(method, bounds, request, call, end);
+      super(method, bounds, room, request, call, end);
     }
 
     @Override

@@ -76,7 +76,7 @@ public final class RegionSender {
   /** Sends a call of our own that has a {@link RegionCall#waiter}. It ends in a later task, perhaps before what it waits for has happened. */
   public WaitHandle await(AddressedCall call, Runnable ended) {
     WaitHandle handle = environment.regions
-        .await((WaitingOperation) CallOperation.of(call.method(), call.bounds(), call.request(), (_, _) -> environment.loop.execute(ended)));
+        .await((WaitingOperation) CallOperation.of(call.method(), call.bounds(), call.room(), call.request(), (_, _) -> environment.loop.execute(ended)));
     flushSoon();
     return handle;
   }
@@ -89,7 +89,7 @@ public final class RegionSender {
   private CallOperation admit(AddressedCall call, Consumer<CallResult> done) {
     if (!environment.version.supports(Feature.TIKV))
       throw CallEnded.refused("TiKV's protocol needs cluster version " + Feature.TIKV.since() + ": upgrade all nodes");
-    CallOperation operation = CallOperation.of(call.method(), call.bounds(), call.request(),
+    CallOperation operation = CallOperation.of(call.method(), call.bounds(), call.room(), call.request(),
         (result, failure) -> done.accept(failure != null ? resultOf(call, failure) : result != null ? result : stale(call)));
     operation.keys(row -> {
       if (!call.bounds().contains(row)) throw new CallEnded(RegionMessages.keyNotInRegion(call.api().keys().keyAt(row)));

@@ -35,7 +35,7 @@ public record TikvMethod(String name, int code, ErrorField error, Function<Proto
 
     /** The result as a client gets it. */
     public CallResult apply(CallResult result) {
-      if (field == 0 || !(result instanceof CallResult.Refused(String reason))) return result;
+      if (field == 0 || result.equals(CallLimits.NEEDS_ROOM) || !(result instanceof CallResult.Refused(String reason))) return result;
       ProtoWriter response = new ProtoWriter();
       if (isKeyError) response.message(field, new ProtoWriter().text(ABORT, reason));
       else response.text(field, reason);

@@ -153,7 +153,7 @@ final class GrpcConnection {
     public void accept(CallResult result) {
       if (room == 0) return;
       responses.add(-room);
-      if (result.equals(new CallResult.Refused("room")) && room < CallLimits.RESPONSE_BYTES_MAX) {
+      if (result.equals(CallLimits.NEEDS_ROOM) && room < CallLimits.RESPONSE_BYTES_MAX) {
         room = Math.min(room * ROOM_GROWTH, CallLimits.RESPONSE_BYTES_MAX);
         waiting.add(this);
       } else {

@@ -34,10 +34,8 @@ public record Rpc(String service, String name, int room, Body body) {
   }
 
   public static Rpc atOnce(String service, String name, Function<ProtoMessage, ProtoWriter> body) {
-    return of(service, name, (request, done) -> done.accept(answer(body.apply(request))));
+    return of(service, name, (request, done) -> done.accept(CallResult.of(body.apply(request))));
   }
-
-  public static CallResult answer(ProtoWriter response) { return new CallResult.Answered(response.toByteArray()); }
 
   String path() { return "/" + service + "/" + name; }
 

@@ -30,17 +30,22 @@ public final class TikvRpcs {
     this.store = store;
     loop = calls.sender().environment().loop();
     addLacking();
-    boolean raw = api == TikvApi.RAW;
-    for (TikvMethod method : calls.methods(raw ? TikvApi.TXN : TikvApi.RAW))
-      refuse(method.name(), method.code(), method.error(), method.name() + " belongs to the "
-          + (raw ? "transactional API: connect to tikv.port" : "raw API: connect to tikv.raw-port"));
+    TikvApi other = api == TikvApi.RAW ? TikvApi.TXN : TikvApi.RAW;
+    for (TikvMethod method : calls.methods(other))
+      refuse(method.name(), method.code(), method.error(), wrongPort(method.name(), other).reason());
     for (TikvMethod method : calls.methods(api)) {
       boolean many = method.name().contains("Scan") || method.name().endsWith("BatchGet");
       add(method.code(), new Rpc(SERVICE, method.name(), many ? RANGE_ROOM : Rpc.USUAL_ROOM,
-          (request, _, done) -> calls.call(api, method, request, done)));
+          (request, room, done) -> calls.call(api, method, request, room, done)));
     }
     add(GET_HEALTH_FEEDBACK, Rpc.atOnce(SERVICE, "GetHealthFeedback", _ -> new ProtoWriter().message(2, healthFeedback())));
     byField[EMPTY] = Rpc.atOnce(SERVICE, "Empty", request -> new ProtoWriter().number(1, request.number(1)));
+  }
+
+  /** @param itsApi the one that has the method */
+  public static CallResult wrongPort(String method, TikvApi itsApi) {
+    return new CallResult.Refused(method + " belongs to the "
+        + (itsApi == TikvApi.TXN ? "transactional API: connect to tikv.port" : "raw API: connect to tikv.raw-port"));
   }
 
   /** Those that may come in a batch. All others get the status UNIMPLEMENTED. */

@@ -6,7 +6,6 @@ import io.vertikv.tikv.call.CallLimits;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionMessages;
 import io.vertikv.tikv.call.TikvApi;
-import io.vertikv.tikv.grpc.Rpc;
 import io.vertikv.tikv.proto.ProtoMessage;
 import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.ordered.SqlRange;
@@ -81,6 +80,6 @@ final class ClientSplit {
     ProtoWriter response = new ProtoWriter().message(REGIONS, left);
     for (RegionRoute part : parts) response.message(REGIONS, RegionMessages.region(regions.api(), part));
     if (parts.size() == 1) response.message(LEFT, left).message(RIGHT, RegionMessages.region(regions.api(), parts.getFirst()));
-    done.accept(Rpc.answer(response));
+    done.accept(CallResult.of(response));
   }
 }

@@ -1,20 +1,56 @@
 package io.vertikv.tikv.pd;
 
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.tikv.call.CallEnded;
+import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionSender;
+import io.vertikv.tikv.gc.SafePointMethods;
 import io.vertikv.tikv.grpc.Rpc;
+import io.vertikv.tikv.proto.ProtoMessage;
 import io.vertikv.tikv.proto.ProtoWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The part of etcd's API that TiKV's clients use at PD's address: its members, and one key that holds the safe point. */
 record EtcdService(PdCluster cluster, RegionSender sender) {
   private static final String VERSION = "3.5.0";
   /** There is no history. */
   private static final int REVISION = 1;
+  private static final byte[] SAFE_POINT = "/tidb/store/gcworker/saved_safe_point".getBytes(StandardCharsets.US_ASCII);
+  /** As the end of a range. */
+  private static final byte[] NO_END = {0};
+  /** Of a request of Range: the revision to read at, and the four filters. */
+  private static final List<Integer> REVISION_FIELDS = List.of(4, 10, 11, 12, 13);
+  private static final int KEY_VALUES = 2;
+  private static final int COUNT = 4;
 
   List<Rpc> rpcs() {
-    return List.of(Rpc.atOnce("etcdserverpb.KV", "Range", _ -> response()),
+    return List.of(Rpc.of("etcdserverpb.KV", "Range", this::range),
         Rpc.atOnce("etcdserverpb.Cluster", "MemberList", _ -> members()), Rpc.atOnce("etcdserverpb.Maintenance", "Status",
             _ -> response().text(2, VERSION).number(4, cluster.view().leader().id())));
+  }
+
+  private void range(ProtoMessage request, Consumer<CallResult> done) {
+    if (REVISION_FIELDS.stream().anyMatch(request::flag)) throw CallEnded.unsupported("etcd's revisions");
+    boolean keysOnly = request.flag(8);
+    boolean countOnly = request.flag(9);
+    if (!coversSafePoint(request.bytes(1), request.bytes(2))) {
+      done.accept(CallResult.of(response()));
+      return;
+    }
+    SafePointMethods.call(sender, "GetGCState", new ProtoWriter().toMessage(), CallResult.then(done, state -> {
+      long txnSafePoint = state.message(2).number(3);
+      ProtoWriter pair = new ProtoWriter().bytes(1, SAFE_POINT).number(2, REVISION).number(3, REVISION).number(4, REVISION);
+      if (!keysOnly) pair.text(5, Long.toUnsignedString(txnSafePoint));
+      done.accept(CallResult.of((countOnly ? response() : response().message(KEY_VALUES, pair)).number(COUNT, 1)));
+    }));
+  }
+
+  private static boolean coversSafePoint(byte[] key, byte[] end) {
+    if (end.length == 0) return Arrays.equals(key, SAFE_POINT);
+    return new KeyRange(key, Arrays.equals(end, NO_END) ? KeyRange.ALL.end() : end).contains(SAFE_POINT);
   }
 
   private ProtoWriter response() {

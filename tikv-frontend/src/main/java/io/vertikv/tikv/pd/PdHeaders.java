@@ -29,7 +29,7 @@ record PdHeaders(long cluster) {
   }
 
   Rpc atOnce(String name, Function<ProtoMessage, ProtoWriter> body) {
-    return rpc(name, (request, done) -> done.accept(Rpc.answer(body.apply(request))));
+    return rpc(name, (request, done) -> done.accept(CallResult.of(body.apply(request))));
   }
 
   /** Begins a response. */

@@ -6,6 +6,9 @@ import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvApi;
+import io.vertikv.tikv.call.TikvMethod;
+import io.vertikv.tikv.gc.RangeDeletion;
+import io.vertikv.tikv.gc.SafePointMethods;
 import io.vertikv.tikv.grpc.Rpc;
 import io.vertikv.tikv.grpc.TikvRpcs;
 import io.vertikv.tikv.proto.ProtoMessage;
@@ -14,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** All that one port answers as PD. For the sender's loop. */
+/** All that one port answers as PD, and the two calls of a store that concern more than one region. For the sender's loop. */
 public final class PdService {
   private static final int PD_MODE = 1;
   private static final int SERVING = 1;
@@ -42,7 +45,25 @@ public final class PdService {
     all.addAll(new EtcdService(cluster, sender).rpcs());
     all.add(Rpc.of(TikvRpcs.SERVICE, "SplitRegion",
         (request, done) -> new ClientSplit(regions, sender.environment().loop(), request, done).proceed()));
+    all.add(Rpc.of(TikvRpcs.SERVICE, "UnsafeDestroyRange", this::destroyRange));
+    for (String name : SafePointMethods.NAMES) all.add(headers.rpc(name, (request, done) -> safePoint(name, request, done)));
     return all;
+  }
+
+  private void destroyRange(ProtoMessage request, Consumer<CallResult> done) {
+    Consumer<CallResult> reply = result -> done.accept(TikvMethod.ErrorField.TEXT.apply(result));
+    if (regions.api() == TikvApi.RAW) reply.accept(TikvRpcs.wrongPort("UnsafeDestroyRange", TikvApi.TXN));
+    else RangeDeletion.delete(sender, request.bytes(2), request.bytes(3), reply);
+  }
+
+  private void safePoint(String name, ProtoMessage request, Consumer<CallResult> done) {
+    Consumer<CallResult> reply = result -> done.accept(switch (result) {
+      case CallResult.Answered(byte[] fields) -> CallResult.of(headers.response().fieldsOf(ProtoMessage.of(fields)));
+      case CallResult.Refused(String reason) -> CallResult.of(headers.error(PdHeaders.UNKNOWN, reason));
+      case CallResult.Undetermined _ -> result;
+    });
+    if (regions.api() == TikvApi.RAW) reply.accept(TikvRpcs.wrongPort(name, TikvApi.TXN));
+    else SafePointMethods.call(sender, name, request, reply);
   }
 
   /** The JSON value at a path of HTTP; null: there is none. */
@@ -71,7 +92,7 @@ public final class PdService {
       throw CallEnded.refused("TiKV's protocol needs cluster version " + Feature.TIKV.since() + ": upgrade all nodes");
     timestamps.ask(count, last -> done.accept(last == 0
         ? noOracle()
-        : Rpc.answer(headers.response().number(2, count).message(3,
+        : CallResult.of(headers.response().number(2, count).message(3,
             new ProtoWriter().number(1, Timestamps.millis(last)).number(2, Timestamps.logical(last))))));
   }
 

@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.tikv.call.AddressedCall;
 import io.vertikv.tikv.call.CallEnded;
+import io.vertikv.tikv.call.CallLimits;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionMessages;
 import io.vertikv.tikv.call.RegionSender;
@@ -26,6 +27,8 @@ public final class TikvCalls {
   private static final int CONTEXT = 1;
   private static final int REGION_ID = 1;
   private static final int REGION_EPOCH = 2;
+  private static final int PEER = 3;
+  private static final int PEER_STORE = 2;
   private static final int REPLICA_READ = 12;
   private static final int STALE_READ = 17;
   private static final int API_VERSION = 21;
@@ -58,10 +61,15 @@ public final class TikvCalls {
    * @param done   told once, on this loop, perhaps within this call
    */
   public void call(TikvApi api, TikvMethod method, ProtoMessage request, Consumer<CallResult> done) {
+    call(api, method, request, CallLimits.RESPONSE_BYTES_MAX, done);
+  }
+
+  /** The same, but ends with {@link CallLimits#NEEDS_ROOM} if the response would exceed so many bytes. */
+  public void call(TikvApi api, TikvMethod method, ProtoMessage request, int room, Consumer<CallResult> done) {
     Consumer<CallResult> reply = result -> done.accept(method.error().apply(result));
     try {
       KeyRange bounds = api.rows().intersect(check(api, request.message(CONTEXT)).range());
-      method.flow().begin(sender, new AddressedCall(api, bounds, method, request), reply);
+      method.flow().begin(sender, new AddressedCall(api, bounds, method, request, room), reply);
     } catch (CallEnded ended) {
       reply.accept(ended.result());
     } catch (MalformedBytes damaged) {
@@ -84,7 +92,9 @@ public final class TikvCalls {
       throw new CallEnded(RegionMessages.epochNotMatch(api, List.of(route)));
     }
     long leader = route.leaderStore();
-    if (leader != 0 && redirectsTo.test(leader) && !context.flag(REPLICA_READ) && !context.flag(STALE_READ))
+    // A client that takes this node for the leader's store has no other address for it.
+    if (leader != 0 && redirectsTo.test(leader) && context.message(PEER).number(PEER_STORE) != leader
+        && !context.flag(REPLICA_READ) && !context.flag(STALE_READ))
       throw new CallEnded(RegionMessages.notLeader(route));
     return route;
   }
