@@ -33,6 +33,13 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.vertikv</groupId>
+      <artifactId>region</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- Its generated classes check our codecs. -->
     <dependency>
       <groupId>org.tikv</groupId>

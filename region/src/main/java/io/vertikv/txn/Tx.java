@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
  */
 public interface Tx {
   /**
-   * Smaller due times are not times, but name lists of reminders with one purpose. 1 and 15 are for the layer that owns the keys,
+   * Smaller due times are not times, but name lists of reminders with one purpose. 1 and 13 to 15 are for the layer that owns the keys,
    * the others are for transactions over several regions ({@link io.vertikv.txn.action.TransactionRecord}).
    */
   long DUE_MILLIS_MIN = 16;

@@ -20,12 +20,12 @@ import java.util.function.IntFunction;
  * transaction over several regions.
  *
  * <pre>
- * operation  mark u8 = 0xA8, which no other operation begins with | method varint | start sized | end sized | room varint | request
+ * operation  mark u8 = 0xAA, which no other operation begins with | method varint | start sized | end sized | room varint | request
  * outcome    0 | response;  1 | reason: refused;  2 | reason: undetermined;  3: the bounds are not in one region
  * </pre>
  */
 public sealed class CallOperation implements PortableOperation {
-  private static final int MARK = 0xA8;
+  private static final int MARK = 0xAA;
   private static final int ANSWERED = 0;
   private static final int REFUSED = 1;
   private static final int UNDETERMINED = 2;

@@ -9,6 +9,7 @@ import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.call.TikvMethod;
 import io.vertikv.tikv.mvcc.TxnRows;
+import io.vertikv.tikv.percolator.LockResolver;
 import io.vertikv.tikv.percolator.LockScan;
 import io.vertikv.tikv.proto.ProtoMessage;
 import io.vertikv.tikv.proto.ProtoWriter;
@@ -97,7 +98,7 @@ public final class TxnCollector {
   }
 
   private void resolve(KeyRange bounds, long beforeTs, long currentTs, Consumer<CallResult> done) {
-    OldLocks old = new OldLocks(sender, bounds, currentTs, startTs -> targetTs = Math.min(targetTs, startTs), done);
+    LockResolver old = new LockResolver(sender, bounds, currentTs, startTs -> targetTs = Math.min(targetTs, startTs), done);
     // A fence at 0 only checks that these locks are not of a restore that is under way.
     LockScan.eachPage(sender, bounds, Math.max(0, beforeTs - 1), done,
         (locks, next) -> fence(bounds, 0, done, () -> old.resolve(locks, next)));

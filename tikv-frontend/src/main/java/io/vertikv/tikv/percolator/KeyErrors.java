@@ -5,6 +5,7 @@ import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.mvcc.KeyVersion;
 import io.vertikv.tikv.mvcc.TxnKey;
+import io.vertikv.tikv.proto.ProtoMessage;
 import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.split.KeyUnits;
 
@@ -12,7 +13,7 @@ import io.vertikv.txn.split.KeyUnits;
 public final class KeyErrors {
   /** The field of most responses. */
   public static final int ERROR = 2;
-  public static final int LOCKED = 1;
+  private static final int LOCKED = 1;
   private static final int RETRYABLE = 2;
   private static final int CONFLICT = 4;
   private static final int ALREADY_EXIST = 5;
@@ -35,6 +36,12 @@ public final class KeyErrors {
 
   /** Ends the call with a response that has only this error. */
   static CallEnded end(ProtoWriter error) { return new CallEnded(CallResult.of(new ProtoWriter().message(ERROR, error))); }
+
+  /** The {@link LockInfo} of the lock that has stopped a call; null: none has. */
+  public static ProtoMessage lockIn(CallResult result) {
+    ProtoMessage response = result.message();
+    return response != null && response.message(ERROR).has(LOCKED) ? response.message(ERROR).message(LOCKED) : null;
+  }
 
   static ProtoWriter locked(ProtoWriter lockInfo) { return new ProtoWriter().message(LOCKED, lockInfo); }
 

@@ -24,15 +24,15 @@ import java.util.function.Function;
  * The calls that end locks: commits, rollbacks and resolving. Their requests name only keys, but they move values of any size, and must
  * never be refused for that. So one run does a bounded part, and {@link ReleaseFlows} sends the call again for the rest.
  */
-public final class LockRelease implements RegionCall {
+final class LockRelease implements RegionCall {
   /** A field of the request and the response that only nodes know: so many keys are done, and there are more. */
   static final int KEYS_DONE = 10_001;
   static final int PART_BYTES_MAX = 4 << 20;
-  public static final int START_VERSION = 2;
-  public static final int RESOLVE_COMMIT_VERSION = 3;
-  public static final int RESOLVE_KEYS = 5;
-  public static final int PESSIMISTIC_FOR_UPDATE_TS = 3;
-  public static final int PESSIMISTIC_KEYS = 4;
+  static final int START_VERSION = 2;
+  static final int RESOLVE_COMMIT_VERSION = 3;
+  static final int RESOLVE_KEYS = 5;
+  static final int PESSIMISTIC_FOR_UPDATE_TS = 3;
+  static final int PESSIMISTIC_KEYS = 4;
   private static final int KEYS = 3;
   private static final int IS_TXN_FILE = 100;
   private static final int PART_KEYS_MAX = 4096;

@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** What the client's node does for a {@link LockRelease}: it sends the parts, and finds the keys if the request names none. */
-public final class ReleaseFlows {
+final class ReleaseFlows {
   private ReleaseFlows() {}
 
   /** A part that fails leaves earlier ones done, which the client's retry finds so. */
-  public static void inParts(RegionSender sender, AddressedCall call, Consumer<CallResult> done) {
+  static void inParts(RegionSender sender, AddressedCall call, Consumer<CallResult> done) {
     sender.send(call, result -> {
       long keysDone = keysDone(result);
       if (keysDone == 0) done.accept(result);

@@ -10,12 +10,12 @@ import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.List;
 
 /** KvCheckSecondaryLocks: returns the locks of an async commit, or its outcome. A key that is not prewritten is rolled back, which decides the transaction. */
-public final class SecondariesCheck {
-  public static final int KEYS = 2;
-  public static final int START_VERSION = 3;
+final class SecondariesCheck {
+  static final int KEYS = 2;
+  static final int START_VERSION = 3;
   /** Of the response. */
-  public static final int LOCKS = 3;
-  public static final int COMMIT_TS = 4;
+  static final int LOCKS = 3;
+  static final int COMMIT_TS = 4;
 
   private SecondariesCheck() {}
 

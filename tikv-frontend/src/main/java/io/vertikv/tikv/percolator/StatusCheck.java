@@ -14,20 +14,20 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 
 /** KvCheckTxnStatus: asks a primary key what became of its transaction. It rolls back one that has expired, and moves a live one's commit after the caller. */
-public final class StatusCheck implements RegionCall {
-  public static final int PRIMARY = 2;
-  public static final int LOCK_TS = 3;
+final class StatusCheck implements RegionCall {
+  static final int PRIMARY = 2;
+  static final int LOCK_TS = 3;
   static final int CALLER_START_TS = 4;
-  public static final int CURRENT_TS = 5;
-  public static final int ROLLBACK_IF_NOT_EXIST = 6;
-  public static final int FORCE_SYNC_COMMIT = 7;
-  public static final int RESOLVING_PESSIMISTIC_LOCK = 8;
-  public static final int VERIFY_IS_PRIMARY = 9;
+  static final int CURRENT_TS = 5;
+  static final int ROLLBACK_IF_NOT_EXIST = 6;
+  static final int FORCE_SYNC_COMMIT = 7;
+  static final int RESOLVING_PESSIMISTIC_LOCK = 8;
+  static final int VERIFY_IS_PRIMARY = 9;
   /** Of the response. */
   private static final int LOCK_TTL = 3;
-  public static final int COMMIT_VERSION = 4;
+  static final int COMMIT_VERSION = 4;
   private static final int ACTION = 5;
-  public static final int LOCK_INFO = 6;
+  static final int LOCK_INFO = 6;
   /** Actions. */
   private static final int EXPIRED_AND_ROLLED_BACK = 1;
   private static final int MISSING_AND_ROLLED_BACK = 2;

@@ -7,13 +7,13 @@ import java.util.List;
 public final class TxnMethods {
   private static final TikvMethod.ErrorField ERROR = TikvMethod.ErrorField.KEY_ERROR;
 
-  public static final TikvMethod CHECK_STATUS = new TikvMethod("KvCheckTxnStatus", 25, ERROR, StatusCheck::new,
+  static final TikvMethod CHECK_STATUS = new TikvMethod("KvCheckTxnStatus", 25, ERROR, StatusCheck::new,
       ClientTimestamps.checking(StatusCheck.CALLER_START_TS));
-  public static final TikvMethod CHECK_SECONDARIES = new TikvMethod("KvCheckSecondaryLocks", 33, ERROR,
+  static final TikvMethod CHECK_SECONDARIES = new TikvMethod("KvCheckSecondaryLocks", 33, ERROR,
       SecondariesCheck::of);
-  public static final TikvMethod RESOLVE = new TikvMethod("KvResolveLock", 10, ERROR, LockRelease::resolve,
+  static final TikvMethod RESOLVE = new TikvMethod("KvResolveLock", 10, ERROR, LockRelease::resolve,
       ReleaseFlows::resolve);
-  public static final TikvMethod PESSIMISTIC_ROLLBACK = new TikvMethod("KVPessimisticRollback", 24, ERROR,
+  static final TikvMethod PESSIMISTIC_ROLLBACK = new TikvMethod("KVPessimisticRollback", 24, ERROR,
       LockRelease::pessimisticRollback, ReleaseFlows::pessimisticRollback);
 
   public static final List<TikvMethod> TABLE = List.of(CHECK_STATUS, CHECK_SECONDARIES, RESOLVE, PESSIMISTIC_ROLLBACK,
@@ -24,7 +24,7 @@ public final class TxnMethods {
           ClientTimestamps.checking(SnapshotReads.SCAN_VERSION)),
       new TikvMethod("KvPrewrite", 3, ERROR, PrewriteCall::new, ClientTimestamps.checking(PrewriteCall.START_VERSION)),
       new TikvMethod("KvCommit", 4, ERROR, LockRelease::commit, ReleaseFlows::commit),
-      new TikvMethod("KvCleanup", 6, ERROR, PrimaryCalls::cleanup),
+      new TikvMethod("KvCleanup", 6, ERROR, PrimaryCalls::cleanup, PrimaryCalls::cleanUpAsync),
       new TikvMethod("KvBatchRollback", 8, ERROR, LockRelease::rollback, ReleaseFlows::inParts),
       new TikvMethod("KvScanLock", 9, ERROR, LockScan::ofClient, LockScan::afterBarrier),
       new TikvMethod("KvTxnHeartBeat", 26, ERROR, PrimaryCalls::heartbeat),

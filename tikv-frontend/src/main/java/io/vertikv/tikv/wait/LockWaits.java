@@ -80,9 +80,9 @@ public final class LockWaits {
 
     void attempt() {
       sender.send(call, result -> {
-        ProtoMessage response = result.message();
-        if (response == null || !response.message(KeyErrors.ERROR).has(KeyErrors.LOCKED)) done.accept(result);
-        else await(result, response.message(KeyErrors.ERROR).message(KeyErrors.LOCKED));
+        ProtoMessage lock = KeyErrors.lockIn(result);
+        if (lock == null) done.accept(result);
+        else await(result, lock);
       });
     }
 

@@ -130,6 +130,25 @@ class RegionWriteTest {
   }
 
   @Test
+  void aSafePointIsLoggedAndStoredAndOutlivesSplitsAndMerges() {
+    Batch batch = new Batch(1);
+    batch.commitTs = 7;
+    batch.safePoint = 5;
+    ByteWriter out = new ByteWriter();
+    RegionWrite.encode(batch, 1, 9, KeptHistory.NOTHING, out);
+    assertEquals(plain("02 0000000000000007 0000000000000009 00 00 00 09 0000000000000005"),
+        HexFormat.of().formatHex(out.toByteArray()));
+    AppliedState state = new AppliedState();
+    state.safePoint = 5;
+    String zero = "0000000000000000 ";
+    assertEquals(plain("06 " + zero.repeat(5) + "00 00 00 " + zero.repeat(4) + "0000000000000005 00"),
+        HexFormat.of().formatHex(state.encode()));
+    AppliedState left = new AppliedState();
+    MergeEffects.join(left, KeyRange.ALL, AppliedState.decode(state.encode()).ofChild(), KeyRange.ALL);
+    assertEquals(5, left.safePoint);
+  }
+
+  @Test
   void theCodesOfKeptHistoryAreThese() {
     assertEquals(
         List.of(KeptHistory.NOTHING, KeptHistory.RETAINED, KeptHistory.RAW_ON_DEMAND, KeptHistory.ALL_ON_DEMAND),

@@ -1,4 +1,4 @@
-package io.vertikv.tikv.gc;
+package io.vertikv.tikv.percolator;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -8,12 +8,6 @@ import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvMethod;
 import io.vertikv.tikv.mvcc.KeyLock;
 import io.vertikv.tikv.mvcc.TxnRows;
-import io.vertikv.tikv.percolator.LockInfo;
-import io.vertikv.tikv.percolator.LockRelease;
-import io.vertikv.tikv.percolator.ReleaseFlows;
-import io.vertikv.tikv.percolator.SecondariesCheck;
-import io.vertikv.tikv.percolator.StatusCheck;
-import io.vertikv.tikv.percolator.TxnMethods;
 import io.vertikv.tikv.proto.ProtoMessage;
 import io.vertikv.tikv.proto.ProtoWriter;
 import java.util.Iterator;
@@ -23,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
-/** Resolves the locks of one page as a client would: by their primaries, and for an async commit by its secondaries. For the sender's loop. */
-final class OldLocks {
+/** Resolves locks of one region as a client would: by their primaries, and for an async commit by its secondaries. For the sender's loop. */
+public final class LockResolver {
   /** In place of an outcome. */
   private static final long ALIVE = -1;
 
@@ -46,7 +40,7 @@ final class OldLocks {
    * @param currentTs by which locks expire; {@link Long#MAX_VALUE}: all have
    * @param alive     told the start timestamp of each transaction that keeps its locks
    */
-  OldLocks(RegionSender sender, KeyRange bounds, long currentTs, LongConsumer alive, Consumer<CallResult> failed) {
+  public LockResolver(RegionSender sender, KeyRange bounds, long currentTs, LongConsumer alive, Consumer<CallResult> failed) {
     this.sender = sender;
     this.bounds = bounds;
     this.currentTs = currentTs;
@@ -54,7 +48,7 @@ final class OldLocks {
     this.failed = failed;
   }
 
-  void resolve(List<ProtoMessage> locks, Runnable then) {
+  public void resolve(List<ProtoMessage> locks, Runnable then) {
     next(locks.stream().collect(Collectors.groupingBy(Owner::of, LinkedHashMap::new, Collectors.toList())).values().iterator(),
         then);
   }

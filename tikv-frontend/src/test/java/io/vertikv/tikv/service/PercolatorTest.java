@@ -1,0 +1,203 @@
+package io.vertikv.tikv.service;
+
+import static io.vertikv.tikv.service.MemoryRegion.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.vertikv.placement.time.Timestamps;
+import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.txn.region.RegionFailure;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class PercolatorTest {
+  private static final String ABSENT = "not_found: true";
+  private final MemoryRegion region = new MemoryRegion();
+
+  private String status(long startTs, String more) {
+    return region.call("KvCheckTxnStatus", "primary_key: 'a' lock_ts: " + startTs + " " + more);
+  }
+
+  @Test
+  void everyVersionAndOutcomeIsFoundHoweverOld() {
+    for (long ts = 10; ts <= 1000; ts += 10) region.write("Put", "a", ts);
+    for (long ts = 10; ts <= 1000; ts += 10) {
+      assertEquals("value: '" + ts + "'", region.get("a", ts + 1));
+      assertEquals(ts == 10 ? ABSENT : "value: '" + (ts - 10) + "'", region.get("a", ts));
+      assertEquals("commit_version: " + (ts + 1), status(ts, ""));
+      assertHas("txn_not_found", status(ts + 2, ""));
+    }
+    assertEquals("value: '1000'", region.get("a", -1));
+  }
+
+  @Test
+  void scansAgreeWithGetsInBothDirections() {
+    RandomGenerator random = new SplittableRandom(1);
+    List<String> keys = List.of("a", "a\\000", "aa", "b", "c");
+    for (long ts = 10; ts < 2000; ts += 10) {
+      String key = keys.get(random.nextInt(1 + random.nextInt(keys.size())));
+      region.write(List.of("Put", "Put", "Del", "Lock").get(random.nextInt(4)), key, ts);
+      region.rollBack(key, ts + 2);
+      long at = random.nextLong(ts + 10);
+      List<String> pairs = keys.stream().map(each -> "pairs { key: '" + each + "' " + region.get(each, at) + " }")
+          .filter(each -> !each.contains(ABSENT)).toList();
+      assertEquals(String.join(" ", pairs), region.call("KvScan", "limit: 9 version: " + at));
+      assertEquals(pairs.reversed().stream().limit(2).collect(Collectors.joining(" ")),
+          region.call("KvScan", "start_key: 'd' end_key: 'a' reverse: true limit: 2 version: " + at));
+    }
+  }
+
+  @Test
+  void aLockStopsOnlyTheReadsThatMightSeeItsCommit() {
+    region.prewrite("a", "a", 10, "lock_ttl: 7 min_commit_ts: 15");
+    assertEquals(ABSENT, region.get("a", 14));
+    assertEquals("error { locked { primary_lock: 'a' lock_version: 10 key: 'a' lock_ttl: 7 min_commit_ts: 15 } }", region.get("a", 15));
+    assertHas("pairs { error { locked", region.call("KvScan", "limit: 1 version: 20"));
+    assertHas("pairs { error { locked", region.call("KvBatchGet", "keys: 'a' version: 20"));
+    assertEquals(ABSENT, region.get("a", -1));
+    assertEquals(ABSENT, region.call("KvGet", "context { resolved_locks: 10 } key: 'a' version: 20"));
+    assertEquals(ABSENT, region.call("KvGet", "context { isolation_level: RC } key: 'a' version: 20"));
+    assertEquals("value: '10'", region.call("KvGet", "context { committed_locks: 10 } key: 'a' version: 20"));
+  }
+
+  @Test
+  void aLaterPutDeleteOrLockIsAConflict() {
+    for (String op : List.of("Put", "Del", "Lock")) {
+      region.write(op, op, 20);
+      assertHas("conflict_commit_ts: 21", region.prewrite(op, op, 15, ""));
+      assertEquals("", region.prewrite(op, op, 21, ""));
+    }
+  }
+
+  @Test
+  void lateRequestsFindTheOutcome() {
+    region.write("Put", "a", 10);
+    assertEquals("", region.rollBack("a", 11));
+    assertHas("conflict", region.prewrite("a", "a", 11, ""));
+    assertHas("TxnLockNotFound", region.commit("a", 11, 12));
+    assertHas("PessimisticLockRolledBack", region.lock("a", 11, ""));
+    assertEquals("", region.prewrite("a", "a", 10, ""));
+    assertEquals("", region.commit("a", 10, 11));
+    assertHas("abort: 'Committed", region.rollBack("a", 10));
+    assertEquals("value: '10'", region.get("a", 20));
+    assertEquals("info { writes { start_ts: 10 commit_ts: 11 short_value: '10' } writes { type: Rollback start_ts: 11 commit_ts: 11 } }",
+        region.call("MvccGetByKey", "key: 'a'"));
+  }
+
+  @Test
+  void aPrewriteThatFailsAtOneKeyLocksNone() {
+    region.write("Put", "b", 10);
+    Map<String, String> errors = Map.of("op: Insert", "already_exist", "op: CheckNotExists", "already_exist", "assertion: NotExist",
+        "existing_commit_ts: 11");
+    errors.forEach((mutation, error) -> assertHas(error, region.call("KvPrewrite",
+        "mutations { key: 'a' } mutations { key: 'b' " + mutation + " } start_version: 20 assertion_level: Fast")));
+    ProtoWriter sharedLock = new ProtoWriter().number(1, 7);
+    assertHas("does not support shared locks",
+        region.call("KvPrewrite", MemoryRegion.request("KvPrewrite", "start_version: 20").message(2, sharedLock)));
+    assertEquals("", region.locks());
+  }
+
+  @Test
+  void aReaderPushesALiveTransactionAndEndsAnExpiredOne() {
+    region.prewrite("a", "a", 10, "lock_ttl: 1 min_commit_ts: 11");
+    assertEquals("lock_ttl: 5", region.call("KvTxnHeartBeat", "primary_lock: 'a' start_version: 10 advise_lock_ttl: 5"));
+    assertHas("MinCommitTSPushed", status(10, "caller_start_ts: 20 current_ts: " + Timestamps.of(5, 0)));
+    assertHas("commit_ts_expired", region.commit("a", 10, 20));
+    assertEquals("action: TTLExpireRollback", status(10, "current_ts: " + Timestamps.of(6, 0)));
+    assertHas("TxnLockNotFound", region.commit("a", 10, region.now()));
+  }
+
+  @Test
+  void earlyCommitsComeAfterAllReadsAndRepeatTheirAnswer() {
+    for (long readTs : List.of(50L, 90L)) {
+      region.get("z", readTs);
+      assertEquals("one_pc_commit_ts: 51", region.prewrite("a", "a", 10, "try_one_pc: true"));
+      assertEquals("min_commit_ts: 51", region.prewrite("b", "b", 11, "use_async_commit: true"));
+    }
+    assertEquals("", region.prewrite("c", "c", 12, "try_one_pc: true use_async_commit: true max_commit_ts: 90"));
+    assertEquals("", region.prewrite("c", "c", 12, "use_async_commit: true"));
+    assertHas("locked", region.get("c", 100));
+  }
+
+  @Test
+  void aReadInTheFutureDoesNotHideLaterCommits() {
+    region.get("a", region.now() + Timestamps.of(60_000, 0));
+    long startTs = region.now();
+    region.prewrite("a", "a", startTs, "try_one_pc: true");
+    assertEquals("value: '" + startTs + "'", region.get("a", region.now()));
+  }
+
+  @Test
+  void anOldClientsCleanupKeepsAnAcknowledgedAsyncCommit() {
+    region.prewrite("a", "a", 10, "use_async_commit: true secondaries: 'b'");
+    region.prewrite("b", "a", 10, "use_async_commit: true min_commit_ts: 30");
+    assertEquals("commit_version: 30", region.call("KvCleanup", "key: 'a' start_version: 10"));
+    region.prewrite("c", "c", 40, "use_async_commit: true secondaries: 'd'");
+    assertEquals("", region.call("KvCleanup", "key: 'c' start_version: 40"));
+    assertHas("conflict", region.prewrite("d", "c", 40, "use_async_commit: true"));
+  }
+
+  private String prewriteMany() {
+    List<String> keys = IntStream.range(0, 9000).mapToObj(i -> "'key-" + i + "'").toList();
+    region.prewrite("a", "a", 10, "min_commit_ts: 20");
+    region.prewrite("b", "a", 10, keys.stream().map(key -> "mutations { key: " + key + " }").collect(Collectors.joining(" ")));
+    return "keys: 'b' keys: " + keys + " keys: 'a' start_version: 10 ";
+  }
+
+  @Test
+  void aCommitInPartsIsDecidedByItsFirst() {
+    String keys = prewriteMany();
+    assertHas("commit_ts_expired", region.call("KvCommit", keys + "commit_version: 15"));
+    assertHas("locked", region.get("b", 30));
+    region.operations = 0;
+    region.failures = () -> region.operations == 2 ? new RegionFailure.Busy("full") : null;
+    assertEquals("", region.call("KvCommit", keys + "commit_version: 25"));
+    assertEquals("commit_version: 25", status(10, ""));
+    assertHas("locked", region.get("key-8999", 30));
+  }
+
+  @Test
+  void resolvingWithoutKeysFindsAllLocksOfItsTransaction() {
+    region.prewrite("other", "other", 5, "");
+    String keys = prewriteMany();
+    assertEquals("", region.call("KvResolveLock", "txn_infos { txn: 10 status: 25 }"));
+    assertEquals("locks { primary_lock: 'other' lock_version: 5 key: 'other' }", region.locks());
+    assertEquals("", region.call("KvCommit", keys + "commit_version: 25"));
+  }
+
+  @Test
+  void aCommitBeforeTheNewestVersionTakesItsPlaceInTheHistory() {
+    region.write("Put", "a", 10);
+    region.write("Put", "a", 30);
+    region.prewrite("a", "a", 20, "skip_constraint_check: true");
+    region.commit("a", 20, 21);
+    region.write("Put", "a", 40);
+    for (long ts = 10; ts <= 40; ts += 10) assertEquals("value: '" + ts + "'", region.get("a", ts + 5));
+  }
+
+  @Test
+  void anUnknownOutcomeIsNoResponse() {
+    region.failures = () -> new RegionFailure.Unknown("lost");
+    assertEquals("Undetermined[reason=lost]", region.commit("a", 10, 11));
+    region.failures = () -> new RegionFailure.Unavailable("no leader");
+    assertHas("region_error", region.commit("a", 10, 11));
+  }
+
+  @Test
+  void theBytesOfTheRowsAreThese() {
+    region.write("Put", "a", 1);
+    region.write("Del", "a", 3);
+    region.write("Lock", "a", 5);
+    region.prewrite("a", "a", 7, "lock_ttl: 9 txn_size: 2 use_async_commit: true secondaries: 'b'");
+    HexFormat hex = HexFormat.of();
+    assertEquals(List.of("7461000100 01030402060500", "7461000101 0100070900080201610101016237",
+        "7461000102fffffffffffffffd 0101020000000131", "74610001030000000000000005 010000000000000006"),
+        region.tx.data().entrySet().stream().map(row -> hex.formatHex(row.getKey()) + " " + hex.formatHex(row.getValue())).toList());
+    assertEquals(List.of(14L, 13L), List.copyOf(region.tx.reminders().values()));
+  }
+}
