@@ -44,6 +44,12 @@ tls:
   # Whether clients must present a certificate from the same CA.
   authClients: false
 
+tikv:
+  # Serves TiKV's clients: transactions on port 2379, raw keys on 2479.
+  enabled: false
+  # They send no password. With auth.enabled they need tls.authClients, or this: then all that reach the ports are served.
+  allowAnonymous: false
+
 # Settings by their full names, such as `gc.retention: 10m`. `vertikv config --reference` lists them all.
 config: {}
 # Additional environment variables of the nodes, such as VERTIKV_JAVA_OPTS, as in a container's `env`.
@@ -78,7 +84,7 @@ service:
 networkPolicy:
   # Only the cluster's own pods may reach the three ports between nodes.
   enabled: true
-  # Peers that may reach the Redis ports, as in a NetworkPolicy's `from`. Empty: all.
+  # Peers that may reach the ports for Redis and TiKV clients, as in a NetworkPolicy's `from`. Empty: all.
   clients: []
   # Peers that may reach the admin port, such as Prometheus. Empty: all.
   admins: []

@@ -7,6 +7,7 @@ clusterDomain: example.internal
 image: {repository: registry.example/vertikv, tag: "1.0", pullPolicy: Always, pullSecrets: [registry]}
 auth: {existingSecret: shop-auth, passwordKey: secret}
 tls: {existingSecret: shop-tls, authClients: true}
+tikv: {enabled: true}
 config: {gc.retention: 10m, limits.pipeline-commands: 1000000, server.event-bus: false, logging.format: json}
 extraEnv: [{name: VERTIKV_GC, value: zgc}]
 resources: {limits: {cpu: 4, memory: 8Gi}}

@@ -107,7 +107,7 @@ securityContext:
 {{- define "vertikv.settings" -}}
 {{- $fixed := list "cluster" "join" "founders" "roles" "advertise" "data" "port" "admin-port" "node-port" "tls.port" "store.name"
       "store.labels" "discovery.mode" "discovery.kubernetes-service" "discovery.port" "discovery.bus-port" "server.cluster-client-offset"
-      "server.requirepass" "cluster-secret" "cluster-secret-previous" -}}
+      "server.requirepass" "cluster-secret" "cluster-secret-previous" "tikv.port" "tikv.raw-port" "tikv.allow-anonymous" -}}
 {{- range keys .Values.config -}}
 {{- if has . $fixed }}{{ fail (printf "config: %s is set by the chart" .) }}{{ end -}}
 {{- end -}}
@@ -123,6 +123,13 @@ securityContext:
 {{- $own = merge $own (dict "tls.port" "6379" "tls.plain-port" "false" "tls.cluster" "true" "tls.admin" "true"
       "tls.auth-clients" (ternary "yes" "no" .Values.tls.authClients) "tls.cert-file" "/etc/vertikv/tls/tls.crt"
       "tls.key-file" "/etc/vertikv/tls/tls.key" "tls.ca-cert-file" "/etc/vertikv/tls/ca.crt") -}}
+{{- end -}}
+{{- if (.Values.tikv).enabled -}}
+{{- if and .Values.auth.enabled (not .Values.tikv.allowAnonymous) (not (and .Values.tls.existingSecret .Values.tls.authClients)) -}}
+{{- fail "TiKV's clients send no password: set tls.existingSecret and tls.authClients, or tikv.allowAnonymous" -}}
+{{- end -}}
+{{- $own = merge $own (dict "tikv.port" "2379" "tikv.raw-port" "2479") -}}
+{{- if .Values.tikv.allowAnonymous }}{{ $_ := set $own "tikv.allow-anonymous" "true" }}{{ end -}}
 {{- end -}}
 {{- range $setting, $value := .Values.config -}}
 {{- /* toString would write a million as 1e+06. */ -}}

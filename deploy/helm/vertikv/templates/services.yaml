@@ -13,6 +13,10 @@ spec:
   ports:
     - {name: redis, port: 6379, targetPort: redis}
     - {name: redis-cluster, port: 11379, targetPort: redis-cluster}
+    {{- if (.Values.tikv).enabled }}
+    - {name: tikv, port: 2379, targetPort: tikv}
+    - {name: tikv-raw, port: 2479, targetPort: tikv-raw}
+    {{- end }}
 ---
 # A service of its own, so that a load balancer for clients does not expose the admin port.
 apiVersion: v1
@@ -61,6 +65,10 @@ spec:
   ports:
     - {name: redis, port: 6379, targetPort: redis}
     - {name: redis-cluster, port: 11379, targetPort: redis-cluster}
+    {{- if (.Values.tikv).enabled }}
+    - {name: tikv, port: 2379, targetPort: tikv}
+    - {name: tikv-raw, port: 2479, targetPort: tikv-raw}
+    {{- end }}
 ---
 # Gives the gateways the DNS names by which other nodes reach them.
 apiVersion: v1

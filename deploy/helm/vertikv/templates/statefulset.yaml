@@ -107,6 +107,10 @@ spec:
             - {name: node, containerPort: 16379}
             - {name: discovery, containerPort: 17379}
             - {name: bus, containerPort: 18379}
+            {{- if (.Values.tikv).enabled }}
+            - {name: tikv, containerPort: 2379}
+            - {name: tikv-raw, containerPort: 2479}
+            {{- end }}
           startupProbe:
             httpGet: {path: /healthz, port: admin, scheme: {{ $scheme }}}
             periodSeconds: 2

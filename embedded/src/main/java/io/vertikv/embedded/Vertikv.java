@@ -12,6 +12,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -26,6 +27,7 @@ public final class Vertikv implements AutoCloseable {
   private final boolean ownsVertx;
   private final OpenPort redis;
   private final int adminPort;
+  private final List<OpenPort> ports;
   private final Path data;
 
   Vertikv(NodeThread thread, NodeShell shell, boolean ownsVertx) {
@@ -34,6 +36,7 @@ public final class Vertikv implements AutoCloseable {
     this.ownsVertx = ownsVertx;
     this.redis = port(shell, "Redis");
     this.adminPort = port(shell, "admin").port();
+    this.ports = shell.listening();
     this.data = shell.data();
   }
 
@@ -92,6 +95,21 @@ public final class Vertikv implements AutoCloseable {
 
   /** The HTTP port for health checks, metrics and {@code vertikv ctl}. */
   public int adminPort() { return adminPort; }
+
+  /**
+   * What TiKV's transactional clients take as PD's address, such as {@code 127.0.0.1:40124}.
+   *
+   * @throws IllegalStateException if the port is off
+   */
+  public String tikvAddress() { return addressOf("TiKV txn"); }
+
+  /** The same for TiKV's raw clients. */
+  public String tikvRawAddress() { return addressOf("TiKV raw"); }
+
+  private String addressOf(String what) {
+    return ports.stream().filter(port -> port.what().equals(what)).map(port -> Ports.reachable(port.host(), port.port()))
+        .findFirst().orElseThrow(() -> new IllegalStateException("the port is off: see VertikvOptions.withTikv"));
+  }
 
   public Path data() { return data; }
 

@@ -5,6 +5,10 @@ import io.vertikv.server.config.ConfigRefused;
 import io.vertikv.server.config.ConfigSources;
 import io.vertikv.server.config.EffectiveConfig;
 import io.vertikv.server.config.setting.Machine;
+import io.vertikv.server.node.StartRefused;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +23,10 @@ import java.util.TreeSet;
  */
 public final class VertikvOptions {
   private static final String DATA = "data";
+  private static final String TIKV_PORT = "tikv.port";
+  private static final String TIKV_RAW_PORT = "tikv.raw-port";
+  /** For those two, where 0 means off. */
+  private static final String FREE_PORT = "free";
   private static final int PROCESSORS = 2;
   private static final long HEAP_BYTES_MIN = 128 << 20;
   private static final long HEAP_BYTES_MAX = 256 << 20;
@@ -55,6 +63,11 @@ public final class VertikvOptions {
     return with("server.event-bus", "true");
   }
 
+  /** Serves TiKV's transactional and raw clients, on free ports. */
+  public VertikvOptions withTikv() {
+    return with(Map.of(TIKV_PORT, FREE_PORT, TIKV_RAW_PORT, FREE_PORT));
+  }
+
   boolean namesData() { return settings.containsKey(DATA); }
 
   /**
@@ -65,6 +78,7 @@ public final class VertikvOptions {
     Map<String, String> flags = new HashMap<>(Map.of("port", "0", "admin-port", "0", "node-port", "0"));
     temporary.ifPresent(folder -> flags.putAll(Map.of(DATA, folder.toString(), "sync", "never")));
     flags.putAll(settings);
+    if (flags.containsValue(FREE_PORT)) chooseTikvPorts(flags);
     EffectiveConfig config = ConfigReader.read(new ConfigSources(flags, Map.of(), Optional.empty()), machine());
     List<String> problems = new ArrayList<>();
     for (String name : List.of("logging.level", "logging.format")) {
@@ -77,6 +91,16 @@ public final class VertikvOptions {
     }
     if (!problems.isEmpty()) throw new ConfigRefused(problems);
     return config;
+  }
+
+  private static void chooseTikvPorts(Map<String, String> flags) {
+    try (ServerSocket first = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        ServerSocket second = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      flags.replace(TIKV_PORT, FREE_PORT, String.valueOf(first.getLocalPort()));
+      flags.replace(TIKV_RAW_PORT, FREE_PORT, String.valueOf(second.getLocalPort()));
+    } catch (IOException failed) {
+      throw new StartRefused("no port is free for TiKV's clients: " + failed, failed);
+    }
   }
 
   /** What the "auto" limits are computed from: a small share, since the program and other nodes need the rest. */

@@ -38,6 +38,9 @@ final class PlaygroundCommand implements Callable<Integer> {
       description = "Data folder, kept on exit. Default: a temporary folder that is removed on exit.")
   private Path data;
 
+  @Option(names = "--tikv", description = "Also serve TiKV's clients: transactions 100 above each Redis port, raw keys 200 above.")
+  private boolean tikv;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     check(nodes >= 1 && nodes <= PlaygroundPlan.NODES_MAX,
@@ -45,7 +48,7 @@ final class PlaygroundCommand implements Callable<Integer> {
     check(port >= 1 && port <= PlaygroundPlan.PORT_MAX,
         "--port = " + port + ": must be from 1 to " + PlaygroundPlan.PORT_MAX);
     Path folder = data == null ? Files.createTempDirectory("vertikv-playground") : data.toAbsolutePath();
-    PlaygroundPlan plan = new PlaygroundPlan(nodes, port, folder);
+    PlaygroundPlan plan = new PlaygroundPlan(nodes, port, folder, tikv);
     PrintWriter out = spec.commandLine().getOut();
     Optional<Integer> taken = Playground.takenPort(plan);
     if (taken.isPresent()) {

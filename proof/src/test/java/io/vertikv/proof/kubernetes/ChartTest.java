@@ -60,6 +60,7 @@ class ChartTest {
     assertEquals(5, node.cluster().founderCount());
     assertEquals(gateway, node.cluster().gateway());
     assertTrue(node.tls().admin());
+    assertEquals(List.of(2379, 2479), node.tikv().openPorts());
     assertEquals("1000000", environment.get("VERTIKV_LIMITS_PIPELINE_COMMANDS"));
   }
 
@@ -88,6 +89,7 @@ class ChartTest {
       persistence.size=20                 | size
       config.gc.retention=1m              | config
       config.server\\.requirepass=secret  | server.requirepass is set by the chart
+      tikv.enabled=true                   | tikv.allowAnonymous
       backup.enabled=true                 | set either s3 or existingClaim
       backup.s3=/backups                  | s3
       """)

@@ -19,7 +19,7 @@ class PlaygroundPlanTest {
   @Test
   void noTwoPortsAreTheSameAndAllExist() {
     for (int port : List.of(1, 7001, PlaygroundPlan.PORT_MAX)) {
-      List<Integer> ports = new PlaygroundPlan(PlaygroundPlan.NODES_MAX, port, DATA).ports();
+      List<Integer> ports = new PlaygroundPlan(PlaygroundPlan.NODES_MAX, port, DATA, true).ports();
       assertEquals(ports.size(), new HashSet<>(ports).size());
       assertTrue(ports.stream().allMatch(each -> each >= 1 && each <= 65_535), ports::toString);
     }
@@ -27,10 +27,10 @@ class PlaygroundPlanTest {
 
   @Test
   void allNodesJoinTheSameList() {
-    PlaygroundPlan plan = new PlaygroundPlan(3, 7001, DATA);
+    PlaygroundPlan plan = new PlaygroundPlan(3, 7001, DATA, false);
     for (int node = 0; node < 3; node++)
       assertEquals("127.0.0.1:17001,127.0.0.1:17002,127.0.0.1:17003", plan.arguments(node).getLast());
-    assertFalse(new PlaygroundPlan(1, 7001, DATA).arguments(0).contains("--join"));
+    assertFalse(new PlaygroundPlan(1, 7001, DATA, false).arguments(0).contains("--join"));
     assertTrue(plan.table().contains("node-2   127.0.0.1:7002   127.0.0.1:10002  127.0.0.1:17002  redis-cli -p 7002"));
   }
 
@@ -38,8 +38,16 @@ class PlaygroundPlanTest {
   void aPortThatIsTakenIsNamed() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = socket.getLocalPort();
-      assertEquals(Optional.of(port), Playground.takenPort(new PlaygroundPlan(1, port, DATA)));
+      assertEquals(Optional.of(port), Playground.takenPort(new PlaygroundPlan(1, port, DATA, false)));
     }
+  }
+
+  @Test
+  void thePortsForTikvAreOpenedOnlyIfAskedFor() {
+    PlaygroundPlan plan = new PlaygroundPlan(2, 7001, DATA, true);
+    assertTrue(String.join(" ", plan.arguments(1)).contains("--tikv-port 7102 --tikv-raw-port 7202"));
+    assertTrue(plan.table().contains("raw clients: 127.0.0.1:7201,127.0.0.1:7202"));
+    assertFalse(new PlaygroundPlan(2, 7001, DATA, false).arguments(1).contains("--tikv-port"));
   }
 
   @Test
