@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the tools and Redis' commands do with the keys of TiKV's transactions. */
 @Tag("slow")
-@Timeout(300)
+@Timeout(120)
 class TikvKeysInCopiesTest {
   /** Of one key: more than a page of a snapshot, and than a batch of a restore. */
   private static final int VERSIONS = Integer.getInteger("versions", 4_500);
@@ -152,7 +152,7 @@ class TikvKeysInCopiesTest {
     node.awaitInfo("stats", "expired_keys:1");
     node.run("SET k v", "FLUSHALL", "MULTI", "SET k v", "FLUSHALL", "SWAPDB 0 1", "EXEC");
     node.call("RAW.DELRANGE", "", "");
-    node.run("SET k " + "v".repeat(100_000), "CONFIG SET maxmemory 1 maxmemory-policy allkeys-random");
+    node.run("SET k " + "v".repeat(100_000), "CONFIG SET maxmemory 70kb maxmemory-policy allkeys-random");
     node.awaitInfo("stats", "evicted_keys:1");
     assertEquals(before, rows(node));
 
