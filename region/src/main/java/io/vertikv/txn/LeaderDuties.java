@@ -1,7 +1,9 @@
 package io.vertikv.txn;
 
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.lease.RetentionLeases;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -69,6 +71,9 @@ public interface LeaderDuties {
 
   /** Needs {@link io.vertikv.store.version.Feature#TIKV}. */
   void raiseSafePoint(long ts);
+
+  /** In order, the keys of a range whose last writes {@link RegionAccess#due} may not show yet. Only on a worker. */
+  List<byte[]> unappliedIn(KeyRange range);
 
   /** Replaces {@link RegionAccess#leases}, from the next log entry on. */
   void retain(RetentionLeases next);

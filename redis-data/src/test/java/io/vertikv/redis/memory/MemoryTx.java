@@ -597,6 +597,9 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
   public void raiseSafePoint(long ts) { safePoint = Math.max(safePoint, ts); }
 
   @Override
+  public List<byte[]> unappliedIn(KeyRange range) { return List.of(); }
+
+  @Override
   public void retain(RetentionLeases next) { throw new UnsupportedOperationException(); }
 
   @Override

@@ -68,7 +68,7 @@ public sealed class CallOperation implements PortableOperation {
     TikvMethod method = methods.apply((int) code);
     if (method == null) throw new MalformedBytes("a TiKV call of unknown method " + code);
     try {
-      return of(method, new KeyRange(in.sized(), in.sized()), (int) in.varint(), ProtoMessage.of(in.rest()), (_, _) -> {
+      return of(method, new KeyRange(in.sized(), in.sized()), (int) in.varint(), ProtoMessage.ofOwn(in.rest()), (_, _) -> {
         throw new IllegalStateException("a call of another node has no end here");
       });
     } catch (CallEnded ended) {

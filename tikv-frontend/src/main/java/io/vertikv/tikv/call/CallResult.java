@@ -36,7 +36,7 @@ public sealed interface CallResult {
 
   /** The response of a call that its region has run; else null. */
   default ProtoMessage message() {
-    ProtoMessage message = this instanceof Answered(byte[] response) ? ProtoMessage.of(response) : null;
+    ProtoMessage message = this instanceof Answered(byte[] response) ? ProtoMessage.ofOwn(response) : null;
     return message == null || message.has(RegionMessages.REGION_ERROR) ? null : message;
   }
 }

@@ -17,7 +17,7 @@ public interface RegionCall {
   /** True if it is refused while the disk is nearly full. */
   default boolean addsData() { return false; }
 
-  /** True if it limits its own work, and must not be refused for its size or for lack of memory. */
+  /** True if it limits its own work, and must never be refused for good: locks end by such calls. */
   default boolean isBounded() { return false; }
 
   /** Its place, if it {@linkplain RegionSender#await waits} for a write; else null. */

@@ -1,5 +1,6 @@
 package io.vertikv.tikv.call;
 
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.ClusterVersion;
@@ -11,6 +12,7 @@ import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteSource;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -19,6 +21,7 @@ import java.util.function.Supplier;
 public final class RegionSender {
   private static final int CURRENT_REGIONS_MAX = 64;
   private static final long TIMESTAMP_MILLIS_MAX = 5_000;
+  private static final long LOOKUP_NANOS_MIN = 200_000_000;
 
   /**
    * @param lookup      asks other stores for routes
@@ -31,8 +34,12 @@ public final class RegionSender {
   private final Environment environment;
   private boolean flushScheduled;
   private long newestTs;
+  private long nextLookupNanos;
 
-  public RegionSender(Environment environment) { this.environment = environment; }
+  public RegionSender(Environment environment) {
+    this.environment = environment;
+    nextLookupNanos = environment.loop.nanoTime();
+  }
 
   public Environment environment() { return environment; }
 
@@ -54,15 +61,14 @@ public final class RegionSender {
 
   /** Fetches a fresh timestamp, and tells one of the two once. */
   public void timestamp(Consumer<CallResult> failed, LongConsumer then) {
-    boolean[] late = {false};
+    AtomicBoolean told = new AtomicBoolean();
     Loop.Cancellable deadline = environment.loop.schedule(TIMESTAMP_MILLIS_MAX, () -> {
-      late[0] = true;
-      failed.accept(RegionMessages.busy("the node gets no timestamps"));
+      if (!told.getAndSet(true)) failed.accept(RegionMessages.busy("the node gets no timestamps"));
     });
     environment.timestamps.accept(ts -> {
       deadline.cancel();
       newestTs = Math.max(newestTs, ts);
-      if (!late[0]) then.accept(ts);
+      if (!told.getAndSet(true)) then.accept(ts);
     });
   }
 
@@ -108,7 +114,16 @@ public final class RegionSender {
     });
   }
 
+  /** Asks other stores for routes that may be stale, unless it has just done so. A store hears only of its own replicas. */
+  public void lookUp(KeyRange range) {
+    long nowNanos = environment.loop.nanoTime();
+    if (nowNanos - nextLookupNanos < 0) return;
+    nextLookupNanos = nowNanos + LOOKUP_NANOS_MIN;
+    environment.lookup.load(range, environment.routes::put);
+  }
+
   private CallResult stale(AddressedCall call) {
+    lookUp(call.bounds());
     return RegionMessages.epochNotMatch(call.api(), environment.routes.within(call.bounds(), CURRENT_REGIONS_MAX));
   }
 
@@ -122,11 +137,16 @@ public final class RegionSender {
       case RegionFailure.OtherSettings _, RegionFailure.LockTimeout _, RegionFailure.Deadlock _,
           RegionFailure.Conflict _, RegionFailure.IdleTimeout _, RegionFailure.TooOld _ ->
         RegionMessages.busy("a transaction of a Redis client holds the keys");
-      case RegionFailure.DiskFull(String reason) -> new CallResult.Refused("the disk is full: " + reason);
-      case RegionFailure.Defect(String message) -> new CallResult.Refused("internal error: " + message);
+      case RegionFailure.DiskFull(String reason) -> refusal(call, "the disk is full: " + reason);
+      case RegionFailure.Defect(String message) -> refusal(call, "internal error: " + message);
       case RegionFailure.TooLarge(long bytes, long max) ->
         new CallResult.Refused("the call needs " + bytes + " bytes, and the limit is " + max + ": use fewer keys at once");
     };
+  }
+
+  /** A client takes any answer to its repeated commit for the outcome, so such a call gets a region error. */
+  private static CallResult refusal(AddressedCall call, String reason) {
+    return call.method().decoder().apply(call.request()).isBounded() ? RegionMessages.busy(reason) : new CallResult.Refused(reason);
   }
 
   private CallResult unavailable(AddressedCall call, String reason) {

@@ -25,21 +25,27 @@ public record TikvMethod(String name, int code, ErrorField error, Function<Proto
   /**
    * Where the response has room for the reason of a refusal.
    *
-   * @param field 0: nowhere
+   * @param field   0: nowhere
+   * @param inPairs also as the only pair, since the Rust client would otherwise see a read that has found nothing
    */
-  public record ErrorField(int field, boolean isKeyError) {
+  public record ErrorField(int field, boolean isKeyError, boolean inPairs) {
     public static final ErrorField NONE = new ErrorField(0, false);
     public static final ErrorField TEXT = new ErrorField(2, false);
     public static final ErrorField KEY_ERROR = new ErrorField(2, true);
     private static final int ABORT = 3;
+    private static final int PAIRS = 2;
+
+    public ErrorField(int field, boolean isKeyError) { this(field, isKeyError, false); }
 
     /** The result as a client gets it. */
     public CallResult apply(CallResult result) {
       if (field == 0 || result.equals(CallLimits.NEEDS_ROOM) || !(result instanceof CallResult.Refused(String reason))) return result;
       ProtoWriter response = new ProtoWriter();
-      if (isKeyError) response.message(field, new ProtoWriter().text(ABORT, reason));
+      ProtoWriter abort = new ProtoWriter().text(ABORT, reason);
+      if (inPairs) response.message(PAIRS, new ProtoWriter().message(1, abort));
+      if (isKeyError) response.message(field, abort);
       else response.text(field, reason);
-      return new CallResult.Answered(response.toByteArray());
+      return CallResult.of(response);
     }
   }
 

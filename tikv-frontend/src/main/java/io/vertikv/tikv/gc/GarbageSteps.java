@@ -65,6 +65,7 @@ public final class GarbageSteps {
       tx.execution().takeTime();
       page.number(SAFE_POINT, safePoint);
       if (from.length == 0) addDeletedLocks(bounds);
+      if (isFull()) return page.bytes(FROM, from);
       byte[] start = from.length == 0 ? bounds.start() : from;
       try (Cursor listed = tx.region().due(TxnRows.GARBAGE, TxnRows.KEYS.startOf(start), TxnRows.GARBAGE)) {
         while (listed.next()) {

@@ -51,8 +51,7 @@ final class RegionVisits {
       done.accept(failure);
       return;
     }
-    RegionSender.Environment environment = sender.environment();
-    environment.lookup().load(rest, environment.routes()::put);
-    environment.loop().schedule(RETRY_MILLIS, () -> visitFirst(rest, retries + 1));
+    sender.lookUp(rest);
+    sender.environment().loop().schedule(RETRY_MILLIS, () -> visitFirst(rest, retries + 1));
   }
 }

@@ -19,11 +19,14 @@ public final class TxnKey {
   /** More, because a scan that needs the disk would stop the region's other writes. */
   private static final int LINKS_OF_WRITE_MAX = 64;
   private static final int VERSIONS_ON_LOOP_MAX = 1024;
+  /** Reading a version takes about as long as writing so many bytes. */
+  private static final int VERSION_BYTES = 1024;
 
   private final Tx tx;
   private final byte[] place;
   private KeyVersion head;
   private KeyLock lock;
+  private long versionsRead;
 
   TxnKey(Tx tx, byte[] place, byte[] head, byte[] lock) {
     this.tx = tx;
@@ -59,6 +62,9 @@ public final class TxnKey {
     return 4L * place.length + (head.exists() ? head.value().length() : 0) + (lock == null ? 0 : lock.value().length());
   }
 
+  /** The older versions that were read so far, in the unit of {@link #storedBytes}. */
+  public long searchedBytes() { return versionsRead * VERSION_BYTES; }
+
   /** The newest version up to the timestamp. Without one, the result does not {@linkplain KeyVersion#exists exist}. */
   public KeyVersion versionAt(long ts) {
     KeyVersion version = head;
@@ -74,6 +80,7 @@ public final class TxnKey {
   }
 
   private KeyVersion before(KeyVersion version) {
+    versionsRead++;
     return KeyVersion.decode(version.previousTs() == 0 ? null : tx.get(TxnRows.older(place, version.previousTs())));
   }
 
@@ -97,8 +104,8 @@ public final class TxnKey {
   /** Oldest first, since most transactions are short. */
   private long search(long startTs, long afterTs) {
     try (Cursor older = tx.scan(TxnRows.olderAfter(place, afterTs), Direction.BACKWARD)) {
-      for (int seen = 0; older.next(); seen++) {
-        if (seen == VERSIONS_ON_LOOP_MAX) tx.execution().takeTime();
+      while (older.next()) {
+        if (++versionsRead == VERSIONS_ON_LOOP_MAX) tx.execution().takeTime();
         KeyVersion version = KeyVersion.decode(older.value());
         if (version.startTs() == startTs) return version.commitTs();
       }

@@ -6,8 +6,10 @@ import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallLimits;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionCall;
+import io.vertikv.tikv.call.RegionMessages;
 import io.vertikv.tikv.mvcc.KeyLock;
 import io.vertikv.tikv.mvcc.TxnKey;
+import io.vertikv.tikv.mvcc.TxnRows;
 import io.vertikv.tikv.proto.ProtoMessage;
 import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.LeaderDuties;
@@ -116,6 +118,8 @@ final class LockRelease implements RegionCall {
     return outcomes;
   }
 
+  private int partEnd() { return Math.min(keys.size(), from + PART_KEYS_MAX); }
+
   @Override
   public Mode mode() { return Mode.WRITE; }
 
@@ -123,23 +127,41 @@ final class LockRelease implements RegionCall {
   public boolean isBounded() { return true; }
 
   @Override
-  public void rows(Consumer<byte[]> each) { for (byte[] key : keys.subList(from, keys.size())) TxnKey.rows(key, each); }
+  public void rows(Consumer<byte[]> each) { for (byte[] key : keys.subList(from, partEnd())) TxnKey.rows(key, each); }
 
   @Override
   public ProtoWriter run(Tx tx, KeyRange bounds) {
-    Bytes primary = null;
+    boolean metLock = false;
     int next = from;
-    for (long bytes = 0; next < keys.size() && next - from < PART_KEYS_MAX && bytes < PART_BYTES_MAX; next++) {
+    for (long bytes = 0; next < partEnd() && bytes < PART_BYTES_MAX;) {
       TxnKey key = TxnKey.of(tx, keys.get(next));
       KeyLock own = key.lockOf(startTs);
-      if (own != null && !own.isPessimistic()) primary = own.primary();
+      if (!metLock && own != null && !own.isPessimistic()) {
+        metLock = true;
+        // This key is read again, if the primary leaves room for it.
+        if (isAfter(next, own.primary(), bounds)) {
+          bytes += releasePrimary(tx, TxnKey.of(tx, own.primary().array()));
+          continue;
+        }
+      }
       bytes += key.storedBytes();
       step.accept(tx, key);
+      bytes += key.searchedBytes();
+      next++;
     }
-    if (next == keys.size()) return new ProtoWriter();
-    // The primary decides, so no other key may be done in an earlier entry.
-    if (primary != null && keys.subList(next, keys.size()).stream().map(Bytes::of).anyMatch(primary::equals))
-      step.accept(tx, TxnKey.of(tx, primary.array()));
-    return new ProtoWriter().number(KEYS_DONE, next);
+    return next == keys.size() ? new ProtoWriter() : new ProtoWriter().item(KEYS_DONE, next);
+  }
+
+  private boolean isAfter(int index, Bytes primary, KeyRange bounds) {
+    if (keys.subList(index + 1, keys.size()).stream().map(Bytes::of).noneMatch(primary::equals)) return false;
+    if (!bounds.contains(TxnRows.KEYS.place(primary.array()))) throw new CallEnded(RegionMessages.keyNotInRegion(primary.array()));
+    return true;
+  }
+
+  /** The primary decides, so it goes before all other locks. Its bytes count only once, or a large one would end every part. */
+  private long releasePrimary(Tx tx, TxnKey primary) {
+    long bytes = primary.lockOf(startTs) == null ? 0 : primary.storedBytes();
+    step.accept(tx, primary);
+    return primary.lockOf(startTs) == null ? bytes : 0;
   }
 }

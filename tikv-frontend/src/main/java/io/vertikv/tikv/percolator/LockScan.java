@@ -12,16 +12,17 @@ import io.vertikv.tikv.mvcc.TxnRows;
 import io.vertikv.tikv.proto.ProtoMessage;
 import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.LeaderDuties;
+import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/**
- * Lists a region's locks from its reminders, without reading its data. Only the engine has those, so an empty exclusive operation goes
- * first: it waits until all earlier writes are there.
- */
+/** Lists a region's locks from its reminders and its unapplied rows, without reading its other data. */
 public final class LockScan {
   private static final int MAX_VERSION = 2;
   private static final int START_KEY = 3;
@@ -31,10 +32,8 @@ public final class LockScan {
   private static final int NEXT_KEY = 10_000;
   private static final int PAGE_BYTES_MAX = 128 << 10;
 
-  private static final TikvMethod BARRIER = TikvMethod.step("AwaitApplied", 0,
-      _ -> new TxnCall(Mode.EXCLUSIVE, List.of(), (_, _) -> new ProtoWriter()));
   private static final TikvMethod PAGE = TikvMethod.step("ListLocks", 1, request -> of(request, PAGE_BYTES_MAX));
-  public static final List<TikvMethod> STEPS = List.of(BARRIER, PAGE);
+  public static final List<TikvMethod> STEPS = List.of(PAGE);
 
   private LockScan() {}
 
@@ -49,7 +48,8 @@ public final class LockScan {
       tx.execution().takeTime();
       KeyRange range = wanted.intersect(bounds);
       ProtoWriter response = new ProtoWriter();
-      try (Cursor listed = tx.region().due(TxnRows.LOCKS, range.start(), TxnRows.LOCKS)) {
+      if (range.isEmpty()) return response;
+      try (Cursor listed = listed(tx, range)) {
         for (long found = 0; found < limit && listed.next();) {
           byte[] row = listed.key();
           if (!range.contains(row)) break;
@@ -64,8 +64,11 @@ public final class LockScan {
     });
   }
 
-  static void afterBarrier(RegionSender sender, AddressedCall call, Consumer<CallResult> done) {
-    sender.send(call.with(BARRIER, new ProtoWriter()), CallResult.then(done, _ -> sender.send(call, done)));
+  /** The lock rows from the start of a range on, and some that are gone. */
+  private static Cursor listed(Tx tx, KeyRange range) {
+    List<OverlayCursor.Entry> unapplied = LeaderDuties.of(tx).unappliedIn(range).stream()
+        .filter(row -> TxnRows.kindOf(row) == TxnRows.LOCK).map(row -> new OverlayCursor.Entry(row, row)).toList();
+    return new OverlayCursor(unapplied, tx.region().due(TxnRows.LOCKS, range.start(), TxnRows.LOCKS), Direction.FORWARD);
   }
 
   /**
@@ -77,7 +80,7 @@ public final class LockScan {
   public static void eachPage(RegionSender sender, KeyRange bounds, long maxTs, Consumer<CallResult> done,
       BiConsumer<List<ProtoMessage>, Runnable> each) {
     AddressedCall first = AddressedCall.within(bounds, PAGE, new ProtoWriter().number(MAX_VERSION, maxTs));
-    afterBarrier(sender, first, pages(sender, first, done, each));
+    sender.send(first, pages(sender, first, done, each));
   }
 
   private static Consumer<CallResult> pages(RegionSender sender, AddressedCall first, Consumer<CallResult> done,

@@ -105,7 +105,8 @@ final class PrewriteCall implements RegionCall {
     if (checked.failedAssertion != null) throw KeyErrors.end(checked.failedAssertion);
     if (checked.locked.length() > 0) return checked.locked;
     long commitTs = earlyCommitTs(tx, checked);
-    boolean commits = onePhase && commitTs != 0 && !checked.isRepeated && checked.storedBytes <= LockRelease.PART_BYTES_MAX;
+    boolean commits = onePhase && commitTs != 0 && !checked.isRepeated
+        && (maxCommitTs == 0 || checked.storedBytes <= LockRelease.PART_BYTES_MAX);
     long asyncTs = async && (commits || !onePhase) ? commitTs : 0;
     for (KeyMutation mutation : checked.toLock) {
       TxnKey key = TxnKey.of(tx, mutation.key().array());
@@ -208,7 +209,11 @@ final class PrewriteCall implements RegionCall {
     // A reader computes the commit timestamp from the locks, so the answer must not exceed them.
     if (checked.toLock.isEmpty()) return checked.isRepeated ? checked.commitTs : leastTs;
     long readTs = Math.max(LeaderDuties.of(tx).readTs(), forUpdateTs);
-    if (Math.max(readTs, leastTs) >= Long.MAX_VALUE - 1) return 0;
+    if (Math.max(readTs, leastTs) >= Long.MAX_VALUE - 1) {
+      if (maxCommitTs != 0) return 0;
+      // A client that sets no bound expects no fallback. The Rust client would report a commit that never happens.
+      throw CallEnded.refused("the prewrite touches too much data for an async or one-phase commit: use two phases");
+    }
     long commitTs = Math.max(leastTs, readTs + 1);
     return maxCommitTs != 0 && commitTs > maxCommitTs ? 0 : commitTs;
   }

@@ -12,13 +12,15 @@ import java.util.function.Consumer;
 
 /** What the client's node does for a {@link LockRelease}: it sends the parts, and finds the keys if the request names none. */
 final class ReleaseFlows {
+  private static final long NO_REST = -1;
+
   private ReleaseFlows() {}
 
   /** A part that fails leaves earlier ones done, which the client's retry finds so. */
   static void inParts(RegionSender sender, AddressedCall call, Consumer<CallResult> done) {
     sender.send(call, result -> {
       long keysDone = keysDone(result);
-      if (keysDone == 0) done.accept(result);
+      if (keysDone == NO_REST) done.accept(result);
       else inParts(sender, call.plus(LockRelease.KEYS_DONE, keysDone), done);
     });
   }
@@ -27,14 +29,14 @@ final class ReleaseFlows {
   static void commit(RegionSender sender, AddressedCall call, Consumer<CallResult> done) {
     sender.send(call, result -> {
       long keysDone = keysDone(result);
-      if (keysDone == 0) done.accept(result);
+      if (keysDone == NO_REST) done.accept(result);
       else inParts(sender, call.plus(LockRelease.KEYS_DONE, keysDone), _ -> done.accept(CallResult.of(new ProtoWriter())));
     });
   }
 
   private static long keysDone(CallResult result) {
     ProtoMessage response = result.message();
-    return response == null ? 0 : response.number(LockRelease.KEYS_DONE);
+    return response == null || !response.has(LockRelease.KEYS_DONE) ? NO_REST : response.number(LockRelease.KEYS_DONE);
   }
 
   static void resolve(RegionSender sender, AddressedCall call, Consumer<CallResult> done) {

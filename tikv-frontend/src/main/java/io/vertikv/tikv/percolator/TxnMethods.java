@@ -9,7 +9,8 @@ public final class TxnMethods {
 
   static final TikvMethod CHECK_STATUS = new TikvMethod("KvCheckTxnStatus", 25, ERROR, StatusCheck::new,
       ClientTimestamps.checking(StatusCheck.CALLER_START_TS));
-  static final TikvMethod CHECK_SECONDARIES = new TikvMethod("KvCheckSecondaryLocks", 33, ERROR,
+  /** The Go client does not read this response's error, and would take it for a rollback. */
+  static final TikvMethod CHECK_SECONDARIES = new TikvMethod("KvCheckSecondaryLocks", 33, TikvMethod.ErrorField.NONE,
       SecondariesCheck::of);
   static final TikvMethod RESOLVE = new TikvMethod("KvResolveLock", 10, ERROR, LockRelease::resolve,
       ReleaseFlows::resolve);
@@ -18,15 +19,15 @@ public final class TxnMethods {
 
   public static final List<TikvMethod> TABLE = List.of(CHECK_STATUS, CHECK_SECONDARIES, RESOLVE, PESSIMISTIC_ROLLBACK,
       new TikvMethod("KvGet", 1, ERROR, SnapshotReads::get, ClientTimestamps.checking(SnapshotReads.GET_VERSION)),
-      new TikvMethod("KvBatchGet", 7, new TikvMethod.ErrorField(SnapshotReads.BATCH_GET_ERROR, true),
+      new TikvMethod("KvBatchGet", 7, new TikvMethod.ErrorField(SnapshotReads.BATCH_GET_ERROR, true, true),
           SnapshotReads::batchGet, ClientTimestamps.checking(SnapshotReads.GET_VERSION)),
-      new TikvMethod("KvScan", 2, new TikvMethod.ErrorField(SnapshotReads.SCAN_ERROR, true), SnapshotReads::scan,
+      new TikvMethod("KvScan", 2, new TikvMethod.ErrorField(SnapshotReads.SCAN_ERROR, true, true), SnapshotReads::scan,
           ClientTimestamps.checking(SnapshotReads.SCAN_VERSION)),
       new TikvMethod("KvPrewrite", 3, ERROR, PrewriteCall::new, ClientTimestamps.checking(PrewriteCall.START_VERSION)),
       new TikvMethod("KvCommit", 4, ERROR, LockRelease::commit, ReleaseFlows::commit),
       new TikvMethod("KvCleanup", 6, ERROR, PrimaryCalls::cleanup, PrimaryCalls::cleanUpAsync),
       new TikvMethod("KvBatchRollback", 8, ERROR, LockRelease::rollback, ReleaseFlows::inParts),
-      new TikvMethod("KvScanLock", 9, ERROR, LockScan::ofClient, LockScan::afterBarrier),
+      new TikvMethod("KvScanLock", 9, ERROR, LockScan::ofClient),
       new TikvMethod("KvTxnHeartBeat", 26, ERROR, PrimaryCalls::heartbeat),
       new TikvMethod("MvccGetByKey", TikvMethod.UNBATCHED + 20, TikvMethod.ErrorField.TEXT, VersionListing::of));
 

@@ -33,15 +33,19 @@ public final class ProtoMessage {
   private long[] index = new long[16];
   private int used;
 
-  private ProtoMessage(byte[] array, int start, int length) {
+  private ProtoMessage(byte[] array, int start, int length, int fieldsMax) {
     this.array = array;
     this.start = start;
     this.end = start + length;
-    for (ByteReader in = new ByteReader(array, start, length); in.remaining() > 0;) readField(in);
+    for (ByteReader in = new ByteReader(array, start, length); in.remaining() > 0; readField(in))
+      if (used / 2 == fieldsMax) throw tooManyFields();
   }
 
   /** The array is not copied. */
-  public static ProtoMessage of(byte[] bytes) { return new ProtoMessage(bytes, 0, bytes.length); }
+  public static ProtoMessage of(byte[] bytes) { return new ProtoMessage(bytes, 0, bytes.length, FIELDS_MAX); }
+
+  /** For a message that a node has built, which may have any number of fields. */
+  public static ProtoMessage ofOwn(byte[] bytes) { return new ProtoMessage(bytes, 0, bytes.length, Integer.MAX_VALUE); }
 
   private void readField(ByteReader in) {
     long tag = in.varint();
@@ -53,7 +57,6 @@ public final class ProtoMessage {
       case FIXED_32 -> skip(in, Integer.BYTES);
       default -> throw new MalformedBytes("a field of wire type " + typeOf(tag));
     };
-    if (used == 2 * FIELDS_MAX) throw tooManyFields();
     if (used == index.length) index = Arrays.copyOf(index, 2 * used);
     index[used++] = tag;
     index[used++] = value;
@@ -152,5 +155,5 @@ public final class ProtoMessage {
 
   private byte[] bytesAt(int at) { return Arrays.copyOfRange(array, offsetAt(at), offsetAt(at) + lengthAt(at)); }
 
-  private ProtoMessage messageAt(int at) { return new ProtoMessage(array, offsetAt(at), lengthAt(at)); }
+  private ProtoMessage messageAt(int at) { return new ProtoMessage(array, offsetAt(at), lengthAt(at), FIELDS_MAX); }
 }

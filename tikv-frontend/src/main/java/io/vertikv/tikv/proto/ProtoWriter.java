@@ -62,7 +62,7 @@ public final class ProtoWriter {
 
   public byte[] toByteArray() { return out.toByteArray(); }
 
-  public ProtoMessage toMessage() { return ProtoMessage.of(toByteArray()); }
+  public ProtoMessage toMessage() { return ProtoMessage.ofOwn(toByteArray()); }
 
   private ByteWriter tag(int field, int type) { return out.varint(((long) field << ProtoMessage.TYPE_BITS) | type); }
 }

@@ -34,7 +34,6 @@ public final class TikvCalls {
   private static final int API_VERSION = 21;
   private static final int EPOCH_VERSION = 2;
   private static final int V1_WITH_TTL = 1;
-  private static final long LOOKUP_NANOS_MIN = 200_000_000;
 
   private final TikvMethods methods;
   private final RegionSender sender;
@@ -42,14 +41,12 @@ public final class TikvCalls {
   private final Map<Long, RegionRoute> byId = new HashMap<>();
   /** What {@link #byId} was made of. */
   private RouteMap indexed;
-  private long nextLookupNanos;
 
   /** @param redirectsTo true for another store that serves clients */
   public TikvCalls(TikvMethods methods, RegionSender sender, LongPredicate redirectsTo) {
     this.methods = methods;
     this.sender = sender;
     this.redirectsTo = redirectsTo;
-    nextLookupNanos = sender.environment().loop().nanoTime();
   }
 
   public List<TikvMethod> methods(TikvApi api) { return methods.of(api); }
@@ -83,12 +80,12 @@ public final class TikvCalls {
     long id = context.number(REGION_ID);
     RegionRoute route = find(id);
     if (route == null || !route.range().overlaps(api.rows())) {
-      if (route == null) lookUp(api.rows());
+      if (route == null) sender.lookUp(api.rows());
       throw new CallEnded(RegionMessages.notFound(id, "region " + id + " is not known here"));
     }
     long version = context.message(REGION_EPOCH).number(EPOCH_VERSION);
     if (version != route.epoch().version()) {
-      if (version > route.epoch().version()) lookUp(route.range());
+      if (version > route.epoch().version()) sender.lookUp(route.range());
       throw new CallEnded(RegionMessages.epochNotMatch(api, List.of(route)));
     }
     long leader = route.leaderStore();
@@ -110,14 +107,5 @@ public final class TikvCalls {
     byId.clear();
     for (int i = 0; i < map.count(); i++) byId.put(map.at(i).region(), map.at(i));
     return byId.get(id);
-  }
-
-  /** The client may know more than this store, which hears only of its own replicas. */
-  private void lookUp(KeyRange range) {
-    RegionSender.Environment environment = sender.environment();
-    long nowNanos = environment.loop().nanoTime();
-    if (nowNanos - nextLookupNanos < 0) return;
-    nextLookupNanos = nowNanos + LOOKUP_NANOS_MIN;
-    environment.lookup().load(range, environment.routes()::put);
   }
 }

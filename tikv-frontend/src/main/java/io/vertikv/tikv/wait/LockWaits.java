@@ -104,7 +104,9 @@ public final class LockWaits {
         attempt();
       });
       waiting = own;
-      deadline = loop.schedule(request.waitMillis() - waitedMillis, () -> giveUp(locked));
+      deadline = loop.schedule(request.waitMillis() - waitedMillis, () -> {
+        if (own.equals(waiting)) giveUp(locked);
+      });
       if (request.isFirstLock()) return;
       // If this fails, the client's next call finds the deadlock.
       sender.send(AddressedCall.at(TxnRows.safePoints(), beginWait, entry), result -> {

@@ -4,8 +4,11 @@ import static io.vertikv.tikv.service.MemoryRegion.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.placement.time.Timestamps;
+import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.tikv.mvcc.TxnRows;
 import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.region.RegionFailure;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -178,6 +181,37 @@ class PercolatorTest {
     region.commit("a", 20, 21);
     region.write("Put", "a", 40);
     for (long ts = 10; ts <= 40; ts += 10) assertEquals("value: '" + ts + "'", region.get("a", ts + 5));
+  }
+
+  @Test
+  void largeValuesAreCommittedOneAtATimeAndThePrimaryFirst() {
+    for (String key : List.of("a", "b", "c"))
+      region.call("KvPrewrite", MemoryRegion.request("KvPrewrite", "primary_lock: 'c' start_version: 10").message(2,
+          new ProtoWriter().text(2, key).bytes(3, new byte[5 << 20])));
+    List<String> committed = new ArrayList<>();
+    region.operations = 0;
+    region.tx.observe((row, touch) -> {
+      if (touch == MemoryTx.Touch.WRITE && TxnRows.kindOf(row) == TxnRows.HEAD) committed.add((char) row[1] + " in " + region.operations);
+    });
+    assertEquals("", region.call("KvCommit", "keys: ['a', 'b', 'c'] start_version: 10 commit_version: 11"));
+    assertEquals(List.of("c in 1", "a in 2", "b in 3"), committed);
+  }
+
+  @Test
+  void onAWorkerOnlyAClientThatCanFallBackGetsLocks() {
+    region.tx.noteRead(Long.MAX_VALUE);
+    assertHas("use two phases", region.prewrite("a", "a", 10, "use_async_commit: true"));
+    assertEquals("", region.locks());
+    assertEquals("", region.prewrite("a", "a", 10, "use_async_commit: true max_commit_ts: 99"));
+  }
+
+  @Test
+  void noClientCanTakeARefusalForAnAnswer() {
+    region.failures = () -> new RegionFailure.DiskFull("no space");
+    assertHas("pairs { error { abort", region.call("KvScan", "limit: 1"));
+    assertHas("pairs { error { abort", region.call("KvBatchGet", "keys: 'a'"));
+    assertHas("Refused", region.call("KvCheckSecondaryLocks", "keys: 'a' start_version: 10"));
+    assertHas("region_error", region.commit("a", 10, 11));
   }
 
   @Test

@@ -321,6 +321,9 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
   public void raiseSafePoint(long ts) { throw onlyOnLoop(); }
 
   @Override
+  public List<byte[]> unappliedIn(KeyRange range) { return List.copyOf(part(pending.all(), range).keySet()); }
+
+  @Override
   public void retain(RetentionLeases next) { throw onlyOnLoop(); }
 
   @Override

@@ -1,6 +1,7 @@
 package io.vertikv.txn.region.execute.tx;
 
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Waiter;
@@ -92,6 +93,9 @@ public final class LoopDuties implements LeaderDuties {
 
   @Override
   public void raiseSafePoint(long ts) { state.raiseSafePoint(ts); }
+
+  @Override
+  public List<byte[]> unappliedIn(KeyRange range) { throw new IllegalStateException("this operation must run on a worker"); }
 
   @Override
   public void retain(RetentionLeases next) { state.retain(next); }
