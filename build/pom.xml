@@ -32,6 +32,7 @@
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>
     <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId></dependency>
+    <dependency><groupId>io.vertx</groupId><artifactId>vertx-grpc-server</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-junit5</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-pg-client</artifactId></dependency>
@@ -45,6 +46,7 @@
     <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId></dependency>
+    <dependency><groupId>org.tikv</groupId><artifactId>tikv-client-java</artifactId></dependency>
   </dependencies>
 
   <build>

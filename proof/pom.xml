@@ -104,6 +104,12 @@
       <artifactId>vertx-junit5</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Last, because its jar has old copies of some libraries under their own names. -->
+    <dependency>
+      <groupId>org.tikv</groupId>
+      <artifactId>tikv-client-java</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -7,11 +7,10 @@ import io.vertikv.proof.run.Shape;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tools.Main;
 import java.io.IOException;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -65,21 +64,28 @@ public final class TikvCluster implements AutoCloseable {
 
   /** Starts a region at each key, in the key space of each API. Until then, all of TiKV's keys are in one region. */
   public void split(List<String> keys, TikvApi... apis) throws IOException, InterruptedException {
-    placement.reach(pages("split", keys, apis));
+    placement.reach(List.of("regions/split?rows=" + String.join(",", rows(keys, apis))));
   }
 
   /** Removes such boundaries. All nodes must be up. */
   public void merge(List<String> keys, TikvApi... apis) throws IOException, InterruptedException {
-    placement.reach(pages("merge", keys, apis));
+    placement.reach(rows(keys, apis).stream().map(row -> "regions/merge?at=" + row).toList());
   }
 
-  /** Makes the node the leader of the region that starts at the key. Placement may move it again, unless its schedulers are paused. */
+  /** Makes the node the leader of the regions that start at the keys. Placement may move them again, unless its schedulers are paused. */
+  public void lead(int node, List<String> keys, TikvApi... apis) throws IOException, InterruptedException {
+    List<String> starts = rows(keys, apis);
+    Map<String, Long> ids = new HashMap<>();
+    PlacementRequests.await("regions that start at " + keys, () -> {
+      placement.regions().forEach(region -> ids.put(region.getString("start"), region.getLong("region")));
+      return ids.keySet().containsAll(starts);
+    });
+    long store = node(node).storeId();
+    placement.reach(starts.stream().map(start -> "regions/transfer?id=" + ids.get(start) + "&store=" + store).toList());
+  }
+
   public void lead(int node, TikvApi api, String key) throws IOException, InterruptedException {
-    String start = HexFormat.of().formatHex(api.keys().place(key.getBytes(StandardCharsets.UTF_8)));
-    List<Long> found = new ArrayList<>();
-    PlacementRequests.await("a region that starts at " + key, () -> found.addAll(placement.regions().stream()
-        .filter(region -> region.getString("start").equals(start)).map(region -> region.getLong("region")).toList()));
-    placement.reach(List.of("regions/transfer?id=" + found.getFirst() + "&store=" + node(node).storeId()));
+    lead(node, List.of(key), api);
   }
 
   /** SIGKILL. */
@@ -91,9 +97,11 @@ public final class TikvCluster implements AutoCloseable {
     node(node).awaitReady();
   }
 
-  private static List<String> pages(String change, List<String> keys, TikvApi... apis) {
-    return Stream.of(apis).map(api -> "regions/" + change + (api == TikvApi.RAW ? "?raw=" : "?tikv="))
-        .flatMap(page -> keys.stream().map(key -> page + URLEncoder.encode(key, StandardCharsets.UTF_8))).toList();
+  /** The stored keys, in hex. */
+  private static List<String> rows(List<String> keys, TikvApi... apis) {
+    return Stream.of(apis)
+        .flatMap(api -> keys.stream().map(key -> api.keys().place(key.getBytes(StandardCharsets.UTF_8))))
+        .map(HexFormat.of()::formatHex).toList();
   }
 
   @Override
