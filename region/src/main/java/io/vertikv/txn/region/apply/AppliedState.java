@@ -22,7 +22,7 @@ import java.util.Arrays;
  * version 3, while there are leases or logged changes: as 2, and behind the settings {@link RetentionLeases} | floor of changes u64 | last change u64
  * version 4, while raw keys have a longer history than others: as 3, and behind the last change: history floor of raw keys u64
  * version 5, while unique ids are above the last commit_ts: as 4, and behind that floor: last unique id u64
- * version 6, once there is a safe point: as 5, and behind that id: safe point u64
+ * version 6, once there is a safe point: safe point u64 | the rest in one of the versions 1 to 5
  * </pre>
  */
 public final class AppliedState {
@@ -87,12 +87,13 @@ public final class AppliedState {
 
   public byte[] encode() {
     ByteWriter out = new ByteWriter(64 + 8 * counters.length);
-    boolean ids = safePoint != 0 || lastUniqueId > commitTs;
+    if (safePoint != 0) out.u8(SAFE_POINT).u64(safePoint);
+    boolean ids = lastUniqueId > commitTs;
     boolean raw = ids || rawHistoryFloor < historyFloor;
     boolean leased = raw || !leases.isEmpty() || changesFloor < lastChangeTs;
     boolean settled = leased || settings.number() != 0;
-    int version = ids ? UNIQUE_IDS : raw ? RAW_HISTORY : leased ? LEASED : settled ? SETTLED : VERSION;
-    out.u8(safePoint != 0 ? SAFE_POINT : version).u64(index).u64(term).u64(commitTs).u64(clockMillis).u64(historyFloor);
+    out.u8(ids ? UNIQUE_IDS : raw ? RAW_HISTORY : leased ? LEASED : settled ? SETTLED : VERSION).u64(index).u64(term)
+        .u64(commitTs).u64(clockMillis).u64(historyFloor);
     if (settled) settings.writeTo(out);
     if (leased) {
       leases.writeTo(out);
@@ -100,7 +101,6 @@ public final class AppliedState {
     }
     if (raw) out.u64(rawHistoryFloor);
     if (ids) out.u64(lastUniqueId);
-    if (safePoint != 0) out.u64(safePoint);
     out.varint(counters.length);
     for (long counter : counters) out.u64(counter);
     return out.toByteArray();
@@ -112,7 +112,11 @@ public final class AppliedState {
     if (bytes == null) return state;
     ByteReader in = new ByteReader(bytes);
     int version = in.u8();
-    if (version < VERSION || version > SAFE_POINT) throw new MalformedBytes("applied state of an unknown version");
+    if (version == SAFE_POINT) {
+      state.safePoint = in.u64();
+      version = in.u8();
+    }
+    if (version < VERSION || version > UNIQUE_IDS) throw new MalformedBytes("applied state of an unknown version");
     state.index = in.u64();
     state.term = in.u64();
     state.commitTs = in.u64();
@@ -127,7 +131,6 @@ public final class AppliedState {
     }
     state.rawHistoryFloor = version >= RAW_HISTORY ? in.u64() : state.historyFloor;
     if (version >= UNIQUE_IDS) state.lastUniqueId = in.u64();
-    if (version >= SAFE_POINT) state.safePoint = in.u64();
     // Earlier releases let a clock that was ahead raise the floors. No version was replaced after the last commit.
     state.historyFloor = Math.min(state.historyFloor, state.commitTs);
     state.rawHistoryFloor = Math.min(state.rawHistoryFloor, state.commitTs);

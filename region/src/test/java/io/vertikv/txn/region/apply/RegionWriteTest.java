@@ -141,7 +141,7 @@ class RegionWriteTest {
     AppliedState state = new AppliedState();
     state.safePoint = 5;
     String zero = "0000000000000000 ";
-    assertEquals(plain("06 " + zero.repeat(5) + "00 00 00 " + zero.repeat(4) + "0000000000000005 00"),
+    assertEquals(plain("06 0000000000000005 01 " + zero.repeat(5) + "00"),
         HexFormat.of().formatHex(state.encode()));
     AppliedState left = new AppliedState();
     MergeEffects.join(left, KeyRange.ALL, AppliedState.decode(state.encode()).ofChild(), KeyRange.ALL);
