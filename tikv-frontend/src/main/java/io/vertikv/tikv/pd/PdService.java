@@ -42,6 +42,8 @@ public final class PdService {
         headers.atOnce("IsBootstrapped", _ -> headers.response().flag(2, true)),
         headers.atOnce("GetStore", request -> store(request.number(2))), headers.atOnce("GetAllStores", _ -> stores())));
     all.addAll(regions.rpcs());
+    // The Go client looks there for PD's microservices, and would retry a refusal for seconds.
+    all.add(Rpc.atOnce("meta_storagepb.MetaStorage", "Get", _ -> headers.response()));
     all.addAll(new EtcdService(cluster, sender).rpcs());
     all.add(Rpc.of(TikvRpcs.SERVICE, "SplitRegion",
         (request, done) -> new ClientSplit(regions, sender.environment().loop(), request, done).proceed()));
