@@ -7,12 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.proof.clients.RunningNode;
+import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.server.node.DataFolder;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.Span;
-import io.vertikv.store.version.Feature;
 import io.vertikv.tikv.call.CallLimits;
 import io.vertikv.tikv.keyspace.TikvKeySpace;
 import io.vertikv.tikv.mvcc.KeyLock;
@@ -33,6 +34,7 @@ import io.vertikv.transfer.copy.PastReader;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.txn.lease.RetentionLease;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -107,7 +109,8 @@ class TikvKeysInCopiesTest {
     link.call("TIKV.SET", prefix + "large", large, 2, "NEWEST", 1, 0, 0, 0);
     link.call("TIKV.DEL", prefix + "deleted", 2, "NEWEST", 1, 0, 0, 7);
     link.call("TIKV.ROW", prefix + "deleted", "\3\0\0\0\0\0\0\0\7", "\1\0\0\0\0\0\0\0\0");
-    link.call("TIKV.ROW", prefix + "locked", LOCK, emptyLock(), large);
+    link.call("TIKV.ROW", prefix + "large", LOCK, emptyLock(), large);
+    link.call("TIKV.ROW", prefix + "locked", LOCK, emptyLock());
   }
 
   private static byte[] emptyLock() {
@@ -121,9 +124,9 @@ class TikvKeysInCopiesTest {
     try (ClusterLink link = new ClusterLink(source)) {
       fill(link, "a:");
       backUp(source).expect(0, "2 keys");
-      link.call("TIKV.ROW", "a:locked", LOCK);
+      link.call("TIKV.ROW", "a:large", LOCK);
       List<Integer> earlier = rows(source);
-      assertEquals(VERSIONS + 3, earlier.size());
+      assertEquals(VERSIONS + 4, earlier.size());
       long moment = link.now();
       fill(link, "b:");
       link.deleteRange(new TikvKeySpace(), Bytes.utf8("a:e").array(), Bytes.utf8("b").array());
@@ -139,6 +142,21 @@ class TikvKeysInCopiesTest {
       assertEquals(earlier, rows(target));
       compare(source, target).expect(4, "tikv key \"b:hot\": only at the source", "tikv key \"a:hot\": only at the target");
     }
+  }
+
+  /** The collector finds locks and garbage only by their reminders. It also writes the row of the safe points. */
+  @Test
+  void theCollectorFindsRestoredLocksAndVersions() throws IOException {
+    LocalServer source = node(Map.of());
+    for (String key : List.of("full", "incremental")) {
+      source.run("TIKV.SET " + key + " v 2 OLDER 1 0 0 0", "TIKV.DEL " + key + " 4 NEWEST 3 2 0 0");
+      source.call("TIKV.ROW", key + ":locked", LOCK, emptyLock());
+      backUp(source).expect(0);
+    }
+    LocalServer target = node(Map.of("tikv.port", "" + ChaosPorts.free(1).getFirst().admin(), "tikv.gc-life-time", "1s"), "g");
+    restore(target).expect(0, "3 commands");
+    MoveTrial.await(() -> rows(target).isEmpty());
+    restore(target).expect(0);
   }
 
   @Test
@@ -184,8 +202,9 @@ class TikvKeysInCopiesTest {
   }
 
   @Test
-  void aClusterOfAnEarlierVersionHasNone() throws IOException {
-    LocalServer old = node(Map.of("cluster-version-max", "" + (Feature.TIKV.since() - 1)));
+  void aClusterOfAnEarlierVersionHasNone(@TempDir Path data) throws IOException {
+    Files.writeString(data.resolve(DataFolder.VERSION), "vertikv data 17\n");
+    LocalServer old = node(Map.of("cluster-version-max", "17", "data", data.toString()));
     LocalServer node = node(Map.of());
     assertTrue(assertThrows(Refusal.class, () -> old.run(SET)).isUnknownCommand());
     node.run("SET a 1");

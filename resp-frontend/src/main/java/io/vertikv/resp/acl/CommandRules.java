@@ -48,7 +48,7 @@ final class CommandRules {
   private boolean category(String name, boolean allow) {
     BitSet commands = catalog.inCategory(name);
     if (commands == null) return false;
-    boolean ofAll = !allow || name.equals(Category.ADMIN.text());
+    boolean ofAll = !allow || name.equals("admin");
     commands.stream().mapToObj(catalog::at).filter(each -> ofAll || !each.is(CommandSpec.Trait.GRANTED_ONLY_AS_ADMIN))
         .forEach(each -> set(each, allow));
     return true;

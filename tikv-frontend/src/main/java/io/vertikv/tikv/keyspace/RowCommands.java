@@ -100,8 +100,19 @@ final class RowCommands {
     } catch (MalformedBytes damaged) {
       throw new CommandError("ERR the row is damaged: " + damaged.getMessage());
     }
-    TxnRows.write(tx, row, value);
+    if (TxnRows.kindOf(row) == TxnRows.HEAD || tx.region().leader().isPresent()) TxnRows.write(tx, row, value);
+    else writeUnread(tx, row, value);
     return RespReply.OK;
+  }
+
+  /**
+   * For a REPLAY over several regions, where a read also fetches the key's head and first rows. With large values that exceeds the limit
+   * of a reading. A lock's reminder is removed whether it exists or not, which the index allows.
+   */
+  private static void writeUnread(Tx tx, byte[] row, byte[] value) {
+    if (value == null) tx.delete(row);
+    else tx.put(row, value);
+    if (TxnRows.kindOf(row) == TxnRows.LOCK) tx.remind(row, TxnRows.LOCKS, TxnRows.listOf(row, value));
   }
 
   /** Only the row by itself, since a copy gets the rows of a key one by one. */

@@ -37,8 +37,9 @@ public final class TikvKeySpace extends OrderedKeySpace {
     if (value == null || kind == TxnRows.LOCK || kind == TxnRows.MARK) return RowCommands.ofRow(row, value);
     // A head is also written for marks and garbage, and moves to an older row. An older row is new if one batch commits its key twice.
     KeyVersion version = KeyVersion.decode(value);
+    KeyVersion head = KeyVersion.decode(before.get(units().startOf(row)));
     boolean isNew = version.commitTs() != 0
-        && version.commitTs() != KeyVersion.decode(before.get(units().startOf(row))).commitTs()
+        && (version.commitTs() != head.commitTs() || version.startTs() != head.startTs())
         && (kind == TxnRows.HEAD || before.get(row) == null);
     return isNew ? RowCommands.ofVersion(row, version) : RowCommands.ofRow(row, value);
   }
