@@ -15,10 +15,18 @@ import io.vertikv.server.node.StartRefused;
 import io.vertikv.server.store.StoreVolume;
 import io.vertikv.store.raftlog.device.LogDevice;
 import io.vertikv.store.raftlog.device.LogFile;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.EventBusOptions;
+import io.vertx.core.http.HttpClientAgent;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.core.http.RequestOptions;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -27,6 +35,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +54,25 @@ class VertikvTest {
 
   @TempDir
   private Path folder;
+
+  /** This module has the distribution's libraries, and so shows that gRPC needs none of Protocol Buffers. */
+  @Test
+  void thePortsForTikvAnswerACall() {
+    try (Vertikv node = Vertikv.start(VertikvOptions.defaults().withTikv())) {
+      HttpClientAgent http = node.vertx().createHttpClient(
+          new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false));
+      for (String address : List.of(node.tikvAddress(), node.tikvRawAddress())) {
+        RequestOptions call = new RequestOptions().setMethod(HttpMethod.POST)
+            .setAbsoluteURI("http://" + address + "/pdpb.PD/GetMembers").putHeader("content-type", "application/grpc");
+        Buffer members = http.request(call).compose(request -> {
+          Future<Buffer> body = request.response().compose(HttpClientResponse::body);
+          return request.end(Buffer.buffer(new byte[5])).compose(_ -> body);
+        }).await();
+        assertTrue(members.toString().contains(address), members::toString);
+      }
+      http.close().await();
+    }
+  }
 
   @Test
   void thePageShowsTheExampleThatRuns() throws IOException {

@@ -1,10 +1,11 @@
 package io.vertikv.placement.tso;
 
-import io.vertikv.store.rpc.Transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.TestTransport;
+import io.vertikv.placement.time.Timestamps;
+import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.Transport.RequestFailure;
 import java.util.ArrayList;
 import java.util.List;
@@ -301,6 +302,33 @@ class TimestampClientTest {
     for (int i = 0; i < 3; i++) take().answer(at(2));
     for (User user : users) assertEquals(1, user.got.size());
     assertEquals(0, underWay());
+  }
+
+  @Test
+  void aRunSharesNoTimestampWithTheNeedsAroundIt() {
+    group.serve(2);
+    List<Long> runs = new ArrayList<>();
+    User before = new User();
+    before.need();
+    client.fetchRun(10, runs::add);
+    User after = need();
+    client.fetchRun(TimestampWire.RUN_MAX, runs::add);
+    take().answer(at(2));
+    assertEquals(List.of(before.got.getFirst() + 1), runs);
+    assertEquals(List.of(before.got.getFirst() + 11), after.got);
+    take().answer(at(2));
+    assertEquals(runs.get(1) + TimestampWire.RUN_MAX, group.store(2).oracle.next());
+  }
+
+  @Test
+  void aRunThatIsShortOrSpansTwoMillisecondsIsFetchedAgain() {
+    group.serve(2);
+    List<Long> runs = new ArrayList<>();
+    client.fetchRun(3, runs::add);
+    long border = Timestamps.of(5, 0);
+    for (TimestampRun run : List.of(new TimestampRun(7, 2), new TimestampRun(border - 2, 3), new TimestampRun(border + 1, 3)))
+      take().reply().answered(TimestampWire.encode(new TimestampWire.Answer.Given(run)));
+    assertEquals(List.of(border + 1), runs);
   }
 
   @Test

@@ -29,6 +29,7 @@ final class NodeAsPd implements PdCluster {
   private static final long LOOK_MILLIS = 100;
   /** Looks without a timestamp; longer than an election. */
   private static final int CUT_OFF_LOOKS = 40;
+  private static final int PROBE_LOOKS = 10;
   /** Between two looks. */
   private static final int VERIFIED_MAX = 32;
 
@@ -43,6 +44,7 @@ final class NodeAsPd implements PdCluster {
   private volatile View view;
   private volatile boolean stopped;
   private int fetches;
+  private int idleLooks;
   private int looksWithoutTimestamp;
 
   NodeAsPd(TikvApi api, NodeCore core, ClientAddress own) {
@@ -60,7 +62,9 @@ final class NodeAsPd implements PdCluster {
     if (stopped) return;
     home.schedule(LOOK_MILLIS, this::look);
     verified.clear();
+    // Raw clients ask for no timestamps, and must leave a node that is cut off as well.
     if (fetches > 0) looksWithoutTimestamp++;
+    else if (++idleLooks % PROBE_LOOKS == 0 && !member.otherStores().stream().allMatch(links::canAsk)) timestamps(1, _ -> {});
     SortedMap<Long, StoreView> stores = new TreeMap<>(Map.of(member.store(), store(member.store(), own, true)));
     for (long id : member.otherStores()) {
       ClientAddress at = member.clients().known().get().get(id);

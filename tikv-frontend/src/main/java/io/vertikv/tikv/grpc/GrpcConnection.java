@@ -5,6 +5,7 @@ import io.vertikv.tikv.call.CallLimits;
 import io.vertikv.tikv.call.CallResult;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.net.impl.ConnectionBase;
+import io.vertx.grpc.common.GrpcStatus;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -25,6 +26,7 @@ final class GrpcConnection {
   private static final Logger LOG = LoggerFactory.getLogger(GrpcConnection.class);
   /** What the objects of a call take beside its request. */
   private static final int CALL_BYTES = 512;
+  private static final int STREAM_BYTES = 2048;
   private static final int ROOM_GROWTH = 16;
   /** Connections of other loops give memory back without telling this one. */
   private static final long RETRY_MILLIS = 20;
@@ -41,6 +43,8 @@ final class GrpcConnection {
   private final Queue<QueuedCall> waiting = new ArrayDeque<>();
   private boolean runScheduled;
   private boolean retryScheduled;
+  /** It has filled the account alone, so it does not take that memory again before others have had a chance. */
+  private boolean yielding;
 
   GrpcConnection(GrpcPort.Environment environment, HttpConnection http) {
     this.environment = environment;
@@ -65,11 +69,14 @@ final class GrpcConnection {
   String refusal() { return certified ? null : environment.guard().refusal(local); }
 
   void open(GrpcStream stream) {
-    streams.add(stream);
     stream.open();
+    if (requests.take(STREAM_BYTES)) streams.add(stream);
+    else stream.fail(GrpcStatus.RESOURCE_EXHAUSTED, GrpcDeframer.NO_MEMORY);
   }
 
-  void forget(GrpcStream stream) { streams.remove(stream); }
+  void forget(GrpcStream stream) {
+    if (streams.remove(stream)) requests.add(-STREAM_BYTES);
+  }
 
   boolean isIdle() { return streams.stream().allMatch(GrpcStream::isIdle); }
 
@@ -79,6 +86,7 @@ final class GrpcConnection {
   }
 
   void runCalls() {
+    if (yielding) return;
     while (!waiting.isEmpty()) {
       if (waiting.element().stream.hasEnded()) waiting.remove().release();
       else if (responses.take(waiting.element().room)) waiting.remove().run();
@@ -86,7 +94,9 @@ final class GrpcConnection {
     }
     if (waiting.isEmpty() || retryScheduled) return;
     retryScheduled = true;
-    loop().schedule(RETRY_MILLIS, () -> {
+    yielding = responses.isAboveLimit();
+    loop().schedule(yielding ? 2 * RETRY_MILLIS : RETRY_MILLIS, () -> {
+      yielding = false;
       retryScheduled = false;
       runCalls();
     });

@@ -20,6 +20,7 @@ import java.util.zip.GZIPInputStream;
 final class GrpcDeframer {
   /** Room for the largest value, and for a batch around it. Also of a message after it is inflated. */
   static final int MESSAGE_BYTES_MAX = 2 * CallLimits.VALUE_BYTES_MAX;
+  static final String NO_MEMORY = "other requests fill tikv.memory: try again";
   private static final int HEADER_BYTES = 5;
 
   private final PortMemory.Holding memory;
@@ -67,7 +68,7 @@ final class GrpcDeframer {
       throw new StreamFailure(GrpcStatus.RESOURCE_EXHAUSTED,
           "a message of " + Integer.toUnsignedString(length) + " bytes exceeds the limit of " + MESSAGE_BYTES_MAX + " bytes");
     if (!memory.take(length))
-      throw new StreamFailure(GrpcStatus.RESOURCE_EXHAUSTED, "other requests fill tikv.memory: try again");
+      throw new StreamFailure(GrpcStatus.RESOURCE_EXHAUSTED, NO_MEMORY);
     takenBytes = length;
     return new byte[length];
   }

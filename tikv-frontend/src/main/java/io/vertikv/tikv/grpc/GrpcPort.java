@@ -134,7 +134,7 @@ public final class GrpcPort {
 
   private static void refuse(HttpServerRequest request, GrpcServerResponse<Buffer, Buffer> response, String reason) {
     request.handler(_ -> {});
-    response.statusMessage(reason).end().onFailure(GrpcPort::failed);
+    GrpcStream.endBothSides(request, response.statusMessage(reason)).onFailure(GrpcPort::failed);
   }
 
   private void page(GrpcConnection connection, HttpServerRequest request) {

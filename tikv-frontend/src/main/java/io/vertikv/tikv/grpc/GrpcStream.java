@@ -3,6 +3,7 @@ package io.vertikv.tikv.grpc;
 import io.netty.buffer.Unpooled;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.tikv.call.CallResult;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.internal.buffer.BufferInternal;
@@ -129,9 +130,14 @@ abstract class GrpcStream {
   private void end() {
     ended = true;
     deframer.drop();
-    response.end().onFailure(this::broken);
+    endBothSides(http, response).onFailure(this::broken);
     resume();
     if (unsentBytes == 0) dispose();
+  }
+
+  /** A client must not keep a stream open that is in no account any more. */
+  static Future<Void> endBothSides(HttpServerRequest http, GrpcServerResponse<Buffer, Buffer> response) {
+    return response.end().compose(_ -> http.isEnded() ? Future.succeededFuture() : http.response().reset());
   }
 
   final boolean isIdle() { return unanswered == 0 && unsentBytes == 0; }

@@ -38,6 +38,8 @@ final class PortMemory {
       used.addAndGet(bytes);
     }
 
+    boolean isAboveLimit() { return own >= bytesMax; }
+
     boolean isHalfFull() { return own >= bytesMax / 4; }
   }
 }

@@ -1,0 +1,196 @@
+package io.vertikv.tikv.pd;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.placement.tso.TimestampWire;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.region.RegionEpoch;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.tikv.call.CallResult;
+import io.vertikv.tikv.call.RegionSender;
+import io.vertikv.tikv.call.TikvApi;
+import io.vertikv.tikv.grpc.Rpc;
+import io.vertikv.tikv.proto.ProtoMessage;
+import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.region.VirtualRegionLoop;
+import io.vertikv.txn.route.cache.RouteCache;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Test;
+import org.tikv.kvproto.Pdpb;
+
+/** Responses are read with the generated classes of TiKV's Java client, where it has them. */
+class PdServiceTest implements PdCluster {
+  private record Fetch(int count, LongConsumer first) {}
+
+  private final VirtualRegionLoop loop = new VirtualRegionLoop();
+  private final RouteCache routes = new RouteCache();
+  private final Queue<Fetch> fetches = new ArrayDeque<>();
+  private final List<Rpc> rpcs = new PdService(TikvApi.TXN, this,
+      new RegionSender(new RegionSender.Environment(loop, null, routes, null, null, ClusterVersion.newest(), null))).rpcs();
+  private boolean cutOff;
+
+  /** Store 2 leads the oracle, 3 is down, and the port of 4 is off. */
+  @Override
+  public View view() {
+    return new View(7, 1, new TreeMap<>(Map.of(1L, new StoreView(1, "a:1", false, true, Map.of()), 2L,
+        new StoreView(2, "b:2", true, true, Map.of("zone", "z")), 3L, new StoreView(3, "c:3", false, false, Map.of()), 4L,
+        new StoreView(4, null, false, false, Map.of()))), 2, cutOff);
+  }
+
+  @Override
+  public void timestamps(int count, LongConsumer first) { fetches.add(new Fetch(count, first)); }
+
+  @Override
+  public void verify(RegionRoute route) {}
+
+  @Override
+  public void split(List<byte[]> rows, Consumer<String> refusal) { refusal.accept(null); }
+
+  /** Regions 11 to 13 have the API's keys, and are led by the stores 2 to 4. */
+  private void know(int... regions) {
+    List<byte[]> cuts = List.of(new byte[0], row(""), row("g"), row("p"), new byte[]{'x'}, new byte[0]);
+    for (int id : regions)
+      routes.put(List.of(new RegionRoute(id, new KeyRange(cuts.get(id - 10), cuts.get(id - 9)), RegionEpoch.FIRST, id - 9,
+          id == 13 ? List.of(3L, 4L) : List.of(1L, 2L, 3L))));
+  }
+
+  private static byte[] row(String key) { return TikvApi.TXN.keys().place(key.getBytes(StandardCharsets.UTF_8)); }
+
+  private static byte[] bound(String key) { return TikvApi.TXN.encodeBound(key.getBytes(StandardCharsets.UTF_8)); }
+
+  private List<CallResult> begin(String name, ProtoWriter request) {
+    List<CallResult> results = new ArrayList<>();
+    rpcs.stream().filter(rpc -> rpc.name().equals(name)).findAny().orElseThrow().call(request.toByteArray(), Rpc.USUAL_ROOM, results::add);
+    return results;
+  }
+
+  private static byte[] response(List<CallResult> results) {
+    assertEquals(1, results.size());
+    return assertInstanceOf(CallResult.Answered.class, results.getFirst()).response();
+  }
+
+  private byte[] call(String name, ProtoWriter request) { return response(begin(name, request)); }
+
+  private long region(String method, byte[] key) throws IOException {
+    return Pdpb.GetRegionResponse.parseFrom(call(method, new ProtoWriter().bytes(2, key))).getRegion().getId();
+  }
+
+  @Test
+  void anyBytesFindTheirRegion() throws IOException {
+    know(10, 11, 12, 13, 14);
+    assertEquals(11, region("GetRegion", new byte[0]));
+    assertEquals(11, region("GetRegion", new byte[]{'g'}));
+    assertEquals(12, region("GetRegion", bound("g")));
+    assertEquals(13, region("GetRegion", new byte[]{-1}));
+    assertEquals(11, region("GetPrevRegion", bound("g")));
+    assertEquals(0, region("GetPrevRegion", bound("a")));
+    assertFalse(Pdpb.GetRegionResponse.parseFrom(call("GetRegionByID", new ProtoWriter().number(2, 10))).hasRegion());
+    ProtoMessage query = ProtoMessage.of(call("QueryRegion",
+        new ProtoWriter().item(3, 12).item(3, 14).bytes(4, bound("z")).bytes(4, bound("q")).bytes(5, bound("a"))));
+    assertArrayEquals(new long[]{13, 13}, query.numbers(2));
+    assertArrayEquals(new long[]{0}, query.numbers(3));
+    assertEquals(List.of(12L, 13L), query.messages(4, entry -> entry.message(2).message(1).number(1)));
+  }
+
+  @Test
+  void aScanNamesLeadersThatClientsCanReach() throws IOException {
+    know(10, 11, 12, 13, 14);
+    List<Pdpb.Region> all = Pdpb.ScanRegionsResponse.parseFrom(call("ScanRegions", new ProtoWriter())).getRegionsList();
+    assertEquals(List.of(2L, 1L, 4L), all.stream().map(region -> region.getLeader().getStoreId()).toList());
+    assertTrue(all.getFirst().getRegion().getStartKey().isEmpty() && all.getLast().getRegion().getEndKey().isEmpty());
+    assertEquals(List.of(11L, 13L), batchScan(0, "a", "b", "c", "g", "q", ""));
+    assertEquals(List.of(11L, 12L), batchScan(2, "", ""));
+  }
+
+  private List<Long> batchScan(int limit, String... bounds) {
+    ProtoWriter request = new ProtoWriter().number(4, limit);
+    for (int i = 0; i < bounds.length; i += 2) request.message(3, new ProtoWriter().bytes(1, bound(bounds[i])).bytes(2, bound(bounds[i + 1])));
+    return ProtoMessage.of(call("BatchScanRegions", request)).messages(2, region -> region.message(1).number(1));
+  }
+
+  @Test
+  void aRegionThatIsNotKnownIsNeverSkipped() throws IOException {
+    know(11, 13);
+    assertEquals(0, region("GetRegion", bound("h")));
+    assertEquals(0, region("GetPrevRegion", bound("p")));
+    assertTrue(Pdpb.ScanRegionsResponse.parseFrom(call("ScanRegions", new ProtoWriter())).getHeader().hasError());
+  }
+
+  @Test
+  void thisNodeStandsInForAStoreWithoutThePort() throws IOException {
+    assertEquals(List.of("a:1", "b:2", "c:3", "a:1"), Pdpb.GetAllStoresResponse.parseFrom(call("GetAllStores", new ProtoWriter()))
+        .getStoresList().stream().map(store -> store.getAddress()).toList());
+    assertEquals("invalid store ID 9, not found",
+        Pdpb.GetStoreResponse.parseFrom(call("GetStore", new ProtoWriter().number(2, 9))).getHeader().getError().getMessage());
+  }
+
+  @Test
+  void membersAreToldToClientsOfThisClusterByANodeThatIsNotCutOff() throws IOException {
+    Pdpb.GetMembersResponse members = Pdpb.GetMembersResponse.parseFrom(call("GetMembers", new ProtoWriter()));
+    assertEquals(7, members.getHeader().getClusterId());
+    assertEquals(3, members.getMembersCount());
+    assertEquals("https://b:2", members.getLeader().getClientUrls(0));
+    assertEquals(List.of(new CallResult.Refused("this is cluster 7, not 8")),
+        begin("GetMembers", new ProtoWriter().message(1, new ProtoWriter().number(1, 8))));
+    cutOff = true;
+    assertInstanceOf(CallResult.Undetermined.class, begin("GetMembers", new ProtoWriter()).getFirst());
+  }
+
+  private List<CallResult> tso(int count) { return begin("Tso", new ProtoWriter().number(2, count)); }
+
+  private void give(int count, long first) {
+    assertEquals(List.of(count), fetches.stream().map(Fetch::count).toList());
+    fetches.remove().first.accept(first);
+    loop.elapse(1);
+  }
+
+  private static long last(List<CallResult> results) throws IOException {
+    return Pdpb.TsoResponse.parseFrom(response(results)).getTimestamp().getLogical();
+  }
+
+  @Test
+  void requestsThatArriveDuringAFetchShareTheNext() throws IOException {
+    List<CallResult> first = tso(1);
+    List<CallResult> second = tso(3);
+    List<CallResult> third = tso(2);
+    give(1, 10);
+    assertEquals(List.of(), second);
+    give(5, 20);
+    assertEquals(List.of(10L, 22L, 24L), List.of(last(first), last(second), last(third)));
+    for (int count : List.of(0, -1, TimestampWire.RUN_MAX + 1)) assertInstanceOf(CallResult.Refused.class, tso(count).getFirst());
+  }
+
+  @Test
+  void aFetchThatMissedItsDeadlineServesNoLaterRequest() throws IOException {
+    List<CallResult> failed = tso(1);
+    loop.elapse(2 * TsoQueue.DEADLINE_MILLIS);
+    assertInstanceOf(CallResult.Undetermined.class, failed.getFirst());
+    List<CallResult> later = tso(1);
+    give(1, 10);
+    give(1, 20);
+    assertEquals(20, last(later));
+    assertEquals(1, failed.size());
+  }
+
+  @Test
+  void aSplitThatNeverHappensEnds() {
+    know(11, 12, 13);
+    List<CallResult> split = begin("SplitRegion", new ProtoWriter().text(3, "k"));
+    loop.elapse(30_000);
+    assertEquals(List.of(new CallResult.Undetermined("the split has not finished in time")), split);
+  }
+}
