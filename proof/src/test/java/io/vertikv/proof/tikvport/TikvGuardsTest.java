@@ -2,6 +2,7 @@ package io.vertikv.proof.tikvport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,8 +10,11 @@ import io.vertikv.embedded.Vertikv;
 import io.vertikv.embedded.VertikvOptions;
 import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.Poll;
+import io.vertikv.resp.acl.Access;
+import io.vertikv.resp.server.TestServer;
 import io.vertikv.server.config.ConfigRefused;
 import io.vertikv.server.node.StartRefused;
+import io.vertikv.server.tikv.TikvGuard;
 import io.vertikv.store.rpc.net.TestAuthority;
 import io.vertikv.store.rpc.net.TlsFiles;
 import io.vertikv.tikv.proto.ProtoWriter;
@@ -25,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +59,20 @@ class TikvGuardsTest {
   }
 
   @Test
+  void protectedModeKeepsOtherMachinesOutUnlessTheOperatorAllowsThem() {
+    try (TestServer server = TestServer.start()) {
+      Access access = server.frontEnd().access();
+      TikvGuard guard = new TikvGuard(access, false);
+      access.protect(true);
+      assertNull(guard.refusal(true));
+      assertTrue(guard.refusal(false).startsWith("acl.protected-mode"));
+      assertNull(new TikvGuard(access, true).refusal(false));
+      access.protect(false);
+      assertNull(guard.refusal(false));
+    }
+  }
+
+  @Test
   void aChangeOfTheDefaultUserEndsOpenStreams() throws Exception {
     try (Vertikv node = Vertikv.start(OPEN); Jedis redis = new Jedis(node.host(), node.port(), 60_000);
         GrpcWire wire = new GrpcWire(node.vertx(), node.tikvRawAddress())) {
@@ -71,6 +90,7 @@ class TikvGuardsTest {
   }
 
   @Test
+  @Tag("slow")
   void onlyACertificateOfThePresentAuthorityAdmits(@TempDir Path folder) throws Exception {
     TestAuthority next = new TestAuthority("next");
     TlsFiles files = new TestAuthority("first").writeTo(folder, true);

@@ -6,7 +6,7 @@ import io.vertikv.server.config.choice.ClientCertificates;
 import io.vertikv.tikv.grpc.GrpcPort;
 
 /** TiKV's clients send no password, so one without a certificate is served only where a Redis client without one may do everything. Any thread. */
-record TikvGuard(Access access, boolean allowAnonymous) implements GrpcPort.Guard {
+public record TikvGuard(Access access, boolean allowAnonymous) implements GrpcPort.Guard {
   private static final String REMEDY = ": use client certificates (tls.port, tls.auth-clients), or set tikv.allow-anonymous = true";
 
   @Override

@@ -8,9 +8,9 @@ import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.grpc.common.GrpcStatus;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -40,7 +40,7 @@ final class GrpcConnection {
   private final boolean certified;
   private final boolean local;
   private final Set<GrpcStream> streams = new HashSet<>();
-  private final Queue<QueuedCall> waiting = new ArrayDeque<>();
+  private final Deque<QueuedCall> waiting = new ArrayDeque<>();
   private boolean runScheduled;
   private boolean retryScheduled;
   /** It has filled the account alone, so it does not take that memory again before others have had a chance. */
@@ -165,7 +165,7 @@ final class GrpcConnection {
       responses.add(-room);
       if (result.equals(CallLimits.NEEDS_ROOM) && room < CallLimits.RESPONSE_BYTES_MAX) {
         room = Math.min(room * ROOM_GROWTH, CallLimits.RESPONSE_BYTES_MAX);
-        waiting.add(this);
+        waiting.addFirst(this);
       } else {
         release();
         environment.meter().ended(rpc, result, loop().nanoTime() - arrivedNanos);
