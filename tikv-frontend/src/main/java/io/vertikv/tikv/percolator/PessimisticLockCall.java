@@ -21,6 +21,8 @@ import java.util.function.Consumer;
 /** KvPessimisticLock without the wait: locks all keys or none. The locks are replicated like any row, so a failover loses none. */
 public final class PessimisticLockCall implements RegionCall {
   public static final int FOR_UPDATE_TS = 6;
+  /** A field that only nodes know: the key for which the call has waited. */
+  public static final int AWAITED_KEY = 10_002;
   private static final int FORCE = 9;
   private static final int VALUES = 5;
   private static final int NOT_FOUNDS = 6;
@@ -49,6 +51,8 @@ public final class PessimisticLockCall implements RegionCall {
   private final boolean onlyIfExists;
   /** A newer version does not fail the call: the key is locked as of that version. */
   private final boolean locksWithConflict;
+  /** Null: none. As in TiKV, a wait in the normal mode ends with a conflict even after a rollback, and the client asks again. */
+  private final Bytes awaitedKey;
 
   public PessimisticLockCall(ProtoMessage request) {
     if (request.flag(FORCE)) throw CallEnded.unsupported("the option force of a pessimistic lock");
@@ -66,6 +70,7 @@ public final class PessimisticLockCall implements RegionCall {
     checksExistence = request.flag(12);
     onlyIfExists = request.flag(13);
     locksWithConflict = request.flag(14);
+    awaitedKey = request.has(AWAITED_KEY) && !locksWithConflict ? Bytes.of(request.bytes(AWAITED_KEY)) : null;
     if (onlyIfExists && !returnsValues) throw CallEnded.refused("lock_only_if_exists needs return_values");
     if (locksWithConflict && mutations.size() > 1) throw CallEnded.refused("WakeUpModeForceLock takes only one key");
     if (mutations.stream().anyMatch(each -> each.intent() != KeyLock.Intent.PESSIMISTIC))
@@ -117,7 +122,8 @@ public final class PessimisticLockCall implements RegionCall {
     KeyVersion head = key.head();
     boolean isDuplicate = mutation.assertion() == KeyMutation.DOES_NOT_EXIST && head.exists();
     boolean isSkipped = own == null && onlyIfExists && !head.exists();
-    if (head.conflictTs() > forUpdateTs && (isDuplicate || isSkipped || (own == null && !locksWithConflict)))
+    boolean isOutdated = head.conflictTs() > forUpdateTs && (isDuplicate || isSkipped || (own == null && !locksWithConflict));
+    if (isOutdated || (own == null && mutation.key().equals(awaitedKey)))
       throw new CallEnded(failure(KeyErrors.conflict(key, startTs, primary, KeyErrors.ConflictReason.PESSIMISTIC_RETRY)));
     long outcome = own == null ? key.outcomeOf(startTs, forUpdateTs) : TxnKey.NO_TRACE;
     if (outcome != TxnKey.NO_TRACE)

@@ -44,7 +44,7 @@ public final class LockWaits {
   public TikvMethod lockMethod() {
     return new TikvMethod("KvPessimisticLock", 23, TikvMethod.ErrorField.KEY_ERROR, PessimisticLockCall::new,
         ClientTimestamps.checking(PessimisticLockCall.FOR_UPDATE_TS,
-            (sender, call, done) -> new Locking(sender, call, done).attempt()));
+            (sender, call, done) -> new Locking(sender, call, done).attempt(call)));
   }
 
   public List<TikvMethod> steps() { return List.of(AWAIT, beginWait, endWait); }
@@ -78,8 +78,8 @@ public final class LockWaits {
       this.beganNanos = loop.nanoTime();
     }
 
-    void attempt() {
-      sender.send(call, result -> {
+    void attempt(AddressedCall sent) {
+      sender.send(sent, result -> {
         ProtoMessage lock = KeyErrors.lockIn(result);
         if (lock == null) done.accept(result);
         else await(result, lock);
@@ -101,7 +101,8 @@ public final class LockWaits {
         if (waiting == null) return;
         waiting = null;
         deadline.cancel();
-        attempt();
+        attempt(call.with(call.method(),
+            new ProtoWriter().fieldsOf(call.request()).bytes(PessimisticLockCall.AWAITED_KEY, lock.bytes(LockInfo.KEY))));
       });
       waiting = own;
       deadline = loop.schedule(request.waitMillis() - waitedMillis, () -> {

@@ -40,7 +40,9 @@ class PessimisticLocksTest {
     assertHas("locked", impatient.toString());
     release(10);
     region.loop.elapse(5000);
-    assertEquals(List.of(""), patient);
+    assertHas("conflict { start_ts: 30", patient.toString());
+    assertEquals(1, patient.size());
+    assertEquals("", region.locks());
     assertEquals(1, impatient.size());
   }
 
@@ -70,7 +72,8 @@ class PessimisticLocksTest {
     String deadlock = region.lock("k1", 3, "");
     assertTrue(deadlock.matches("errors . deadlock . lock_ts: 1 lock_key: 'k1'.* txn: 1 .* txn: 2 .* txn: 3 .*"), deadlock);
     release(3);
-    assertEquals(List.of(""), second);
+    assertHas("conflict { start_ts: 2", second.toString());
+    assertEquals("", region.lock("k3", 2, ""));
     assertEquals(List.of(), first);
     region.loop.until(() -> !first.isEmpty());
     region.loop.elapse(1);
