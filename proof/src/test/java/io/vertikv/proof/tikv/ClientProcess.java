@@ -16,17 +16,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A running program, whose output goes to a file. */
 record ClientProcess(String name, Process process, Path output) implements AutoCloseable {
   static final List<String> LANGUAGES = List.of("go", "java", "python", "rust");
+  private static final Path SOURCES = Path.of("src/test/tikv");
   private static final Path BUILT = CacheFolder.of("tikv-clients");
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int POLL_MILLIS = 100;
   private static final int SHOWN_LINES = 30;
 
-  static void assumeBuilt() {
-    assumeTrue(Files.exists(BUILT.resolve("python/installed")), "the programs are missing: run .ci/tikv-clients");
+  /** Skips the test unless the programs were built from the present sources, of which the build keeps a copy. */
+  static void assumeBuilt() throws IOException {
+    try (Stream<Path> files = Files.walk(SOURCES)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Path copy = BUILT.resolve("sources").resolve(SOURCES.relativize(file));
+        assumeTrue(Files.exists(copy) && Files.mismatch(file, copy) < 0, file + " is not built: run .ci/tikv-clients");
+      }
+    }
   }
 
   /** The program of one of the {@link #LANGUAGES}. */
@@ -34,7 +42,7 @@ record ClientProcess(String name, Process process, Path output) implements AutoC
     List<String> command = new ArrayList<>(switch (language) {
       case "go" -> List.of(BUILT.resolve("go/tikv-load").toString());
       case "java" -> Program.own(JavaClientLoad.class).command(List.of(), List.of());
-      case "python" -> List.of("python3", "src/test/tikv/python/load.py");
+      case "python" -> List.of("python3", SOURCES.resolve("python/load.py").toString());
       case "rust" -> List.of(BUILT.resolve("cargo/debug/tikv-load").toString());
       default -> throw new IllegalArgumentException(language);
     });

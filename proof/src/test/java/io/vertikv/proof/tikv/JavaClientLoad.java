@@ -39,33 +39,36 @@ public final class JavaClientLoad {
   private static final int SCAN_LIMIT = 10_000;
   private static final int PAUSE_MILLIS = 50;
   private static final int RETRY_MILLIS = 3000;
+  /** The client tries a dead address of PD for twice this time before it asks the next one. */
+  private static final int TIMEOUT_MILLIS = 2000;
 
   private interface Step {
     void run() throws Exception;
   }
 
-  private final JavaTransactions transactions;
-  private final RawKVClient raw;
   private final Map<String, String> acknowledged = new HashMap<>();
+  private JavaTransactions transactions;
+  private RawKVClient raw;
   private int attempt;
 
-  private JavaClientLoad(String txnAddresses, String rawAddresses) {
-    transactions = new JavaTransactions(txnAddresses);
-    raw = JavaTransactions.open(TiConfiguration.createRawDefault(rawAddresses)).createRawClient();
-  }
+  private JavaClientLoad() {}
 
   public static void main(String[] arguments) throws IOException {
     Thread.ofPlatform().uncaughtExceptionHandler((_, wrong) -> {
       wrong.printStackTrace();
       System.exit(1);
-    }).start(() -> new JavaClientLoad(arguments[1], arguments[2]).run());
+    }).start(() -> new JavaClientLoad().run(arguments[1], arguments[2]));
     System.in.transferTo(OutputStream.nullOutputStream());
     System.exit(0);
   }
 
   static String account(String bank, int index) { return String.format(Locale.ROOT, "%s/%02d", bank, index % ACCOUNTS); }
 
-  private void run() {
+  private void run(String txnAddresses, String rawAddresses) {
+    repeat("connect", () -> transactions = new JavaTransactions(
+        JavaTransactions.open(TiConfiguration.createDefault(txnAddresses), TIMEOUT_MILLIS)));
+    repeat("connect",
+        () -> raw = JavaTransactions.open(TiConfiguration.createRawDefault(rawAddresses), TIMEOUT_MILLIS).createRawClient());
     while (true) {
       repeat("raw", this::rawStep);
       repeat("optimistic", this::bankStep);

@@ -26,13 +26,18 @@ final class JavaTransactions implements AutoCloseable {
   private final TiSession session;
   private final KVClient reader;
 
-  JavaTransactions(String addresses) {
-    session = open(TiConfiguration.createDefault(addresses));
+  JavaTransactions(String addresses) { this(open(TiConfiguration.createDefault(addresses))); }
+
+  /** Takes over the session. */
+  JavaTransactions(TiSession session) {
+    this.session = session;
     reader = session.createKVClient();
   }
 
-  static TiSession open(TiConfiguration configuration) {
-    configuration.setTimeout(TIMEOUT_MILLIS).setForwardTimeout(TIMEOUT_MILLIS).setGrpcHealthCheckTimeout(TIMEOUT_MILLIS);
+  static TiSession open(TiConfiguration configuration) { return open(configuration, TIMEOUT_MILLIS); }
+
+  static TiSession open(TiConfiguration configuration, int timeoutMillis) {
+    configuration.setTimeout(timeoutMillis).setForwardTimeout(timeoutMillis).setGrpcHealthCheckTimeout(timeoutMillis);
     return TiSession.create(configuration);
   }
 

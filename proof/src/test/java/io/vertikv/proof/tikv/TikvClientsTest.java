@@ -135,8 +135,8 @@ class TikvClientsTest {
     try (ClientProcess tool = ClientProcess.start("backup", folder, command,
         Map.of(Variables.CTL_PASSWORD, Credentials.DEFAULT.password()))) {
       tool.awaitSuccess();
+      assertEquals(kind.equals("full") ? 1 : 0, tool.count("full backup .*"));
     }
-    BackupRun.start("list", folder.resolve("backups")).expect(0, kind);
   }
 
   private void assertRestores(String kind, Map<String, String> expected) throws Exception {
@@ -172,6 +172,6 @@ class TikvClientsTest {
     List<Long> before = new ArrayList<>();
     for (ClientProcess load : loads) before.add(load.count("round"));
     for (int i = 0; i < loads.size(); i++) loads.get(i).awaitRounds(before.get(i) + 2, when);
-    System.out.printf("%tT progress %s took %.1f s%n", System.currentTimeMillis(), when, (System.nanoTime() - beganNanos) / 1e9);
+    System.out.printf("progress %s took %.1f s%n", when, (System.nanoTime() - beganNanos) / 1e9);
   }
 }
