@@ -227,7 +227,7 @@ class TikvPortsTest {
     Set<String> statuses = new TreeSet<>();
     // A node of its own, since some of these messages set barriers.
     try (Vertikv own = Vertikv.start(VertikvOptions.defaults().withTikv()); GrpcWire wire = new GrpcWire(own.vertx(), own.tikvAddress())) {
-      for (int seed = 0; seed < Integer.getInteger("seeds", 1000); seed++) {
+      for (int seed = 0; seed < Integer.getInteger("messages", 1000); seed++) {
         SplittableRandom random = new SplittableRandom(seed);
         String method = methods.get(random.nextInt(methods.size()));
         ProtoWriter message = randomMessage(random, 2);
