@@ -31,9 +31,9 @@ final class RulePages {
 
   /** @throws IllegalArgumentException if the question describes no rule */
   static Change put(PlacementQuestion question, ClusterState record) {
-    PlacementRule rule = rule(question, record.config());
-    if (new RuleRange(rule.start(), rule.end()).isOfTikv() && record.versions().cluster() < Feature.TIKV.since())
-      throw new IllegalArgumentException("a rule for tikv keys needs cluster version " + Feature.TIKV.since());
+    RuleRange range = RuleRange.of(question);
+    boolean hasTikv = record.versions().cluster() >= Feature.TIKV.since();
+    PlacementRule rule = rule(question, hasTikv ? range : range.forOlderNodes(), record.config());
     RuleReview review = new RuleReview(record);
     Optional<String> rival = review.rivalOf(rule).map(other -> "rule " + other.id() + " covers some of these keys with "
         + "the same priority, " + rule.priority() + ": give the rule that shall count there a higher one");
@@ -53,8 +53,7 @@ final class RulePages {
         : objection.map(why -> why + ": repeat the command with --force if this is what you want");
   }
 
-  private static PlacementRule rule(PlacementQuestion question, PlacementConfig config) {
-    RuleRange range = RuleRange.of(question);
+  private static PlacementRule rule(PlacementQuestion question, RuleRange range, PlacementConfig config) {
     PageQuery query = new PageQuery(question.parameters());
     long replicas = query.number("replicas", 1, Demand.COUNT_MAX).orElse(config.get(PlacementSetting.REPLICAS));
     long priority = query.number("priority", 0, PlacementRule.PRIORITY_MAX).orElse(range.isAll() ? 0L : PRIORITY);

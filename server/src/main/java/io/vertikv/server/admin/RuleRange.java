@@ -5,6 +5,7 @@ import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.version.Feature;
 import io.vertikv.tikv.mvcc.TxnRows;
 import io.vertikv.txn.ordered.OrderedKeys;
 import io.vertikv.txn.split.KeyUnits;
@@ -92,7 +93,13 @@ record RuleRange(Bytes start, Bytes end) {
 
   boolean isAll() { return equals(ALL); }
 
-  boolean isOfTikv() { return TxnRows.KEYS.contains(start.array()); }
+  /** No region begins at a tikv key while a node may not know them. @throws IllegalArgumentException it names such keys */
+  RuleRange forOlderNodes() {
+    if (isOfTikv()) throw new IllegalArgumentException("a rule for tikv keys needs cluster version " + Feature.TIKV.since());
+    return TxnRows.KEYS.contains(end.array()) ? new RuleRange(start, Bytes.EMPTY) : this;
+  }
+
+  private boolean isOfTikv() { return TxnRows.KEYS.contains(start.array()); }
 
   /** Its key space, unless it is of slots. */
   private OrderedKeys space() { return isOfTikv() ? TxnRows.KEYS : OrderedKeys.RAW; }
@@ -110,7 +117,7 @@ record RuleRange(Bytes start, Bytes end) {
     String keys = Arrays.equals(KeyRange.prefix(from).end(), to)
         ? "prefix " + shown(from)
         : "from " + shown(from) + (to.length == 0 ? "" : " to " + shown(to));
-    // A release without tikv keys has stored an open range of raw keys without an end.
+    // Before the cluster version of tikv keys, an open range of raw keys is stored without an end.
     return isOfTikv() ? "tikv " + keys : "raw " + keys + (end.length() == 0 ? ", and all tikv keys" : "");
   }
 

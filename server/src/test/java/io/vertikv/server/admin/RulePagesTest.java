@@ -8,7 +8,6 @@ import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.rule.StoreLabels;
-import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.ordered.OrderedKeys;
 import java.nio.charset.StandardCharsets;
@@ -75,7 +74,7 @@ class RulePagesTest {
   void aRuleForRawKeysEndsBeforeTheTikvKeysOrSaysThatItDoesNot() {
     RuleRange raw = RuleRange.of(question("from=a"));
     assertEquals(RuleRange.of(question("tikv-from=")).start(), raw.end());
-    assertEquals("raw from \"a\", and all tikv keys", new RuleRange(raw.start(), Bytes.EMPTY).text());
+    assertEquals("raw from \"a\", and all tikv keys", raw.forOlderNodes().text());
   }
 
   @Test

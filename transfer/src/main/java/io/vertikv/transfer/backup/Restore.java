@@ -76,6 +76,10 @@ public final class Restore {
     try (ClusterLink link = new ClusterLink(cluster)) {
       RestoreCheck.requireNotFollowing(link);
       RestoredKeySpaces spaces = new RestoredKeySpaces(link, report);
+      Optional<OrderedKeySpace> hidden = spaces.hiddenVersions();
+      if (hidden.isPresent() && hasVersions(full, changes))
+        throw new IOException("the backup has " + hidden.get().title() + ", so the user needs permission for "
+            + hidden.get().command("SCAN") + ". Nothing was done");
       if (!replaces && (!spaces.areEmpty() || link.hasRedisKeys()))
         throw new IOException("the cluster has keys. Nothing was done; see --replace");
       Optional<WriteCommand> functions = Optional.empty();

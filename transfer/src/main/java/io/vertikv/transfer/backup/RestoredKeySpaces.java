@@ -10,6 +10,7 @@ import io.vertikv.transfer.load.Report;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Prepares the ordered key spaces of a cluster for a restore. Blocks; for one thread. */
 final class RestoredKeySpaces {
@@ -35,6 +36,12 @@ final class RestoredKeySpaces {
     List<OrderedKeySpace> spaces = new ArrayList<>();
     for (OrderedKeySpace space : KeySpaces.ORDERED) if (!space.isOptional() || hasRows(space)) spaces.add(space);
     return spaces;
+  }
+
+  /** A key space with versions that the user may not read. Restored rows could mix with those that it has. */
+  Optional<OrderedKeySpace> hiddenVersions() throws IOException {
+    for (OrderedKeySpace space : KeySpaces.ORDERED) if (space.keepsVersions() && link.hides(space)) return Optional.of(space);
+    return Optional.empty();
   }
 
   /** Locks and deleted keys count, since their rows would mix with the restored ones. */

@@ -96,6 +96,9 @@ final class OmissionWatch {
     try {
       return check();
     } catch (IOException failure) {
+      for (ExtraData kind : ExtraData.ALL)
+        if (kind.isOptional() && !accepted.contains(kind))
+          LOG.warn("master {}: its {} could not be checked at the switch: {}", master.get(), kind, failure.getMessage());
       return found.isEmpty() && !ExtraData.ALL.stream().allMatch(kind -> kind.isOptional() || accepted.contains(kind))
           ? "the master's raw keys and users could not be checked: " + failure.getMessage()
           : summary();
