@@ -1,13 +1,17 @@
 package io.vertikv.proof.sim.fault;
 
 import io.vertikv.proof.check.range.RoundKeys;
+import io.vertikv.proof.percolator.PercolatorBank;
+import io.vertikv.proof.percolator.SwapCounters;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.node.SimStore;
+import io.vertikv.proof.sim.node.SimTikvPort;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.sim.work.Work;
 import io.vertikv.proof.sim.work.WorkUnits;
 import io.vertikv.proof.sim.workload.FlushedDatabases;
 import io.vertikv.raft.membership.Membership;
@@ -20,6 +24,7 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.group.GroupMembers;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.tikv.mvcc.TxnRows;
 import io.vertikv.txn.ordered.OrderedKeys;
 import io.vertikv.txn.region.split.SplitChild;
 import io.vertikv.txn.region.split.SplitListener;
@@ -216,6 +221,10 @@ public final class SimNemesis {
 
   /** What is asked for in one command lies on one side of it. */
   private byte[] cut() {
+    if (profile.has(SimFeature.TIKV) && random.nextInt(3) > 0)
+      return random.nextInt(4) == 0
+          ? OrderedKeys.RAW.place(Work.bytes(SwapCounters.KEYS.getLast()))
+          : TxnRows.KEYS.place(Work.bytes(PercolatorBank.account(random.nextInt(SimTikvPort.ACCOUNTS_MAX))));
     if (profile.has(SimFeature.RANGES) && random.nextInt(3) > 0)
       return OrderedKeys.RAW.placeBefore(RoundKeys.anyCut(random).getBytes(StandardCharsets.US_ASCII));
     boolean flushed = profile.has(SimFeature.FLUSHES) && random.nextBoolean();

@@ -499,6 +499,24 @@ public enum Mutation {
     @Override
     public RouteConfig route(RouteConfig config) { return Sabotage.withoutDeadlines(config); }
   },
+  /** Gets do not see the locks of TiKV's transactions. */
+  TIKV_READS_IGNORE_LOCKS(SimFeature.TIKV),
+  /** An optimistic prewrite overlooks newer commits. */
+  TIKV_CONFLICTS_IGNORED(SimFeature.TIKV),
+  /** A rollback leaves no mark, so a late prewrite succeeds. */
+  TIKV_ROLLBACK_MARKS_LOST(SimFeature.TIKV),
+  /** A reader is told that a transaction will commit after it, and the lock does not record that. */
+  TIKV_PUSHES_LOST(SimFeature.TIKV),
+  /** An async or one-phase commit may get a timestamp at which the region has served a read. */
+  TIKV_COMMITS_IGNORE_READS(SimFeature.TIKV),
+  /** A region serves timestamps whose versions may be collected. */
+  TIKV_SAFE_POINT_FORGOTTEN(SimFeature.TIKV),
+  /** A service safe point is acknowledged and not stored. */
+  TIKV_SERVICE_SAFE_POINTS_LOST(SimFeature.TIKV),
+  /** The collector finds no locks to resolve. */
+  TIKV_COLLECTOR_MISSES_LOCKS(SimFeature.TIKV),
+  /** A compare-and-swap of unknown outcome gets a region error. */
+  TIKV_UNKNOWN_AS_REGION_ERROR(Focus.DEPOSED_LEADERS, SimFeature.TIKV),
   /** A restart forgets up to where requests were forgotten. */
   FLOORS_FORGOTTEN(Focus.FORGETTING);
 
@@ -630,7 +648,7 @@ public enum Mutation {
       case RECENT_DELETES_FORGOTTEN -> RangeSabotage.without(operation, Prewrite.class, "mayHaveDeleted", false);
       case COMMIT_TIMESTAMP_IGNORED -> StepSabotage.of(operation, StepSabotage.Fault.NOT_BACKDATED);
       case READS_WAIT_FOR_TIMESTAMPS -> Sabotage.readAsWrite(operation);
-      default -> operation;
+      default -> needs.contains(SimFeature.TIKV) ? TikvSabotage.operation(this, operation) : operation;
     };
   }
 

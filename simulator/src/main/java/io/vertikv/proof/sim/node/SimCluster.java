@@ -54,6 +54,7 @@ public final class SimCluster implements MutatedReplica.Finder {
   private final Mutation mutation;
   private final SimNetwork network;
   private final SimOracle oracle;
+  private final SimTikvPort tikv;
   private final TrueTime trueTime;
   private final TimestampLedger timestamps;
   private final Ledger ledger;
@@ -92,6 +93,7 @@ public final class SimCluster implements MutatedReplica.Finder {
     timestamps = new TimestampLedger(trace);
     trueTime = new TrueTime(time, mutation.clockError(profile.clockError));
     network = new SimNetwork(time, random.of("network"), profile);
+    tikv = new SimTikvPort(this, random.of("tikv port"));
     notices = random.of("notices");
     loops = random.of("loops");
     oracle = new SimOracle(time, random.of("oracle"), profile);
@@ -100,8 +102,7 @@ public final class SimCluster implements MutatedReplica.Finder {
     for (long id = 1; id <= profile.stores; id++) {
       if (id <= profile.founders()) homes.put(id, id);
       double rate = 1 + mutation.clockError(profile.clockError) * (2 * clocks.nextDouble() - 1);
-      SimClock clock = new SimClock(time, rate, clocks.nextLong(CLOCK_ORIGIN_MAX));
-      add(newNode(clock));
+      add(newNode(new SimClock(time, rate, clocks.nextLong(CLOCK_ORIGIN_MAX))));
     }
     founders = Membership.of(PeerSet.of(homes.keySet().stream().mapToLong(Long::longValue).toArray()));
     ledger = new Ledger(
@@ -165,6 +166,8 @@ public final class SimCluster implements MutatedReplica.Finder {
   public Mutation mutation() { return mutation; }
 
   public SimNetwork network() { return network; }
+
+  public SimTikvPort tikv() { return tikv; }
 
   /** Of the runs without a placement group. */
   public SimOracle oracle() {

@@ -54,6 +54,8 @@ public final class SimFront {
   private final Scripts scripts = new Scripts(() -> true, () -> true, () -> 0);
   private final List<SimConnection> connections = new ArrayList<>();
   private FrontLoop frontLoop;
+  /** Null: the run has no clients for it, or the store runs an earlier program. */
+  private SimTikvServer tikv;
 
   SimFront(SimStore store, SimCluster cluster, Consumer<Throwable> failed) {
     this.store = store;
@@ -81,6 +83,10 @@ public final class SimFront {
       else store.loop().execute(() -> record.start(() -> {}));
     }
     loop.execute(frontLoop::start);
+    if (cluster.has(SimFeature.TIKV) && !cluster.programs().earlier(store.id())) {
+      tikv = new SimTikvServer(loop, core.routing().tikvCalls(loop, store::reaches));
+      tikv.collect(cluster.tikv().lifeMillis());
+    }
   }
 
   private void writeUsers(byte[] table, Runnable written) {
@@ -110,6 +116,8 @@ public final class SimFront {
 
   Scripts scripts() { return scripts; }
 
+  SimTikvServer tikv() { return tikv; }
+
   /** A client connects. */
   public SimConnection connect(SimConnection.Peer peer) {
     SimConnection connection = new SimConnection(cluster.time(), loop, node.frontRandom(), peer);
@@ -128,6 +136,7 @@ public final class SimFront {
     }
     loop.die();
     connections.forEach(SimConnection::breaks);
+    if (tikv != null) tikv.breakConnections();
   }
 
   /** The server commands that need no facts of a process. */

@@ -8,6 +8,7 @@ import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimTrace;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.mutation.TikvSabotage;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.bytes.ByteWriter;
@@ -196,8 +197,10 @@ public final class SimPrograms {
     };
   }
 
-  /** Steps of transactions are of kinds that the store's program knows. */
+  /** Operations and steps of transactions are of kinds that the store's program knows. */
   void expectKnown(long store, RegionOperation operation) {
+    SimViolation.check(!earlier(store) || !TikvSabotage.isCall(operation),
+        "store %s runs an earlier program, and gets %s", store, operation);
     if (!earlier(store) || !(operation instanceof ActionOperation step)) return;
     ByteWriter out = new ByteWriter();
     step.writeTo(out);

@@ -167,7 +167,7 @@ public final class FaultProfile {
     readsHere = oneIn("reads at followers", 2) ? 0 : between("reads here", 0, 0.7);
     // Writes without ids are for a region with one voter, whose leader never changes, so they keep no order here, and are owed no service.
     requestIds = oneIn("request ids", 2) || deposes() || keepsOrder() || has(SimFeature.SERVICE_CHECK);
-    restMillis = onlyRanges() ? 3 : cuts ? 150 : sleep ? 8_000 : oneIn("rest", 4) ? 100 : 20;
+    restMillis = onlyTransactions() ? 3 : cuts ? 150 : sleep ? 8_000 : oneIn("rest", 4) ? 100 : 20;
     patienceMillis = oneIn("patience", 2) ? IMPATIENT_MILLIS : 5_000;
     clientPatienceMillis = 500 + random.of("client patience").nextInt(6_000);
     loss = swarm.rate(MESSAGE_LOSS, 0.1);
@@ -181,10 +181,10 @@ public final class FaultProfile {
     boolean meddles = has(REGIONS) && !placement.alone();
     boolean merges = focus == Focus.CONSTANT_MERGES || focus == Focus.SNAPSHOTS;
     // Transactions over several regions need them from the beginning.
-    boolean early = splits || merges || onlyRanges() || swarm.focused() && front() || oneIn("early splits", 2);
+    boolean early = splits || merges || onlyTransactions() || swarm.focused() && front() || oneIn("early splits", 2);
     split = !meddles ? 0 : early ? 0.2 : between("split", 0.002, 0.022);
     move = meddles ? swarm.rate(REPLICA_MOVES, 0.05) : 0;
-    merge = !meddles ? 0 : merges ? 0.2 : swarm.rate(MERGES, onlyRanges() ? 0.15 : 0.3);
+    merge = !meddles ? 0 : merges ? 0.2 : swarm.rate(MERGES, onlyTransactions() ? 0.15 : 0.3);
     regionsMax = splits ? 9 : 2 + random.of("regions at most").nextInt(8);
     region = isPlain() ? RegionConfig.defaults() : drawRegion(random.of("region"));
   }
@@ -206,7 +206,7 @@ public final class FaultProfile {
     boolean fast = focus == Focus.ISOLATED_LEADERS || swarm.snapshotsSurvive() || oneIn("delay", 2);
     int usual = has(SLOW_NETWORK) ? 60_000 : has(STORMS) && !front() ? 40_000 : fast ? 500 : USUAL_DELAY_MICROS_MAX;
     if (has(PLACEMENT)) return Math.min(usual, DELAY_TO_ORACLE_MICROS_MAX);
-    return onlyRanges() ? Math.min(usual, DELAY_WITH_RANGES_MICROS_MAX) : usual;
+    return onlyTransactions() ? Math.min(usual, DELAY_WITH_RANGES_MICROS_MAX) : usual;
   }
 
   /**
@@ -250,9 +250,9 @@ public final class FaultProfile {
   /** See {@link Focus#PLAIN}. */
   public boolean isPlain() { return focus == Focus.PLAIN; }
 
-  /** Other clients are few, so that the steps of the run go to transactions over ranges. */
-  public boolean onlyRanges() {
-    return focus == Focus.RANGE_TRANSACTIONS;
+  /** Other clients are few, so that the steps of the run go to transactions over ranges, or to TiKV's. */
+  public boolean onlyTransactions() {
+    return focus == Focus.RANGE_TRANSACTIONS || (swarm.focused() && has(SimFeature.TIKV));
   }
 
   /** When a store takes its leader for gone, all do. */

@@ -75,6 +75,8 @@ public enum SimFeature {
   GENERATED_COMMANDS(Kind.WORKLOAD, 35, FRONT_END),
   EXPIRY(Kind.WORKLOAD, 25, FRONT_END),
   EVICTION(Kind.WORKLOAD, 25, FRONT_END),
+  /** Clients of TiKV's protocol, and the collectors of their garbage. */
+  TIKV(Kind.WORKLOAD, 20, FRONT_END),
 
   CRASHES(Kind.FAULT, 55),
   POWER_CUTS(Kind.FAULT, 80, CRASHES),

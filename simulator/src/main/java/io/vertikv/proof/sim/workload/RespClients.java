@@ -70,7 +70,7 @@ final class RespClients extends ClientGroup {
     if (cluster.has(SimFeature.OVERWRITES)) addOverwriters();
     if (cluster.has(SimFeature.WATCHES) || courses.isEmpty())
       courses.add(course(SimFeature.WATCHES, new WatchedCounters()));
-    for (int i = 0; i < (profile.onlyRanges() ? 1 : CLIENTS); i++) clients.add(new Client(i));
+    for (int i = 0; i < (profile.onlyTransactions() ? 1 : CLIENTS); i++) clients.add(new Client(i));
     clients.forEach(Client::later);
   }
 

@@ -55,6 +55,8 @@ final class SnapshotContent {
   private void add(WireReply command) {
     List<String> words = words(command);
     if (words.getFirst().startsWith("RAW.")) values.put("raw " + words.get(1), words);
+    if (words.getFirst().startsWith("TIKV."))
+      values.computeIfAbsent("tikv " + words.get(1), _ -> new ArrayList<>()).add(words.toString());
     if (words.getFirst().equals("FUNCTION")) values.put("all functions", words);
     if (!words.getFirst().equals(KeyPart.COMMAND)) return;
     long database = ((WireReply.Number) ((WireReply.Items) command).values().getFirst()).value();

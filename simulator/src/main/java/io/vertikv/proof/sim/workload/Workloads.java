@@ -89,6 +89,7 @@ public final class Workloads implements SimTraffic {
     boolean snapshotsMayEnd = cluster.profile().snapshotsMayEnd();
     boolean plain = !cluster.profile().swarm().focused();
     start(JOBS, Jobs::new);
+    start(SimFeature.TIKV, TikvTraffic::new);
     online(STREAMS, "XADD", random -> new StreamWorkload(Workloads::violation, plain && random.nextBoolean()));
     online(CHANGE_FEED, "CHANGES", _ -> new CopyWorkload(Workloads::violation, reference().losses(), plain));
     online(SNAPSHOTS, "(RAW.)?GET", _ -> new SnapshotWorkload(Workloads::violation, snapshotsMayEnd));

@@ -35,9 +35,14 @@ public final class EtcdRpc {
 
   /** Fails with {@link Refused}, or with the failure of the stream. @param method such as KV/Put */
   public static Future<ProtoMessage> call(HttpClient http, String host, int port, String method, ProtoWriter message) {
-    Buffer framed = Buffer.buffer(PREFIX_BYTES + message.length()).appendByte((byte) 0)
-        .appendInt(message.length()).appendBytes(message.toByteArray());
-    return http.request(HttpMethod.POST, port, host, "/etcdserverpb." + method)
+    return callPath(http, host, port, "/etcdserverpb." + method, message.toByteArray());
+  }
+
+  /** The same for a method of any gRPC service. */
+  public static Future<ProtoMessage> callPath(HttpClient http, String host, int port, String path, byte[] message) {
+    Buffer framed = Buffer.buffer(PREFIX_BYTES + message.length).appendByte((byte) 0).appendInt(message.length)
+        .appendBytes(message);
+    return http.request(HttpMethod.POST, port, host, path)
         .compose(request -> request.putHeader("content-type", "application/grpc").putHeader("te", "trailers")
             .send(framed).compose(response -> response.body().map(body -> reply(response, body))));
   }

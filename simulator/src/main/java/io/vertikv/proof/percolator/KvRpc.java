@@ -1,0 +1,46 @@
+package io.vertikv.proof.percolator;
+
+import io.vertikv.tikv.call.TikvApi;
+import io.vertikv.tikv.proto.ProtoMessage;
+
+/** The methods of the service {@code tikvpb.Tikv} that the client calls. */
+public enum KvRpc {
+  GET("KvGet", 2),
+  BATCH_GET("KvBatchGet", 5),
+  SCAN("KvScan", 3),
+  PESSIMISTIC_LOCK("KvPessimisticLock", 2),
+  PESSIMISTIC_ROLLBACK("KVPessimisticRollback", 2),
+  HEARTBEAT("KvTxnHeartBeat", 2),
+  PREWRITE("KvPrewrite", 2),
+  COMMIT("KvCommit", 2),
+  ROLLBACK("KvBatchRollback", 2),
+  CHECK_STATUS("KvCheckTxnStatus", 2),
+  CHECK_SECONDARIES("KvCheckSecondaryLocks", 2),
+  RESOLVE("KvResolveLock", 2),
+  SCAN_LOCKS("KvScanLock", 2),
+  RAW_GET("RawGet", 2),
+  RAW_SWAP("RawCompareAndSwap", 2);
+
+  private final String wireName;
+  private final int errorField;
+
+  KvRpc(String wireName, int errorField) {
+    this.wireName = wireName;
+    this.errorField = errorField;
+  }
+
+  public String wireName() { return wireName; }
+
+  public TikvApi api() { return this == RAW_GET || this == RAW_SWAP ? TikvApi.RAW : TikvApi.TXN; }
+
+  /** The last one, of the response or of a pair that was read; null: there is none. */
+  KvError errorOf(ProtoMessage response) {
+    if (response.has(errorField))
+      return api() == TikvApi.RAW ? KvError.aborted(response.text(errorField)) : new KvError(response.message(errorField));
+    if (this != BATCH_GET && this != SCAN) return null;
+    int pairs = 2;
+    int error = 1;
+    return response.messages(pairs, pair -> pair).reversed().stream().filter(pair -> pair.has(error)).findFirst()
+      .map(pair -> new KvError(pair.message(error))).orElse(null);
+  }
+}

@@ -1,0 +1,80 @@
+package io.vertikv.proof.sim.mutation;
+
+import io.vertikv.proof.percolator.KvRpc;
+import io.vertikv.tikv.call.CallResult;
+import io.vertikv.tikv.call.RegionMessages;
+import io.vertikv.tikv.call.TikvMethod;
+import io.vertikv.tikv.gc.SafePointMethods;
+import io.vertikv.tikv.mvcc.TxnRows;
+import io.vertikv.tikv.percolator.LockScan;
+import io.vertikv.tikv.percolator.TxnMethods;
+import io.vertikv.tikv.proto.ProtoMessage;
+import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.ForwardingOperation;
+import io.vertikv.txn.region.RegionOperation;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Calls of TiKV's protocol that go wrong, at their region or at their client's node; see {@link Mutation}. */
+public final class TikvSabotage {
+  /** How an operation describes itself, before the code of its method. Routers have wrapped it, so its class says nothing. */
+  private static final String CALL = "TiKV call ";
+  private static final Map<String, String> METHODS = Stream.of(TxnMethods.TABLE, LockScan.STEPS, SafePointMethods.STEPS)
+    .flatMap(List::stream).collect(Collectors.toUnmodifiableMap(method -> CALL + method.code(), TikvMethod::name));
+  private static final int SKIP_CONSTRAINT_CHECK = 6;
+  private static final int ASSERTION_LEVEL = 15;
+
+  private TikvSabotage() {}
+
+  public static boolean isCall(RegionOperation operation) { return operation.toString().startsWith(CALL); }
+
+  static RegionOperation operation(Mutation mutation, RegionOperation operation) {
+    if (!isCall(operation)) return operation;
+    return new ForwardingOperation(operation) {
+      @Override
+      public void run(Tx tx) { super.run(sabotaged(mutation, METHODS.getOrDefault(toString(), ""), tx)); }
+    };
+  }
+
+  private static Tx sabotaged(Mutation mutation, String method, Tx tx) {
+    return switch (mutation) {
+      case TIKV_READS_IGNORE_LOCKS -> method.equals("KvGet") || method.equals("KvBatchGet") ? withoutLocks(tx) : tx;
+      case TIKV_COLLECTOR_MISSES_LOCKS -> method.equals("ListLocks") ? withoutLocks(tx) : tx;
+      case TIKV_ROLLBACK_MARKS_LOST -> losing(tx, (row, value) -> is(row, TxnRows.MARK) && TxnRows.decodeMark(value) == 0);
+      case TIKV_PUSHES_LOST -> method.equals("KvCheckTxnStatus") ? losing(tx, (row, _) -> is(row, TxnRows.LOCK)) : tx;
+      case TIKV_SERVICE_SAFE_POINTS_LOST -> method.equals("UpdateServiceGCSafePoint") ? losing(tx, (_, _) -> true) : tx;
+      case TIKV_COMMITS_IGNORE_READS -> InterceptedTx.of(tx, "noteRead", _ -> null);
+      case TIKV_SAFE_POINT_FORGOTTEN -> InterceptedTx.of(tx, "safePoint", _ -> 0L);
+      default -> tx;
+    };
+  }
+
+  private static boolean is(byte[] row, int kind) { return TxnRows.KEYS.contains(row) && TxnRows.kindOf(row) == kind; }
+
+  private static Tx withoutLocks(Tx tx) {
+    return InterceptedTx.of(tx, "get", row -> is((byte[]) row[0], TxnRows.LOCK) ? null : tx.get((byte[]) row[0]));
+  }
+
+  private static Tx losing(Tx tx, BiPredicate<byte[], byte[]> lost) {
+    return InterceptedTx.of(tx, "put", pair -> {
+      if (!lost.test((byte[]) pair[0], (byte[]) pair[1])) tx.put((byte[]) pair[0], (byte[]) pair[1]);
+      return null;
+    });
+  }
+
+  /** As the node reads it. */
+  public static ProtoMessage request(Mutation mutation, KvRpc method, ProtoMessage request) {
+    if (mutation != Mutation.TIKV_CONFLICTS_IGNORED || method != KvRpc.PREWRITE) return request;
+    return new ProtoWriter().fieldsOf(request).flag(SKIP_CONSTRAINT_CHECK, true).item(ASSERTION_LEVEL, 0).toMessage();
+  }
+
+  /** As the node reports it. */
+  public static CallResult result(Mutation mutation, KvRpc method, CallResult result) {
+    boolean denies = mutation == Mutation.TIKV_UNKNOWN_AS_REGION_ERROR && method == KvRpc.RAW_SWAP;
+    return denies && result instanceof CallResult.Undetermined(String reason) ? RegionMessages.notFound(0, reason) : result;
+  }
+}

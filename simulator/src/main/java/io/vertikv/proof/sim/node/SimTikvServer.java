@@ -1,0 +1,49 @@
+package io.vertikv.proof.sim.node;
+
+import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.tikv.gc.TxnCollector;
+import io.vertikv.tikv.service.TikvCalls;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** The TiKV ports of one incarnation of a store, without gRPC, and its collector. They share the loop of its front end. */
+final class SimTikvServer {
+  private final SimLoop loop;
+  private final TikvCalls calls;
+  /** For each open call, what tells its client that the connection has broken. */
+  private final Set<Runnable> open = new LinkedHashSet<>();
+  /** Null: none runs. */
+  private TxnCollector collector;
+
+  SimTikvServer(SimLoop loop, TikvCalls calls) {
+    this.loop = loop;
+    this.calls = calls;
+  }
+
+  /** @param lifeMillis 0 stops the collector */
+  void collect(long lifeMillis) {
+    loop.execute(() -> {
+      if (collector != null) collector.stop();
+      collector = lifeMillis == 0 ? null : new TxnCollector(calls.sender(), lifeMillis);
+      if (collector != null) collector.start();
+    });
+  }
+
+  /** @param reply gets null if the connection breaks, and perhaps the result later */
+  <T> void serve(BiConsumer<TikvCalls, Consumer<T>> call, Consumer<T> reply) {
+    Runnable broken = () -> reply.accept(null);
+    open.add(broken);
+    loop.execute(() -> call.accept(calls, result -> {
+      loop.expectInLoop();
+      SimViolation.check(open.remove(broken), "a TiKV call has ended twice");
+      reply.accept(result);
+    }));
+  }
+
+  long safePoint() { return collector == null ? 0 : collector.safePoint(); }
+
+  /** The calls go on. */
+  void breakConnections() { open.forEach(Runnable::run); }
+}
