@@ -2,6 +2,7 @@ package io.vertikv.proof.sim.node;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.doubles.log.SimLogDevice;
+import io.vertikv.proof.sim.kernel.SimRefusal;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.profile.SimFeature;

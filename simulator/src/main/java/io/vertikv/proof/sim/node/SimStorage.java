@@ -3,6 +3,7 @@ package io.vertikv.proof.sim.node;
 import io.vertikv.placement.report.RegionSize;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.version.StoreVersion;
+import io.vertikv.proof.sim.kernel.SimRefusal;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.resp.node.DiskRoom;
 import io.vertikv.server.core.StoreStorage;

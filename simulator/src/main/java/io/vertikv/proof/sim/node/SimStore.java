@@ -4,6 +4,7 @@ import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.tso.TimestampRequest;
 import io.vertikv.proof.doubles.engine.MemoryEngine;
+import io.vertikv.proof.sim.kernel.SimRefusal;
 import io.vertikv.proof.sim.ledger.Ledger;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.FaultProfile;

@@ -1,7 +1,7 @@
-package io.vertikv.proof.sim.node;
+package io.vertikv.proof.sim.kernel;
 
 /** A store does not start, for a reason that its disk gives. */
-final class SimRefusal extends RuntimeException {
+public final class SimRefusal extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private final boolean damage;
 
@@ -10,12 +10,12 @@ final class SimRefusal extends RuntimeException {
     this.damage = damage;
   }
 
-  static SimRefusal damaged() { return new SimRefusal("refuses its damaged log", true); }
+  public static SimRefusal damaged() { return new SimRefusal("refuses its damaged log", true); }
 
-  static SimRefusal full() { return new SimRefusal("finds no room to start", false); }
+  public static SimRefusal full() { return new SimRefusal("finds no room to start", false); }
 
   /** False: there is no room. */
-  boolean damage() {
+  public boolean damage() {
     return damage;
   }
 }
