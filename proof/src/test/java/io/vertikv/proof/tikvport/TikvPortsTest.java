@@ -130,6 +130,24 @@ class TikvPortsTest {
     assertFalse(txn.call("etcdserverpb.KV/Range", new ProtoWriter().text(1, "/tidb")).has(2));
   }
 
+  @Test
+  void etcdTakesTheSafePointAndNoOtherKey() throws Exception {
+    ProtoMessage now = txn.call("pdpb.PD/Tso", new ProtoWriter().number(2, 1)).message(3);
+    long ts = Timestamps.of(now.number(1), (int) now.number(2));
+    String method = "etcdserverpb.KV/Put";
+    ProtoWriter put = new ProtoWriter().text(1, SAFE_POINT).text(2, Long.toString(ts));
+    assertTrue(raw.open(method).send(put).status().endsWith("connect to tikv.port"));
+    txn.call(method, put);
+    assertEquals(ts, txn.call("pdpb.PD/AdvanceGCSafePoint", new ProtoWriter().number(3, ts)).number(3));
+    try (AdminPort pages = new AdminPort(URI.create("http://" + node.tikvAddress()).getPort())) {
+      await(() -> pages.page("/pd/api/v1/min-resolved-ts?scope=1").contains("{\"1\":" + ts + "}"));
+    }
+    assertTrue(txn.open(method).send(put.text(2, Long.toString(2 * ts))).status().endsWith("lies in the future"));
+    assertTrue(txn.open(method).send(put.text(2, "x")).status().endsWith("not a decimal number"));
+    assertTrue(txn.open(method).send(put.number(3, 1)).status().contains("lease"));
+    assertTrue(txn.open(method).send(put.text(1, "/other")).status().contains("other keys"));
+  }
+
   @ParameterizedTest
   @EnumSource(value = HttpClient.Version.class, names = {"HTTP_1_1", "HTTP_2"})
   void theSamePortHasPages(HttpClient.Version version) throws Exception {

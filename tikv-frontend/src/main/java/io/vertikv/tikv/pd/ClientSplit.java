@@ -26,10 +26,10 @@ final class ClientSplit {
   private static final long PAUSE_MILLIS = 50;
   private static final long DEADLINE_NANOS = TimeUnit.SECONDS.toNanos(20);
   private static final int SPLIT_KEY = 2;
-  private static final int SPLIT_KEYS = 3;
+  static final int SPLIT_KEYS = 3;
   private static final int LEFT = 2;
   private static final int RIGHT = 3;
-  private static final int REGIONS = 4;
+  static final int REGIONS = 4;
 
   private final PdRegions regions;
   private final Loop loop;

@@ -10,7 +10,7 @@ import java.util.HexFormat;
 import java.util.function.Function;
 
 /** The pages of PD's HTTP API, and of a store's status address, that clients read. */
-record PdPages(PdCluster.View view, PdRegions regions) {
+record PdPages(PdCluster.View view, PdRegions regions, ResolvedTimestamp resolved) {
   private static final String API = "/pd/api/v1/";
 
   /** Null: there is none. */
@@ -23,9 +23,16 @@ record PdPages(PdCluster.View view, PdRegions regions) {
       case API + "health" -> array(view.members(), store -> member(store).put("health", store.serves()));
       case API + "stores" -> JsonObject.of("count", view.stores().size(), "stores", array(view.stores().values(), this::store));
       case API + "regions" -> regionsOf(regions.now());
+      case API + "min-resolved-ts" -> resolvedAt(resolved.poll());
       case "/config" -> JsonObject.of("storage", JsonObject.of("api-version", 1, "enable-ttl", regions.api() == TikvApi.RAW));
       default -> null;
     };
+  }
+
+  private JsonObject resolvedAt(long ts) {
+    JsonObject byStore = new JsonObject();
+    for (long store : view.stores().keySet()) byStore.put(Long.toString(store), ts);
+    return JsonObject.of("min_resolved_ts", ts, "is_real_time", true, "stores_min_resolved_ts", byStore);
   }
 
   private static <T> JsonArray array(Collection<T> items, Function<T, JsonObject> json) {

@@ -14,6 +14,7 @@ import io.vertikv.tikv.grpc.TikvRpcs;
 import io.vertikv.tikv.proto.ProtoMessage;
 import io.vertikv.tikv.proto.ProtoWriter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -21,12 +22,14 @@ import java.util.function.Consumer;
 public final class PdService {
   private static final int PD_MODE = 1;
   private static final int SERVING = 1;
+  private static final int GROUP_BYTES = 8;
 
   private final PdCluster cluster;
   private final RegionSender sender;
   private final PdHeaders headers;
   private final PdRegions regions;
   private final TsoQueue timestamps;
+  private final ResolvedTimestamp resolved;
 
   public PdService(TikvApi api, PdCluster cluster, RegionSender sender) {
     this.cluster = cluster;
@@ -34,6 +37,7 @@ public final class PdService {
     headers = new PdHeaders(cluster.view().cluster());
     regions = new PdRegions(api, sender.environment().routes(), cluster, headers);
     timestamps = new TsoQueue(sender.environment().loop(), cluster);
+    resolved = new ResolvedTimestamp(sender);
   }
 
   public List<Rpc> rpcs() {
@@ -44,12 +48,37 @@ public final class PdService {
     all.addAll(regions.rpcs());
     // The Go client looks there for PD's microservices, and would retry a refusal for seconds.
     all.add(Rpc.atOnce("meta_storagepb.MetaStorage", "Get", _ -> headers.response()));
-    all.addAll(new EtcdService(cluster, sender).rpcs());
+    all.addAll(new EtcdService(regions.api(), cluster, sender).rpcs());
     all.add(Rpc.of(TikvRpcs.SERVICE, "SplitRegion",
         (request, done) -> new ClientSplit(regions, sender.environment().loop(), request, done).proceed()));
+    all.add(headers.rpc("SplitRegions", this::splitRegions));
     all.add(Rpc.of(TikvRpcs.SERVICE, "UnsafeDestroyRange", this::destroyRange));
     for (String name : SafePointMethods.NAMES) all.add(headers.rpc(name, (request, done) -> safePoint(name, request, done)));
     return all;
+  }
+
+  /** The same as a store's SplitRegion, but its keys are encoded like bounds. */
+  private void splitRegions(ProtoMessage request, Consumer<CallResult> done) {
+    List<byte[]> keys = request.byteStrings(2).stream().map(this::keyOf).toList();
+    ProtoMessage split = new ProtoWriter().byteStrings(ClientSplit.SPLIT_KEYS, keys).toMessage();
+    new ClientSplit(regions, sender.environment().loop(), split, CallResult.then(done, parts -> {
+      int finishedPercent = 2;
+      int newRegions = 3;
+      ProtoWriter response = headers.response().number(finishedPercent, 100);
+      List<Long> ids = parts.messages(ClientSplit.REGIONS, region -> region.number(1));
+      for (long id : ids.subList(1, ids.size())) response.item(newRegions, id);
+      done.accept(CallResult.of(response));
+    })).proceed();
+  }
+
+  /** Undoes {@link TikvApi#encodeBound}. */
+  private byte[] keyOf(byte[] bound) {
+    if (regions.api() == TikvApi.RAW || bound.length == 0) return bound;
+    int padding = ~bound[bound.length - 1] & 0xFF;
+    byte[] key = new byte[Math.max(0, bound.length / (GROUP_BYTES + 1) * GROUP_BYTES - padding)];
+    for (int i = 0; i < key.length; i++) key[i] = bound[i + i / GROUP_BYTES];
+    if (!Arrays.equals(regions.api().encodeBound(key), bound)) throw CallEnded.refused("a split key is not encoded like a region's bound");
+    return key;
   }
 
   private void destroyRange(ProtoMessage request, Consumer<CallResult> done) {
@@ -69,7 +98,7 @@ public final class PdService {
   }
 
   /** The JSON value at a path of HTTP; null: there is none. */
-  public Object page(String path) { return new PdPages(cluster.view(), regions).at(path); }
+  public Object page(String path) { return new PdPages(cluster.view(), regions, resolved).at(path); }
 
   private ProtoWriter members() {
     PdCluster.View view = cluster.view();

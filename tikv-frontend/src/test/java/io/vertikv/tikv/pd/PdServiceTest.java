@@ -187,6 +187,20 @@ class PdServiceTest implements PdCluster {
   }
 
   @Test
+  void aSplitAtPdTakesEncodedKeysAndNamesTheRegionsThatBeginThere() {
+    know(11);
+    List<CallResult> split = begin("SplitRegions", new ProtoWriter().bytes(2, bound("p")).bytes(2, bound("g")));
+    assertEquals(List.of(), split);
+    know(12, 13);
+    loop.elapse(100);
+    assertArrayEquals(new long[]{12, 13}, ProtoMessage.of(response(split)).numbers(3));
+    for (String key : List.of("a", "12345678", "more than two groups")) {
+      assertEquals(List.of(), begin("SplitRegions", new ProtoWriter().bytes(2, bound(key))));
+      assertInstanceOf(CallResult.Refused.class, begin("SplitRegions", new ProtoWriter().text(2, key)).getFirst());
+    }
+  }
+
+  @Test
   void aSplitThatNeverHappensEnds() {
     know(11, 12, 13);
     List<CallResult> split = begin("SplitRegion", new ProtoWriter().text(3, "k"));
