@@ -2,10 +2,14 @@ package io.vertikv.proof.tikvport;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.vertikv.embedded.Vertikv;
 import io.vertikv.embedded.VertikvOptions;
+import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -48,10 +52,12 @@ class JavaClientOnOneNodeTest {
   }
 
   /** Unknown to the client, which has cached the region. */
-  private static void split(String address) {
-    try (GrpcWire wire = new GrpcWire(node.vertx(), address)) {
+  private static void split(String address) throws IOException, InterruptedException {
+    try (GrpcWire wire = new GrpcWire(node.vertx(), address); AdminPort admin = new AdminPort(node.adminPort())) {
       ProtoWriter keys = new ProtoWriter().bytes(3, KEYS.get(20).toByteArray()).bytes(3, KEYS.get(10).toByteArray());
       assertEquals(3, wire.call("tikvpb.Tikv/SplitRegion", keys).byteStrings(4).size());
+      for (Object region : new JsonObject(admin.page("/placement/regions")).getJsonArray("regions"))
+        assertFalse(((JsonObject) region).getBoolean("pinned"));
     }
   }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.embedded.Vertikv;
 import io.vertikv.embedded.VertikvOptions;
+import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.Poll;
 import io.vertikv.resp.acl.Access;
@@ -118,6 +119,19 @@ class TikvGuardsTest {
         assertNotEquals("served", outcome(node, new HttpClientOptions()));
       }
       assertTrue(Poll.until(Duration.ofSeconds(30), 20, () -> outcome(node, new HttpClientOptions()).equals("served")));
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aRefusedConnectionLosesItsPlace() throws Exception {
+    try (Vertikv node = Vertikv.start(OPEN); Jedis redis = new Jedis(node.host(), node.port(), 60_000);
+        AdminPort admin = new AdminPort(node.adminPort()); GrpcWire wire = new GrpcWire(node.vertx(), node.tikvAddress())) {
+      GrpcWire.OpenCall silent = wire.open(TSO).send(one());
+      silent.next();
+      redis.aclSetUser("default", ">secret");
+      assertTrue(silent.status().startsWith("broken"));
+      assertTrue(Poll.until(Duration.ofSeconds(30), 20, () -> admin.figure("vertikv_tikv_connections") == 0));
     }
   }
 

@@ -182,9 +182,13 @@ class TikvPortsTest {
   void aPartOfARequestCountsUntilItsStreamIsCancelled() throws Exception {
     GrpcWire.OpenCall partial = txn.open(HEALTH).send(GrpcWire.header(0, MEMORY_BYTES));
     await(() -> held() >= MEMORY_BYTES);
-    assertTrue(raw.open(HEALTH).send(GrpcWire.header(0, MEMORY_BYTES)).status().contains("tikv.memory"));
+    GrpcWire.OpenCall waiting = raw.open(HEALTH).send(new ProtoWriter().bytes(9, new byte[MEMORY_BYTES])).end();
+    await(() -> held() > MEMORY_BYTES + LARGE.length);
+    assertTrue(held() < 2 * MEMORY_BYTES);
+    assertEquals(1, txn.call(HEALTH, new ProtoWriter()).number(1));
     putLarge();
     partial.cancel();
+    assertEquals(1, waiting.next().number(1));
     await(() -> held() == 0);
   }
 
@@ -205,6 +209,25 @@ class TikvPortsTest {
       }
       unread.cancel();
       await(() -> held() == 0);
+    }
+  }
+
+  @Test
+  void largeRequestsOfOneConnectionWaitForEachOther() {
+    ProtoWriter large = new ProtoWriter().bytes(9, new byte[MEMORY_BYTES / 4]);
+    for (GrpcWire.OpenCall call : Stream.generate(() -> raw.open(HEALTH).send(large).end()).limit(20).toList())
+      assertEquals(1, call.next().number(1));
+  }
+
+  @Test
+  void aWriteDoesNotWaitBehindReadsThatLackRoom() throws Exception {
+    assertEquals(0, raw.call("tikvpb.Tikv/RawPut", raw.request("big").bytes(3, new byte[MEMORY_BYTES / 4])).length());
+    try (GrpcWire idle = new GrpcWire(node.vertx(), node.tikvRawAddress())) {
+      GrpcWire.OpenCall unread = idle.open(GrpcWire.BATCH, false).send(GrpcWire.batch(50, RAW_GET, raw.request("big")));
+      await(() -> held() > MEMORY_BYTES / 4.0);
+      idle.open("tikvpb.Tikv/RawPut").send(raw.request("behind").text(3, "written")).end();
+      await(() -> inBatch(raw, RAW_GET, raw.request("behind")).text(3).equals("written"));
+      unread.cancel();
     }
   }
 

@@ -9,8 +9,11 @@ import io.vertx.grpc.common.GrpcStatus;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -27,20 +30,30 @@ final class GrpcConnection {
   /** What the objects of a call take beside its request. */
   private static final int CALL_BYTES = 512;
   private static final int STREAM_BYTES = 2048;
-  private static final int ROOM_GROWTH = 16;
+  private static final int ROOM_GROWTH = 4;
+  private static final int REMEMBERED_ROOM_MAX = 1 << 20;
+  /** Remembered room shrinks by one such part with each call that needs less. */
+  private static final int ROOM_DECAY = 64;
   /** Connections of other loops give memory back without telling this one. */
   private static final long RETRY_MILLIS = 20;
-  /** A connection that holds memory without progress is closed after this time, if the account is full. */
+  /** A connection that holds memory without progress is closed after this time, if the account is full. So is one that the guard refuses. */
   static final int STALL_SECONDS_MAX = 5;
 
   final PortMemory.Holding requests;
   final PortMemory.Holding responses;
+  final PortMemory.Holding ofStreams;
   private final GrpcPort.Environment environment;
   private final HttpConnection http;
   private final boolean certified;
   private final boolean local;
   private final Set<GrpcStream> streams = new HashSet<>();
-  private final Deque<QueuedCall> waiting = new ArrayDeque<>();
+  private final Set<GrpcStream> parked = new LinkedHashSet<>();
+  /** Two queues, so that commits and heartbeats do not wait behind scans. */
+  private final Deque<QueuedCall> small = new ArrayDeque<>();
+  private final Deque<QueuedCall> large = new ArrayDeque<>();
+  /** By method: what recent calls needed, if that was more than usual. */
+  private final Map<String, Integer> rooms = new HashMap<>();
+  private int refusedSeconds;
   private boolean runScheduled;
   private boolean retryScheduled;
   /** It has filled the account alone, so it does not take that memory again before others have had a chance. */
@@ -51,8 +64,14 @@ final class GrpcConnection {
     this.http = http;
     requests = environment.budget().requests.new Holding();
     responses = environment.budget().responses.new Holding();
+    ofStreams = environment.budget().streams.new Holding();
     certified = isCertified(http);
-    local = InetAddress.ofLiteral(http.remoteAddress().hostAddress().replaceFirst("%.*", "")).isLoopbackAddress();
+    local = isLocal(http.remoteAddress().hostAddress(), http.localAddress().hostAddress());
+  }
+
+  /** PD sends the clients of this machine to the advertised address too, and they then come from that address. */
+  static boolean isLocal(String remote, String own) {
+    return remote.equals(own) || InetAddress.ofLiteral(remote.replaceFirst("%.*", "")).isLoopbackAddress();
   }
 
   private static boolean isCertified(HttpConnection http) {
@@ -70,53 +89,72 @@ final class GrpcConnection {
 
   void open(GrpcStream stream) {
     stream.open();
-    if (requests.take(STREAM_BYTES)) streams.add(stream);
+    if (ofStreams.take(STREAM_BYTES)) streams.add(stream);
     else stream.fail(GrpcStatus.RESOURCE_EXHAUSTED, GrpcDeframer.NO_MEMORY);
   }
 
   void forget(GrpcStream stream) {
-    if (streams.remove(stream)) requests.add(-STREAM_BYTES);
+    if (streams.remove(stream)) ofStreams.add(-STREAM_BYTES);
+    parked.remove(stream);
   }
+
+  /** Its next message waits for memory. */
+  void park(GrpcStream stream) { parked.add(stream); }
 
   boolean isIdle() { return streams.stream().allMatch(GrpcStream::isIdle); }
 
   void queue(GrpcStream stream, Rpc rpc, byte[] request, long id, int field) {
     requests.add((long) request.length + CALL_BYTES);
-    waiting.add(new QueuedCall(stream, rpc, request, id, field));
+    QueuedCall call = new QueuedCall(stream, rpc, request, id, field);
+    (call.room > Rpc.USUAL_ROOM ? large : small).add(call);
   }
 
   void runCalls() {
-    if (yielding) return;
-    while (!waiting.isEmpty()) {
-      if (waiting.element().stream.hasEnded()) waiting.remove().release();
-      else if (responses.take(waiting.element().room)) waiting.remove().run();
-      else break;
-    }
-    if (waiting.isEmpty() || retryScheduled) return;
+    run(small);
+    if (!yielding) run(large);
+    if (nothingWaits() || retryScheduled) return;
     retryScheduled = true;
     yielding = responses.isAboveLimit();
     loop().schedule(yielding ? 2 * RETRY_MILLIS : RETRY_MILLIS, () -> {
       yielding = false;
       retryScheduled = false;
-      runCalls();
+      retry();
     });
   }
 
+  private void run(Deque<QueuedCall> waiting) {
+    while (!waiting.isEmpty()) {
+      if (waiting.element().stream.hasEnded()) waiting.remove().release();
+      else if (responses.take(waiting.element().room)) waiting.remove().run();
+      else break;
+    }
+  }
+
+  private void retry() {
+    List<GrpcStream> all = List.copyOf(parked);
+    parked.clear();
+    for (GrpcStream stream : all) if (!stream.readBacklog()) park(stream);
+    runCalls();
+  }
+
+  private boolean nothingWaits() { return small.isEmpty() && large.isEmpty() && parked.isEmpty(); }
+
   /** After the sockets, so that a long queue does not keep the loop from other clients. */
   void runCallsSoon() {
-    if (waiting.isEmpty() || runScheduled) return;
+    if (nothingWaits() || runScheduled) return;
     runScheduled = true;
     loop().executeAfterIo(() -> {
       runScheduled = false;
-      runCalls();
+      retry();
     });
   }
 
   void everySecond() {
+    refusedSeconds = refusal() == null ? 0 : refusedSeconds + 1;
+    if (refusedSeconds > STALL_SECONDS_MAX) abort(http);
     int stalledSeconds = 0;
     for (GrpcStream stream : streams) stalledSeconds = Math.max(stalledSeconds, stream.countStall());
-    PortBudget budget = environment.budget();
-    if (stalledSeconds <= STALL_SECONDS_MAX || !(budget.requests.isFull() || budget.responses.isFull())) return;
+    if (stalledSeconds <= STALL_SECONDS_MAX || !environment.budget().isFull()) return;
     LOG.warn("tikv.memory is full, and {} has not finished a message for {} seconds: closing its connection",
         http.remoteAddress(), STALL_SECONDS_MAX);
     abort(http);
@@ -147,7 +185,7 @@ final class GrpcConnection {
       this.request = request;
       this.id = id;
       this.field = field;
-      room = rpc.room();
+      room = rooms.isEmpty() ? rpc.room() : rooms.getOrDefault(rpc.name(), rpc.room());
     }
 
     void run() {
@@ -162,16 +200,25 @@ final class GrpcConnection {
     @Override
     public void accept(CallResult result) {
       if (room == 0) return;
-      responses.add(-room);
-      if (result.equals(CallLimits.NEEDS_ROOM) && room < CallLimits.RESPONSE_BYTES_MAX) {
-        room = Math.min(room * ROOM_GROWTH, CallLimits.RESPONSE_BYTES_MAX);
-        waiting.addFirst(this);
+      int reserved = room;
+      int needed = CallLimits.roomNeeded(result);
+      if (needed > room) {
+        // A scan stops at the first row that does not fit, so it may need far more than it says.
+        room = Math.min(Math.max(needed, room * ROOM_GROWTH), CallLimits.RESPONSE_BYTES_MAX);
+        large.addFirst(this);
       } else {
+        if (room > rpc.room() && result instanceof CallResult.Answered(byte[] response)) remember(response.length);
         release();
         environment.meter().ended(rpc, result, loop().nanoTime() - arrivedNanos);
         if (!stream.hasEnded()) stream.answer(id, field, result);
       }
+      responses.add(-reserved);
       runCallsSoon();
+    }
+
+    private void remember(int bytes) {
+      int before = rooms.getOrDefault(rpc.name(), 0);
+      rooms.put(rpc.name(), Math.clamp(Math.max(bytes + bytes / 4, before - before / ROOM_DECAY), rpc.room(), REMEMBERED_ROOM_MAX));
     }
 
     /** A room of 0 marks the end, since a call that has thrown may still report. */

@@ -39,8 +39,12 @@ final class GrpcDeframer {
     this.messages = messages;
   }
 
-  /** @throws StreamFailure after which only {@link #drop} may be called */
-  void read(Buffer chunk) {
+  /**
+   * Returns null, or the rest of the chunk if a message must wait for memory. That may be empty, and must be read again.
+   *
+   * @throws StreamFailure after which only {@link #drop} may be called
+   */
+  Buffer read(Buffer chunk) {
     int at = 0;
     while (true) {
       byte[] target = body == null ? header : body;
@@ -48,29 +52,29 @@ final class GrpcDeframer {
       chunk.getBytes(at, at + count, target, filled);
       at += count;
       filled += count;
-      if (filled < target.length) return;
+      if (filled < target.length) return null;
+      if (body != null) {
+        deliver();
+        continue;
+      }
+      int length = checked(ByteBuffer.wrap(header).getInt(1));
+      if (!memory.take(length)) return chunk.slice(at, chunk.length());
+      takenBytes = length;
+      body = new byte[length];
       filled = 0;
-      if (body == null) body = allocate(ByteBuffer.wrap(header).getInt(1));
-      else deliver();
     }
   }
 
   private void deliver() {
-    byte[] received = body;
+    messages.accept(header[0] == 0 ? body : inflate(body));
     drop();
-    byte[] message = header[0] == 0 ? received : inflate(received);
-    drop();
-    messages.accept(message);
   }
 
-  private byte[] allocate(int length) {
+  private static int checked(int length) {
     if (length < 0 || length > MESSAGE_BYTES_MAX)
       throw new StreamFailure(GrpcStatus.RESOURCE_EXHAUSTED,
           "a message of " + Integer.toUnsignedString(length) + " bytes exceeds the limit of " + MESSAGE_BYTES_MAX + " bytes");
-    if (!memory.take(length))
-      throw new StreamFailure(GrpcStatus.RESOURCE_EXHAUSTED, NO_MEMORY);
-    takenBytes = length;
-    return new byte[length];
+    return length;
   }
 
   /** Gzip ends with the inflated length, so that is checked before anything is inflated. */
@@ -78,7 +82,10 @@ final class GrpcDeframer {
     if (header[0] != 1 || !"gzip".equals(encoding))
       throw new StreamFailure(GrpcStatus.UNIMPLEMENTED, "VertiKV supports no compression but gzip");
     try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(packed))) {
-      byte[] plain = allocate(Integer.reverseBytes(ByteBuffer.wrap(packed).getInt(packed.length - Integer.BYTES)));
+      int length = checked(Integer.reverseBytes(ByteBuffer.wrap(packed).getInt(packed.length - Integer.BYTES)));
+      if (!memory.takeNow(length)) throw new StreamFailure(GrpcStatus.RESOURCE_EXHAUSTED, NO_MEMORY);
+      takenBytes += length;
+      byte[] plain = new byte[length];
       if (in.readNBytes(plain, 0, plain.length) < plain.length || in.read() >= 0)
         throw new IOException("it has another length than it says");
       return plain;

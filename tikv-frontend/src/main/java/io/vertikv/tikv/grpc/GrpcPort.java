@@ -2,7 +2,6 @@ package io.vertikv.tikv.grpc;
 
 import io.vertikv.store.loop.Loop;
 import io.vertikv.tikv.call.CallResult;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -34,14 +33,12 @@ public final class GrpcPort {
   private static final Logger LOG = LoggerFactory.getLogger(GrpcPort.class);
   /** Of a connection; TiKV's default. */
   static final int STREAMS_MAX = 1024;
-  private static final int STREAM_WINDOW_BYTES = 1 << 20;
-  /** Above that of a stream, so that a paused stream does not stop the others. */
-  private static final int CONNECTION_WINDOW_BYTES = 4 << 20;
+  /** Paused streams must never stop the stream whose memory they wait for. A window is renewed when half of it is read. */
+  private static final int CONNECTION_WINDOW_BYTES = 2 * STREAMS_MAX * GrpcStream.WINDOW_BYTES;
   /** In a second. Clients reset a stream for each call that times out, and the Java client for each timestamp. */
   private static final int RESETS_MAX = 20_000;
   private static final long SECOND_MILLIS = 1000;
   private static final long DRAIN_PAUSE_MILLIS = 10;
-  private static final int SERVING = 1;
 
   /** Decides on clients without a verified certificate. It is asked for every message. */
   public interface Guard {
@@ -72,8 +69,7 @@ public final class GrpcPort {
     this.environment = environment;
     this.tikv = tikv;
     this.pages = pages;
-    Rpc health = Rpc.atOnce("grpc.health.v1.Health", "Check", _ -> new ProtoWriter().number(1, SERVING));
-    for (List<Rpc> some : List.of(tikv.all(), others, List.of(health))) for (Rpc rpc : some) byPath.put(rpc.path(), rpc);
+    for (List<Rpc> some : List.of(tikv.all(), others)) for (Rpc rpc : some) byPath.put(rpc.path(), rpc);
   }
 
   /** @param options with the address, and TLS if it is wanted */
@@ -83,7 +79,7 @@ public final class GrpcPort {
         .removeEnabledProtocol(GrpcProtocol.WEB_TEXT).removeEnabledProtocol(GrpcProtocol.TRANSCODING)
         .removeEnabledFormat(WireFormat.JSON)).callHandler(call -> open(dispatched, call.response()));
     options.setUseAlpn(options.isSsl()).setReuseAddress(true).setTcpKeepAlive(true)
-        .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(STREAMS_MAX).setInitialWindowSize(STREAM_WINDOW_BYTES))
+        .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(STREAMS_MAX).setInitialWindowSize(GrpcStream.WINDOW_BYTES))
         .setHttp2ConnectionWindowSize(CONNECTION_WINDOW_BYTES).setHttp2RstFloodMaxRstFramePerWindow(RESETS_MAX)
         .setHttp2RstFloodWindowDuration(1).setHttp2RstFloodWindowDurationTimeUnit(TimeUnit.SECONDS);
     server = vertx.createHttpServer(options).connectionHandler(this::accept).requestHandler(this::handle)

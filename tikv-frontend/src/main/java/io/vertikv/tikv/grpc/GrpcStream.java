@@ -10,22 +10,28 @@ import io.vertx.core.internal.buffer.BufferInternal;
 import io.vertx.grpc.common.GrpcMessage;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.GrpcServerResponse;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One stream of HTTP/2. It ends when the client has ended its side and every request has its response. For its connection's loop. */
 abstract class GrpcStream {
   private static final Logger LOG = LoggerFactory.getLogger(GrpcStream.class);
-  /** What the objects around an unsent message take. */
-  private static final int WRITE_BYTES = 512;
+  /** What the objects around a waiting chunk or an unsent message take. */
+  private static final int BUFFER_BYTES = 512;
+  static final int WINDOW_BYTES = 256 << 10;
+  private static final int PAUSE_BYTES = 32 << 10;
 
   final GrpcConnection connection;
   private final HttpServerRequest http;
   private final GrpcServerResponse<Buffer, Buffer> response;
   private final GrpcDeframer deframer;
+  /** What has arrived since a message began to wait for memory; null: none waits. */
+  private Deque<Buffer> backlog;
+  private long backlogBytes;
   private int unanswered;
   private boolean requestsEnded;
-  private boolean paused;
   private boolean ended;
   private boolean disposed;
   private long unsentBytes;
@@ -48,8 +54,7 @@ abstract class GrpcStream {
   final void open() {
     http.handler(this::read).endHandler(_ -> {
       requestsEnded = true;
-      if (deframer.isWithinMessage()) fail(GrpcStatus.INVALID_ARGUMENT, "the stream ends within a message");
-      else endIfAnswered();
+      endIfAnswered();
     });
     http.response().exceptionHandler(this::broken).closeHandler(_ -> dispose());
     http.exceptionHandler(this::broken);
@@ -62,18 +67,54 @@ abstract class GrpcStream {
 
   private void read(Buffer chunk) {
     if (ended) return;
+    if (backlog != null) {
+      hold(chunk, chunk.length());
+      return;
+    }
+    Buffer rest = deframe(chunk);
+    if (rest != null) {
+      backlog = new ArrayDeque<>();
+      connection.park(this);
+      hold(rest, chunk.length());
+    }
+    connection.runCalls();
+  }
+
+  /** The client can still send a window's worth to a paused stream, so a short request waits without a pause. */
+  private void hold(Buffer chunk, int length) {
+    boolean pauses = backlogBytes + length >= PAUSE_BYTES;
+    long bytes = (long) length + BUFFER_BYTES + (pauses ? WINDOW_BYTES : 0);
+    if (!connection.ofStreams.take(bytes)) {
+      fail(GrpcStatus.RESOURCE_EXHAUSTED, GrpcDeframer.NO_MEMORY);
+      return;
+    }
+    backlogBytes += bytes;
+    backlog.add(chunk);
+    if (pauses) http.pause();
+  }
+
+  /** False: a message still waits. */
+  final boolean readBacklog() {
+    while (backlog != null && !backlog.isEmpty()) {
+      Buffer rest = deframe(backlog.remove());
+      if (rest == null) continue;
+      backlog.addFirst(rest);
+      return false;
+    }
+    resume();
+    endIfAnswered();
+    return true;
+  }
+
+  private Buffer deframe(Buffer chunk) {
     try {
-      deframer.read(chunk);
+      return deframer.read(chunk);
     } catch (StreamFailure failure) {
       fail(failure.status(), failure.getMessage());
     } catch (MalformedBytes damaged) {
       fail(GrpcStatus.INVALID_ARGUMENT, "a damaged message: " + damaged.getMessage());
     }
-    connection.runCalls();
-    if (!ended && unanswered > 0 && connection.requests.isHalfFull()) {
-      http.pause();
-      paused = true;
-    }
+    return null;
   }
 
   private void admit(byte[] message) {
@@ -91,14 +132,13 @@ abstract class GrpcStream {
   /** @param answers how many calls the message answers */
   final void send(byte[] message, int answers) {
     if (ended) return;
-    long bytes = (long) message.length + WRITE_BYTES;
+    long bytes = (long) message.length + BUFFER_BYTES;
     unsentBytes += bytes;
     connection.responses.add(bytes);
     unanswered -= answers;
     response.writeMessage(GrpcMessage.message("identity", BufferInternal.buffer(Unpooled.wrappedBuffer(message))))
         .onComplete(_ -> sent(bytes), this::broken);
     endIfAnswered();
-    if (unanswered == 0 || !connection.requests.isHalfFull()) resume();
   }
 
   private void sent(long bytes) {
@@ -111,13 +151,17 @@ abstract class GrpcStream {
   }
 
   private void resume() {
-    if (!paused) return;
-    paused = false;
-    http.resume();
+    if (backlog == null) return;
+    backlog = null;
+    connection.ofStreams.add(-backlogBytes);
+    backlogBytes = 0;
+    if (!requestsEnded) http.resume();
   }
 
   private void endIfAnswered() {
-    if (!ended && requestsEnded && unanswered == 0) end();
+    if (ended || !requestsEnded || backlog != null) return;
+    if (deframer.isWithinMessage()) fail(GrpcStatus.INVALID_ARGUMENT, "the stream ends within a message");
+    else if (unanswered == 0) end();
   }
 
   /** Its other calls get no response, so clients take their outcome as unknown. */
@@ -146,7 +190,7 @@ abstract class GrpcStream {
 
   /** Call it once a second. Returns for how many seconds it has waited for the rest of a message, or for the client to read one. */
   final int countStall() {
-    readingSeconds = deframer.isWithinMessage() && !paused ? readingSeconds + 1 : 0;
+    readingSeconds = deframer.isWithinMessage() && backlog == null ? readingSeconds + 1 : 0;
     writingSeconds = unsentBytes > 0 ? writingSeconds + 1 : 0;
     return Math.max(readingSeconds, writingSeconds);
   }

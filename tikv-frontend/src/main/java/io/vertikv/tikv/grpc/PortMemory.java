@@ -4,11 +4,11 @@ import io.vertikv.tikv.call.CallLimits;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What all connections of a node hold in one direction, in bytes. One connection gets half of it. A message is admitted while there is
+ * What all connections of a node hold of one kind, in bytes. One connection gets half of it. A message is admitted while there is
  * any room, so a message that is larger than the limit can pass. Any thread.
  */
 final class PortMemory {
-  /** So much is given to a connection although others have filled the account. */
+  /** So much more is given to a connection although the account or its share is full, so that small calls go on. */
   private static final int SMALL_BYTES = 256 << 10;
 
   private final long bytesMax;
@@ -20,26 +20,35 @@ final class PortMemory {
 
   boolean isFull() { return bytes() >= bytesMax; }
 
+  private boolean isOverrun() { return bytes() >= 2 * bytesMax + CallLimits.RESPONSE_BYTES_MAX; }
+
   /** One connection's part. For its loop. */
   final class Holding {
     private long own;
+    /** The part that was taken while there was room. */
+    private long admitted;
 
     boolean take(long bytes) {
-      boolean fits = own + bytes <= SMALL_BYTES
-          ? bytes() < 2 * bytesMax + CallLimits.RESPONSE_BYTES_MAX
-          : own < bytesMax / 2 && !isFull();
-      if (fits) add(bytes);
-      return fits;
+      if (own < bytesMax / 2 && !isFull()) admitted = own + bytes;
+      else if (own + bytes > admitted + SMALL_BYTES || isOverrun()) return false;
+      add(bytes);
+      return true;
+    }
+
+    /** For what cannot wait. */
+    boolean takeNow(long bytes) {
+      if (isOverrun()) return false;
+      add(bytes);
+      return true;
     }
 
     /** For what exists already; negative to give back. */
     void add(long bytes) {
       own += bytes;
+      admitted = Math.min(admitted, own);
       used.addAndGet(bytes);
     }
 
     boolean isAboveLimit() { return own >= bytesMax; }
-
-    boolean isHalfFull() { return own >= bytesMax / 4; }
   }
 }

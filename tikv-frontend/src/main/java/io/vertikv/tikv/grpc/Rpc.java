@@ -22,7 +22,7 @@ public record Rpc(String service, String name, int room, Body body) {
     /**
      * May throw {@link CallEnded} or {@link MalformedBytes} before it has begun anything.
      *
-     * @param room in bytes. A call that ends with {@link CallLimits#NEEDS_ROOM} is made again with more
+     * @param room in bytes. A call that {@linkplain CallLimits#roomNeeded needs more} is made again
      * @param done told once, on the same loop
      */
     void call(ProtoMessage request, int room, Consumer<CallResult> done);

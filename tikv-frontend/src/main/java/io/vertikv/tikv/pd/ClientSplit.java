@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** One call of SplitRegion: asks placement until a region begins at each key. The bounds are pinned, like those of an operator. */
+/** One call of SplitRegion: asks placement until a region begins at each key. Small regions merge again later. */
 final class ClientSplit {
   /** The Go client sends up to 2,048 keys at once. */
   private static final int KEYS_MAX = 2048;

@@ -13,9 +13,11 @@ import io.vertikv.tikv.grpc.Rpc;
 import io.vertikv.tikv.grpc.TikvRpcs;
 import io.vertikv.tikv.proto.ProtoMessage;
 import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.tikv.service.TikvCalls;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** All that one port answers as PD, and the two calls of a store that concern more than one region. For the sender's loop. */
@@ -23,6 +25,7 @@ public final class PdService {
   private static final int PD_MODE = 1;
   private static final int SERVING = 1;
   private static final int GROUP_BYTES = 8;
+  private static final int NOT_SERVING = 2;
 
   private final PdCluster cluster;
   private final RegionSender sender;
@@ -46,13 +49,15 @@ public final class PdService {
         headers.atOnce("IsBootstrapped", _ -> headers.response().flag(2, true)),
         headers.atOnce("GetStore", request -> store(request.number(2))), headers.atOnce("GetAllStores", _ -> stores())));
     all.addAll(regions.rpcs());
+    all.add(Rpc.atOnce("grpc.health.v1.Health", "Check",
+        _ -> new ProtoWriter().number(1, cluster.view().cutOff() ? NOT_SERVING : SERVING)));
     // The Go client looks there for PD's microservices, and would retry a refusal for seconds.
     all.add(Rpc.atOnce("meta_storagepb.MetaStorage", "Get", _ -> headers.response()));
     all.addAll(new EtcdService(regions.api(), cluster, sender).rpcs());
-    all.add(Rpc.of(TikvRpcs.SERVICE, "SplitRegion",
+    all.add(ofStore("SplitRegion",
         (request, done) -> new ClientSplit(regions, sender.environment().loop(), request, done).proceed()));
     all.add(headers.rpc("SplitRegions", this::splitRegions));
-    all.add(Rpc.of(TikvRpcs.SERVICE, "UnsafeDestroyRange", this::destroyRange));
+    all.add(ofStore("UnsafeDestroyRange", this::destroyRange));
     for (String name : SafePointMethods.NAMES) all.add(headers.rpc(name, (request, done) -> safePoint(name, request, done)));
     return all;
   }
@@ -125,6 +130,13 @@ public final class PdService {
         ? noOracle()
         : CallResult.of(headers.response().number(2, count).message(3,
             new ProtoWriter().number(1, Timestamps.millis(last)).number(2, Timestamps.logical(last))))));
+  }
+
+  private Rpc ofStore(String name, BiConsumer<ProtoMessage, Consumer<CallResult>> body) {
+    return Rpc.of(TikvRpcs.SERVICE, name, (request, done) -> {
+      TikvCalls.requireApiVersion(request.message(1));
+      body.accept(request, done);
+    });
   }
 
   private static CallResult noOracle() { return new CallResult.Undetermined("this node reaches no placement leader"); }

@@ -61,7 +61,7 @@ public final class TikvCalls {
     call(api, method, request, CallLimits.RESPONSE_BYTES_MAX, done);
   }
 
-  /** The same, but ends with {@link CallLimits#NEEDS_ROOM} if the response would exceed so many bytes. */
+  /** The same, but {@linkplain CallLimits#roomNeeded asks for room} if the response would exceed so many bytes. */
   public void call(TikvApi api, TikvMethod method, ProtoMessage request, int room, Consumer<CallResult> done) {
     Consumer<CallResult> reply = result -> done.accept(method.error().apply(result));
     try {
@@ -74,9 +74,14 @@ public final class TikvCalls {
     }
   }
 
-  private RegionRoute check(TikvApi api, ProtoMessage context) {
+  /** @throws CallEnded unless a request's context names version 1 */
+  public static void requireApiVersion(ProtoMessage context) {
     if (Long.compareUnsigned(context.number(API_VERSION), V1_WITH_TTL) > 0)
       throw CallEnded.unsupported("API version " + context.number(API_VERSION) + " and its keyspaces");
+  }
+
+  private RegionRoute check(TikvApi api, ProtoMessage context) {
+    requireApiVersion(context);
     long id = context.number(REGION_ID);
     RegionRoute route = find(id);
     if (route == null || !route.range().overlaps(api.rows())) {

@@ -146,7 +146,9 @@ class PdServiceTest implements PdCluster {
     assertEquals("https://b:2", members.getLeader().getClientUrls(0));
     assertEquals(List.of(new CallResult.Refused("this is cluster 7, not 8")),
         begin("GetMembers", new ProtoWriter().message(1, new ProtoWriter().number(1, 8))));
+    assertEquals(1, ProtoMessage.of(call("Check", new ProtoWriter())).number(1));
     cutOff = true;
+    assertEquals(2, ProtoMessage.of(call("Check", new ProtoWriter())).number(1));
     assertInstanceOf(CallResult.Undetermined.class, begin("GetMembers", new ProtoWriter()).getFirst());
   }
 
@@ -197,6 +199,14 @@ class PdServiceTest implements PdCluster {
     for (String key : List.of("a", "12345678", "more than two groups")) {
       assertEquals(List.of(), begin("SplitRegions", new ProtoWriter().bytes(2, bound(key))));
       assertInstanceOf(CallResult.Refused.class, begin("SplitRegions", new ProtoWriter().text(2, key)).getFirst());
+    }
+  }
+
+  @Test
+  void theCallsOfAStoreRefuseApiVersion2() {
+    for (String name : List.of("SplitRegion", "UnsafeDestroyRange")) {
+      ProtoWriter request = new ProtoWriter().message(1, new ProtoWriter().number(21, 2)).text(2, "a").text(3, "b");
+      assertTrue(begin(name, request).getFirst().reason().contains("API version 2"));
     }
   }
 
