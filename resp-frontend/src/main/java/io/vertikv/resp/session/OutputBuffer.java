@@ -224,8 +224,10 @@ final class OutputBuffer {
     int bytes = out.readableBytes();
     lastPartBytes = bytes;
     session.frontLoop().statistics().written(bytes);
-    connection.send(out);
+    // The connection owns it from here on, and may mute this buffer within the call.
+    ByteBuf part = out;
     out = null;
+    connection.send(part);
     unflushed += bytes;
     sentBytes += bytes;
     full = Math.max(unflushed, connection.unsentBytes()) > window;
