@@ -59,7 +59,7 @@ public final class TikvReadings {
         case CallResult.Answered(byte[] response) -> {
           if (response.length > 0 && response[0] == REGION_ERROR_TAG && rpc.service().equals(TikvRpcs.SERVICE)) regionErrors++;
         }
-        case CallResult.Refused _ -> refused++;
+        case CallResult.Refused _, CallResult.NeedsRoom _ -> refused++;
         case CallResult.Undetermined _ -> undetermined++;
       }
     }

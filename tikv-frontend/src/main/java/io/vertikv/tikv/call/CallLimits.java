@@ -10,18 +10,10 @@ public final class CallLimits {
   public static final int VALUE_BYTES_MAX = 16 << 20;
   /** A short page means the end of a region, so a longer response is refused and not cut. */
   public static final int RESPONSE_BYTES_MAX = 64 << 20;
-  private static final String NEEDS_ROOM = "room needed: ";
   /** Of the call that is running. */
   static final ScopedValue<Integer> ROOM = ScopedValue.newInstance();
 
   private CallLimits() {}
-
-  /** The least {@linkplain AddressedCall#room room} with which a call that lacked it may be sent again; 0 for any other result. */
-  public static int roomNeeded(CallResult result) {
-    return result instanceof CallResult.Refused(String reason) && reason.startsWith(NEEDS_ROOM)
-        ? Integer.parseInt(reason.substring(NEEDS_ROOM.length()))
-        : 0;
-  }
 
   /** Of a key that is written. */
   public static byte[] key(byte[] key) { return atMost(key, KEY_BYTES_MAX, "key"); }
@@ -44,7 +36,7 @@ public final class CallLimits {
   public static void reserve(Tx tx, ProtoWriter response, int bytes) {
     if ((long) response.length() + bytes > RESPONSE_BYTES_MAX)
       throw CallEnded.refused("the response exceeds the limit of " + RESPONSE_BYTES_MAX + " bytes: ask for fewer keys");
-    if (ROOM.isBound() && response.length() + bytes > ROOM.get()) throw CallEnded.refused(NEEDS_ROOM + (response.length() + bytes));
+    if (ROOM.isBound() && response.length() + bytes > ROOM.get()) throw new CallEnded(new CallResult.NeedsRoom(response.length() + bytes));
     tx.execution().keep(2L * bytes);
   }
 }

@@ -21,7 +21,7 @@ import java.util.function.IntFunction;
  *
  * <pre>
  * operation  mark u8 = 0xAA, which no other operation begins with | method varint | start sized | end sized | room varint | request
- * outcome    0 | response;  1 | reason: refused;  2 | reason: undetermined;  3: the bounds are not in one region
+ * outcome    0 | response;  1 | reason: refused;  2 | reason: undetermined;  3: the bounds are not in one region;  4 | bytes varint: needs room
  * </pre>
  */
 public sealed class CallOperation implements PortableOperation {
@@ -30,6 +30,7 @@ public sealed class CallOperation implements PortableOperation {
   private static final int REFUSED = 1;
   private static final int UNDETERMINED = 2;
   private static final int STALE = 3;
+  private static final int NEEDS_ROOM = 4;
 
   private final int method;
   private final KeyRange bounds;
@@ -114,6 +115,7 @@ public sealed class CallOperation implements PortableOperation {
     return switch (result) {
       case null -> out.u8(STALE).finish();
       case CallResult.Answered(byte[] response) -> out.u8(ANSWERED).followedBy(response);
+      case CallResult.NeedsRoom(int bytes) -> out.u8(NEEDS_ROOM).varint(bytes).finish();
       case CallResult.Refused(String reason) -> out.u8(REFUSED).text(reason).finish();
       case CallResult.Undetermined(String reason) -> out.u8(UNDETERMINED).text(reason).finish();
     };
@@ -129,6 +131,7 @@ public sealed class CallOperation implements PortableOperation {
       case ANSWERED -> new CallResult.Answered(in.rest());
       case REFUSED -> new CallResult.Refused(in.text());
       case UNDETERMINED -> new CallResult.Undetermined(in.text());
+      case NEEDS_ROOM -> new CallResult.NeedsRoom((int) in.varint());
       case STALE -> null;
       default -> throw new MalformedBytes("the outcome of a TiKV call of kind " + kind);
     };

@@ -18,6 +18,12 @@ public sealed interface CallResult {
   /** The call may have taken effect. Every error in a response says that it has not, so the call or its stream must break. */
   record Undetermined(String reason) implements CallResult {}
 
+  /** Nothing was done, because the response takes at least so many bytes. The client's node calls again with more {@linkplain AddressedCall#room room}. */
+  record NeedsRoom(int bytes) implements CallResult {
+    @Override
+    public String reason() { return "the response needs " + bytes + " bytes"; }
+  }
+
   static CallResult of(ProtoWriter response) { return new Answered(response.toByteArray()); }
 
   /** For a step of a longer call: a {@link #message} goes to {@code next}, and any other result to {@code failed}. */

@@ -39,7 +39,7 @@ public record TikvMethod(String name, int code, ErrorField error, Function<Proto
 
     /** The result as a client gets it. */
     public CallResult apply(CallResult result) {
-      if (field == 0 || CallLimits.roomNeeded(result) > 0 || !(result instanceof CallResult.Refused(String reason))) return result;
+      if (field == 0 || !(result instanceof CallResult.Refused(String reason))) return result;
       ProtoWriter response = new ProtoWriter();
       ProtoWriter abort = new ProtoWriter().text(ABORT, reason);
       if (inPairs) response.message(PAIRS, new ProtoWriter().message(1, abort));

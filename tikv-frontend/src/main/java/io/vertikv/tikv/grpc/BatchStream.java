@@ -62,7 +62,7 @@ final class BatchStream extends GrpcStream {
   void answer(long id, int field, CallResult result) {
     switch (result) {
       case CallResult.Answered(byte[] response) -> add(id, field, response);
-      case CallResult.Refused(String reason) -> add(id, field, finalError(reason));
+      case CallResult.Refused _, CallResult.NeedsRoom _ -> add(id, field, finalError(result.reason()));
       case CallResult.Undetermined(String reason) -> {
         flush();
         fail(GrpcStatus.UNAVAILABLE, reason);

@@ -201,8 +201,7 @@ final class GrpcConnection {
     public void accept(CallResult result) {
       if (room == 0) return;
       int reserved = room;
-      int needed = CallLimits.roomNeeded(result);
-      if (needed > room) {
+      if (result instanceof CallResult.NeedsRoom(int needed)) {
         // A scan stops at the first row that does not fit, so it may need far more than it says.
         room = Math.min(Math.max(needed, room * ROOM_GROWTH), CallLimits.RESPONSE_BYTES_MAX);
         large.addFirst(this);

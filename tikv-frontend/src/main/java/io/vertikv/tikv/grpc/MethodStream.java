@@ -22,7 +22,7 @@ final class MethodStream extends GrpcStream {
   void answer(long id, int field, CallResult result) {
     switch (result) {
       case CallResult.Answered(byte[] response) -> send(response, 1);
-      case CallResult.Refused(String reason) -> fail(GrpcStatus.INVALID_ARGUMENT, reason);
+      case CallResult.Refused _, CallResult.NeedsRoom _ -> fail(GrpcStatus.INVALID_ARGUMENT, result.reason());
       case CallResult.Undetermined(String reason) -> fail(GrpcStatus.UNAVAILABLE, reason);
     }
   }

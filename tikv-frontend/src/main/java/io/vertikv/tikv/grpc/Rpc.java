@@ -22,7 +22,7 @@ public record Rpc(String service, String name, int room, Body body) {
     /**
      * May throw {@link CallEnded} or {@link MalformedBytes} before it has begun anything.
      *
-     * @param room in bytes. A call that {@linkplain CallLimits#roomNeeded needs more} is made again
+     * @param room in bytes. A call that {@linkplain CallResult.NeedsRoom needs more} is made again
      * @param done told once, on the same loop
      */
     void call(ProtoMessage request, int room, Consumer<CallResult> done);

@@ -96,7 +96,7 @@ public final class PdService {
     Consumer<CallResult> reply = result -> done.accept(switch (result) {
       case CallResult.Answered(byte[] fields) -> CallResult.of(headers.response().fieldsOf(ProtoMessage.of(fields)));
       case CallResult.Refused(String reason) -> CallResult.of(headers.error(PdHeaders.UNKNOWN, reason));
-      case CallResult.Undetermined _ -> result;
+      case CallResult.Undetermined _, CallResult.NeedsRoom _ -> result;
     });
     if (regions.api() == TikvApi.RAW) reply.accept(TikvRpcs.wrongPort(name, TikvApi.TXN));
     else SafePointMethods.call(sender, name, request, reply);

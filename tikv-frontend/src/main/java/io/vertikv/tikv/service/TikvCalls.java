@@ -61,7 +61,7 @@ public final class TikvCalls {
     call(api, method, request, CallLimits.RESPONSE_BYTES_MAX, done);
   }
 
-  /** The same, but {@linkplain CallLimits#roomNeeded asks for room} if the response would exceed so many bytes. */
+  /** The same, but {@linkplain CallResult.NeedsRoom asks for room} if the response would exceed so many bytes. */
   public void call(TikvApi api, TikvMethod method, ProtoMessage request, int room, Consumer<CallResult> done) {
     Consumer<CallResult> reply = result -> done.accept(method.error().apply(result));
     try {
