@@ -25,6 +25,7 @@ import io.vertikv.txn.mvcc.CommitRecord;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -43,7 +44,7 @@ final class TikvTraffic implements SimTraffic {
   private final SimTikvPort port;
   private final PercolatorBank bank;
   private long checkedEntries;
-  private long safePoint;
+  private long checkedSafePoint;
   /** Null: nothing. */
   private String awaited = "the clients";
 
@@ -70,11 +71,16 @@ final class TikvTraffic implements SimTraffic {
     ReferenceStore reference = cluster.ledger().reference();
     if (checkedEntries == reference.appliedEntries()) return;
     checkedEntries = reference.appliedEntries();
-    if (port.safePoint() <= safePoint) return;
-    safePoint = port.safePoint();
-    rows(reference.engine()).forEach((row, value) -> SimViolation.check(
-      TxnRows.kindOf(row) != TxnRows.LOCK || KeyLock.decode(value).startTs() >= safePoint,
-      "a lock of TiKV is older than the safe point %s", safePoint));
+    long safePoint = port.safePoint();
+    if (safePoint <= checkedSafePoint) return;
+    for (Map.Entry<byte[], byte[]> row : rows(reference.engine()).entrySet()) {
+      if (TxnRows.kindOf(row.getKey()) != TxnRows.LOCK || KeyLock.decode(row.getValue()).startTs() >= safePoint) continue;
+      // Its removal may be committed and not yet applied; then the next entry decides.
+      long region = reference.regionAt(row.getKey());
+      if (!reference.hasDigestAt(region, cluster.ledger().of(region).highest())) return;
+      throw new SimViolation("a lock of TiKV is older than the safe point " + safePoint);
+    }
+    checkedSafePoint = safePoint;
   }
 
   @Override
