@@ -107,7 +107,8 @@ public final class Vertikv implements AutoCloseable {
   public String tikvRawAddress() { return addressOf("TiKV raw"); }
 
   private String addressOf(String what) {
-    return ports.stream().filter(port -> port.what().equals(what)).map(port -> Ports.reachable(port.host(), port.port()))
+    return ports.stream().filter(port -> port.what().equals(what))
+        .map(port -> Ports.reachable(port.host(), port.port()))
         .findFirst().orElseThrow(() -> new IllegalStateException("the port is off: see VertikvOptions.withTikv"));
   }
 

@@ -38,7 +38,8 @@ final class PlaygroundCommand implements Callable<Integer> {
       description = "Data folder, kept on exit. Default: a temporary folder that is removed on exit.")
   private Path data;
 
-  @Option(names = "--tikv", description = "Also serve TiKV's clients: transactions 100 above each Redis port, raw keys 200 above.")
+  @Option(names = "--tikv",
+      description = "Also serve TiKV's clients: transactions 100 above each Redis port, raw keys 200 above.")
   private boolean tikv;
 
   @Override

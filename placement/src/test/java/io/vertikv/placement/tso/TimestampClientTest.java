@@ -326,7 +326,8 @@ class TimestampClientTest {
     List<Long> runs = new ArrayList<>();
     client.fetchRun(3, runs::add);
     long border = Timestamps.of(5, 0);
-    for (TimestampRun run : List.of(new TimestampRun(7, 2), new TimestampRun(border - 2, 3), new TimestampRun(border + 1, 3)))
+    for (TimestampRun run : List.of(new TimestampRun(7, 2), new TimestampRun(border - 2, 3),
+        new TimestampRun(border + 1, 3)))
       take().reply().answered(TimestampWire.encode(new TimestampWire.Answer.Given(run)));
     assertEquals(List.of(border + 1), runs);
   }

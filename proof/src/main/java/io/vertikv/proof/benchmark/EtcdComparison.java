@@ -90,7 +90,9 @@ abstract class EtcdComparison extends TrialCommand {
 
   /** @param given null: the first on the PATH */
   final Path installed(String name, Path given) {
-    Path found = given != null ? given : Executables.find(Executables.searchPath(), name).stream().findFirst().orElse(null);
+    Path found = given != null
+        ? given
+        : Executables.find(Executables.searchPath(), name).stream().findFirst().orElse(null);
     check(found != null && Files.isExecutable(found), name + " was not found: put it on the PATH, or give --" + name);
     return found;
   }
@@ -98,9 +100,9 @@ abstract class EtcdComparison extends TrialCommand {
   /** @param target where the clients connect */
   final BenchmarkTable newTable(PrintWriter out, String target) {
     return new BenchmarkTable(out, String.format(Locale.ROOT,
-          "Operations per second on %d processors: %,d records, %d clients at %s. Medians of %d turns of %s s.",
-          Runtime.getRuntime().availableProcessors(), records, clients, target, rounds,
-          seconds));
+        "Operations per second on %d processors: %,d records, %d clients at %s. Medians of %d turns of %s s.",
+        Runtime.getRuntime().availableProcessors(), records, clients, target, rounds,
+        seconds));
   }
 
   /** Returns the cluster with its load at the leader. */

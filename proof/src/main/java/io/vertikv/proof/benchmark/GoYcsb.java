@@ -62,7 +62,8 @@ final class GoYcsb {
     long done = 0;
     long nanos = 0;
     do {
-      long operations = Math.max(setup.clients(), (long) (perNano.getOrDefault(workload, 0.0) * (length.toNanos() - nanos)));
+      long operations = Math.max(setup.clients(),
+          (long) (perNano.getOrDefault(workload, 0.0) * (length.toNanos() - nanos)));
       GoYcsbReport report = execute("run", operations, mix(workload));
       perNano.put(workload, (double) operations / report.nanos());
       attempts += operations;
@@ -80,11 +81,13 @@ final class GoYcsb {
   private static List<String> mix(YcsbWorkload workload) {
     double reads = workload.readPercent() / 100.0;
     return workload == YcsbWorkload.E
-        ? List.of("readproportion=0", "updateproportion=0", "scanproportion=" + reads, "insertproportion=" + (1 - reads))
+        ? List.of("readproportion=0", "updateproportion=0", "scanproportion=" + reads,
+            "insertproportion=" + (1 - reads))
         : List.of("readproportion=" + reads, "updateproportion=" + (1 - reads));
   }
 
-  private GoYcsbReport execute(String phase, long operations, List<String> mix) throws IOException, InterruptedException {
+  private GoYcsbReport execute(String phase, long operations, List<String> mix)
+      throws IOException, InterruptedException {
     // Reads choose among insertcount records. Inserts begin at recordcount, which must lie past those of earlier processes.
     List<String> counts = List.of("threadcount=" + setup.clients(), "operationcount=" + operations,
         "insertcount=" + setup.records(), "recordcount=" + (setup.records() + attempts));

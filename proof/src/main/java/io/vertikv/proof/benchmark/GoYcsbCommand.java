@@ -31,6 +31,9 @@ public final class GoYcsbCommand extends EtcdComparison {
   @Option(names = "--regions", paramLabel = "N", defaultValue = "3",
       description = "Regions that hold the records of each API. Default: ${DEFAULT-VALUE}.")
   private int regions;
+  @Option(names = "--lease", description = "Our nodes keep changes, as for incremental backups.")
+  private boolean lease;
+
   @Option(names = "--property", paramLabel = "NAME=VALUE", description = "A property of go-ycsb. May be repeated.")
   private List<String> properties = new ArrayList<>();
 
@@ -51,7 +54,9 @@ public final class GoYcsbCommand extends EtcdComparison {
     Contender ours = servers.shaped(Competitor.thisBuild(), NODES, Shape.PRODUCTION.regions(),
         node -> List.of("--tikv-raw-port=" + rawPorts.get(node), "--tikv-port=" + txnPorts.get(node)));
     for (String space : List.of("raw", "tikv"))
-      for (int i = 0; i < regions; i++) servers.splitAt(ours, space, GoYcsb.KEY_PREFIX + (Long.MAX_VALUE / regions * i));
+      for (int i = 0; i < regions; i++)
+        servers.splitAt(ours, space, GoYcsb.KEY_PREFIX + (Long.MAX_VALUE / regions * i));
+    if (lease) Shape.OPEN.takeLease(ours.port());
     Contender theirs = startEtcd(vertx, servers);
 
     GoYcsb.Setup setup = new GoYcsb.Setup(program, records, clients, properties);

@@ -51,7 +51,8 @@ record YcsbEtcd(EtcdCalls calls, boolean transactional) implements YcsbStore {
   }
 
   private Future<Boolean> putIfUnchanged(Buffer key, Buffer value, List<ProtoMessage> found) {
-    ProtoWriter unchanged = new ProtoWriter().number(COMPARE_TARGET, TARGET_IS_REVISION).bytes(COMPARE_KEY, key.getBytes())
+    ProtoWriter unchanged = new ProtoWriter().number(COMPARE_TARGET, TARGET_IS_REVISION)
+        .bytes(COMPARE_KEY, key.getBytes())
         .item(COMPARE_REVISION, found.isEmpty() ? 0 : found.getFirst().number(RECORD_REVISION));
     ProtoWriter operation = new ProtoWriter().message(OPERATION_PUT, EtcdRpc.put(key, value));
     return calls

@@ -29,7 +29,8 @@ import java.util.stream.Stream;
  */
 final class Copies implements AutoCloseable {
   private static final Set<Space> IN_A_REPLICA = EnumSet.of(Space.KEYS, Space.FUNCTIONS);
-  private static final Set<Space> IN_THE_FEED = EnumSet.of(Space.KEYS, Space.FUNCTIONS, Space.RAW_KEYS, Space.TIKV_KEYS);
+  private static final Set<Space> IN_THE_FEED = EnumSet.of(Space.KEYS, Space.FUNCTIONS, Space.RAW_KEYS,
+      Space.TIKV_KEYS);
   private static final Set<Space> IN_A_BACKUP = EnumSet.allOf(Space.class);
   private static final String MARKER = "round-trip:marker";
   private static final String CHAIN = "chain";

@@ -54,7 +54,7 @@ final class GrpcTikvPort implements TikvPort {
   @Override
   public void locate(TikvApi api, String key, Consumer<Located> done) {
     askPd(api, "GetRegion", new ProtoWriter().bytes(2, api.encodeBound(key.getBytes(StandardCharsets.US_ASCII))),
-      response -> done.accept(response == null || !response.has(2) ? null : located(api, response)));
+        response -> done.accept(response == null || !response.has(2) ? null : located(api, response)));
   }
 
   private static Located located(TikvApi api, ProtoMessage response) {
@@ -63,7 +63,7 @@ final class GrpcTikvPort implements TikvPort {
     ProtoMessage epoch = region.message(4);
     int storeId = 2;
     return new Located(region.number(1), epoch.number(1), epoch.number(2), keyOf(api, region.bytes(2)),
-      keyOf(api, region.bytes(3)), leader.number(storeId), region.messages(5, peer -> peer.number(storeId)));
+        keyOf(api, region.bytes(3)), leader.number(storeId), region.messages(5, peer -> peer.number(storeId)));
   }
 
   private static String keyOf(TikvApi api, byte[] bound) {
@@ -78,8 +78,9 @@ final class GrpcTikvPort implements TikvPort {
   @Override
   public void holdSafePoint(String service, long ttlSeconds, long ts, LongConsumer done) {
     int minSafePoint = 4;
-    askPd(TikvApi.TXN, "UpdateServiceGCSafePoint", new ProtoWriter().text(2, service).number(3, ttlSeconds).number(4, ts),
-      response -> done.accept(response == null ? NO_ANSWER : response.number(minSafePoint)));
+    askPd(TikvApi.TXN, "UpdateServiceGCSafePoint",
+        new ProtoWriter().text(2, service).number(3, ttlSeconds).number(4, ts),
+        response -> done.accept(response == null ? NO_ANSWER : response.number(minSafePoint)));
   }
 
   @Override
@@ -88,14 +89,14 @@ final class GrpcTikvPort implements TikvPort {
   private void askPd(TikvApi api, String method, ProtoWriter request, Consumer<ProtoMessage> done) {
     turn = (turn + 1) % stores.size();
     send(api, turn, "/pdpb.PD/" + method, request.toByteArray(),
-      response -> done.accept(response == null || response.message(1).has(ERROR) ? null : response));
+        response -> done.accept(response == null || response.message(1).has(ERROR) ? null : response));
   }
 
   /** A call that fails has no answer, which the client counts. */
   private void send(TikvApi api, int node, String path, byte[] request, Consumer<ProtoMessage> done) {
     Context loop = vertx.getOrCreateContext();
     EtcdRpc.callPath(http, "127.0.0.1", cluster.ports(api).get(node), path, request)
-      .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
-      .onComplete(outcome -> loop.runOnContext(_ -> done.accept(outcome.result())));
+        .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+        .onComplete(outcome -> loop.runOnContext(_ -> done.accept(outcome.result())));
   }
 }

@@ -11,8 +11,8 @@ import picocli.CommandLine.Option;
 
 /** {@code vertikv trial tikv-bank}. */
 @Command(name = "tikv-bank", header = "Move money by TiKV's protocol, with clients that die at each step of a commit.",
-  description = "Regions split and merge, and three nodes are killed in turn. "
-    + "Fails if the history breaks snapshot isolation, if a raw counter is wrong, or if a lock stays.")
+    description = "Regions split and merge, and three nodes are killed in turn. "
+        + "Fails if the history breaks snapshot isolation, if a raw counter is wrong, or if a lock stays.")
 public final class TikvBankCommand extends TrialCommand {
   private static final int CLIENTS_MAX = 200;
   /** These two bound the history, which is kept in memory. */
@@ -20,15 +20,15 @@ public final class TikvBankCommand extends TrialCommand {
   private static final int COMMITS_MAX = 1_000;
 
   @Option(names = "--clients", paramLabel = "N", defaultValue = "12",
-    description = "How many clients share the " + TikvBankTrial.ACCOUNTS + " accounts. Default: ${DEFAULT-VALUE}.")
+      description = "How many clients share the " + TikvBankTrial.ACCOUNTS + " accounts. Default: ${DEFAULT-VALUE}.")
   private int clients;
 
   @Option(names = "--kills", paramLabel = "N", defaultValue = "6",
-    description = "How many kills, each after splits and before merges. Default: ${DEFAULT-VALUE}.")
+      description = "How many kills, each after splits and before merges. Default: ${DEFAULT-VALUE}.")
   private int kills;
 
   @Option(names = "--commits", paramLabel = "N", defaultValue = "100",
-    description = "How many commits between two faults. Default: ${DEFAULT-VALUE}.")
+      description = "How many commits between two faults. Default: ${DEFAULT-VALUE}.")
   private int commits;
 
   @Option(names = "--seed", paramLabel = "N", description = "Of the clients and the splits. Default: a new one.")

@@ -57,13 +57,15 @@ final class TikvBankTrial {
     List<Long> stores = new ArrayList<>();
     for (int node = 0; node < TikvCluster.NODES; node++) stores.add(cluster.node(node).storeId());
     bank = new PercolatorBank(new ClientLife.World(new GrpcTikvPort(vertx, cluster, stores), seeded.of("clients"),
-      LOCK_TTL_MILLIS, what -> events.merge(what, 1L, Long::sum), what -> failure.compareAndSet(null, new ChaosFailed(what))),
-      ACCOUNTS, TimeUnit.SECONDS.toMillis(LIFE_SECONDS));
+        LOCK_TTL_MILLIS, what -> events.merge(what, 1L, Long::sum),
+        what -> failure.compareAndSet(null, new ChaosFailed(what))),
+        ACCOUNTS, TimeUnit.SECONDS.toMillis(LIFE_SECONDS));
   }
 
   static boolean run(Plan plan, Path folder, PrintWriter out) throws IOException, InterruptedException {
     Vertx vertx = Vertx.vertx();
-    try (TikvCluster cluster = TikvCluster.start(plan.shape, folder, List.of("--tikv-gc-life-time", LIFE_SECONDS + "s"))) {
+    try (TikvCluster cluster = TikvCluster.start(plan.shape, folder,
+        List.of("--tikv-gc-life-time", LIFE_SECONDS + "s"))) {
       return new TikvBankTrial(cluster, vertx, plan.seed).run(plan, out);
     } finally {
       vertx.close().await();
@@ -77,20 +79,23 @@ final class TikvBankTrial {
       round(kill % TikvCluster.NODES, plan.commits);
       out.printf(Locale.ROOT, "kill %d of %d: %,d commits%n", kill + 1, plan.kills, bank.committed());
     }
-    await("a death at each step", () -> Stream.of(DeathStep.values()).map(DeathStep::label).allMatch(events::containsKey));
+    await("a death at each step",
+        () -> Stream.of(DeathStep.values()).map(DeathStep::label).allMatch(events::containsKey));
     onLoop("the end of all transactions", bank::stop);
     onLoop("the collection of all locks", bank::awaitNoLocks);
     onLoop("the last read", bank::close);
     Verdict verdict = bank.judge();
     out.println("how often a client");
     events.forEach((what, count) -> out.printf(Locale.ROOT, "%,9d  %s%n", count, what));
-    out.printf(Locale.ROOT, "%,d commits, %,d of unknown outcome, %,d reads of keys; no lock is left%nthe history: %s%n",
-      bank.committed(), bank.unknown(), bank.reads(), verdict);
+    out.printf(Locale.ROOT,
+        "%,d commits, %,d of unknown outcome, %,d reads of keys; no lock is left%nthe history: %s%n",
+        bank.committed(), bank.unknown(), bank.reads(), verdict);
     return verdict.holds();
   }
 
   private void round(int node, int commits) throws IOException, InterruptedException {
-    List<String> cuts = random.ints(0, ACCOUNTS).distinct().limit(CUTS_PER_ROUND).mapToObj(PercolatorBank::account).toList();
+    List<String> cuts = random.ints(0, ACCOUNTS).distinct().limit(CUTS_PER_ROUND).mapToObj(PercolatorBank::account)
+        .toList();
     cluster.split(cuts, TikvApi.TXN);
     awaitCommits(commits);
     cluster.lead(node, TikvApi.RAW, SwapCounters.KEYS.getFirst());
@@ -117,7 +122,7 @@ final class TikvBankTrial {
 
   private void await(String what, BooleanSupplier goal) throws InterruptedException {
     boolean reached = Poll.until(Duration.ofSeconds(PATIENCE_SECONDS), REST_MILLIS,
-      () -> failure.get() != null || goal.getAsBoolean());
+        () -> failure.get() != null || goal.getAsBoolean());
     if (failure.get() != null) throw new ChaosFailed("a client has failed: " + failure.get(), failure.get());
     if (!reached) throw new ChaosFailed("not reached in " + PATIENCE_SECONDS + " s: " + what + "; " + events);
   }

@@ -79,12 +79,14 @@ class TikvKeysInCopiesTest {
   }
 
   private ToolRun restore(LocalServer node, Object... options) {
-    return ToolRun.of(new RestoreCommand(), Stream.concat(Stream.of(folder, "--port", node.port()), Stream.of(options)).toArray());
+    return ToolRun.of(new RestoreCommand(),
+        Stream.concat(Stream.of(folder, "--port", node.port()), Stream.of(options)).toArray());
   }
 
   private static ToolRun compare(LocalServer one, LocalServer other, String... options) {
     return ToolRun.of(new CompareCommand(), Stream.concat(
-        Stream.of(one.address(), other.address(), "--recheck-pause", 0, "--leave-out", "users"), Stream.of(options)).toArray());
+        Stream.of(one.address(), other.address(), "--recheck-pause", 0, "--leave-out", "users"), Stream.of(options))
+        .toArray());
   }
 
   /** A hash of each stored row. */
@@ -93,7 +95,8 @@ class TikvKeysInCopiesTest {
     try (ClusterLink link = new ClusterLink(node);
         LeaseKeeper lease = LeaseKeeper.create(node, "rows", LeaseKeeper.SHORT, RetentionLease.Kind.SNAPSHOT)) {
       PastReader.snapshot(link, lease.ts(), PastReader.ALL, page -> page.commands().stream()
-          .filter(each -> each.name().startsWith("TIKV.")).forEach(each -> rows.add(Arrays.deepHashCode(each.words().toArray()))));
+          .filter(each -> each.name().startsWith("TIKV."))
+          .forEach(each -> rows.add(Arrays.deepHashCode(each.words().toArray()))));
     }
     return rows;
   }
@@ -102,7 +105,8 @@ class TikvKeysInCopiesTest {
   private static void fill(ClusterLink link, String prefix) throws IOException {
     List<WriteCommand> commands = new ArrayList<>();
     for (int ts = 1; ts <= VERSIONS; ts++)
-      commands.add(WriteCommand.of(0, "TIKV.SET", prefix + "hot", ts, ts, ts < VERSIONS ? "OLDER" : "NEWEST", ts, ts - 1, 0, 0));
+      commands.add(
+          WriteCommand.of(0, "TIKV.SET", prefix + "hot", ts, ts, ts < VERSIONS ? "OLDER" : "NEWEST", ts, ts - 1, 0, 0));
     for (int at = 0; at < VERSIONS; at += 500)
       for (RespReply reply : link.pipeline(commands.subList(at, Math.min(VERSIONS, at + 500)))) Refusal.unless(reply);
     byte[] large = new byte[CallLimits.VALUE_BYTES_MAX];
@@ -130,7 +134,8 @@ class TikvKeysInCopiesTest {
       long moment = link.now();
       fill(link, "b:");
       link.deleteRange(new TikvKeySpace(), Bytes.utf8("a:e").array(), Bytes.utf8("b").array());
-      ToolRun.of(new CtlCommand(), "--admin", admin(source), "rules", "set", "r", "--tikv", "--prefix", "c", "--replicas", 1).expect(0);
+      ToolRun.of(new CtlCommand(), "--admin", admin(source), "rules", "set", "r", "--tikv", "--prefix", "c",
+          "--replicas", 1).expect(0);
       backUp(source).expect(0);
       ToolRun.of(new BackupCommand(), "verify", folder).expect(0);
 
@@ -140,7 +145,8 @@ class TikvKeysInCopiesTest {
       compare(source, target).expect(0, "2 keys compared");
       restore(target, "--replace", "--at", moment).expect(0);
       assertEquals(earlier, rows(target));
-      compare(source, target).expect(4, "tikv key \"b:hot\": only at the source", "tikv key \"a:hot\": only at the target");
+      compare(source, target).expect(4, "tikv key \"b:hot\": only at the source",
+          "tikv key \"a:hot\": only at the target");
     }
   }
 
@@ -153,7 +159,8 @@ class TikvKeysInCopiesTest {
       source.call("TIKV.ROW", key + ":locked", LOCK, emptyLock());
       backUp(source).expect(0);
     }
-    LocalServer target = node(Map.of("tikv.port", "" + ChaosPorts.free(1).getFirst().admin(), "tikv.gc-life-time", "1s"), "g");
+    LocalServer target = node(
+        Map.of("tikv.port", "" + ChaosPorts.free(1).getFirst().admin(), "tikv.gc-life-time", "1s"), "g");
     restore(target).expect(0, "3 commands");
     MoveTrial.await(() -> rows(target).isEmpty());
     restore(target).expect(0);
@@ -240,8 +247,10 @@ class TikvKeysInCopiesTest {
     try (BackupStorage storage = new FolderStorage(folder)) {
       String id = BackupSet.newId(ts, true, "00000000");
       PartFile part = new PartFile(storage, id, 0, true);
-      part.add(new PastReader.Commit(ts, List.of(WriteCommand.of(WriteCommand.NO_DATABASE, List.of(command.split(" "))))));
-      new BackupManifest(id, ts, BackupManifest.Source.UNKNOWN, part.finish(), List.of(), List.of(), ClusterSettings.NONE)
+      part.add(
+          new PastReader.Commit(ts, List.of(WriteCommand.of(WriteCommand.NO_DATABASE, List.of(command.split(" "))))));
+      new BackupManifest(id, ts, BackupManifest.Source.UNKNOWN, part.finish(), List.of(), List.of(),
+          ClusterSettings.NONE)
           .writeTo(storage);
     }
   }

@@ -73,7 +73,8 @@ class TidyTest {
         "txn|redis|resp|" + shell, "region", "redis|resp|" + shell, "txn-layer", "redis|resp|" + shell, "redis-data",
         "resp|" + shell, "resp-frontend", shell, "transfer", "server|tools|proof", "server", "embedded|tools|proof",
         "embedded", "tools|proof", "tools", "embedded|proof"));
-    for (String below : List.of("store", "placement", "region", "txn-layer", "redis-data")) above.merge(below, "|tikv", String::concat);
+    for (String below : List.of("store", "placement", "region", "txn-layer", "redis-data"))
+      above.merge(below, "|tikv", String::concat);
     above.put("tikv-frontend", "resp|" + shell);
     above.forEach((module, packages) -> assertEquals(NO_VIOLATIONS,
         sources.main(module).lines("^import (static )?io\\.vertikv\\.(" + packages + ")\\..*")));

@@ -62,13 +62,16 @@ public final class JavaClientLoad {
     System.exit(0);
   }
 
-  static String account(String bank, int index) { return String.format(Locale.ROOT, "%s/%02d", bank, index % ACCOUNTS); }
+  static String account(String bank, int index) {
+    return String.format(Locale.ROOT, "%s/%02d", bank, index % ACCOUNTS);
+  }
 
   private void run(String txnAddresses, String rawAddresses) {
     repeat("connect", () -> transactions = new JavaTransactions(
         JavaTransactions.open(TiConfiguration.createDefault(txnAddresses), TIMEOUT_MILLIS)));
     repeat("connect",
-        () -> raw = JavaTransactions.open(TiConfiguration.createRawDefault(rawAddresses), TIMEOUT_MILLIS).createRawClient());
+        () -> raw = JavaTransactions.open(TiConfiguration.createRawDefault(rawAddresses), TIMEOUT_MILLIS)
+            .createRawClient());
     while (true) {
       repeat("raw", this::rawStep);
       repeat("optimistic", this::bankStep);
@@ -115,7 +118,8 @@ public final class JavaClientLoad {
     transactions.write(startTs, written, Until.DONE, RETRY_MILLIS);
     acknowledged.putAll(written);
     assertEquals(before, balances(startTs));
-    Exception refusal = assertThrows(Exception.class, () -> transactions.write(oldTs, Map.of(payer, "0"), Until.DONE, 1));
+    Exception refusal = assertThrows(Exception.class,
+        () -> transactions.write(oldTs, Map.of(payer, "0"), Until.DONE, 1));
     if (!causes(refusal).contains("conflict")) throw refusal;
   }
 

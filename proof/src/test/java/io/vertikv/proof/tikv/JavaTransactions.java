@@ -45,7 +45,8 @@ final class JavaTransactions implements AutoCloseable {
 
   /** The keys that begin with the name and a slash. */
   Map<String, String> scan(String name, long ts) {
-    List<Kvrpcpb.KvPair> pairs = reader.scan(ByteString.copyFromUtf8(name + "/"), ByteString.copyFromUtf8(name + "0"), ts);
+    List<Kvrpcpb.KvPair> pairs = reader.scan(ByteString.copyFromUtf8(name + "/"), ByteString.copyFromUtf8(name + "0"),
+        ts);
     Map<String, String> found = new TreeMap<>();
     for (Kvrpcpb.KvPair pair : pairs) found.put(pair.getKey().toStringUtf8(), pair.getValue().toStringUtf8());
     if (found.size() != pairs.size()) throw new AssertionError("a scan has a key twice: " + pairs);
@@ -70,7 +71,8 @@ final class JavaTransactions implements AutoCloseable {
       long commitTs = now();
       phases.commitPrimaryKey(ConcreteBackOffer.newCustomBackOff(TIMEOUT_MILLIS), primary, commitTs);
       if (until == Until.PRIMARY_COMMITTED) return;
-      phases.commitSecondaryKeys(pairs.stream().skip(1).map(pair -> new ByteWrapper(pair.getKey())).iterator(), commitTs,
+      phases.commitSecondaryKeys(pairs.stream().skip(1).map(pair -> new ByteWrapper(pair.getKey())).iterator(),
+          commitTs,
           TIMEOUT_MILLIS);
     }
   }

@@ -63,7 +63,8 @@ class TikvBesideRedisTest {
     TiConfiguration configuration = TiConfiguration.createRawDefault(node.tikvRawAddress());
     configuration.setRawKVWriteTimeoutInMS(JavaTransactions.TIMEOUT_MILLIS);
     try (TiSession session = JavaTransactions.open(configuration);
-        RespLink redis = server.open(); RespLink listener = server.open()) {
+        RespLink redis = server.open();
+        RespLink listener = server.open()) {
       RawKVClient raw = session.createRawClient();
       track(redis, listener);
       redis.call("RAW.GET", "k");
@@ -103,8 +104,10 @@ class TikvBesideRedisTest {
 
   @Test
   void theFeedShowsEachCommittedWriteOnceAndCachesHearNothing() throws Exception {
-    try (JavaTransactions tikv = new JavaTransactions(node.tikvAddress()); ClusterLink feed = new ClusterLink(server);
-        RespLink redis = server.open(); RespLink listener = server.open()) {
+    try (JavaTransactions tikv = new JavaTransactions(node.tikvAddress());
+        ClusterLink feed = new ClusterLink(server);
+        RespLink redis = server.open();
+        RespLink listener = server.open()) {
       track(redis, listener, "BCAST");
       long ts = ReplyParts.integer(feed.call("RETENTION", "CREATE", "feed", 600, "CHANGES"));
       for (String value : List.of("1", "2", "")) tikv.write(tikv.now(), Map.of("a", value), Until.DONE);

@@ -101,7 +101,8 @@ class TikvClientsTest {
   @Test
   void aDeadlockAcrossThreeLeadersIsBroken() throws Exception {
     for (int node = 0; node < TikvCluster.NODES; node++) cluster.lead(node, TikvApi.TXN, OWN_REGIONS.get(node));
-    try (ClientProcess go = ClientProcess.start("go", folder, "deadlock", cluster.addresses(TikvApi.TXN), "z", "zy", "zz")) {
+    try (ClientProcess go = ClientProcess.start("go", folder, "deadlock", cluster.addresses(TikvApi.TXN), "z", "zy",
+        "zz")) {
       go.awaitSuccess();
       assertEquals(List.of(1L, 2L), List.of(go.count("deadlock"), go.count("committed")));
     }
@@ -131,7 +132,8 @@ class TikvClientsTest {
   /** In a process, because the command reads the password from its environment. */
   private void backUp(String kind) throws Exception {
     List<String> command = Program.own(Main.class).command(List.of(), List.of("backup", "create",
-        folder.resolve("backups").toString(), "--incremental", "--port", Integer.toString(cluster.node(0).redisPort())));
+        folder.resolve("backups").toString(), "--incremental", "--port",
+        Integer.toString(cluster.node(0).redisPort())));
     try (ClientProcess tool = ClientProcess.start("backup", folder, command,
         Map.of(Variables.CTL_PASSWORD, Credentials.DEFAULT.password()))) {
       tool.awaitSuccess();
@@ -162,7 +164,8 @@ class TikvClientsTest {
 
   private void startLoads(List<String> languages) throws Exception {
     for (String language : languages)
-      loads.add(ClientProcess.start(language, folder, "load", cluster.addresses(TikvApi.TXN), cluster.addresses(TikvApi.RAW)));
+      loads.add(ClientProcess.start(language, folder, "load", cluster.addresses(TikvApi.TXN),
+          cluster.addresses(TikvApi.RAW)));
     for (ClientProcess load : loads) load.awaitRounds(1, "at its start");
   }
 

@@ -36,13 +36,16 @@ final class GrpcWire implements AutoCloseable {
 
   GrpcWire(Vertx vertx, String address, HttpClientOptions options) {
     // A failure reaches the test through its calls.
-    http = vertx.httpClientBuilder().with(options.setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false))
+    http = vertx.httpClientBuilder()
+        .with(options.setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false))
         .withConnectHandler(connection -> connection.exceptionHandler(_ -> {})).build();
     context = vertx.getOrCreateContext();
     port = URI.create("//" + address).getPort();
   }
 
-  static Buffer header(int compressed, int length) { return Buffer.buffer().appendByte((byte) compressed).appendInt(length); }
+  static Buffer header(int compressed, int length) {
+    return Buffer.buffer().appendByte((byte) compressed).appendInt(length);
+  }
 
   static Buffer frame(byte[] message) { return header(0, message.length).appendBytes(message); }
 
@@ -64,8 +67,10 @@ final class GrpcWire implements AutoCloseable {
   /** Begins a request for the region of a key, with its context. */
   ProtoWriter request(String key) {
     ProtoMessage found = call("pdpb.PD/GetRegion", new ProtoWriter().text(2, key));
-    return new ProtoWriter().message(1, new ProtoWriter().number(1, found.message(2).number(1)).bytes(2, found.message(2).bytes(4))
-        .bytes(3, found.bytes(3))).text(2, key);
+    return new ProtoWriter()
+        .message(1, new ProtoWriter().number(1, found.message(2).number(1)).bytes(2, found.message(2).bytes(4))
+            .bytes(3, found.bytes(3)))
+        .text(2, key);
   }
 
   @Override
@@ -78,7 +83,8 @@ final class GrpcWire implements AutoCloseable {
     private Buffer rest = Buffer.buffer();
 
     private OpenCall(HttpClientRequest request, boolean reads) {
-      this.request = request.setChunked(true).putHeader("content-type", "application/grpc").putHeader("grpc-encoding", "gzip")
+      this.request = request.setChunked(true).putHeader("content-type", "application/grpc")
+          .putHeader("grpc-encoding", "gzip")
           .exceptionHandler(_ -> {});
       request.response().compose(response -> {
         if (!reads) response.pause();
@@ -122,7 +128,9 @@ final class GrpcWire implements AutoCloseable {
     }
 
     /** The name of the status, and its text. No message may come before. */
-    String status() { return assertInstanceOf(String.class, take()); }
+    String status() {
+      return assertInstanceOf(String.class, take());
+    }
 
     Object take() {
       Object next = assertDoesNotThrow(() -> received.poll(30, TimeUnit.SECONDS));

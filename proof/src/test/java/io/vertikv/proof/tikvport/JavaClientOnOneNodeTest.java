@@ -34,7 +34,8 @@ import redis.clients.jedis.Jedis;
 @SuppressWarnings("try") // The client declares that closing throws Exception.
 class JavaClientOnOneNodeTest {
   private static final int TIMEOUT_MILLIS = 30_000;
-  private static final List<ByteString> KEYS = IntStream.range(100, 130).mapToObj(i -> ByteString.copyFromUtf8("key/\0" + i)).toList();
+  private static final List<ByteString> KEYS = IntStream.range(100, 130)
+      .mapToObj(i -> ByteString.copyFromUtf8("key/\0" + i)).toList();
   private static final ByteString END = ByteString.copyFromUtf8("z");
   private static Vertikv node;
 
@@ -45,7 +46,8 @@ class JavaClientOnOneNodeTest {
   static void stop() { node.close(); }
 
   private static TiSession open(TiConfiguration configuration) {
-    configuration.setTimeout(TIMEOUT_MILLIS).setForwardTimeout(TIMEOUT_MILLIS).setGrpcHealthCheckTimeout(TIMEOUT_MILLIS);
+    configuration.setTimeout(TIMEOUT_MILLIS).setForwardTimeout(TIMEOUT_MILLIS)
+        .setGrpcHealthCheckTimeout(TIMEOUT_MILLIS);
     configuration.setRawKVBatchWriteTimeoutInMS(TIMEOUT_MILLIS);
     configuration.setWarmUpEnable(false);
     return TiSession.create(configuration);
@@ -61,11 +63,14 @@ class JavaClientOnOneNodeTest {
     }
   }
 
-  private static List<ByteString> values(List<Kvrpcpb.KvPair> pairs) { return pairs.stream().map(Kvrpcpb.KvPair::getValue).toList(); }
+  private static List<ByteString> values(List<Kvrpcpb.KvPair> pairs) {
+    return pairs.stream().map(Kvrpcpb.KvPair::getValue).toList();
+  }
 
   @Test
   void rawKeysAreScannedAcrossASplitAndSeenByRedisClients() throws Exception {
-    try (TiSession session = open(TiConfiguration.createRawDefault(node.tikvRawAddress())); RawKVClient client = session.createRawClient();
+    try (TiSession session = open(TiConfiguration.createRawDefault(node.tikvRawAddress()));
+        RawKVClient client = session.createRawClient();
         Jedis redis = new Jedis(node.host(), node.port(), TIMEOUT_MILLIS)) {
       client.batchPut(KEYS.stream().collect(Collectors.toMap(key -> key, key -> key)));
       split(node.tikvRawAddress());
@@ -77,18 +82,22 @@ class JavaClientOnOneNodeTest {
 
   @Test
   void aReaderFinishesATransactionWhoseRegionHasSplit() throws Exception {
-    try (TiSession session = open(TiConfiguration.createDefault(node.tikvAddress())); KVClient reader = session.createKVClient();
+    try (TiSession session = open(TiConfiguration.createDefault(node.tikvAddress()));
+        KVClient reader = session.createKVClient();
         TwoPhaseCommitter writer = new TwoPhaseCommitter(session, session.getTimestamp().getVersion());
         GrpcWire wire = new GrpcWire(node.vertx(), node.tikvAddress())) {
       byte[] primary = KEYS.getFirst().toByteArray();
       writer.prewritePrimaryKey(ConcreteBackOffer.newCustomBackOff(TIMEOUT_MILLIS), primary, primary);
       split(node.tikvAddress());
       writer.prewriteSecondaryKeys(primary,
-          KEYS.stream().skip(1).map(key -> new BytePairWrapper(key.toByteArray(), key.toByteArray())).iterator(), TIMEOUT_MILLIS);
-      writer.commitPrimaryKey(ConcreteBackOffer.newCustomBackOff(TIMEOUT_MILLIS), primary, session.getTimestamp().getVersion());
+          KEYS.stream().skip(1).map(key -> new BytePairWrapper(key.toByteArray(), key.toByteArray())).iterator(),
+          TIMEOUT_MILLIS);
+      writer.commitPrimaryKey(ConcreteBackOffer.newCustomBackOff(TIMEOUT_MILLIS), primary,
+          session.getTimestamp().getVersion());
       long ts = session.getTimestamp().getVersion();
       assertEquals(KEYS, KEYS.stream().map(key -> reader.get(key, ts)).toList());
-      wire.call("tikvpb.Tikv/UnsafeDestroyRange", new ProtoWriter().bytes(2, KEYS.get(15).toByteArray()).bytes(3, END.toByteArray()));
+      wire.call("tikvpb.Tikv/UnsafeDestroyRange",
+          new ProtoWriter().bytes(2, KEYS.get(15).toByteArray()).bytes(3, END.toByteArray()));
       assertEquals(KEYS.subList(0, 15), values(reader.scan(KEYS.getFirst(), END, ts)));
     }
   }

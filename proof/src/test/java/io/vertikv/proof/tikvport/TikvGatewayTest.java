@@ -32,8 +32,10 @@ class TikvGatewayTest {
       cluster.startSpares();
       Vertx vertx = Vertx.vertx();
       try (GrpcWire wire = new GrpcWire(vertx, address)) {
-        assertEquals(List.of("http://" + address), wire.call("pdpb.PD/GetMembers", new ProtoWriter()).messages(2, member -> member.text(4)));
-        assertEquals(address, wire.call("pdpb.PD/GetStore", new ProtoWriter().number(2, cluster.node(0).storeId())).message(2).text(2));
+        assertEquals(List.of("http://" + address),
+            wire.call("pdpb.PD/GetMembers", new ProtoWriter()).messages(2, member -> member.text(4)));
+        assertEquals(address,
+            wire.call("pdpb.PD/GetStore", new ProtoWriter().number(2, cluster.node(0).storeId())).message(2).text(2));
         assertTrue(wire.call("pdpb.PD/Tso", new ProtoWriter().number(2, 20_000)).message(3).number(2) >= 19_999);
         new PlacementRequests(cluster).reach(List.of("regions/split?raw=m"));
         PlacementRequests.await("the split at the gateway",

@@ -56,7 +56,8 @@ class TikvGuardsTest {
   @Test
   void theTwoPortsMustDiffer() {
     VertikvOptions same = OPEN.with("tikv.port", "2379").with("tikv.raw-port", "2379");
-    assertTrue(assertThrows(ConfigRefused.class, () -> Vertikv.start(same)).getMessage().contains("2379 is another port"));
+    assertTrue(
+        assertThrows(ConfigRefused.class, () -> Vertikv.start(same)).getMessage().contains("2379 is another port"));
   }
 
   @Test
@@ -75,7 +76,8 @@ class TikvGuardsTest {
 
   @Test
   void aChangeOfTheDefaultUserEndsOpenStreams() throws Exception {
-    try (Vertikv node = Vertikv.start(OPEN); Jedis redis = new Jedis(node.host(), node.port(), 60_000);
+    try (Vertikv node = Vertikv.start(OPEN);
+        Jedis redis = new Jedis(node.host(), node.port(), 60_000);
         GrpcWire wire = new GrpcWire(node.vertx(), node.tikvRawAddress())) {
       for (String rule : List.of(">secret", "off", "-@write", "resetkeys")) {
         redis.aclSetUser("default", "on", "nopass", "resetkeys", "~*", "+@all");
@@ -97,9 +99,10 @@ class TikvGuardsTest {
     TlsFiles files = new TestAuthority("first").writeTo(folder, true);
     TlsFiles ofNext = next.writeTo(Files.createDirectory(folder.resolve("next")), true);
     int tlsPort = ChaosPorts.free(1).getFirst().admin();
-    try (Vertikv node = Vertikv.start(WITH_PASSWORD.with(Map.of("tls.port", Integer.toString(tlsPort), "tls.auth-clients", "optional",
-        "tls.cert-file", files.certificate().toString(), "tls.key-file", files.key().toString(), "tls.ca-cert-file",
-        files.authority().orElseThrow().toString(), "tls.reload", "50ms")))) {
+    try (Vertikv node = Vertikv
+        .start(WITH_PASSWORD.with(Map.of("tls.port", Integer.toString(tlsPort), "tls.auth-clients", "optional",
+            "tls.cert-file", files.certificate().toString(), "tls.key-file", files.key().toString(), "tls.ca-cert-file",
+            files.authority().orElseThrow().toString(), "tls.reload", "50ms")))) {
       assertEquals("served", outcome(node, trusting(files).setKeyCertOptions(certificate(files))));
       assertTrue(outcome(node, trusting(files)).startsWith("UNAUTHENTICATED"));
       assertNotEquals("served", outcome(node, trusting(files).setKeyCertOptions(certificate(ofNext))));
@@ -125,8 +128,10 @@ class TikvGuardsTest {
   @Test
   @Tag("slow")
   void aRefusedConnectionLosesItsPlace() throws Exception {
-    try (Vertikv node = Vertikv.start(OPEN); Jedis redis = new Jedis(node.host(), node.port(), 60_000);
-        AdminPort admin = new AdminPort(node.adminPort()); GrpcWire wire = new GrpcWire(node.vertx(), node.tikvAddress())) {
+    try (Vertikv node = Vertikv.start(OPEN);
+        Jedis redis = new Jedis(node.host(), node.port(), 60_000);
+        AdminPort admin = new AdminPort(node.adminPort());
+        GrpcWire wire = new GrpcWire(node.vertx(), node.tikvAddress())) {
       GrpcWire.OpenCall silent = wire.open(TSO).send(one());
       silent.next();
       redis.aclSetUser("default", ">secret");

@@ -88,7 +88,9 @@ class TikvPortsTest {
     return wire.call(GrpcWire.BATCH, GrpcWire.batch(1, field, request)).message(1).message(field);
   }
 
-  private void putLarge() { assertEquals(0, raw.call("tikvpb.Tikv/RawPut", raw.request("large").bytes(3, LARGE)).length()); }
+  private void putLarge() {
+    assertEquals(0, raw.call("tikvpb.Tikv/RawPut", raw.request("large").bytes(3, LARGE)).length());
+  }
 
   @Test
   void theResponsesOfOneTurnLeaveTogether() {
@@ -102,11 +104,13 @@ class TikvPortsTest {
   void whatAPortLacksIsRefusedByName() {
     ProtoWriter none = new ProtoWriter();
     assertEquals("VertiKV does not support the coprocessor (Coprocessor)", inBatch(txn, 22, none).text(4));
-    assertEquals("VertiKV does not support pipelined transactions (KvFlush)", inBatch(txn, 37, none).message(2).text(3));
+    assertEquals("VertiKV does not support pipelined transactions (KvFlush)",
+        inBatch(txn, 37, none).message(2).text(3));
     assertEquals("VertiKV does not support command 999 of BatchCommands", inBatch(txn, 999, none).message(1).text(1));
     assertEquals("RawGet belongs to the raw API: connect to tikv.raw-port", inBatch(txn, RAW_GET, none).text(2));
     assertTrue(raw.call("tikvpb.Tikv/UnsafeDestroyRange", none).text(2).endsWith("connect to tikv.port"));
-    assertTrue(raw.call("pdpb.PD/UpdateGCSafePoint", none).message(1).message(2).text(2).endsWith("connect to tikv.port"));
+    assertTrue(
+        raw.call("pdpb.PD/UpdateGCSafePoint", none).message(1).message(2).text(2).endsWith("connect to tikv.port"));
     assertEquals("UNIMPLEMENTED VertiKV does not support /keyspacepb.Keyspace/LoadKeyspace",
         txn.open("keyspacepb.Keyspace/LoadKeyspace").send(none).status());
   }
@@ -125,7 +129,8 @@ class TikvPortsTest {
     ProtoMessage now = txn.call("pdpb.PD/Tso", new ProtoWriter().number(2, 1)).message(3);
     long ts = Timestamps.of(now.number(1), (int) now.number(2));
     assertEquals(ts, txn.call("pdpb.PD/UpdateGCSafePoint", new ProtoWriter().number(2, ts)).number(2));
-    for (ProtoWriter range : List.of(new ProtoWriter().text(1, SAFE_POINT), new ProtoWriter().text(1, "/").text(2, "\0")))
+    for (ProtoWriter range : List.of(new ProtoWriter().text(1, SAFE_POINT),
+        new ProtoWriter().text(1, "/").text(2, "\0")))
       assertEquals(Long.toString(ts), txn.call("etcdserverpb.KV/Range", range).message(2).text(5));
     assertFalse(txn.call("etcdserverpb.KV/Range", new ProtoWriter().text(1, "/tidb")).has(2));
   }
@@ -152,10 +157,14 @@ class TikvPortsTest {
   @EnumSource(value = HttpClient.Version.class, names = {"HTTP_1_1", "HTTP_2"})
   void theSamePortHasPages(HttpClient.Version version) throws Exception {
     try (HttpClient http = HttpClient.newBuilder().version(version).build()) {
-      for (var page : Map.of("/config", "\"api-version\":1", "/pd/api/v1/regions", "\"count\":1", "/pd/api/v1/stores", node.tikvAddress(),
-          "/pd/api/v1/members", node.tikvAddress(), "/pd/api/v1/health", "\"health\":true", "/other", "does not support GET /other").entrySet()) {
-        String body = http.send(HttpRequest.newBuilder(URI.create("http://" + node.tikvAddress() + page.getKey())).build(),
-            HttpResponse.BodyHandlers.ofString()).body();
+      for (var page : Map.of("/config", "\"api-version\":1", "/pd/api/v1/regions", "\"count\":1", "/pd/api/v1/stores",
+          node.tikvAddress(),
+          "/pd/api/v1/members", node.tikvAddress(), "/pd/api/v1/health", "\"health\":true", "/other",
+          "does not support GET /other").entrySet()) {
+        String body = http
+            .send(HttpRequest.newBuilder(URI.create("http://" + node.tikvAddress() + page.getKey())).build(),
+                HttpResponse.BodyHandlers.ofString())
+            .body();
         assertTrue(body.contains(page.getValue()), body);
       }
     }
@@ -163,8 +172,10 @@ class TikvPortsTest {
 
   @Test
   void messagesAreCheckedBeforeTheyAreStored() throws IOException {
-    assertTrue(raw.open(HEALTH).send(GrpcWire.header(0, -1)).status().startsWith("RESOURCE_EXHAUSTED a message of 4294967295"));
-    assertEquals("INVALID_ARGUMENT the stream ends within a message", raw.open(HEALTH).send(GrpcWire.header(0, 9)).end().status());
+    assertTrue(raw.open(HEALTH).send(GrpcWire.header(0, -1)).status()
+        .startsWith("RESOURCE_EXHAUSTED a message of 4294967295"));
+    assertEquals("INVALID_ARGUMENT the stream ends within a message",
+        raw.open(HEALTH).send(GrpcWire.header(0, 9)).end().status());
     assertEquals("INVALID_ARGUMENT a damaged message: 0 requests have 1 ids",
         raw.open(GrpcWire.BATCH).send(new ProtoWriter().item(2, 1)).status());
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
@@ -199,7 +210,8 @@ class TikvPortsTest {
     try (GrpcWire idle = new GrpcWire(node.vertx(), node.tikvRawAddress())) {
       GrpcWire.OpenCall unread = idle.open(GrpcWire.BATCH, false);
       ProtoWriter read = raw.request("large").number(3, field == RAW_SCAN ? 100 : 0);
-      String answered = "vertikv_tikv_call_seconds_count{method=\"" + (field == RAW_SCAN ? "RawScan" : "RawGet") + "\"}";
+      String answered = "vertikv_tikv_call_seconds_count{method=\"" + (field == RAW_SCAN ? "RawScan" : "RawGet")
+          + "\"}";
       double before = admin.figure(answered);
       for (int i = 0; i < 100; i++) unread.send(GrpcWire.batch(100, field, read));
       await(() -> admin.figure(answered) >= before + 5);
@@ -248,7 +260,8 @@ class TikvPortsTest {
   @Test
   @Tag("slow")
   void aStalledClientThatFillsTheAccountIsClosed() throws Exception {
-    assertEquals(0, raw.call("tikvpb.Tikv/RawPut", raw.request("huge").bytes(3, new byte[CallLimits.VALUE_BYTES_MAX])).length());
+    assertEquals(0,
+        raw.call("tikvpb.Tikv/RawPut", raw.request("huge").bytes(3, new byte[CallLimits.VALUE_BYTES_MAX])).length());
     try (GrpcWire idle = new GrpcWire(node.vertx(), node.tikvRawAddress())) {
       idle.open(GrpcWire.BATCH, false).send(GrpcWire.batch(100, RAW_GET, raw.request("huge")));
       await(() -> held() > CallLimits.VALUE_BYTES_MAX);
@@ -261,23 +274,30 @@ class TikvPortsTest {
   @Test
   void randomMessagesGetAnAnswerOrAnError() {
     List<String> methods = new ArrayList<>(Collections.nCopies(8, GrpcWire.BATCH));
-    methods.addAll(List.of(HEALTH, "etcdserverpb.KV/Range", "etcdserverpb.Cluster/MemberList", "etcdserverpb.Maintenance/Status",
-        "tikvpb.Tikv/UnsafeDestroyRange"));
-    Stream.concat(SafePointMethods.NAMES.stream(), Stream.of("GetMembers", "Tso", "GetStore", "GetRegion", "GetPrevRegion",
-        "GetRegionByID", "ScanRegions", "BatchScanRegions", "QueryRegion")).forEach(name -> methods.add("pdpb.PD/" + name));
+    methods.addAll(
+        List.of(HEALTH, "etcdserverpb.KV/Range", "etcdserverpb.Cluster/MemberList", "etcdserverpb.Maintenance/Status",
+            "tikvpb.Tikv/UnsafeDestroyRange"));
+    Stream
+        .concat(SafePointMethods.NAMES.stream(),
+            Stream.of("GetMembers", "Tso", "GetStore", "GetRegion", "GetPrevRegion",
+                "GetRegionByID", "ScanRegions", "BatchScanRegions", "QueryRegion"))
+        .forEach(name -> methods.add("pdpb.PD/" + name));
     Set<String> statuses = new TreeSet<>();
     // A node of its own, since some of these messages set barriers.
-    try (Vertikv own = Vertikv.start(VertikvOptions.defaults().withTikv()); GrpcWire wire = new GrpcWire(own.vertx(), own.tikvAddress())) {
+    try (Vertikv own = Vertikv.start(VertikvOptions.defaults().withTikv());
+        GrpcWire wire = new GrpcWire(own.vertx(), own.tikvAddress())) {
       for (int seed = 0; seed < Integer.getInteger("messages", 1000); seed++) {
         SplittableRandom random = new SplittableRandom(seed);
         String method = methods.get(random.nextInt(methods.size()));
         ProtoWriter message = randomMessage(random, 2);
-        byte[] bytes = (method.equals(GrpcWire.BATCH) ? GrpcWire.batch(2, random.nextInt(1, 45), message) : message).toByteArray();
+        byte[] bytes = (method.equals(GrpcWire.BATCH) ? GrpcWire.batch(2, random.nextInt(1, 45), message) : message)
+            .toByteArray();
         if (bytes.length > 0 && random.nextInt(3) == 0) bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
         GrpcWire.OpenCall call = wire.open(method).send(GrpcWire.frame(bytes)).end();
         Object last = call.take();
         while (last instanceof ProtoMessage) last = call.take();
-        assertTrue(last.toString().matches("OK |INVALID_ARGUMENT (?!internal).*"), "seed " + seed + ", " + method + ": " + last);
+        assertTrue(last.toString().matches("OK |INVALID_ARGUMENT (?!internal).*"),
+            "seed " + seed + ", " + method + ": " + last);
         statuses.add(last.toString().split(" ", 2)[0]);
       }
     }

@@ -47,7 +47,8 @@ class UndeterminedCallTest implements RegionGateway {
     ProtoWriter put = new ProtoWriter().message(1, context).text(2, "key").text(3, "value");
     try (GrpcWire wire = new GrpcWire(vertx, "127.0.0.1:" + server.future().await().actualPort())) {
       assertEquals("UNAVAILABLE the leader is gone", wire.open("tikvpb.Tikv/RawPut").send(put).end().status());
-      assertEquals("UNAVAILABLE the leader is gone", wire.open(GrpcWire.BATCH).send(GrpcWire.batch(2, RAW_PUT, put)).status());
+      assertEquals("UNAVAILABLE the leader is gone",
+          wire.open(GrpcWire.BATCH).send(GrpcWire.batch(2, RAW_PUT, put)).status());
     } finally {
       vertx.close().await();
     }
@@ -57,7 +58,8 @@ class UndeterminedCallTest implements RegionGateway {
     Loop loop = VertxLoop.of(vertx.getOrCreateContext());
     RouteCache routes = new RouteCache();
     routes.put(List.of(new RegionRoute(2, KeyRange.ALL, RegionEpoch.FIRST, 1, List.of(1L))));
-    RegionSender sender = new RegionSender(new RegionSender.Environment(loop, this, routes, null, null, ClusterVersion.newest(), () -> null));
+    RegionSender sender = new RegionSender(
+        new RegionSender.Environment(loop, this, routes, null, null, ClusterVersion.newest(), () -> null));
     return new GrpcPort(new GrpcPort.Environment(loop, new PortBudget(1 << 20, 1), _ -> null, (_, _, _) -> {}),
         new TikvRpcs(TikvApi.RAW, new TikvCalls(new TikvMethods(), sender, _ -> false), 1), List.of(), _ -> null)
         .listen(vertx, new HttpServerOptions().setHost("127.0.0.1").setPort(0));

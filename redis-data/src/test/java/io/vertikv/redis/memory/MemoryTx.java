@@ -446,7 +446,7 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
     deleted.add(range);
     undo.add(deleted::removeLast);
     // A transaction that deletes a range knows of its own record there, and of what reminds of it.
-    reminders.entrySet().removeIf(e -> range.contains(e.getKey()) 
+    reminders.entrySet().removeIf(e -> range.contains(e.getKey())
         && (e.getValue() >= DUE_MILLIS_MIN || LISTS_OF_TIKV.contains(e.getValue()))
         && orphans.add(Map.entry(e.getKey(), e.getValue())));
   }

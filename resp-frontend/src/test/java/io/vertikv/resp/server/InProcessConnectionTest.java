@@ -92,7 +92,8 @@ class InProcessConnectionTest implements InProcessConnection.Owner {
   @Test
   void theOwnerMayCloseTheSessionWhileItReceives() {
     FrontEnd frontEnd = FrontEnds.create(RespConfig.defaults(), new CommandTable(Stream
-        .of(ConnectionCommands.TABLE, TransactionCommands.TABLE).flatMap(List::stream).toList()), Map.of(), new Databases(), TestPorts.alone());
+        .of(ConnectionCommands.TABLE, TransactionCommands.TABLE).flatMap(List::stream).toList()), Map.of(),
+        new Databases(), TestPorts.alone());
     Queue<Runnable> tasks = new ArrayDeque<>();
     RegionGateway unused = new RegionGateway() {
       @Override
@@ -101,7 +102,8 @@ class InProcessConnectionTest implements InProcessConnection.Owner {
       @Override
       public void flush() {}
     };
-    Session session = connection.open(new FrontLoop(frontEnd, new TaskLoop(tasks, () -> 0, () -> 0), unused, RegionFacts.one()));
+    Session session = connection
+        .open(new FrontLoop(frontEnd, new TaskLoop(tasks, () -> 0, () -> 0), unused, RegionFacts.one()));
     onReceived = () -> {
       session.close();
       events.add("returned");

@@ -180,7 +180,9 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
   /** Before the cluster can merge, nothing is pinned: its scheduler merge then stays paused. */
   private void pinAndSplit(PlacementQuestion question, ClusterState record, Consumer<PlacementQuestion.Answer> reply) {
     // The splits of TiKV's clients must not use up the operator's pins.
-    List<Bytes> cuts = host.canMerge() && question.parameter("rows").isEmpty() ? SplitRequest.cuts(question) : List.of();
+    List<Bytes> cuts = host.canMerge() && question.parameter("rows").isEmpty()
+        ? SplitRequest.cuts(question)
+        : List.of();
     pin(cuts, true, record, reply, () -> host.overview().ifPresentOrElse(
         overview -> split(SplitRequest.of(question, overview), reply),
         () -> reply.accept(error(UNAVAILABLE, "the leader has changed: ask again"))));

@@ -52,7 +52,9 @@ record RuleRange(Bytes start, Bytes end) {
   }
 
   /** The tikv keys have parameters of their own: an older leader would ignore a flag, and make a rule for raw keys. */
-  private static String parameter(OrderedKeys space, String name) { return space == OrderedKeys.RAW ? name : "tikv-" + name; }
+  private static String parameter(OrderedKeys space, String name) {
+    return space == OrderedKeys.RAW ? name : "tikv-" + name;
+  }
 
   /** The tikv keys follow the raw ones. No key lies behind them, so no region needs to begin there. */
   private static RuleRange ordered(OrderedKeys space, byte[] from, byte[] to) {
@@ -95,14 +97,17 @@ record RuleRange(Bytes start, Bytes end) {
 
   /** No region begins at a tikv key while a node may not know them. @throws IllegalArgumentException it names such keys */
   RuleRange forOlderNodes() {
-    if (isOfTikv()) throw new IllegalArgumentException("a rule for tikv keys needs cluster version " + Feature.TIKV.since());
+    if (isOfTikv())
+      throw new IllegalArgumentException("a rule for tikv keys needs cluster version " + Feature.TIKV.since());
     return TxnRows.KEYS.contains(end.array()) ? new RuleRange(start, Bytes.EMPTY) : this;
   }
 
   private boolean isOfTikv() { return TxnRows.KEYS.contains(start.array()); }
 
   /** Its key space, unless it is of slots. */
-  private OrderedKeys space() { return isOfTikv() ? TxnRows.KEYS : OrderedKeys.RAW; }
+  private OrderedKeys space() {
+    return isOfTikv() ? TxnRows.KEYS : OrderedKeys.RAW;
+  }
 
   /** For a range that {@link #of} has made. */
   String text() {

@@ -68,7 +68,8 @@ record SplitRequest(Map<Long, OperatorGoal.SplitRegion> regions, boolean known) 
     byte[] row = HexFormat.of().parseHex(hex);
     try {
       for (TikvApi api : TikvApi.values())
-        if (api.rows().contains(row) && Arrays.equals(row, api.keys().place(api.keys().keyAt(row)))) return Bytes.of(row);
+        if (api.rows().contains(row) && Arrays.equals(row, api.keys().place(api.keys().keyAt(row))))
+          return Bytes.of(row);
     } catch (MalformedBytes damaged) {
       throw new IllegalArgumentException("rows=" + hex + ": " + damaged.getMessage(), damaged);
     }

@@ -46,7 +46,8 @@ public record ClientAddress(String host, int port, int tlsPort, int clusterClien
     String advertise = config.server().advertise();
     StoreAddress first = advertise.isEmpty() ? new StoreAddress(host, listening) : ClusterRecordText.address(advertise);
     TlsConfig tls = config.tls();
-    return new ClientAddress(first.host(), tls.plainPort() ? first.port() : 0, tls.plainPort() ? tls.port() : first.port(),
+    return new ClientAddress(first.host(), tls.plainPort() ? first.port() : 0,
+        tls.plainPort() ? tls.port() : first.port(),
         0, NOT_SERVING, config.sentinel().ports(), config.tikv().port(), config.tikv().rawPort());
   }
 }

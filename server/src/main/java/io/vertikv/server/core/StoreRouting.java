@@ -144,7 +144,8 @@ public final class StoreRouting {
     List<OperationDispatcher> dispatchers = new ArrayList<>();
     for (StoreLoop each : loops.all()) {
       Loop at = each.loop();
-      dispatchers.add(new OperationDispatcher(at, ports.links().transport(at), replicas, () -> tikv.reader(readers.apply(at), room()::lacking),
+      dispatchers.add(new OperationDispatcher(at, ports.links().transport(at), replicas,
+          () -> tikv.reader(readers.apply(at), room()::lacking),
           KeySpaces.UNITS, config.limits(), ofLoops.get(each.index()).coordinator));
       each.handle(RequestKind.OPERATIONS, dispatchers.getLast());
     }

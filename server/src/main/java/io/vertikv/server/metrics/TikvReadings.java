@@ -57,7 +57,8 @@ public final class TikvReadings {
       durations.record(nanos);
       switch (result) {
         case CallResult.Answered(byte[] response) -> {
-          if (response.length > 0 && response[0] == REGION_ERROR_TAG && rpc.service().equals(TikvRpcs.SERVICE)) regionErrors++;
+          if (response.length > 0 && response[0] == REGION_ERROR_TAG && rpc.service().equals(TikvRpcs.SERVICE))
+            regionErrors++;
         }
         case CallResult.Refused _, CallResult.NeedsRoom _ -> refused++;
         case CallResult.Undetermined _ -> undetermined++;
@@ -88,7 +89,9 @@ public final class TikvReadings {
     return (rpc, result, nanos) -> own.computeIfAbsent(rpc.name(), first).count(rpc, result, nanos);
   }
 
-  private long ofCollector(ToLongFunction<TxnCollector> figure) { return collector == null ? 0 : figure.applyAsLong(collector); }
+  private long ofCollector(ToLongFunction<TxnCollector> figure) {
+    return collector == null ? 0 : figure.applyAsLong(collector);
+  }
 
   private Map<String, Durations> durations() {
     Map<String, Durations> sums = new TreeMap<>();

@@ -65,7 +65,8 @@ final class NodeAsPd implements PdCluster {
     verified.clear();
     // Raw clients ask for no timestamps, and must leave a node that is cut off as well.
     if (fetches > 0) looksWithoutTimestamp++;
-    else if (++idleLooks % PROBE_LOOKS == 0 && !member.otherStores().stream().allMatch(links::canAsk)) timestamps(1, _ -> {});
+    else if (++idleLooks % PROBE_LOOKS == 0 && !member.otherStores().stream().allMatch(links::canAsk))
+      timestamps(1, _ -> {});
     SortedMap<Long, StoreView> stores = new TreeMap<>(Map.of(member.store(), store(member.store(), own, true)));
     for (long id : member.otherStores()) {
       ClientAddress at = member.clients().known().get().get(id);

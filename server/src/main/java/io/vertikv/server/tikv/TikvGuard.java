@@ -16,7 +16,9 @@ public record TikvGuard(Access access, boolean allowAnonymous) implements GrpcPo
     if (users.table() == null) return "this node does not know the cluster's users yet";
     if (!users.byDefault().isOpen() || !users.byDefault().isUnrestricted())
       return "the default user has a password, is off or is restricted, and TiKV's clients cannot log in" + REMEDY;
-    return onThisMachine || !access.isProtected() ? null : "acl.protected-mode admits only clients on the node's machine" + REMEDY;
+    return onThisMachine || !access.isProtected()
+        ? null
+        : "acl.protected-mode admits only clients on the node's machine" + REMEDY;
   }
 
   /** Why no client could be served; null: some could, or that is not known yet. */

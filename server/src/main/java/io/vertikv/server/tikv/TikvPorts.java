@@ -38,6 +38,8 @@ public final class TikvPorts {
   /** Any thread. */
   public List<MemoryAccount> withAccount(List<MemoryAccount> others) {
     if (config.openPorts().isEmpty()) return others;
-    return Stream.concat(others.stream(), Stream.of(new MemoryAccount("tikv", readings.budget().bytes(), config.memoryBytes()))).toList();
+    return Stream
+        .concat(others.stream(), Stream.of(new MemoryAccount("tikv", readings.budget().bytes(), config.memoryBytes())))
+        .toList();
   }
 }

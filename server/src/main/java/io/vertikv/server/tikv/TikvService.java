@@ -115,12 +115,14 @@ final class TikvService implements Service {
     });
     cluster.stop();
     long drainMillis = context.lifetime().hasFailed() ? 0 : DRAIN_MILLIS;
-    return Future.join(ports.entrySet().stream().map(each -> on(each.getKey(), () -> each.getValue().close(drainMillis))).toList());
+    return Future.join(
+        ports.entrySet().stream().map(each -> on(each.getKey(), () -> each.getValue().close(drainMillis))).toList());
   }
 
   @Override
   public Optional<OpenPort> listening() {
     return Optional.of(new OpenPort(name(), config.listen().bind(), port(), "PD's address for TiKV's "
-        + (api == TikvApi.RAW ? "raw" : "transactional") + " clients" + (config.tls().port() != 0 ? ", with TLS" : "")));
+        + (api == TikvApi.RAW ? "raw" : "transactional") + " clients"
+        + (config.tls().port() != 0 ? ", with TLS" : "")));
   }
 }

@@ -66,8 +66,8 @@ public final class ClientCommit {
   private void prewriteAfter(long ts) {
     minCommitTs = Math.max(ts, txn.forUpdateTs) + 1;
     maxCommitTs = client.oneIn(COMMITS_PER_FALLBACK)
-      ? minCommitTs
-      : Timestamps.of(Timestamps.millis(txn.startTs) + client.lockTtlMillis(txn.startTs) - 1, 0);
+        ? minCommitTs
+        : Timestamps.of(Timestamps.millis(txn.startTs) + client.lockTtlMillis(txn.startTs) - 1, 0);
     if (client.oneIn(STEPS_PER_DEATH)) {
       prewrite(List.of(txn.primary()), () -> die(DeathStep.AFTER_PREWRITING_ONLY_THE_PRIMARY, StampedCommit.FAILED));
     } else if (client.oneIn(STEPS_PER_DEATH)) {
@@ -75,7 +75,7 @@ public final class ClientCommit {
     } else if (client.oneIn(COMMITS_PER_STALL)) {
       // Other clients find no primary, and roll back the transaction before its prewrite arrives.
       prewrite(txn.secondaries(),
-        () -> client.after(2 * client.world().ttlMillis(), () -> prewrite(List.of(txn.primary()), this::prewritten)));
+          () -> client.after(2 * client.world().ttlMillis(), () -> prewrite(List.of(txn.primary()), this::prewritten)));
     } else {
       prewrite(txn.keys, this::prewritten);
       if (client.oneIn(STEPS_PER_DEATH))
@@ -85,7 +85,7 @@ public final class ClientCommit {
 
   private void prewrite(List<String> keys, Runnable done) {
     new KeyedCall(client, KvRpc.PREWRITE, part -> request(part.keys), this::prewriteAnswered)
-      .inRequestsOf(!onePhase && client.oneIn(3) ? 1 : keys.size()).send(keys, done);
+        .inRequestsOf(!onePhase && client.oneIn(3) ? 1 : keys.size()).send(keys, done);
   }
 
   private ProtoWriter request(List<String> keys) {
@@ -98,12 +98,12 @@ public final class ClientCommit {
       if (txn.forUpdateTs != 0) request.item(checksPessimisticLock, 1);
       if (txn.forcesLocks)
         request.message(forUpdateTsConstraint,
-          new ProtoWriter().number(1, keys.indexOf(key)).number(2, txn.basis.get(key).ts()));
+            new ProtoWriter().number(1, keys.indexOf(key)).number(2, txn.basis.get(key).ts()));
     }
     if (async && keys.contains(txn.primary())) request.byteStrings(12, KeyedCall.bytes(txn.secondaries()));
     return request.text(3, txn.primary()).number(4, txn.startTs).number(5, client.lockTtlMillis(txn.startTs))
-      .number(8, keys.size()).number(9, txn.forUpdateTs).number(10, minCommitTs).flag(11, async)
-      .flag(13, isOnePhase(keys)).number(14, maxCommitTs).number(15, asserts ? STRICT_ASSERTIONS : 0);
+        .number(8, keys.size()).number(9, txn.forUpdateTs).number(10, minCommitTs).flag(11, async)
+        .flag(13, isOnePhase(keys)).number(14, maxCommitTs).number(15, asserts ? STRICT_ASSERTIONS : 0);
   }
 
   private boolean isOnePhase(List<String> keys) { return onePhase && keys.size() == txn.keys.size(); }
@@ -113,7 +113,7 @@ public final class ClientCommit {
     boolean exists = txn.basis.get(key).value() != null;
     int op = !writes.containsKey(key) ? LOCK : value == null ? DELETE : exists ? PUT : INSERT;
     return new ProtoWriter().number(1, op).text(2, key).text(3, value == null ? "" : value)
-      .number(4, exists ? EXISTS : IS_ABSENT);
+        .number(4, exists ? EXISTS : IS_ABSENT);
   }
 
   private void prewriteAnswered(KeyedCall.Part part) {
@@ -184,7 +184,7 @@ public final class ClientCommit {
 
   private KeyedCall commit(long commitTs, Consumer<KeyedCall.Part> answered) {
     return new KeyedCall(client, KvRpc.COMMIT,
-      part -> new ProtoWriter().number(2, txn.startTs).byteStrings(3, part.keyBytes()).number(4, commitTs), answered);
+        part -> new ProtoWriter().number(2, txn.startTs).byteStrings(3, part.keyBytes()).number(4, commitTs), answered);
   }
 
   private void commitRest(List<String> keys, long commitTs) {
@@ -199,8 +199,8 @@ public final class ClientCommit {
   private void rollBack() {
     decide(StampedCommit.FAILED, "rolls back");
     cleanUp(new KeyedCall(client, KvRpc.ROLLBACK,
-      part -> new ProtoWriter().number(2, txn.startTs).byteStrings(3, part.keyBytes()),
-      KeyedCall.Part::finishUnlessFailed), txn.keys, DeathStep.WHILE_ROLLING_BACK);
+        part -> new ProtoWriter().number(2, txn.startTs).byteStrings(3, part.keyBytes()),
+        KeyedCall.Part::finishUnlessFailed), txn.keys, DeathStep.WHILE_ROLLING_BACK);
   }
 
   private void cleanUp(KeyedCall call, List<String> keys, DeathStep step) {

@@ -22,7 +22,7 @@ public final class ClientLife {
    * @param violation told of an answer that must not be; the client that got it does not go on
    */
   public record World(TikvPort port, RandomGenerator random, long ttlMillis, Consumer<String> note,
-    Consumer<String> violation) {}
+      Consumer<String> violation) {}
 
   private final World world;
   private final Map<TikvApi, List<TikvPort.Located>> regions = new EnumMap<>(TikvApi.class);
@@ -64,20 +64,22 @@ public final class ClientLife {
   }
 
   /** A TTL counts from the start of its transaction. */
-  long lockTtlMillis(long startTs) { return Timestamps.millis(newestTs) - Timestamps.millis(startTs) + world.ttlMillis; }
+  long lockTtlMillis(long startTs) {
+    return Timestamps.millis(newestTs) - Timestamps.millis(startTs) + world.ttlMillis;
+  }
 
   void locate(TikvApi api, String key, Consumer<TikvPort.Located> done) {
     regions.get(api).stream().filter(region -> region.contains(key)).findFirst().ifPresentOrElse(done,
-      () -> world.port.locate(api, key, region -> {
-        if (region == null) {
-          backOff(BACKOFF_DOUBLINGS_MAX, () -> locate(api, key, done));
-        } else if (!region.contains(key)) {
-          world.violation.accept(key + " was located in " + region);
-        } else if (!dead) {
-          remember(api, region);
-          done.accept(region);
-        }
-      }));
+        () -> world.port.locate(api, key, region -> {
+          if (region == null) {
+            backOff(BACKOFF_DOUBLINGS_MAX, () -> locate(api, key, done));
+          } else if (!region.contains(key)) {
+            world.violation.accept(key + " was located in " + region);
+          } else if (!dead) {
+            remember(api, region);
+            done.accept(region);
+          }
+        }));
   }
 
   void remember(TikvApi api, TikvPort.Located region) {

@@ -80,7 +80,8 @@ public final class ClientTxn {
     long minCommitTs = forUpdateTs + 1;
     int returnValues = 10;
     return request.text(3, primary()).number(4, startTs).number(5, client.lockTtlMillis(startTs)).number(6, forUpdateTs)
-      .flag(7, isFirstLock).number(8, waitMillis).flag(returnValues, true).number(11, minCommitTs).flag(14, forcesLocks);
+        .flag(7, isFirstLock).number(8, waitMillis).flag(returnValues, true).number(11, minCommitTs)
+        .flag(14, forcesLocks);
   }
 
   private void lockAnswered(KeyedCall.Part part, long askedTs) {
@@ -112,7 +113,8 @@ public final class ClientTxn {
     long[] absent = part.response.numbers(6);
     for (int i = 0; i < part.keys.size(); i++) {
       String key = part.keys.get(i);
-      basis.put(key, new StampedRead(key, ts, absent[i] != 0 ? null : new String(values.get(i), StandardCharsets.US_ASCII)));
+      basis.put(key,
+          new StampedRead(key, ts, absent[i] != 0 ? null : new String(values.get(i), StandardCharsets.US_ASCII)));
     }
     part.finish();
   }
@@ -135,8 +137,8 @@ public final class ClientTxn {
   private void release(Runnable done) {
     stopHeartbeats();
     new KeyedCall(client, KvRpc.PESSIMISTIC_ROLLBACK,
-      part -> new ProtoWriter().number(2, startTs).number(3, forUpdateTs).byteStrings(4, part.keyBytes()),
-      KeyedCall.Part::finishUnlessFailed).send(keys, done);
+        part -> new ProtoWriter().number(2, startTs).number(3, forUpdateTs).byteStrings(4, part.keyBytes()),
+        KeyedCall.Part::finishUnlessFailed).send(keys, done);
   }
 
   /** Some transactions send none, so that their locks expire while they live. */
@@ -154,14 +156,15 @@ public final class ClientTxn {
   }
 
   private void extend(long ttlMillis, int left) {
-    new KeyedCall(client, KvRpc.HEARTBEAT, _ -> new ProtoWriter().text(2, primary()).number(3, startTs).number(4, ttlMillis),
-      part -> {
-        if (part.error != null) return;
-        long grantedMillis = part.response.number(3);
-        if (grantedMillis < ttlMillis)
-          client.world().violation().accept("a heartbeat for " + ttlMillis + " ms got " + grantedMillis + " ms");
-        client.note("extends a lock");
-        beat(left - 1);
-      }).send(primary());
+    new KeyedCall(client, KvRpc.HEARTBEAT,
+        _ -> new ProtoWriter().text(2, primary()).number(3, startTs).number(4, ttlMillis),
+        part -> {
+          if (part.error != null) return;
+          long grantedMillis = part.response.number(3);
+          if (grantedMillis < ttlMillis)
+            client.world().violation().accept("a heartbeat for " + ttlMillis + " ms got " + grantedMillis + " ms");
+          client.note("extends a lock");
+          beat(left - 1);
+        }).send(primary());
   }
 }

@@ -16,5 +16,7 @@ public enum DeathStep {
   WHILE_ROLLING_BACK;
 
   /** The name of the event. */
-  public String label() { return "dies " + name().toLowerCase(Locale.ROOT).replace('_', ' '); }
+  public String label() {
+    return "dies " + name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
 }

@@ -106,14 +106,16 @@ final class KeyedCall {
     void repeat() { client.backOff(tries, () -> divide(keys, tries + 1, inDoubt)); }
 
     /** The error must not be. */
-    void reject() { client.world().violation().accept(method.wireName() + " of " + keys + " was answered " + error); }
+    void reject() {
+      client.world().violation().accept(method.wireName() + " of " + keys + " was answered " + error);
+    }
 
     private void leave() {
       ClientLife.World world = client.world();
       boolean forwarded = region.leader() == 0 || client.oneIn(REQUESTS_PER_FORWARD);
       long store = forwarded ? region.stores().get(world.random().nextInt(region.stores().size())) : region.leader();
       context.number(1, region.id()).flag(REPLICA_READ, forwarded).flag(IS_RETRY, inDoubt)
-        .message(2, new ProtoWriter().number(1, region.confVersion()).number(2, region.version()));
+          .message(2, new ProtoWriter().number(1, region.confVersion()).number(2, region.version()));
       byte[] bytes = request.apply(this).message(CONTEXT, context).toByteArray();
       if (client.oneIn(REQUESTS_PER_COPY)) {
         inDoubt = true;

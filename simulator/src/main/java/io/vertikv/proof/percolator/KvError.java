@@ -23,10 +23,14 @@ record KvError(ProtoMessage message) {
   MetLock lock() { return MetLock.of(message.message(LOCKED)); }
 
   /** The protocol has only a text for refusals. */
-  private boolean says(String words) { return message.text(ABORT).contains(words); }
+  private boolean says(String words) {
+    return message.text(ABORT).contains(words);
+  }
 
   /** Nothing was done, and the same call can succeed later. */
-  boolean isTemporary() { return says("needs cluster version") || says("disk is full"); }
+  boolean isTemporary() {
+    return says("needs cluster version") || says("disk is full");
+  }
 
   boolean isDefect() { return says("internal error") || says("damaged request") || says("does not support"); }
 

@@ -36,11 +36,13 @@ public enum KvRpc {
   /** The last one, of the response or of a pair that was read; null: there is none. */
   KvError errorOf(ProtoMessage response) {
     if (response.has(errorField))
-      return api() == TikvApi.RAW ? KvError.aborted(response.text(errorField)) : new KvError(response.message(errorField));
+      return api() == TikvApi.RAW
+          ? KvError.aborted(response.text(errorField))
+          : new KvError(response.message(errorField));
     if (this != BATCH_GET && this != SCAN) return null;
     int pairs = 2;
     int error = 1;
     return response.messages(pairs, pair -> pair).reversed().stream().filter(pair -> pair.has(error)).findFirst()
-      .map(pair -> new KvError(pair.message(error))).orElse(null);
+        .map(pair -> new KvError(pair.message(error))).orElse(null);
   }
 }

@@ -54,8 +54,8 @@ final class LockResolution {
     boolean rollBackIfAbsent = isExpired(lock);
     int verifyIsPrimary = 9;
     new KeyedCall(client, KvRpc.CHECK_STATUS, _ -> new ProtoWriter().text(2, lock.primary()).number(3, lock.startTs())
-      .number(4, readTs).number(5, impatient ? GREATEST_TS : nowTs).flag(6, rollBackIfAbsent).flag(7, fellBack)
-      .flag(8, lock.pessimistic()).flag(verifyIsPrimary, true), this::statusKnown).send(lock.primary());
+        .number(4, readTs).number(5, impatient ? GREATEST_TS : nowTs).flag(6, rollBackIfAbsent).flag(7, fellBack)
+        .flag(8, lock.pessimistic()).flag(verifyIsPrimary, true), this::statusKnown).send(lock.primary());
   }
 
   private void statusKnown(KeyedCall.Part part) {
@@ -77,16 +77,16 @@ final class LockResolution {
   private void askSecondaries(MetLock primary) {
     asyncCommitTs = primary.minCommitTs();
     new KeyedCall(client, KvRpc.CHECK_SECONDARIES,
-      part -> new ProtoWriter().byteStrings(2, part.keyBytes()).number(3, lock.startTs()), this::secondariesKnown)
-      .send(primary.secondaries(), () -> {
-        if (fellBack) {
-          askPrimary();
-          return;
-        }
-        client.note("decides another client's async commit");
-        resolve(Stream.concat(Stream.of(lock.primary()), primary.secondaries().stream()).toList(),
-          secondaryOutcome == UNDECIDED ? asyncCommitTs : secondaryOutcome);
-      });
+        part -> new ProtoWriter().byteStrings(2, part.keyBytes()).number(3, lock.startTs()), this::secondariesKnown)
+        .send(primary.secondaries(), () -> {
+          if (fellBack) {
+            askPrimary();
+            return;
+          }
+          client.note("decides another client's async commit");
+          resolve(Stream.concat(Stream.of(lock.primary()), primary.secondaries().stream()).toList(),
+              secondaryOutcome == UNDECIDED ? asyncCommitTs : secondaryOutcome);
+        });
   }
 
   private void secondariesKnown(KeyedCall.Part part) {
@@ -103,8 +103,8 @@ final class LockResolution {
   private void release() {
     client.note("releases another client's pessimistic lock");
     new KeyedCall(client, KvRpc.PESSIMISTIC_ROLLBACK,
-      _ -> new ProtoWriter().number(2, lock.startTs()).number(3, lock.forUpdateTs()).text(4, lock.key()),
-      KeyedCall.Part::finishUnlessFailed).send(List.of(lock.key()), () -> done.accept(UNDECIDED));
+        _ -> new ProtoWriter().number(2, lock.startTs()).number(3, lock.forUpdateTs()).text(4, lock.key()),
+        KeyedCall.Part::finishUnlessFailed).send(List.of(lock.key()), () -> done.accept(UNDECIDED));
   }
 
   private void resolve(List<String> keys, long commitTs) {
@@ -112,7 +112,7 @@ final class LockResolution {
     boolean wholeRegion = client.oneIn(2);
     // The lock may be gone and its outcome collected, so an error proves nothing. A lock that stays is met again.
     KeyedCall call = new KeyedCall(client, KvRpc.RESOLVE, part -> new ProtoWriter().number(2, lock.startTs())
-      .number(3, commitTs).byteStrings(5, wholeRegion ? List.of() : part.keyBytes()), KeyedCall.Part::finish);
+        .number(3, commitTs).byteStrings(5, wholeRegion ? List.of() : part.keyBytes()), KeyedCall.Part::finish);
     if (readTs == 0) {
       call.send(keys, () -> done.accept(commitTs));
       return;

@@ -150,7 +150,7 @@ public final class PercolatorBank {
 
   private void transfer(ClientLife client, long startTs, Runnable done) {
     List<String> keys = Stream.generate(() -> any(accounts)).distinct()
-      .limit(client.oneIn(2) ? 2 : random.nextInt(2, KEYS_PER_TRANSFER_MAX + 1)).toList();
+        .limit(client.oneIn(2) ? 2 : random.nextInt(2, KEYS_PER_TRANSFER_MAX + 1)).toList();
     ClientTxn txn = new ClientTxn(client, startTs, keys);
     Consumer<List<StampedRead>> commit = basis -> {
       reads.addAll(basis);
@@ -219,7 +219,7 @@ public final class PercolatorBank {
   private void hold(ClientLife client, Runnable done) {
     Consumer<Long> release = ts -> setSafePoint(client, ts, 0, _ -> done.run());
     begin(client, ts -> setSafePoint(client, ts, HOLD_SECONDS,
-      leastTs -> auditHeld(client, ts, leastTs <= ts ? AUDITS_PER_HOLD : 0, () -> release.accept(ts))));
+        leastTs -> auditHeld(client, ts, leastTs <= ts ? AUDITS_PER_HOLD : 0, () -> release.accept(ts))));
   }
 
   private void setSafePoint(ClientLife client, long ts, long ttlSeconds, LongConsumer done) {

@@ -36,15 +36,15 @@ public final class StampedSnapshot {
   /** With single gets or batches. */
   public void get(List<String> keys) {
     KeyedCall call = client.oneIn(2)
-      ? call(KvRpc.GET, part -> new ProtoWriter().text(2, part.keys.getFirst()).number(3, ts), part -> {
-        boolean absent = part.response.flag(4);
-        reads.add(new StampedRead(part.keys.getFirst(), ts, absent ? null : part.response.text(VALUE)));
-        part.finish();
-      }).inRequestsOf(1)
-      : call(KvRpc.BATCH_GET, part -> new ProtoWriter().byteStrings(2, part.keyBytes()).number(3, ts), part -> {
-        add(part.keys, part.response);
-        part.finish();
-      });
+        ? call(KvRpc.GET, part -> new ProtoWriter().text(2, part.keys.getFirst()).number(3, ts), part -> {
+          boolean absent = part.response.flag(4);
+          reads.add(new StampedRead(part.keys.getFirst(), ts, absent ? null : part.response.text(VALUE)));
+          part.finish();
+        }).inRequestsOf(1)
+        : call(KvRpc.BATCH_GET, part -> new ProtoWriter().byteStrings(2, part.keyBytes()).number(3, ts), part -> {
+          add(part.keys, part.response);
+          part.finish();
+        });
     call.send(keys, () -> done.accept(reads));
   }
 
@@ -58,19 +58,20 @@ public final class StampedSnapshot {
     String from = backward ? keys.getFirst() + '\0' : keys.getFirst();
     String to = backward ? keys.getLast() : keys.getLast() + '\0';
     call(KvRpc.SCAN, _ -> new ProtoWriter().text(2, from).number(3, limit).number(4, ts).flag(6, backward).text(7, to),
-      part -> {
-        List<String> found = part.response.messages(PAIRS, pair -> pair.text(KEY));
-        // A short page means the end of the region.
-        List<String> covered = found.size() < limit
-          ? keys.stream().filter(part.region::contains).toList()
-          : keys.subList(0, keys.indexOf(found.get(limit - 1)) + 1);
-        if (!found.equals(covered.stream().filter(found::contains).toList())) {
-          client.world().violation().accept("a scan for " + limit + " of " + keys + " in " + part.region + " found " + found);
-          return;
-        }
-        add(covered, part.response);
-        scan(keys.subList(covered.size(), keys.size()), backward);
-      }).send(keys.subList(0, 1), () -> done.accept(reads));
+        part -> {
+          List<String> found = part.response.messages(PAIRS, pair -> pair.text(KEY));
+          // A short page means the end of the region.
+          List<String> covered = found.size() < limit
+              ? keys.stream().filter(part.region::contains).toList()
+              : keys.subList(0, keys.indexOf(found.get(limit - 1)) + 1);
+          if (!found.equals(covered.stream().filter(found::contains).toList())) {
+            client.world().violation()
+                .accept("a scan for " + limit + " of " + keys + " in " + part.region + " found " + found);
+            return;
+          }
+          add(covered, part.response);
+          scan(keys.subList(covered.size(), keys.size()), backward);
+        }).send(keys.subList(0, 1), () -> done.accept(reads));
   }
 
   private void add(List<String> keys, ProtoMessage response) {

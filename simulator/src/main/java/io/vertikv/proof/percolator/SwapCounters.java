@@ -33,21 +33,21 @@ public final class SwapCounters {
     String value = (count(expected) + 1) + "#" + ++operations;
     HistoryRecorder.Invocation increment = recorder.invoke(operations, new ClientAction.Increment(key, 1));
     new KeyedCall(client, KvRpc.RAW_SWAP,
-      _ -> new ProtoWriter().text(2, key).text(3, value).flag(4, expected.isEmpty()).text(5, expected), part -> {
-        boolean swapped = part.response.flag(3);
-        String previous = part.response.text(5);
-        see(key, swapped ? value : previous);
-        if (swapped) {
-          client.note(SWAPPED);
-          increment.ok(new ClientAnswer.Number(count(value)));
-        } else if (part.inDoubt) {
-          increment.unknown();
-        } else {
-          increment.failed();
-          declined.add(value);
-        }
-        part.finishUnlessFailed();
-      }).send(List.of(key), done);
+        _ -> new ProtoWriter().text(2, key).text(3, value).flag(4, expected.isEmpty()).text(5, expected), part -> {
+          boolean swapped = part.response.flag(3);
+          String previous = part.response.text(5);
+          see(key, swapped ? value : previous);
+          if (swapped) {
+            client.note(SWAPPED);
+            increment.ok(new ClientAnswer.Number(count(value)));
+          } else if (part.inDoubt) {
+            increment.unknown();
+          } else {
+            increment.failed();
+            declined.add(value);
+          }
+          part.finishUnlessFailed();
+        }).send(List.of(key), done);
   }
 
   public void readAll(ClientLife client, Runnable done) {
@@ -72,7 +72,7 @@ public final class SwapCounters {
 
   public Verdict judge() {
     List<Finding> done = declined.stream().filter(seen::contains)
-      .map(value -> new Finding("a swap has taken effect, though each answer said that it had not", value)).toList();
+        .map(value -> new Finding("a swap has taken effect, though each answer said that it had not", value)).toList();
     return done.isEmpty() ? new CounterChecker().check(recorder.history()) : Verdict.of(done);
   }
 }

@@ -18,7 +18,8 @@ public record AddressedCall(TikvApi api, KeyRange bounds, TikvMethod method, Pro
 
   /** Another call to the same region. */
   public AddressedCall with(TikvMethod other, ProtoWriter itsRequest) {
-    return new AddressedCall(api, bounds, other, itsRequest.toMessage(), other.code() == method.code() ? room : CallLimits.RESPONSE_BYTES_MAX);
+    return new AddressedCall(api, bounds, other, itsRequest.toMessage(),
+        other.code() == method.code() ? room : CallLimits.RESPONSE_BYTES_MAX);
   }
 
   /** With a field that only nodes know. */

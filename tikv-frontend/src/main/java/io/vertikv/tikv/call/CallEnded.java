@@ -13,7 +13,9 @@ public final class CallEnded extends RuntimeException {
   public static CallEnded refused(String reason) { return new CallEnded(new CallResult.Refused(reason)); }
 
   /** @param feature as TiKV names it */
-  public static CallEnded unsupported(String feature) { return refused("VertiKV does not support " + feature); }
+  public static CallEnded unsupported(String feature) {
+    return refused("VertiKV does not support " + feature);
+  }
 
   public CallResult result() { return result; }
 }

@@ -36,7 +36,8 @@ public final class CallLimits {
   public static void reserve(Tx tx, ProtoWriter response, int bytes) {
     if ((long) response.length() + bytes > RESPONSE_BYTES_MAX)
       throw CallEnded.refused("the response exceeds the limit of " + RESPONSE_BYTES_MAX + " bytes: ask for fewer keys");
-    if (ROOM.isBound() && response.length() + bytes > ROOM.get()) throw new CallEnded(new CallResult.NeedsRoom(response.length() + bytes));
+    if (ROOM.isBound() && response.length() + bytes > ROOM.get())
+      throw new CallEnded(new CallResult.NeedsRoom(response.length() + bytes));
     tx.execution().keep(2L * bytes);
   }
 }

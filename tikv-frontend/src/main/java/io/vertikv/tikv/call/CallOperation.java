@@ -69,9 +69,10 @@ public sealed class CallOperation implements PortableOperation {
     TikvMethod method = methods.apply((int) code);
     if (method == null) throw new MalformedBytes("a TiKV call of unknown method " + code);
     try {
-      return of(method, new KeyRange(in.sized(), in.sized()), (int) in.varint(), ProtoMessage.ofOwn(in.rest()), (_, _) -> {
-        throw new IllegalStateException("a call of another node has no end here");
-      });
+      return of(method, new KeyRange(in.sized(), in.sized()), (int) in.varint(), ProtoMessage.ofOwn(in.rest()),
+          (_, _) -> {
+            throw new IllegalStateException("a call of another node has no end here");
+          });
     } catch (CallEnded ended) {
       throw new MalformedBytes(method.name() + " of another node: " + ended.result());
     }
@@ -97,7 +98,8 @@ public sealed class CallOperation implements PortableOperation {
     if (!tx.region().range().contains(bounds)) return;
     int before = tx.execution().savepoint();
     try {
-      result = new CallResult.Answered(ScopedValue.where(CallLimits.ROOM, room).call(() -> call.run(tx, bounds)).toByteArray());
+      result = new CallResult.Answered(
+          ScopedValue.where(CallLimits.ROOM, room).call(() -> call.run(tx, bounds)).toByteArray());
     } catch (CallEnded ended) {
       tx.execution().rollbackTo(before);
       result = ended.result();

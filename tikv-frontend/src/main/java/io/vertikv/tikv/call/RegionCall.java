@@ -18,10 +18,14 @@ public interface RegionCall {
   default boolean addsData() { return false; }
 
   /** True if it limits its own work, and must never be refused for good: locks end by such calls. */
-  default boolean isBounded() { return false; }
+  default boolean isBounded() {
+    return false;
+  }
 
   /** Its place, if it {@linkplain RegionSender#await waits} for a write; else null. */
-  default Waiter waiter() { return null; }
+  default Waiter waiter() {
+    return null;
+  }
 
   /**
    * Returns the response.

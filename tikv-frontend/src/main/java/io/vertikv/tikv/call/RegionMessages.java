@@ -55,7 +55,9 @@ public final class RegionMessages {
   }
 
   /** The client retries after a pause. */
-  public static CallResult busy(String reason) { return error(reason, SERVER_IS_BUSY, new ProtoWriter().text(1, reason)); }
+  public static CallResult busy(String reason) {
+    return error(reason, SERVER_IS_BUSY, new ProtoWriter().text(1, reason));
+  }
 
   private static CallResult error(String text, int kind, ProtoWriter details) {
     return new CallResult.Answered(

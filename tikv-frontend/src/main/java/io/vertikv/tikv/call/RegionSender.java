@@ -82,7 +82,8 @@ public final class RegionSender {
   /** Sends a call of our own that has a {@link RegionCall#waiter}. It ends in a later task, perhaps before what it waits for has happened. */
   public WaitHandle await(AddressedCall call, Runnable ended) {
     WaitHandle handle = environment.regions
-        .await((WaitingOperation) CallOperation.of(call.method(), call.bounds(), call.room(), call.request(), (_, _) -> environment.loop.execute(ended)));
+        .await((WaitingOperation) CallOperation.of(call.method(), call.bounds(), call.room(), call.request(),
+            (_, _) -> environment.loop.execute(ended)));
     flushSoon();
     return handle;
   }
@@ -96,9 +97,11 @@ public final class RegionSender {
     if (!environment.version.supports(Feature.TIKV))
       throw CallEnded.refused("TiKV's protocol needs cluster version " + Feature.TIKV.since() + ": upgrade all nodes");
     CallOperation operation = CallOperation.of(call.method(), call.bounds(), call.room(), call.request(),
-        (result, failure) -> done.accept(failure != null ? resultOf(call, failure) : result != null ? result : stale(call)));
+        (result, failure) -> done
+            .accept(failure != null ? resultOf(call, failure) : result != null ? result : stale(call)));
     operation.keys(row -> {
-      if (!call.bounds().contains(row)) throw new CallEnded(RegionMessages.keyNotInRegion(call.api().keys().keyAt(row)));
+      if (!call.bounds().contains(row))
+        throw new CallEnded(RegionMessages.keyNotInRegion(call.api().keys().keyAt(row)));
     });
     String lacking = operation.call().addsData() ? environment.roomLacking.get() : null;
     if (lacking != null) throw new CallEnded(resultOf(call, new RegionFailure.DiskFull(lacking)));
@@ -140,13 +143,16 @@ public final class RegionSender {
       case RegionFailure.DiskFull(String reason) -> refusal(call, "the disk is full: " + reason);
       case RegionFailure.Defect(String message) -> refusal(call, "internal error: " + message);
       case RegionFailure.TooLarge(long bytes, long max) ->
-        new CallResult.Refused("the call needs " + bytes + " bytes, and the limit is " + max + ": use fewer keys at once");
+        new CallResult.Refused(
+            "the call needs " + bytes + " bytes, and the limit is " + max + ": use fewer keys at once");
     };
   }
 
   /** A client takes any answer to its repeated commit for the outcome, so such a call gets a region error. */
   private static CallResult refusal(AddressedCall call, String reason) {
-    return call.method().decoder().apply(call.request()).isBounded() ? RegionMessages.busy(reason) : new CallResult.Refused(reason);
+    return call.method().decoder().apply(call.request()).isBounded()
+        ? RegionMessages.busy(reason)
+        : new CallResult.Refused(reason);
   }
 
   private CallResult unavailable(AddressedCall call, String reason) {

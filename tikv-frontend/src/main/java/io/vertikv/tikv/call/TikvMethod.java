@@ -12,7 +12,8 @@ import java.util.function.Function;
  * @param code    its field in a request and a response of BatchCommands, or from {@link #UNBATCHED} on. Nodes send it to each other, so it never changes
  * @param decoder throws {@link CallEnded} or {@link io.vertikv.store.bytes.MalformedBytes}
  */
-public record TikvMethod(String name, int code, ErrorField error, Function<ProtoMessage, RegionCall> decoder, Flow flow) {
+public record TikvMethod(String name, int code, ErrorField error, Function<ProtoMessage, RegionCall> decoder,
+    Flow flow) {
   public static final int UNBATCHED = 2000;
   private static final int STEPS = 3000;
 

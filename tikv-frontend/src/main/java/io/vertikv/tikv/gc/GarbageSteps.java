@@ -29,11 +29,12 @@ public final class GarbageSteps {
   private static final int PAGE_ROWS_MAX = 1024;
   private static final int PAGE_BYTES_MAX = 4 << 20;
 
-  static final TikvMethod FENCE = TikvMethod.step("RaiseSafePoint", 40, request -> new TxnCall(Mode.WRITE, List.of(), (tx, _) -> {
-    requireNoCopy(tx);
-    LeaderDuties.of(tx).raiseSafePoint(request.number(SAFE_POINT));
-    return new ProtoWriter();
-  }));
+  static final TikvMethod FENCE = TikvMethod.step("RaiseSafePoint", 40,
+      request -> new TxnCall(Mode.WRITE, List.of(), (tx, _) -> {
+        requireNoCopy(tx);
+        LeaderDuties.of(tx).raiseSafePoint(request.number(SAFE_POINT));
+        return new ProtoWriter();
+      }));
   static final TikvMethod FIND = TikvMethod.step("FindGarbage", 41, request -> new TxnCall(Mode.READ, List.of(),
       (tx, bounds) -> new Search(tx, request.number(SAFE_POINT)).page(bounds, request.bytes(FROM))));
   static final TikvMethod DELETE = TikvMethod.step("DeleteGarbage", 42,

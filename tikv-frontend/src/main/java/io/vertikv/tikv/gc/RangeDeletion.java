@@ -22,7 +22,8 @@ public final class RangeDeletion {
   private static final int START_KEY = 2;
   private static final int END_KEY = 3;
   private static final int NOTIFY_ONLY = 4;
-  public static final TikvMethod METHOD = new TikvMethod("KvDeleteRange", 12, TikvMethod.ErrorField.TEXT, RangeDeletion::of);
+  public static final TikvMethod METHOD = new TikvMethod("KvDeleteRange", 12, TikvMethod.ErrorField.TEXT,
+      RangeDeletion::of);
 
   private RangeDeletion() {}
 

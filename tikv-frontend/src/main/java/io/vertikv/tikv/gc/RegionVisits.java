@@ -17,7 +17,8 @@ final class RegionVisits {
   private final BiConsumer<KeyRange, Consumer<CallResult>> visit;
   private final Consumer<CallResult> done;
 
-  private RegionVisits(RegionSender sender, BiConsumer<KeyRange, Consumer<CallResult>> visit, Consumer<CallResult> done) {
+  private RegionVisits(RegionSender sender, BiConsumer<KeyRange, Consumer<CallResult>> visit,
+      Consumer<CallResult> done) {
     this.sender = sender;
     this.visit = visit;
     this.done = done;

@@ -29,7 +29,8 @@ public final class SafePointMethods {
   private static final long NO_KEYSPACE = 0xFFFF_FFFFL;
 
   static final TikvMethod BEGIN_ROUND = method("BeginRound", 20, Mode.WRITE, 0,
-      (points, request) -> new ProtoWriter().number(VALUE, points.gc).flag(MAY_BEGIN, points.beginRound(request.number(VALUE))));
+      (points, request) -> new ProtoWriter().number(VALUE, points.gc).flag(MAY_BEGIN,
+          points.beginRound(request.number(VALUE))));
   static final TikvMethod ADVANCE = method("AdvanceByAge", 21, Mode.WRITE, 0, (points, request) -> {
     points.advance(request.number(VALUE));
     return new ProtoWriter().number(VALUE, points.txn);
@@ -50,7 +51,8 @@ public final class SafePointMethods {
       method("DeleteGCBarrier", 30, Mode.WRITE, 0, SafePointMethods::deleteBarrier));
 
   public static final List<String> NAMES = OF_PD.stream().map(TikvMethod::name).toList();
-  public static final List<TikvMethod> STEPS = Stream.concat(OF_PD.stream(), Stream.of(BEGIN_ROUND, ADVANCE, RESOLVED)).toList();
+  public static final List<TikvMethod> STEPS = Stream.concat(OF_PD.stream(), Stream.of(BEGIN_ROUND, ADVANCE, RESOLVED))
+      .toList();
 
   private SafePointMethods() {}
 
@@ -109,7 +111,8 @@ public final class SafePointMethods {
     if (ttlSeconds <= 0) points.barriers.remove(service);
     else if (service.equals(SafePoints.CLIENT)) points.advanceForClient(target(request, SERVICE_SAFE_POINT));
     else if (ts >= points.txn) points.hold(service, ts, ttlSeconds);
-    return new ProtoWriter().text(2, SafePoints.CLIENT).number(3, Long.MAX_VALUE).number(SERVICE_SAFE_POINT, points.txn);
+    return new ProtoWriter().text(2, SafePoints.CLIENT).number(3, Long.MAX_VALUE).number(SERVICE_SAFE_POINT,
+        points.txn);
   }
 
   private static ProtoWriter state(SafePoints points, ProtoMessage request) {

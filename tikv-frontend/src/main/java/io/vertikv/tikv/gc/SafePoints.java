@@ -66,7 +66,9 @@ final class SafePoints {
   }
 
   long ttlSeconds(Barrier barrier) {
-    return barrier.expiryMillis == Long.MAX_VALUE ? Long.MAX_VALUE : Math.ceilDiv(barrier.expiryMillis - nowMillis, 1000);
+    return barrier.expiryMillis == Long.MAX_VALUE
+        ? Long.MAX_VALUE
+        : Math.ceilDiv(barrier.expiryMillis - nowMillis, 1000);
   }
 
   /** Raises {@link #txn} as far as the barriers allow. Returns the name of the one that was in the way, or an empty text. */

@@ -62,10 +62,14 @@ public final class TxnCollector {
   }
 
   /** The cluster's GC safe point when this node last looked; 0: it has not. */
-  public long safePoint() { return safePoint; }
+  public long safePoint() {
+    return safePoint;
+  }
 
   /** The older versions and marks that this node's rounds have deleted. */
-  public long collectedRows() { return collectedRows.get(); }
+  public long collectedRows() {
+    return collectedRows.get();
+  }
 
   private void claim() {
     // Somewhat less than the interval, which is measured by another clock.
@@ -98,7 +102,8 @@ public final class TxnCollector {
   }
 
   private void resolve(KeyRange bounds, long beforeTs, long currentTs, Consumer<CallResult> done) {
-    LockResolver old = new LockResolver(sender, bounds, currentTs, startTs -> targetTs = Math.min(targetTs, startTs), done);
+    LockResolver old = new LockResolver(sender, bounds, currentTs, startTs -> targetTs = Math.min(targetTs, startTs),
+        done);
     // A fence at 0 only checks that these locks are not of a restore that is under way.
     LockScan.eachPage(sender, bounds, Math.max(0, beforeTs - 1), done,
         (locks, next) -> fence(bounds, 0, done, () -> old.resolve(locks, next)));
@@ -108,11 +113,12 @@ public final class TxnCollector {
     AddressedCall find = AddressedCall.within(bounds, GarbageSteps.FIND,
         new ProtoWriter().number(GarbageSteps.SAFE_POINT, ts).bytes(GarbageSteps.FROM, from));
     sender.send(find, CallResult.then(done,
-        page -> sender.send(find.with(GarbageSteps.DELETE, new ProtoWriter().fieldsOf(page)), CallResult.then(done, _ -> {
-          collectedRows.addAndGet(page.byteStrings(GarbageSteps.ROWS).size());
-          if (page.has(GarbageSteps.FROM)) sweep(bounds, ts, page.bytes(GarbageSteps.FROM), done);
-          else done.accept(CallResult.of(new ProtoWriter()));
-        }))));
+        page -> sender.send(find.with(GarbageSteps.DELETE, new ProtoWriter().fieldsOf(page)),
+            CallResult.then(done, _ -> {
+              collectedRows.addAndGet(page.byteStrings(GarbageSteps.ROWS).size());
+              if (page.has(GarbageSteps.FROM)) sweep(bounds, ts, page.bytes(GarbageSteps.FROM), done);
+              else done.accept(CallResult.of(new ProtoWriter()));
+            }))));
   }
 
   private void walk(BiConsumer<KeyRange, Consumer<CallResult>> visit, Runnable then) {

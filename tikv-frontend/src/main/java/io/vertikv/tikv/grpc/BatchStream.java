@@ -33,7 +33,8 @@ final class BatchStream extends GrpcStream {
   private ProtoWriter ready;
   private int answers;
 
-  BatchStream(GrpcConnection connection, HttpServerRequest http, GrpcServerResponse<Buffer, Buffer> response, TikvRpcs rpcs) {
+  BatchStream(GrpcConnection connection, HttpServerRequest http, GrpcServerResponse<Buffer, Buffer> response,
+      TikvRpcs rpcs) {
     super(connection, http, response);
     this.rpcs = rpcs;
   }

@@ -85,7 +85,9 @@ final class GrpcConnection {
   Loop loop() { return environment.loop(); }
 
   /** Why the client is not served at present; null: it is. */
-  String refusal() { return certified ? null : environment.guard().refusal(local); }
+  String refusal() {
+    return certified ? null : environment.guard().refusal(local);
+  }
 
   void open(GrpcStream stream) {
     stream.open();
@@ -217,7 +219,8 @@ final class GrpcConnection {
 
     private void remember(int bytes) {
       int before = rooms.getOrDefault(rpc.name(), 0);
-      rooms.put(rpc.name(), Math.clamp(Math.max(bytes + bytes / 4, before - before / ROOM_DECAY), rpc.room(), REMEMBERED_ROOM_MAX));
+      rooms.put(rpc.name(),
+          Math.clamp(Math.max(bytes + bytes / 4, before - before / ROOM_DECAY), rpc.room(), REMEMBERED_ROOM_MAX));
     }
 
     /** A room of 0 marks the end, since a call that has thrown may still report. */

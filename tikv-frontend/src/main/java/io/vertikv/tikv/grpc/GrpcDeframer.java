@@ -73,7 +73,8 @@ final class GrpcDeframer {
   private static int checked(int length) {
     if (length < 0 || length > MESSAGE_BYTES_MAX)
       throw new StreamFailure(GrpcStatus.RESOURCE_EXHAUSTED,
-          "a message of " + Integer.toUnsignedString(length) + " bytes exceeds the limit of " + MESSAGE_BYTES_MAX + " bytes");
+          "a message of " + Integer.toUnsignedString(length) + " bytes exceeds the limit of " + MESSAGE_BYTES_MAX
+              + " bytes");
     return length;
   }
 

@@ -79,7 +79,8 @@ public final class GrpcPort {
         .removeEnabledProtocol(GrpcProtocol.WEB_TEXT).removeEnabledProtocol(GrpcProtocol.TRANSCODING)
         .removeEnabledFormat(WireFormat.JSON)).callHandler(call -> open(dispatched, call.response()));
     options.setUseAlpn(options.isSsl()).setReuseAddress(true).setTcpKeepAlive(true)
-        .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(STREAMS_MAX).setInitialWindowSize(GrpcStream.WINDOW_BYTES))
+        .setInitialSettings(
+            new Http2Settings().setMaxConcurrentStreams(STREAMS_MAX).setInitialWindowSize(GrpcStream.WINDOW_BYTES))
         .setHttp2ConnectionWindowSize(CONNECTION_WINDOW_BYTES).setHttp2RstFloodMaxRstFramePerWindow(RESETS_MAX)
         .setHttp2RstFloodWindowDuration(1).setHttp2RstFloodWindowDurationTimeUnit(TimeUnit.SECONDS);
     server = vertx.createHttpServer(options).connectionHandler(this::accept).requestHandler(this::handle)

@@ -10,7 +10,8 @@ import io.vertx.grpc.server.GrpcServerResponse;
 final class MethodStream extends GrpcStream {
   private final Rpc rpc;
 
-  MethodStream(GrpcConnection connection, HttpServerRequest http, GrpcServerResponse<Buffer, Buffer> response, Rpc rpc) {
+  MethodStream(GrpcConnection connection, HttpServerRequest http, GrpcServerResponse<Buffer, Buffer> response,
+      Rpc rpc) {
     super(connection, http, response);
     this.rpc = rpc;
   }

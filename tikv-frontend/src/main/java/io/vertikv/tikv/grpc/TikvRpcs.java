@@ -38,7 +38,8 @@ public final class TikvRpcs {
       add(method.code(), new Rpc(SERVICE, method.name(), many ? RANGE_ROOM : Rpc.USUAL_ROOM,
           (request, room, done) -> calls.call(api, method, request, room, done)));
     }
-    add(GET_HEALTH_FEEDBACK, Rpc.atOnce(SERVICE, "GetHealthFeedback", _ -> new ProtoWriter().message(2, healthFeedback())));
+    add(GET_HEALTH_FEEDBACK,
+        Rpc.atOnce(SERVICE, "GetHealthFeedback", _ -> new ProtoWriter().message(2, healthFeedback())));
     byField[EMPTY] = Rpc.atOnce(SERVICE, "Empty", request -> new ProtoWriter().number(1, request.number(1)));
   }
 
@@ -84,5 +85,7 @@ public final class TikvRpcs {
   }
 
   /** The time serves as the sequence number, which must rise on all loops together. */
-  ProtoWriter healthFeedback() { return new ProtoWriter().number(1, store).number(2, loop.wallMillis()).number(3, SLOW_SCORE); }
+  ProtoWriter healthFeedback() {
+    return new ProtoWriter().number(1, store).number(2, loop.wallMillis()).number(3, SLOW_SCORE);
+  }
 }

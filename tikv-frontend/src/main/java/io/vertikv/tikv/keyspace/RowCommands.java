@@ -37,10 +37,13 @@ final class RowCommands {
   private RowCommands() {}
 
   /** False for the safe points, and for the record of a transaction over several regions. */
-  static boolean isOfKey(byte[] row) { return TxnRows.KEYS.contains(row) && TxnRows.kindOf(row) <= TxnRows.MARK; }
+  static boolean isOfKey(byte[] row) {
+    return TxnRows.KEYS.contains(row) && TxnRows.kindOf(row) <= TxnRows.MARK;
+  }
 
   static WriteCommand ofVersion(byte[] row, KeyVersion version) {
-    return WriteCommand.of(WriteCommand.NO_DATABASE, version.exists() ? "TIKV.SET" : "TIKV.DEL", TxnRows.KEYS.keyOf(row),
+    return WriteCommand.of(WriteCommand.NO_DATABASE, version.exists() ? "TIKV.SET" : "TIKV.DEL",
+        TxnRows.KEYS.keyOf(row),
         version.exists() ? version.value().toByteArray() : List.of(), version.commitTs(),
         TxnRows.kindOf(row) == TxnRows.HEAD ? "NEWEST" : "OLDER", version.startTs(), version.previousTs(),
         version.lockedTs(), version.markTs());
@@ -128,7 +131,8 @@ final class RowCommands {
     // A reader follows the previous timestamps, and would never end in a circle.
     if (version.commitTs() < 0 || version.previousTs() < -1 || version.previousTs() >= Math.max(1, version.commitTs()))
       throw new MalformedBytes("the previous version is not older");
-    if (TxnRows.kindOf(row) == TxnRows.OLDER && !Arrays.equals(row, older(TxnRows.KEYS.startOf(row), version.commitTs())))
+    if (TxnRows.kindOf(row) == TxnRows.OLDER
+        && !Arrays.equals(row, older(TxnRows.KEYS.startOf(row), version.commitTs())))
       throw new MalformedBytes("it holds the version of another timestamp");
   }
 

@@ -52,7 +52,8 @@ final class TikvCommands {
   }
 
   private static CommandSpec described(CommandSpec command, String complexity, String summary) {
-    return command.with(Flag.NOSCRIPT).needing(Feature.TIKV, _ -> true).doc(CommandSpec.Group.TIKV, "VertiKV", complexity,
+    return command.with(Flag.NOSCRIPT).needing(Feature.TIKV, _ -> true).doc(CommandSpec.Group.TIKV, "VertiKV",
+        complexity,
         summary);
   }
 }

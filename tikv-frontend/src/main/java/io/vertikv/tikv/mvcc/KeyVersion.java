@@ -36,14 +36,17 @@ public record KeyVersion(long startTs, long commitTs, long previousTs, long lock
 
   public byte[] encode() {
     ByteWriter out = new ByteWriter(HEADER_BYTES_MAX + (exists() ? value.length() : 0));
-    out.u8(VERSION).varint(startTs).varint(commitTs).varint(previousTs).varint(lockedTs).varint(markTs).u8(exists() ? 1 : 0);
+    out.u8(VERSION).varint(startTs).varint(commitTs).varint(previousTs).varint(lockedTs).varint(markTs)
+        .u8(exists() ? 1 : 0);
     return (exists() ? out.raw(value.bytes(), value.at(), value.length()) : out).finish();
   }
 
   public boolean exists() { return value != null; }
 
   /** A transaction that has read the key before this timestamp must not write it. */
-  public long conflictTs() { return Math.max(commitTs, lockedTs); }
+  public long conflictTs() {
+    return Math.max(commitTs, lockedTs);
+  }
 
   /** The head once the rows that this safe point allows are deleted; null: it goes too. */
   public KeyVersion collected(long safePoint) {
@@ -53,5 +56,7 @@ public record KeyVersion(long startTs, long commitTs, long previousTs, long lock
   }
 
   /** True for a head if a later safe point lets a row of its key be deleted. */
-  public boolean hasGarbage() { return previousTs != 0 || markTs != 0 || !exists(); }
+  public boolean hasGarbage() {
+    return previousTs != 0 || markTs != 0 || !exists();
+  }
 }

@@ -55,7 +55,9 @@ public final class TxnKey {
   public KeyLock lock() { return lock; }
 
   /** Null: that transaction has none. */
-  public KeyLock lockOf(long startTs) { return lock != null && lock.startTs() == startTs ? lock : null; }
+  public KeyLock lockOf(long startTs) {
+    return lock != null && lock.startTs() == startTs ? lock : null;
+  }
 
   /** About what a commit or a rollback has to write. */
   public long storedBytes() {
@@ -63,7 +65,9 @@ public final class TxnKey {
   }
 
   /** The older versions that were read so far, in the unit of {@link #storedBytes}. */
-  public long searchedBytes() { return versionsRead * VERSION_BYTES; }
+  public long searchedBytes() {
+    return versionsRead * VERSION_BYTES;
+  }
 
   /** The newest version up to the timestamp. Without one, the result does not {@linkplain KeyVersion#exists exist}. */
   public KeyVersion versionAt(long ts) {
@@ -85,7 +89,9 @@ public final class TxnKey {
   }
 
   /** The transaction's commit timestamp, {@link #ROLLED_BACK} or {@link #NO_TRACE}. */
-  public long outcomeOf(long startTs) { return outcomeOf(startTs, startTs); }
+  public long outcomeOf(long startTs) {
+    return outcomeOf(startTs, startTs);
+  }
 
   /** @param afterTs the transaction cannot have committed at or before it */
   public long outcomeOf(long startTs, long afterTs) {

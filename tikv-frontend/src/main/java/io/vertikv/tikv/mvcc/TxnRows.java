@@ -35,19 +35,25 @@ public final class TxnRows {
   public static byte[] safePoints() { return new byte[]{KEYS.tag()}; }
 
   /** One of the four constants, or another number for a row that is not ours. */
-  public static int kindOf(byte[] row) { return row[OrderedBytes.endOf(row, 1)]; }
+  public static int kindOf(byte[] row) {
+    return row[OrderedBytes.endOf(row, 1)];
+  }
 
   public static byte[] lock(byte[] head) { return sibling(head, LOCK); }
 
   /** The position after a key's head and lock, and before its other rows. */
-  static byte[] afterLock(byte[] head) { return sibling(head, OLDER); }
+  static byte[] afterLock(byte[] head) {
+    return sibling(head, OLDER);
+  }
 
   static byte[] older(byte[] head, long commitTs) { return sibling(head, OLDER, ~commitTs); }
 
   static byte[] mark(byte[] head, long startTs) { return sibling(head, MARK, startTs); }
 
   /** The older versions up to this timestamp, newest first. */
-  public static KeyRange olderUpTo(byte[] head, long ts) { return new KeyRange(older(head, ts), sibling(head, MARK)); }
+  public static KeyRange olderUpTo(byte[] head, long ts) {
+    return new KeyRange(older(head, ts), sibling(head, MARK));
+  }
 
   static KeyRange olderAfter(byte[] head, long ts) { return new KeyRange(afterLock(head), older(head, ts)); }
 

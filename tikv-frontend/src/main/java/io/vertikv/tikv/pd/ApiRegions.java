@@ -22,7 +22,8 @@ final class ApiRegions {
     this.api = api;
     KeyRange rows = api.rows();
     routes = all.subList(
-        leading(all, route -> !route.range().unbounded() && Arrays.compareUnsigned(route.range().end(), rows.start()) <= 0),
+        leading(all,
+            route -> !route.range().unbounded() && Arrays.compareUnsigned(route.range().end(), rows.start()) <= 0),
         leading(all, route -> Arrays.compareUnsigned(route.range().start(), rows.end()) < 0));
   }
 
@@ -62,11 +63,15 @@ final class ApiRegions {
     return at > 0 && follows(at) ? routes.get(at - 1) : null;
   }
 
-  private boolean follows(int at) { return Arrays.equals(routes.get(at - 1).range().end(), routes.get(at).range().start()); }
+  private boolean follows(int at) {
+    return Arrays.equals(routes.get(at - 1).range().end(), routes.get(at).range().start());
+  }
 
   List<RegionRoute> withIds(long... ids) {
     long[] sorted = LongStream.of(ids).sorted().toArray();
-    return ids.length == 0 ? List.of() : routes.stream().filter(route -> Arrays.binarySearch(sorted, route.region()) >= 0).toList();
+    return ids.length == 0
+        ? List.of()
+        : routes.stream().filter(route -> Arrays.binarySearch(sorted, route.region()) >= 0).toList();
   }
 
   /** The regions of ascending ranges, each once; null: one of them is not known. */

@@ -65,7 +65,8 @@ final class ClientSplit {
     }
     RegionRoute first = now.before(regions.api().encodeBound(keys.first()));
     if (missing.isEmpty() && first != null) answer(first, parts);
-    else if (loop.nanoTime() - startNanos > DEADLINE_NANOS) done.accept(new CallResult.Undetermined("the split has not finished in time"));
+    else if (loop.nanoTime() - startNanos > DEADLINE_NANOS)
+      done.accept(new CallResult.Undetermined("the split has not finished in time"));
     else if (missing.isEmpty()) asked(null);
     else regions.cluster().split(missing, refusal -> loop.execute(() -> asked(refusal)));
   }
@@ -79,7 +80,8 @@ final class ClientSplit {
     ProtoWriter left = RegionMessages.region(regions.api(), first);
     ProtoWriter response = new ProtoWriter().message(REGIONS, left);
     for (RegionRoute part : parts) response.message(REGIONS, RegionMessages.region(regions.api(), part));
-    if (parts.size() == 1) response.message(LEFT, left).message(RIGHT, RegionMessages.region(regions.api(), parts.getFirst()));
+    if (parts.size() == 1)
+      response.message(LEFT, left).message(RIGHT, RegionMessages.region(regions.api(), parts.getFirst()));
     done.accept(CallResult.of(response));
   }
 }

@@ -31,7 +31,8 @@ record EtcdService(TikvApi api, PdCluster cluster, RegionSender sender) {
 
   List<Rpc> rpcs() {
     return List.of(Rpc.of("etcdserverpb.KV", "Range", this::range), Rpc.of("etcdserverpb.KV", "Put", this::put),
-        Rpc.atOnce("etcdserverpb.Cluster", "MemberList", _ -> members()), Rpc.atOnce("etcdserverpb.Maintenance", "Status",
+        Rpc.atOnce("etcdserverpb.Cluster", "MemberList", _ -> members()),
+        Rpc.atOnce("etcdserverpb.Maintenance", "Status",
             _ -> response().text(2, VERSION).number(4, cluster.view().leader().id())));
   }
 
@@ -45,7 +46,8 @@ record EtcdService(TikvApi api, PdCluster cluster, RegionSender sender) {
     }
     SafePointMethods.call(sender, "GetGCState", new ProtoWriter().toMessage(), CallResult.then(done, state -> {
       long txnSafePoint = state.message(2).number(3);
-      ProtoWriter pair = new ProtoWriter().bytes(1, SAFE_POINT).number(2, REVISION).number(3, REVISION).number(4, REVISION);
+      ProtoWriter pair = new ProtoWriter().bytes(1, SAFE_POINT).number(2, REVISION).number(3, REVISION).number(4,
+          REVISION);
       if (!keysOnly) pair.text(5, Long.toUnsignedString(txnSafePoint));
       done.accept(CallResult.of((countOnly ? response() : response().message(KEY_VALUES, pair)).number(COUNT, 1)));
     }));
@@ -53,12 +55,14 @@ record EtcdService(TikvApi api, PdCluster cluster, RegionSender sender) {
 
   /** The older form of AdvanceTxnSafePoint. So the value never falls, and does not pass a barrier. */
   private void put(ProtoMessage request, Consumer<CallResult> done) {
-    if (!Arrays.equals(request.bytes(1), SAFE_POINT)) throw CallEnded.unsupported("etcd's Put of other keys than the safe point");
+    if (!Arrays.equals(request.bytes(1), SAFE_POINT))
+      throw CallEnded.unsupported("etcd's Put of other keys than the safe point");
     if (PUT_OPTIONS.stream().anyMatch(request::flag))
       throw CallEnded.unsupported("etcd's Put with lease, prev_kv, ignore_value or ignore_lease");
     if (api == TikvApi.RAW) throw new CallEnded(TikvRpcs.wrongPort("the safe point", TikvApi.TXN));
     int target = 3;
-    SafePointMethods.call(sender, "AdvanceTxnSafePoint", new ProtoWriter().number(target, decimal(request.text(2))).toMessage(),
+    SafePointMethods.call(sender, "AdvanceTxnSafePoint",
+        new ProtoWriter().number(target, decimal(request.text(2))).toMessage(),
         CallResult.then(done, _ -> done.accept(CallResult.of(response()))));
   }
 
@@ -77,13 +81,15 @@ record EtcdService(TikvApi api, PdCluster cluster, RegionSender sender) {
 
   private ProtoWriter response() {
     PdCluster.View view = cluster.view();
-    return new ProtoWriter().message(1, new ProtoWriter().number(1, view.cluster()).number(2, view.self()).number(3, REVISION));
+    return new ProtoWriter().message(1,
+        new ProtoWriter().number(1, view.cluster()).number(2, view.self()).number(3, REVISION));
   }
 
   private ProtoWriter members() {
     ProtoWriter response = response();
     for (PdCluster.StoreView store : cluster.view().members())
-      response.message(2, new ProtoWriter().number(1, store.id()).text(2, store.name()).text(3, store.url()).text(4, store.url()));
+      response.message(2,
+          new ProtoWriter().number(1, store.id()).text(2, store.name()).text(3, store.url()).text(4, store.url()));
     return response;
   }
 }

@@ -34,16 +34,24 @@ public interface PdCluster {
     }
 
     /** A route may name a store of which this node has not heard yet. */
-    StoreView store(long id) { return stores.getOrDefault(id, new StoreView(id, null, false, false, Map.of())); }
+    StoreView store(long id) {
+      return stores.getOrDefault(id, new StoreView(id, null, false, false, Map.of()));
+    }
 
     /** Those that are down too, so that a client with one address can find them later. */
-    List<StoreView> members() { return stores.values().stream().filter(store -> store.address != null).toList(); }
+    List<StoreView> members() {
+      return stores.values().stream().filter(store -> store.address != null).toList();
+    }
 
     /** Clients ask it for timestamps, so the oracle's store saves them a hop. */
-    StoreView leader() { return stores.get(serves(oracleLeader) ? oracleLeader : self); }
+    StoreView leader() {
+      return stores.get(serves(oracleLeader) ? oracleLeader : self);
+    }
 
     /** This node stands in for a store without an address, and forwards its calls. */
-    String addressOf(StoreView store) { return store.address != null ? store.address : stores.get(self).address; }
+    String addressOf(StoreView store) {
+      return store.address != null ? store.address : stores.get(self).address;
+    }
   }
 
   /** As of a moment ago. */

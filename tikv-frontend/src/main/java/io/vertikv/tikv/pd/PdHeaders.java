@@ -33,7 +33,9 @@ record PdHeaders(long cluster) {
   }
 
   /** Begins a response. */
-  ProtoWriter response() { return new ProtoWriter().message(HEADER, new ProtoWriter().number(CLUSTER_ID, cluster)); }
+  ProtoWriter response() {
+    return new ProtoWriter().message(HEADER, new ProtoWriter().number(CLUSTER_ID, cluster));
+  }
 
   ProtoWriter error(int type, String text) {
     return new ProtoWriter().message(HEADER,

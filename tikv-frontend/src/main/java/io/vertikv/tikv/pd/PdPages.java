@@ -18,13 +18,16 @@ record PdPages(PdCluster.View view, PdRegions regions, ResolvedTimestamp resolve
     return switch (path) {
       case API + "status", API + "version" -> JsonObject.of("version", "v" + PdCluster.VERSION);
       case API + "members" -> JsonObject.of("header", JsonObject.of("cluster_id", view.cluster()), "members",
-          array(view.members(), PdPages::member), "leader", member(view.leader()), "etcd_leader", member(view.leader()));
+          array(view.members(), PdPages::member), "leader", member(view.leader()), "etcd_leader",
+          member(view.leader()));
       case API + "leader" -> member(view.leader());
       case API + "health" -> array(view.members(), store -> member(store).put("health", store.serves()));
-      case API + "stores" -> JsonObject.of("count", view.stores().size(), "stores", array(view.stores().values(), this::store));
+      case API + "stores" ->
+        JsonObject.of("count", view.stores().size(), "stores", array(view.stores().values(), this::store));
       case API + "regions" -> regionsOf(regions.now());
       case API + "min-resolved-ts" -> resolvedAt(resolved.poll());
-      case "/config" -> JsonObject.of("storage", JsonObject.of("api-version", 1, "enable-ttl", regions.api() == TikvApi.RAW));
+      case "/config" ->
+        JsonObject.of("storage", JsonObject.of("api-version", 1, "enable-ttl", regions.api() == TikvApi.RAW));
       default -> null;
     };
   }
@@ -51,10 +54,12 @@ record PdPages(PdCluster.View view, PdRegions regions, ResolvedTimestamp resolve
 
   private JsonObject regionsOf(ApiRegions now) {
     HexFormat hex = HexFormat.of().withUpperCase();
-    return JsonObject.of("count", now.all().size(), "regions", array(now.all(), route -> JsonObject.of("id", route.region(),
-        "start_key", hex.formatHex(now.bounds(route).start()), "end_key", hex.formatHex(now.bounds(route).end()),
-        "epoch", JsonObject.of("conf_ver", route.epoch().confVersion(), "version", route.epoch().version()),
-        "peers", array(route.stores(), store -> peer(route, store)), "leader", peer(route, regions.leaderOf(route)))));
+    return JsonObject.of("count", now.all().size(), "regions",
+        array(now.all(), route -> JsonObject.of("id", route.region(),
+            "start_key", hex.formatHex(now.bounds(route).start()), "end_key", hex.formatHex(now.bounds(route).end()),
+            "epoch", JsonObject.of("conf_ver", route.epoch().confVersion(), "version", route.epoch().version()),
+            "peers", array(route.stores(), store -> peer(route, store)), "leader",
+            peer(route, regions.leaderOf(route)))));
   }
 
   private static JsonObject peer(RegionRoute route, long store) {

@@ -76,7 +76,8 @@ record PdRegions(TikvApi api, RouteCache routes, PdCluster cluster, PdHeaders he
     ProtoWriter response = headers.response();
     for (byte[] key : keys) response.item(2, note(regions.at(key), found));
     for (byte[] key : previousKeys) response.item(3, note(regions.before(key), found));
-    for (RegionRoute route : found) response.message(4, new ProtoWriter().number(1, route.region()).message(2, region(route)));
+    for (RegionRoute route : found)
+      response.message(4, new ProtoWriter().number(1, route.region()).message(2, region(route)));
     return response;
   }
 

@@ -47,7 +47,8 @@ public final class PdService {
     List<Rpc> all = new ArrayList<>(List.of(headers.atOnce("GetMembers", _ -> members()), headers.rpc("Tso", this::tso),
         headers.atOnce("GetClusterInfo", _ -> headers.response().item(2, PD_MODE)),
         headers.atOnce("IsBootstrapped", _ -> headers.response().flag(2, true)),
-        headers.atOnce("GetStore", request -> store(request.number(2))), headers.atOnce("GetAllStores", _ -> stores())));
+        headers.atOnce("GetStore", request -> store(request.number(2))),
+        headers.atOnce("GetAllStores", _ -> stores())));
     all.addAll(regions.rpcs());
     all.add(Rpc.atOnce("grpc.health.v1.Health", "Check",
         _ -> new ProtoWriter().number(1, cluster.view().cutOff() ? NOT_SERVING : SERVING)));
@@ -58,7 +59,8 @@ public final class PdService {
         (request, done) -> new ClientSplit(regions, sender.environment().loop(), request, done).proceed()));
     all.add(headers.rpc("SplitRegions", this::splitRegions));
     all.add(ofStore("UnsafeDestroyRange", this::destroyRange));
-    for (String name : SafePointMethods.NAMES) all.add(headers.rpc(name, (request, done) -> safePoint(name, request, done)));
+    for (String name : SafePointMethods.NAMES)
+      all.add(headers.rpc(name, (request, done) -> safePoint(name, request, done)));
     return all;
   }
 
@@ -82,7 +84,8 @@ public final class PdService {
     int padding = ~bound[bound.length - 1] & 0xFF;
     byte[] key = new byte[Math.max(0, bound.length / (GROUP_BYTES + 1) * GROUP_BYTES - padding)];
     for (int i = 0; i < key.length; i++) key[i] = bound[i + i / GROUP_BYTES];
-    if (!Arrays.equals(regions.api().encodeBound(key), bound)) throw CallEnded.refused("a split key is not encoded like a region's bound");
+    if (!Arrays.equals(regions.api().encodeBound(key), bound))
+      throw CallEnded.refused("a split key is not encoded like a region's bound");
     return key;
   }
 
@@ -103,7 +106,9 @@ public final class PdService {
   }
 
   /** The JSON value at a path of HTTP; null: there is none. */
-  public Object page(String path) { return new PdPages(cluster.view(), regions, resolved).at(path); }
+  public Object page(String path) {
+    return new PdPages(cluster.view(), regions, resolved).at(path);
+  }
 
   private ProtoWriter members() {
     PdCluster.View view = cluster.view();
@@ -116,14 +121,16 @@ public final class PdService {
   }
 
   private static ProtoWriter member(PdCluster.StoreView store) {
-    return new ProtoWriter().text(1, store.name()).number(2, store.id()).text(3, store.url()).text(4, store.url()).text(7,
+    return new ProtoWriter().text(1, store.name()).number(2, store.id()).text(3, store.url()).text(4, store.url()).text(
+        7,
         PdCluster.VERSION);
   }
 
   private void tso(ProtoMessage request, Consumer<CallResult> done) {
     long count = request.number(2);
     String location = request.text(3);
-    if (!location.isEmpty() && !location.equals("global")) throw CallEnded.unsupported("local timestamps (dc_location)");
+    if (!location.isEmpty() && !location.equals("global"))
+      throw CallEnded.unsupported("local timestamps (dc_location)");
     if (!sender.environment().version().supports(Feature.TIKV))
       throw CallEnded.refused("TiKV's protocol needs cluster version " + Feature.TIKV.since() + ": upgrade all nodes");
     timestamps.ask(count, last -> done.accept(last == 0

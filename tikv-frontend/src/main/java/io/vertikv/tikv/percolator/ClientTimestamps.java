@@ -25,7 +25,9 @@ public final class ClientTimestamps {
   }
 
   /** The start timestamp of a transaction. */
-  static long start(ProtoMessage request, int field) { return after(0, request.number(field), "start"); }
+  static long start(ProtoMessage request, int field) {
+    return after(0, request.number(field), "start");
+  }
 
   static long after(long earlierTs, long ts, String what) {
     if (ts <= earlierTs || ts == Long.MAX_VALUE)
@@ -40,7 +42,9 @@ public final class ClientTimestamps {
   }
 
   /** The timestamp for {@link LeaderDuties#noteRead}. */
-  static long toNote(ProtoMessage request, int field) { return isInFuture(request, field) ? 0 : request.number(field); }
+  static long toNote(ProtoMessage request, int field) {
+    return isInFuture(request, field) ? 0 : request.number(field);
+  }
 
   static CallEnded tooOld(Tx tx, long ts) {
     return CallEnded.refused("the timestamp " + ts + " is before the GC safe point " + LeaderDuties.of(tx).safePoint()
@@ -55,7 +59,8 @@ public final class ClientTimestamps {
   public static TikvMethod.Flow checking(int field, TikvMethod.Flow next) {
     return (sender, call, done) -> {
       long ts = capped(call.request(), field);
-      if (ts == Long.MAX_VALUE || ts <= sender.newestTs() || Timestamps.millis(ts) <= sender.environment().loop().wallMillis())
+      if (ts == Long.MAX_VALUE || ts <= sender.newestTs()
+          || Timestamps.millis(ts) <= sender.environment().loop().wallMillis())
         next.begin(sender, call, done);
       else sender.timestamp(done, fresh -> next.begin(sender, ts <= fresh ? call : call.plus(IN_FUTURE, 1), done));
     };

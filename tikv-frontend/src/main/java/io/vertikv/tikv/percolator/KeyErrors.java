@@ -35,7 +35,9 @@ public final class KeyErrors {
   private KeyErrors() {}
 
   /** Ends the call with a response that has only this error. */
-  static CallEnded end(ProtoWriter error) { return new CallEnded(CallResult.of(new ProtoWriter().message(ERROR, error))); }
+  static CallEnded end(ProtoWriter error) {
+    return new CallEnded(CallResult.of(new ProtoWriter().message(ERROR, error)));
+  }
 
   /** The {@link LockInfo} of the lock that has stopped a call; null: none has. */
   public static ProtoMessage lockIn(CallResult result) {
@@ -48,7 +50,8 @@ public final class KeyErrors {
   /** With the key's last commit. The head does not have the start of a transaction that only locked the key. */
   static ProtoWriter conflict(TxnKey key, long startTs, Bytes primary, ConflictReason reason) {
     KeyVersion head = key.head();
-    return conflict(key, startTs, primary, reason, head.lockedTs() > head.commitTs() ? 0 : head.startTs(), head.conflictTs());
+    return conflict(key, startTs, primary, reason, head.lockedTs() > head.commitTs() ? 0 : head.startTs(),
+        head.conflictTs());
   }
 
   static ProtoWriter conflict(TxnKey key, long startTs, Bytes primary, ConflictReason reason, long otherStartTs,
@@ -86,7 +89,9 @@ public final class KeyErrors {
   }
 
   /** For an error that has no message of its own. */
-  static CallEnded abort(String name, TxnKey key, long startTs) { return CallEnded.refused(text(name, key, startTs)); }
+  static CallEnded abort(String name, TxnKey key, long startTs) {
+    return CallEnded.refused(text(name, key, startTs));
+  }
 
   private static String text(String name, TxnKey key, long startTs) {
     return name + ": transaction " + startTs + ", key " + KeyUnits.printable(key.key());

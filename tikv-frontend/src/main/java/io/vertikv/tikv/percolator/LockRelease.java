@@ -53,7 +53,9 @@ final class LockRelease implements RegionCall {
     this.step = step;
   }
 
-  static void refuseTxnFile(ProtoMessage request) { if (request.flag(IS_TXN_FILE)) throw CallEnded.unsupported("is_txn_file"); }
+  static void refuseTxnFile(ProtoMessage request) {
+    if (request.flag(IS_TXN_FILE)) throw CallEnded.unsupported("is_txn_file");
+  }
 
   static RegionCall commit(ProtoMessage request) {
     long startTs = ClientTimestamps.start(request, START_VERSION);
@@ -111,7 +113,8 @@ final class LockRelease implements RegionCall {
       refuseTxnFile(info);
       outcomes.put(info.number(1), info.number(2));
     }
-    if (request.flag(START_VERSION)) outcomes.put(request.number(START_VERSION), request.number(RESOLVE_COMMIT_VERSION));
+    if (request.flag(START_VERSION))
+      outcomes.put(request.number(START_VERSION), request.number(RESOLVE_COMMIT_VERSION));
     outcomes.forEach((startTs, outcome) -> {
       if (outcome != TxnKey.ROLLED_BACK) ClientTimestamps.after(startTs, outcome, "commit");
     });
@@ -154,7 +157,8 @@ final class LockRelease implements RegionCall {
 
   private boolean isAfter(int index, Bytes primary, KeyRange bounds) {
     if (keys.subList(index + 1, keys.size()).stream().map(Bytes::of).noneMatch(primary::equals)) return false;
-    if (!bounds.contains(TxnRows.KEYS.place(primary.array()))) throw new CallEnded(RegionMessages.keyNotInRegion(primary.array()));
+    if (!bounds.contains(TxnRows.KEYS.place(primary.array())))
+      throw new CallEnded(RegionMessages.keyNotInRegion(primary.array()));
     return true;
   }
 

@@ -40,7 +40,8 @@ public final class LockResolver {
    * @param currentTs by which locks expire; {@link Long#MAX_VALUE}: all have
    * @param alive     told the start timestamp of each transaction that keeps its locks
    */
-  public LockResolver(RegionSender sender, KeyRange bounds, long currentTs, LongConsumer alive, Consumer<CallResult> failed) {
+  public LockResolver(RegionSender sender, KeyRange bounds, long currentTs, LongConsumer alive,
+      Consumer<CallResult> failed) {
     this.sender = sender;
     this.bounds = bounds;
     this.currentTs = currentTs;
@@ -49,7 +50,9 @@ public final class LockResolver {
   }
 
   public void resolve(List<ProtoMessage> locks, Runnable then) {
-    next(locks.stream().collect(Collectors.groupingBy(Owner::of, LinkedHashMap::new, Collectors.toList())).values().iterator(),
+    next(
+        locks.stream().collect(Collectors.groupingBy(Owner::of, LinkedHashMap::new, Collectors.toList())).values()
+            .iterator(),
         then);
   }
 
@@ -80,13 +83,16 @@ public final class LockResolver {
     ProtoWriter request = new ProtoWriter().bytes(StatusCheck.PRIMARY, owner.primary.array())
         .number(StatusCheck.LOCK_TS, owner.startTs).number(StatusCheck.CURRENT_TS, currentTs)
         .flag(StatusCheck.ROLLBACK_IF_NOT_EXIST, true).flag(StatusCheck.FORCE_SYNC_COMMIT, hasFallenBack)
-        .flag(StatusCheck.RESOLVING_PESSIMISTIC_LOCK, owner.isPessimistic).flag(StatusCheck.VERIFY_IS_PRIMARY, owner.isPessimistic);
+        .flag(StatusCheck.RESOLVING_PESSIMISTIC_LOCK, owner.isPessimistic)
+        .flag(StatusCheck.VERIFY_IS_PRIMARY, owner.isPessimistic);
     ask(owner.primary.array(), TxnMethods.CHECK_STATUS, request, status -> {
       ProtoMessage lock = status.message(StatusCheck.LOCK_INFO);
       // The only possible error says that a pessimistic lock names a former primary. That lock can go.
       if (!status.has(StatusCheck.LOCK_INFO)) decided.accept(status.number(StatusCheck.COMMIT_VERSION));
       else if (!isExpired(lock)) decided.accept(ALIVE);
-      else askSecondaries(owner, lock.byteStrings(LockInfo.SECONDARIES).iterator(), lock.number(LockInfo.MIN_COMMIT_TS), decided);
+      else
+        askSecondaries(owner, lock.byteStrings(LockInfo.SECONDARIES).iterator(), lock.number(LockInfo.MIN_COMMIT_TS),
+            decided);
     });
   }
 
@@ -96,7 +102,8 @@ public final class LockResolver {
       return;
     }
     byte[] key = keys.next();
-    ProtoWriter request = new ProtoWriter().bytes(SecondariesCheck.KEYS, key).number(SecondariesCheck.START_VERSION, owner.startTs);
+    ProtoWriter request = new ProtoWriter().bytes(SecondariesCheck.KEYS, key).number(SecondariesCheck.START_VERSION,
+        owner.startTs);
     ask(key, TxnMethods.CHECK_SECONDARIES, request, found -> {
       ProtoMessage lock = found.message(SecondariesCheck.LOCKS);
       if (!found.has(SecondariesCheck.LOCKS)) decided.accept(found.number(SecondariesCheck.COMMIT_TS));
@@ -113,9 +120,11 @@ public final class LockResolver {
     List<byte[]> keys = locks.stream().map(lock -> lock.bytes(LockInfo.KEY)).toList();
     ProtoWriter request = new ProtoWriter().number(LockRelease.START_VERSION, owner.startTs);
     if (owner.isPessimistic)
-      request.number(LockRelease.PESSIMISTIC_FOR_UPDATE_TS, Long.MAX_VALUE).byteStrings(LockRelease.PESSIMISTIC_KEYS, keys);
+      request.number(LockRelease.PESSIMISTIC_FOR_UPDATE_TS, Long.MAX_VALUE).byteStrings(LockRelease.PESSIMISTIC_KEYS,
+          keys);
     else request.number(LockRelease.RESOLVE_COMMIT_VERSION, outcome).byteStrings(LockRelease.RESOLVE_KEYS, keys);
     TikvMethod method = owner.isPessimistic ? TxnMethods.PESSIMISTIC_ROLLBACK : TxnMethods.RESOLVE;
-    ReleaseFlows.inParts(sender, AddressedCall.within(bounds, method, request), CallResult.then(failed, _ -> then.run()));
+    ReleaseFlows.inParts(sender, AddressedCall.within(bounds, method, request),
+        CallResult.then(failed, _ -> then.run()));
   }
 }

@@ -68,7 +68,8 @@ public final class LockScan {
   private static Cursor listed(Tx tx, KeyRange range) {
     List<OverlayCursor.Entry> unapplied = LeaderDuties.of(tx).unappliedIn(range).stream()
         .filter(row -> TxnRows.kindOf(row) == TxnRows.LOCK).map(row -> new OverlayCursor.Entry(row, row)).toList();
-    return new OverlayCursor(unapplied, tx.region().due(TxnRows.LOCKS, range.start(), TxnRows.LOCKS), Direction.FORWARD);
+    return new OverlayCursor(unapplied, tx.region().due(TxnRows.LOCKS, range.start(), TxnRows.LOCKS),
+        Direction.FORWARD);
   }
 
   /**

@@ -83,10 +83,14 @@ public final class PessimisticLockCall implements RegionCall {
   public byte[] tag() { return tag; }
 
   /** True if the transaction holds no lock, and so can be in no deadlock. */
-  public boolean isFirstLock() { return isFirstLock; }
+  public boolean isFirstLock() {
+    return isFirstLock;
+  }
 
   /** Negative: it does not wait. */
-  public long waitMillis() { return waitTimeout == 0 ? WAIT_MILLIS_MAX : Math.min(waitTimeout, WAIT_MILLIS_MAX); }
+  public long waitMillis() {
+    return waitTimeout == 0 ? WAIT_MILLIS_MAX : Math.min(waitTimeout, WAIT_MILLIS_MAX);
+  }
 
   /** The response with this key error. */
   public CallResult failure(ProtoWriter error) {
@@ -99,7 +103,9 @@ public final class PessimisticLockCall implements RegionCall {
   public Mode mode() { return Mode.WRITE; }
 
   @Override
-  public void rows(Consumer<byte[]> each) { for (KeyMutation mutation : mutations) TxnKey.rows(mutation.key().array(), each); }
+  public void rows(Consumer<byte[]> each) {
+    for (KeyMutation mutation : mutations) TxnKey.rows(mutation.key().array(), each);
+  }
 
   @Override
   public ProtoWriter run(Tx tx, KeyRange bounds) {
@@ -122,9 +128,11 @@ public final class PessimisticLockCall implements RegionCall {
     KeyVersion head = key.head();
     boolean isDuplicate = mutation.assertion() == KeyMutation.DOES_NOT_EXIST && head.exists();
     boolean isSkipped = own == null && onlyIfExists && !head.exists();
-    boolean isOutdated = head.conflictTs() > forUpdateTs && (isDuplicate || isSkipped || (own == null && !locksWithConflict));
+    boolean isOutdated = head.conflictTs() > forUpdateTs
+        && (isDuplicate || isSkipped || (own == null && !locksWithConflict));
     if (isOutdated || (own == null && mutation.key().equals(awaitedKey)))
-      throw new CallEnded(failure(KeyErrors.conflict(key, startTs, primary, KeyErrors.ConflictReason.PESSIMISTIC_RETRY)));
+      throw new CallEnded(
+          failure(KeyErrors.conflict(key, startTs, primary, KeyErrors.ConflictReason.PESSIMISTIC_RETRY)));
     long outcome = own == null ? key.outcomeOf(startTs, forUpdateTs) : TxnKey.NO_TRACE;
     if (outcome != TxnKey.NO_TRACE)
       throw KeyErrors.abort(outcome == TxnKey.ROLLED_BACK ? "PessimisticLockRolledBack" : "Committed", key, startTs);

@@ -73,7 +73,8 @@ final class PrewriteCall implements RegionCall {
     onePhase = request.flag(13);
     maxCommitTs = ClientTimestamps.capped(request, 14);
     assertionLevel = request.number(15);
-    for (ProtoMessage each : request.messages(16, Function.identity())) expectedLocks.put(each.number(1), each.number(2));
+    for (ProtoMessage each : request.messages(16, Function.identity()))
+      expectedLocks.put(each.number(1), each.number(2));
     validate();
   }
 
@@ -81,9 +82,11 @@ final class PrewriteCall implements RegionCall {
     if (forUpdateTs != 0 && actions.length < mutations.size())
       throw CallEnded.refused("a pessimistic prewrite needs one of pessimistic_actions for each mutation");
     for (long index : expectedLocks.keySet())
-      if (index < 0 || index >= mutations.size()) throw CallEnded.refused("for_update_ts_constraints names no mutation");
+      if (index < 0 || index >= mutations.size())
+        throw CallEnded.refused("for_update_ts_constraints names no mutation");
     for (KeyMutation mutation : mutations)
-      if (mutation.intent() == KeyLock.Intent.PESSIMISTIC) throw CallEnded.refused("a prewrite takes no PessimisticLock");
+      if (mutation.intent() == KeyLock.Intent.PESSIMISTIC)
+        throw CallEnded.refused("a prewrite takes no PessimisticLock");
     secondaries.forEach(CallLimits::key);
   }
 
@@ -91,7 +94,9 @@ final class PrewriteCall implements RegionCall {
   public Mode mode() { return Mode.WRITE; }
 
   @Override
-  public void rows(Consumer<byte[]> each) { for (KeyMutation mutation : mutations) TxnKey.rows(mutation.key().array(), each); }
+  public void rows(Consumer<byte[]> each) {
+    for (KeyMutation mutation : mutations) TxnKey.rows(mutation.key().array(), each);
+  }
 
   @Override
   public boolean addsData() { return mutations.stream().anyMatch(each -> each.intent() == KeyLock.Intent.PUT); }
@@ -171,9 +176,11 @@ final class PrewriteCall implements RegionCall {
     if (outcome == TxnKey.NO_TRACE) return;
     if (outcome != TxnKey.ROLLED_BACK)
       throw new CallEnded(CallResult.of(
-          new ProtoWriter().number(MIN_COMMIT_TS, async ? outcome : 0).number(ONE_PHASE_COMMIT_TS, onePhase ? outcome : 0)));
+          new ProtoWriter().number(MIN_COMMIT_TS, async ? outcome : 0).number(ONE_PHASE_COMMIT_TS,
+              onePhase ? outcome : 0)));
     if (action == DO_PESSIMISTIC_CHECK) throw lockLost(key);
-    throw KeyErrors.end(KeyErrors.conflict(key, startTs, primary, KeyErrors.ConflictReason.SELF_ROLLED_BACK, startTs, startTs));
+    throw KeyErrors
+        .end(KeyErrors.conflict(key, startTs, primary, KeyErrors.ConflictReason.SELF_ROLLED_BACK, startTs, startTs));
   }
 
   private void requireKept(Tx tx) {
@@ -222,7 +229,8 @@ final class PrewriteCall implements RegionCall {
   private KeyLock lockFor(KeyMutation mutation, KeyLock pessimistic, long asyncTs) {
     List<byte[]> others = asyncTs == 0 ? null : mutation.key().equals(primary) ? secondaries : List.of();
     KeyLock lock = new KeyLock(mutation.intent(), startTs, ttlMillis,
-        Math.max(forUpdateTs, pessimistic == null ? 0 : pessimistic.forUpdateTs()), Math.max(minCommitTs, asyncTs), txnSize,
+        Math.max(forUpdateTs, pessimistic == null ? 0 : pessimistic.forUpdateTs()), Math.max(minCommitTs, asyncTs),
+        txnSize,
         primary, others, mutation.value());
     return pessimistic == null ? lock : lock.raised(pessimistic.ttlMillis(), pessimistic.minCommitTs());
   }

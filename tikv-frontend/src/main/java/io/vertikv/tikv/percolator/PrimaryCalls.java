@@ -40,8 +40,9 @@ final class PrimaryCalls {
     sender.send(call, result -> {
       ProtoMessage lock = KeyErrors.lockIn(result);
       if (lock == null || !lock.flag(LockInfo.ASYNC_COMMIT)) done.accept(result);
-      else new LockResolver(sender, call.bounds(), currentTs(call.request()), _ -> {}, _ -> done.accept(result))
-          .resolve(List.of(lock), () -> sender.send(call, done));
+      else
+        new LockResolver(sender, call.bounds(), currentTs(call.request()), _ -> {}, _ -> done.accept(result))
+            .resolve(List.of(lock), () -> sender.send(call, done));
     });
   }
 

@@ -29,7 +29,8 @@ final class ReadView {
     notedTs = ClientTimestamps.toNote(request, versionField);
     ProtoMessage context = request.message(1);
     isolation = context.number(7);
-    if (isolation < 0 || isolation > READ_COMMITTED_CHECKING) throw CallEnded.unsupported("isolation_level " + isolation);
+    if (isolation < 0 || isolation > READ_COMMITTED_CHECKING)
+      throw CallEnded.unsupported("isolation_level " + isolation);
     resolved = context.numbers(13);
     committed = needsCommitTs ? new long[0] : context.numbers(22);
     Arrays.sort(resolved);
@@ -49,7 +50,9 @@ final class ReadView {
       return mayBeVisible(key) && !isIn(committed, lock) ? KeyErrors.locked(LockInfo.of(key)) : null;
     if (lock != null && lock.changesValue() && !isIn(resolved, lock))
       return KeyErrors.conflict(key, ts, lock.primary(), KeyErrors.ConflictReason.RC_CHECK_TS, lock.startTs(), 0);
-    return key.head().conflictTs() > ts ? KeyErrors.conflict(key, ts, Bytes.EMPTY, KeyErrors.ConflictReason.RC_CHECK_TS) : null;
+    return key.head().conflictTs() > ts
+        ? KeyErrors.conflict(key, ts, Bytes.EMPTY, KeyErrors.ConflictReason.RC_CHECK_TS)
+        : null;
   }
 
   /** For a key without an {@linkplain #errorAt error}. */

@@ -30,7 +30,8 @@ final class ReleaseFlows {
     sender.send(call, result -> {
       long keysDone = keysDone(result);
       if (keysDone == NO_REST) done.accept(result);
-      else inParts(sender, call.plus(LockRelease.KEYS_DONE, keysDone), _ -> done.accept(CallResult.of(new ProtoWriter())));
+      else
+        inParts(sender, call.plus(LockRelease.KEYS_DONE, keysDone), _ -> done.accept(CallResult.of(new ProtoWriter())));
     });
   }
 

@@ -104,7 +104,8 @@ final class SnapshotReads {
 
   /** @param value null: it is left out */
   private static void addPair(Tx tx, ProtoWriter response, byte[] key, Span value, long commitTs) {
-    int length = ProtoWriter.sizeOf(PAIR_KEY, key.length) + (value == null ? 0 : ProtoWriter.sizeOf(VALUE, value.length()))
+    int length = ProtoWriter.sizeOf(PAIR_KEY, key.length)
+        + (value == null ? 0 : ProtoWriter.sizeOf(VALUE, value.length()))
         + (commitTs == 0 ? 0 : 1 + ByteWriter.varintBytes(commitTs));
     CallLimits.reserve(tx, response, ProtoWriter.sizeOf(PAIRS, length));
     response.begin(PAIRS, length).bytes(PAIR_KEY, key).number(PAIR_COMMIT_TS, commitTs);

@@ -82,7 +82,8 @@ final class StatusCheck implements RegionCall {
     // Its secondaries decide.
     if (lock.isAsync() && !ignoresAsync) return alive(key, false);
     if (lock.isExpiredAt(currentTs)) return expire(key);
-    if (lock.minCommitTs() != 0 && notedTs >= lock.minCommitTs()) key.putLock(lock.raised(0, Math.max(notedTs + 1, currentTs)));
+    if (lock.minCommitTs() != 0 && notedTs >= lock.minCommitTs())
+      key.putLock(lock.raised(0, Math.max(notedTs + 1, currentTs)));
     return alive(key, callerTs == Long.MAX_VALUE || (callerTs != 0 && key.lock().minCommitTs() > callerTs));
   }
 

@@ -42,10 +42,14 @@ public final class ProtoMessage {
   }
 
   /** The array is not copied. */
-  public static ProtoMessage of(byte[] bytes) { return new ProtoMessage(bytes, 0, bytes.length, FIELDS_MAX); }
+  public static ProtoMessage of(byte[] bytes) {
+    return new ProtoMessage(bytes, 0, bytes.length, FIELDS_MAX);
+  }
 
   /** For a message that a node has built, which may have any number of fields. */
-  public static ProtoMessage ofOwn(byte[] bytes) { return new ProtoMessage(bytes, 0, bytes.length, Integer.MAX_VALUE); }
+  public static ProtoMessage ofOwn(byte[] bytes) {
+    return new ProtoMessage(bytes, 0, bytes.length, Integer.MAX_VALUE);
+  }
 
   private void readField(ByteReader in) {
     long tag = in.varint();
@@ -76,7 +80,9 @@ public final class ProtoMessage {
   public boolean has(int field) { return last(field) >= 0; }
 
   /** The number of the last field, which is the choice of a message that is one {@code oneof}; 0: there is none. */
-  public int lastField() { return used == 0 ? 0 : fieldAt(used - 2); }
+  public int lastField() {
+    return used == 0 ? 0 : fieldAt(used - 2);
+  }
 
   public long number(int field) {
     int at = last(field);

@@ -39,7 +39,9 @@ public final class ProtoWriter {
 
   public ProtoWriter text(int field, String value) { return bytes(field, value.getBytes(StandardCharsets.UTF_8)); }
 
-  public ProtoWriter message(int field, ProtoWriter value) { return bytes(field, value.out.buffer(), 0, value.length()); }
+  public ProtoWriter message(int field, ProtoWriter value) {
+    return bytes(field, value.out.buffer(), 0, value.length());
+  }
 
   /** Begins a nested message without a copy. Its fields follow, and must take exactly this length. */
   public ProtoWriter begin(int field, int length) {

@@ -15,7 +15,8 @@ import java.util.function.Consumer;
  * @param places the stored rows of the keys that it names
  */
 record RawCall(Mode mode, boolean addsData, List<byte[]> places, BiFunction<Tx, KeyRange, ProtoWriter> work)
-    implements RegionCall {
+    implements
+      RegionCall {
   static RawCall reading(List<byte[]> places, BiFunction<Tx, KeyRange, ProtoWriter> work) {
     return new RawCall(Mode.READ, false, places, work);
   }

@@ -105,7 +105,8 @@ final class RawRanges {
   }
 
   private static List<KeyRange> ranges(ProtoMessage request, int field) {
-    List<KeyRange> all = request.messages(field, range -> new KeyRange(range.bytes(RANGE_START), range.bytes(RANGE_END)));
+    List<KeyRange> all = request.messages(field,
+        range -> new KeyRange(range.bytes(RANGE_START), range.bytes(RANGE_END)));
     if (all.size() > RANGES_MAX) throw CallEnded.refused(all.size() + " ranges exceed the limit of " + RANGES_MAX);
     return all;
   }

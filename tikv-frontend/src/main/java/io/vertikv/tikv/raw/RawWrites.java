@@ -89,7 +89,9 @@ final class RawWrites {
     return Arrays.equals(value.array(), value.offset(), value.offset() + value.length(), expected, 0, expected.length);
   }
 
-  private static byte[] placeOf(ProtoMessage pair) { return RawFields.place(CallLimits.key(pair.bytes(RawFields.KEY))); }
+  private static byte[] placeOf(ProtoMessage pair) {
+    return RawFields.place(CallLimits.key(pair.bytes(RawFields.KEY)));
+  }
 
   private static byte[] valueOf(ProtoMessage pair) { return CallLimits.value(pair.bytes(RawFields.VALUE)); }
 

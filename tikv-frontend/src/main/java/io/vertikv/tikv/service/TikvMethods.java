@@ -30,7 +30,9 @@ public final class TikvMethods {
       .flatMap(List::stream).collect(Collectors.toUnmodifiableMap(TikvMethod::code, method -> method));
 
   /** Those that clients of the API may call. */
-  public List<TikvMethod> of(TikvApi api) { return api == TikvApi.RAW ? RawMethods.TABLE : transactional; }
+  public List<TikvMethod> of(TikvApi api) {
+    return api == TikvApi.RAW ? RawMethods.TABLE : transactional;
+  }
 
   /**
    * Reads the calls of other nodes, and leaves all other operations to the given reader.

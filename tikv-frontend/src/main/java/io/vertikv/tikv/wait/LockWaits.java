@@ -31,15 +31,17 @@ import java.util.function.Consumer;
  */
 public final class LockWaits {
   private static final int DEADLOCK = 2;
-  private static final TikvMethod AWAIT = TikvMethod.step("AwaitUnlock", 10, entry -> new Unlock(WaitGraph.Wait.of(entry)));
+  private static final TikvMethod AWAIT = TikvMethod.step("AwaitUnlock", 10,
+      entry -> new Unlock(WaitGraph.Wait.of(entry)));
 
   private final WaitGraph graph = new WaitGraph();
   private final TikvMethod beginWait = TikvMethod.step("BeginWait", 11,
       entry -> new TxnCall(Mode.READ, List.of(), (tx, _) -> detect(WaitGraph.Wait.of(entry), tx.nowMillis())));
-  private final TikvMethod endWait = TikvMethod.step("EndWait", 12, entry -> new TxnCall(Mode.READ, List.of(), (_, _) -> {
-    graph.remove(WaitGraph.Wait.of(entry));
-    return new ProtoWriter();
-  }));
+  private final TikvMethod endWait = TikvMethod.step("EndWait", 12,
+      entry -> new TxnCall(Mode.READ, List.of(), (_, _) -> {
+        graph.remove(WaitGraph.Wait.of(entry));
+        return new ProtoWriter();
+      }));
 
   public TikvMethod lockMethod() {
     return new TikvMethod("KvPessimisticLock", 23, TikvMethod.ErrorField.KEY_ERROR, PessimisticLockCall::new,
@@ -102,7 +104,8 @@ public final class LockWaits {
         waiting = null;
         deadline.cancel();
         attempt(call.with(call.method(),
-            new ProtoWriter().fieldsOf(call.request()).bytes(PessimisticLockCall.AWAITED_KEY, lock.bytes(LockInfo.KEY))));
+            new ProtoWriter().fieldsOf(call.request()).bytes(PessimisticLockCall.AWAITED_KEY,
+                lock.bytes(LockInfo.KEY))));
       });
       waiting = own;
       deadline = loop.schedule(request.waitMillis() - waitedMillis, () -> {

@@ -38,7 +38,9 @@ final class WaitGraph {
     }
 
     /** FarmHash's Fingerprint64, by which clients recognize the key. */
-    long keyHash() { return Hashing.farmHashNa().hashBytesToLong(key.array()); }
+    long keyHash() {
+      return Hashing.farmHashNa().hashBytesToLong(key.array());
+    }
 
     private long bytes() { return (long) EDGE_BYTES + key.length() + tag.length(); }
   }
@@ -50,7 +52,8 @@ final class WaitGraph {
 
   /** Records the wait, unless it would close a cycle: then this returns the other waits of that, from the holder's on. */
   synchronized List<Wait> add(Wait wait, long nowMillis) {
-    while (!all.isEmpty() && Math.abs(nowMillis - all.firstEntry().getValue()) > EDGE_MILLIS) remove(all.firstEntry().getKey());
+    while (!all.isEmpty() && Math.abs(nowMillis - all.firstEntry().getValue()) > EDGE_MILLIS)
+      remove(all.firstEntry().getKey());
     remove(wait);
     List<Wait> cycle = path(wait.holder, wait.waiter);
     if (cycle.isEmpty() && bytes + wait.bytes() <= BYTES_MAX) {

@@ -48,7 +48,9 @@ class TikvKeySpaceTest {
   private static String shown(RespReply reply) {
     if (reply instanceof RespReply.Array(List<RespReply> items))
       return items.stream().map(TikvKeySpaceTest::shown).toList().toString();
-    return reply instanceof RespReply.Bulk bulk ? text(bulk.array()).substring(bulk.offset(), bulk.offset() + bulk.length()) : "-";
+    return reply instanceof RespReply.Bulk bulk
+        ? text(bulk.array()).substring(bulk.offset(), bulk.offset() + bulk.length())
+        : "-";
   }
 
   private static String run(MemoryTx in, List<byte[]> words) {
@@ -56,10 +58,13 @@ class TikvKeySpaceTest {
     return shown(DataTable.COMMANDS.find(args).handler().run(in, args));
   }
 
-  private String run(String line) { return run(tx, Stream.of(line.split(" ", -1)).map(TikvKeySpaceTest::bytes).toList()); }
+  private String run(String line) {
+    return run(tx, Stream.of(line.split(" ", -1)).map(TikvKeySpaceTest::bytes).toList());
+  }
 
   private static byte[] lock(int valueBytes) {
-    return new KeyLock(KeyLock.Intent.PUT, 8, 3000, 0, 0, 1, Bytes.utf8("k"), null, Span.whole(new byte[valueBytes])).encode();
+    return new KeyLock(KeyLock.Intent.PUT, 8, 3000, 0, 0, 1, Bytes.utf8("k"), null, Span.whole(new byte[valueBytes]))
+        .encode();
   }
 
   private static byte[] version(long commitTs, long markTs, String value) {
@@ -103,7 +108,8 @@ class TikvKeySpaceTest {
   void theCommandsInBackupsKeepTheirForms() {
     byte[] version = new KeyVersion(3, 4, 2, 5, 6, Span.whole(bytes("v"))).encode();
     assertEquals("TIKV.SET k v 4 NEWEST 3 2 5 6", shown(space.commandFor(HEAD, version)));
-    assertEquals("TIKV.ROW k \2" + "\377".repeat(7) + "\373 \1\3\4\2\5\6\1v", shown(space.commandFor(older(4), version)));
+    assertEquals("TIKV.ROW k \2" + "\377".repeat(7) + "\373 \1\3\4\2\5\6\1v",
+        shown(space.commandFor(older(4), version)));
     assertEquals("TIKV.ROW k \1", shown(space.commandFor(TxnRows.lock(HEAD), null)));
   }
 

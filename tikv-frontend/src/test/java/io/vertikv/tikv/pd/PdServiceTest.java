@@ -40,14 +40,16 @@ class PdServiceTest implements PdCluster {
   private final RouteCache routes = new RouteCache();
   private final Queue<Fetch> fetches = new ArrayDeque<>();
   private final List<Rpc> rpcs = new PdService(TikvApi.TXN, this,
-      new RegionSender(new RegionSender.Environment(loop, null, routes, null, null, ClusterVersion.newest(), null))).rpcs();
+      new RegionSender(new RegionSender.Environment(loop, null, routes, null, null, ClusterVersion.newest(), null)))
+      .rpcs();
   private boolean cutOff;
 
   /** Store 2 leads the oracle, 3 is down, and the port of 4 is off. */
   @Override
   public View view() {
     return new View(7, 1, new TreeMap<>(Map.of(1L, new StoreView(1, "a:1", false, true, Map.of()), 2L,
-        new StoreView(2, "b:2", true, true, Map.of("zone", "z")), 3L, new StoreView(3, "c:3", false, false, Map.of()), 4L,
+        new StoreView(2, "b:2", true, true, Map.of("zone", "z")), 3L, new StoreView(3, "c:3", false, false, Map.of()),
+        4L,
         new StoreView(4, null, false, false, Map.of()))), 2, cutOff);
   }
 
@@ -64,8 +66,9 @@ class PdServiceTest implements PdCluster {
   private void know(int... regions) {
     List<byte[]> cuts = List.of(new byte[0], row(""), row("g"), row("p"), new byte[]{'x'}, new byte[0]);
     for (int id : regions)
-      routes.put(List.of(new RegionRoute(id, new KeyRange(cuts.get(id - 10), cuts.get(id - 9)), RegionEpoch.FIRST, id - 9,
-          id == 13 ? List.of(3L, 4L) : List.of(1L, 2L, 3L))));
+      routes
+          .put(List.of(new RegionRoute(id, new KeyRange(cuts.get(id - 10), cuts.get(id - 9)), RegionEpoch.FIRST, id - 9,
+              id == 13 ? List.of(3L, 4L) : List.of(1L, 2L, 3L))));
   }
 
   private static byte[] row(String key) { return TikvApi.TXN.keys().place(key.getBytes(StandardCharsets.UTF_8)); }
@@ -74,7 +77,8 @@ class PdServiceTest implements PdCluster {
 
   private List<CallResult> begin(String name, ProtoWriter request) {
     List<CallResult> results = new ArrayList<>();
-    rpcs.stream().filter(rpc -> rpc.name().equals(name)).findAny().orElseThrow().call(request.toByteArray(), Rpc.USUAL_ROOM, results::add);
+    rpcs.stream().filter(rpc -> rpc.name().equals(name)).findAny().orElseThrow().call(request.toByteArray(),
+        Rpc.USUAL_ROOM, results::add);
     return results;
   }
 
@@ -118,7 +122,8 @@ class PdServiceTest implements PdCluster {
 
   private List<Long> batchScan(int limit, String... bounds) {
     ProtoWriter request = new ProtoWriter().number(4, limit);
-    for (int i = 0; i < bounds.length; i += 2) request.message(3, new ProtoWriter().bytes(1, bound(bounds[i])).bytes(2, bound(bounds[i + 1])));
+    for (int i = 0; i < bounds.length; i += 2)
+      request.message(3, new ProtoWriter().bytes(1, bound(bounds[i])).bytes(2, bound(bounds[i + 1])));
     return ProtoMessage.of(call("BatchScanRegions", request)).messages(2, region -> region.message(1).number(1));
   }
 
@@ -132,10 +137,12 @@ class PdServiceTest implements PdCluster {
 
   @Test
   void thisNodeStandsInForAStoreWithoutThePort() throws IOException {
-    assertEquals(List.of("a:1", "b:2", "c:3", "a:1"), Pdpb.GetAllStoresResponse.parseFrom(call("GetAllStores", new ProtoWriter()))
-        .getStoresList().stream().map(store -> store.getAddress()).toList());
+    assertEquals(List.of("a:1", "b:2", "c:3", "a:1"),
+        Pdpb.GetAllStoresResponse.parseFrom(call("GetAllStores", new ProtoWriter()))
+            .getStoresList().stream().map(store -> store.getAddress()).toList());
     assertEquals("invalid store ID 9, not found",
-        Pdpb.GetStoreResponse.parseFrom(call("GetStore", new ProtoWriter().number(2, 9))).getHeader().getError().getMessage());
+        Pdpb.GetStoreResponse.parseFrom(call("GetStore", new ProtoWriter().number(2, 9))).getHeader().getError()
+            .getMessage());
   }
 
   @Test
@@ -173,7 +180,8 @@ class PdServiceTest implements PdCluster {
     assertEquals(List.of(), second);
     give(5, 20);
     assertEquals(List.of(10L, 22L, 24L), List.of(last(first), last(second), last(third)));
-    for (int count : List.of(0, -1, TimestampWire.RUN_MAX + 1)) assertInstanceOf(CallResult.Refused.class, tso(count).getFirst());
+    for (int count : List.of(0, -1, TimestampWire.RUN_MAX + 1))
+      assertInstanceOf(CallResult.Refused.class, tso(count).getFirst());
   }
 
   @Test

@@ -88,7 +88,8 @@ class RawMethodsTest {
     for (TikvMethod method : RawMethods.TABLE) {
       String name = method.name();
       FieldDescriptor batched = Tikvpb.BatchCommandsRequest.Request.getDescriptor().findFieldByName(name);
-      assertEquals(batched == null ? TikvMethod.UNBATCHED : batched.getNumber(), Math.min(method.code(), TikvMethod.UNBATCHED));
+      assertEquals(batched == null ? TikvMethod.UNBATCHED : batched.getNumber(),
+          Math.min(method.code(), TikvMethod.UNBATCHED));
       FieldDescriptor error = definition(name).getOutputType().findFieldByName("error");
       assertEquals(error == null ? 0 : error.getNumber(), method.error().field(), name);
       if (name.equals("RawChecksum")) continue;
@@ -106,7 +107,8 @@ class RawMethodsTest {
     assertArrayEquals(bytes("1"), RawEntry.of(tx, bytes("a")).value().toByteArray());
     assertEquals("value: '1'", call("RawGet", "key: 'a'"));
     assertFalse(call("RawGet", "key: 'b'").matches(".*(not_found|old).*"));
-    assertEquals("pairs { key: 'c' value: '3' } pairs { key: 'a' value: '1' }", call("RawBatchGet", "keys: ['c', 'x', 'a']"));
+    assertEquals("pairs { key: 'c' value: '3' } pairs { key: 'a' value: '1' }",
+        call("RawBatchGet", "keys: ['c', 'x', 'a']"));
     call("RawDelete", "key: 'a'");
     assertEquals("not_found: true", call("RawGet", "key: 'a'"));
     call("RawBatchDelete", "keys: ['b', 'x', 'c']");
@@ -198,7 +200,8 @@ class RawMethodsTest {
     // The published check value of that CRC.
     assertEquals("checksum: " + Long.toUnsignedString(0x995DC9BBDF1939FAL) + " total_kvs: 1 total_bytes: 9",
         call("RawChecksum", "ranges { end_key: '12345' }"));
-    assertEquals("total_kvs: 2 total_bytes: 18", call("RawChecksum", "ranges { end_key: '12345' } ranges { start_key: '12345' }"));
+    assertEquals("total_kvs: 2 total_bytes: 18",
+        call("RawChecksum", "ranges { end_key: '12345' } ranges { start_key: '12345' }"));
     assertRefused("algorithm 1", "RawChecksum", new ProtoWriter().number(2, 1).toByteArray());
   }
 
@@ -207,7 +210,8 @@ class RawMethodsTest {
     store("\1", "\2sql\0row", "z");
     for (String name : List.of("RawGet", "RawPut", "RawDelete", "RawGetKeyTTL", "RawCompareAndSwap"))
       assertRefused("SQL", name, "key: " + SQL_KEY);
-    for (String name : List.of("RawBatchGet", "RawBatchDelete")) assertRefused("SQL", name, "keys: 'z' keys: " + SQL_KEY);
+    for (String name : List.of("RawBatchGet", "RawBatchDelete"))
+      assertRefused("SQL", name, "keys: 'z' keys: " + SQL_KEY);
     assertRefused("SQL", "RawBatchPut", "pairs { key: 'new' } pairs { key: " + SQL_KEY + " }");
     assertRefused("SQL", "RawDeleteRange", "");
     assertEquals("\1 z", keys("RawScan", "limit: 2"));
@@ -220,7 +224,8 @@ class RawMethodsTest {
   @Test
   void whatExceedsALimitIsRefused() throws IOException {
     assertRefused("a key of", "RawPut", "key: '" + "k".repeat(CallLimits.KEY_BYTES_MAX + 1) + "'");
-    assertRefused("a value of", "RawPut", new ProtoWriter().bytes(3, new byte[CallLimits.VALUE_BYTES_MAX + 1]).toByteArray());
+    assertRefused("a value of", "RawPut",
+        new ProtoWriter().bytes(3, new byte[CallLimits.VALUE_BYTES_MAX + 1]).toByteArray());
     assertRefused("ranges exceed", "RawChecksum", "ranges {} ".repeat(RawRanges.RANGES_MAX + 1));
     call("RawPut", new ProtoWriter().text(2, "a").bytes(3, new byte[CallLimits.VALUE_BYTES_MAX]).toByteArray());
     assertRefused("the response exceeds", "RawBatchGet", "keys: 'a' ".repeat(4));

@@ -42,7 +42,8 @@ class CallFuzzTest {
   private void call(MemoryRegion region, TikvApi api) {
     List<TikvMethod> methods = region.calls.methods(api);
     TikvMethod method = methods.get(random.nextInt(methods.size()));
-    byte[] bytes = draw(MemoryRegion.request(method.name(), ""), MemoryRegion.definition(method.name()).getInputType()).toByteArray();
+    byte[] bytes = draw(MemoryRegion.request(method.name(), ""), MemoryRegion.definition(method.name()).getInputType())
+        .toByteArray();
     while (random.nextInt(4) == 0) bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(Byte.SIZE));
     ProtoMessage request;
     try {
@@ -77,5 +78,7 @@ class CallFuzzTest {
     return random.nextInt(5) == 0 ? message.item(random.nextInt(2) * 9_999 + random.nextInt(1, 17), number()) : message;
   }
 
-  private long number() { return random.nextInt(10) == 0 ? EXTREMES.get(random.nextInt(EXTREMES.size())) : random.nextInt(12); }
+  private long number() {
+    return random.nextInt(10) == 0 ? EXTREMES.get(random.nextInt(EXTREMES.size())) : random.nextInt(12);
+  }
 }

@@ -129,7 +129,8 @@ final class MemoryRegion implements RegionGateway {
     DynamicMessage.Builder request = DynamicMessage.newBuilder(definition(method).getInputType());
     String context = "context { region_id: 1 region_epoch { version: 1 } ";
     try {
-      TextFormat.merge(text.startsWith("context {") ? text.replace("context {", context) : context + "} " + text, request);
+      TextFormat.merge(text.startsWith("context {") ? text.replace("context {", context) : context + "} " + text,
+          request);
     } catch (IOException wrong) {
       throw new UncheckedIOException(wrong);
     }
@@ -139,7 +140,8 @@ final class MemoryRegion implements RegionGateway {
   /** Returns where the response will be. */
   List<String> begin(String method, ProtoWriter request) {
     List<String> responses = new ArrayList<>();
-    calls.call(TikvApi.TXN, calls.methods(TikvApi.TXN).stream().filter(each -> each.name().equals(method)).findAny().orElseThrow(),
+    calls.call(TikvApi.TXN,
+        calls.methods(TikvApi.TXN).stream().filter(each -> each.name().equals(method)).findAny().orElseThrow(),
         request.toMessage(), result -> responses.add(text(method, result)));
     loop.elapse(0);
     return responses;
@@ -148,7 +150,8 @@ final class MemoryRegion implements RegionGateway {
   static String text(String method, CallResult result) {
     if (!(result instanceof CallResult.Answered(byte[] response))) return result.toString();
     try {
-      return TextFormat.shortDebugString(DynamicMessage.parseFrom(definition(method).getOutputType(), response)).replace('"', '\'');
+      return TextFormat.shortDebugString(DynamicMessage.parseFrom(definition(method).getOutputType(), response))
+          .replace('"', '\'');
     } catch (IOException wrong) {
       throw new UncheckedIOException(wrong);
     }
@@ -167,29 +170,36 @@ final class MemoryRegion implements RegionGateway {
 
   /** The value is the start timestamp. */
   String prewrite(String key, String primary, long startTs, String more) {
-    return call("KvPrewrite", "mutations { key: '%s' value: '%d' } primary_lock: '%s' start_version: %d %s".formatted(key, startTs,
-        primary, startTs, more));
+    return call("KvPrewrite",
+        "mutations { key: '%s' value: '%d' } primary_lock: '%s' start_version: %d %s".formatted(key, startTs,
+            primary, startTs, more));
   }
 
   String commit(String key, long startTs, long commitTs) {
     return call("KvCommit", "keys: '%s' start_version: %d commit_version: %d".formatted(key, startTs, commitTs));
   }
 
-  String rollBack(String key, long startTs) { return call("KvBatchRollback", "keys: '" + key + "' start_version: " + startTs); }
+  String rollBack(String key, long startTs) {
+    return call("KvBatchRollback", "keys: '" + key + "' start_version: " + startTs);
+  }
 
   /** Commits one after the start. */
   void write(String op, String key, long startTs) {
     assertEquals("", call("KvPrewrite",
-        "mutations { op: %s key: '%s' value: '%d' } primary_lock: '%s' start_version: %d".formatted(op, key, startTs, key, startTs)));
+        "mutations { op: %s key: '%s' value: '%d' } primary_lock: '%s' start_version: %d".formatted(op, key, startTs,
+            key, startTs)));
     assertEquals("", commit(key, startTs, startTs + 1));
   }
 
   static ProtoWriter lockRequest(String key, long startTs, String more) {
-    return request("KvPessimisticLock", "mutations { op: PessimisticLock key: '%s' } primary_lock: '%s' start_version: %d for_update_ts: %d %s"
-        .formatted(key, key, startTs, startTs, more));
+    return request("KvPessimisticLock",
+        "mutations { op: PessimisticLock key: '%s' } primary_lock: '%s' start_version: %d for_update_ts: %d %s"
+            .formatted(key, key, startTs, startTs, more));
   }
 
-  String lock(String key, long startTs, String more) { return call("KvPessimisticLock", lockRequest(key, startTs, more)); }
+  String lock(String key, long startTs, String more) {
+    return call("KvPessimisticLock", lockRequest(key, startTs, more));
+  }
 
   String locks() { return call("KvScanLock", "max_version: " + Long.MAX_VALUE); }
 

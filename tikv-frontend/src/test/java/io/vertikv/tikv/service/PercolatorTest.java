@@ -59,7 +59,8 @@ class PercolatorTest {
   void aLockStopsOnlyTheReadsThatMightSeeItsCommit() {
     region.prewrite("a", "a", 10, "lock_ttl: 7 min_commit_ts: 15");
     assertEquals(ABSENT, region.get("a", 14));
-    assertEquals("error { locked { primary_lock: 'a' lock_version: 10 key: 'a' lock_ttl: 7 min_commit_ts: 15 } }", region.get("a", 15));
+    assertEquals("error { locked { primary_lock: 'a' lock_version: 10 key: 'a' lock_ttl: 7 min_commit_ts: 15 } }",
+        region.get("a", 15));
     assertHas("pairs { error { locked", region.call("KvScan", "limit: 1 version: 20"));
     assertHas("pairs { error { locked", region.call("KvBatchGet", "keys: 'a' version: 20"));
     assertEquals(ABSENT, region.get("a", -1));
@@ -88,14 +89,16 @@ class PercolatorTest {
     assertEquals("", region.commit("a", 10, 11));
     assertHas("abort: 'Committed", region.rollBack("a", 10));
     assertEquals("value: '10'", region.get("a", 20));
-    assertEquals("info { writes { start_ts: 10 commit_ts: 11 short_value: '10' } writes { type: Rollback start_ts: 11 commit_ts: 11 } }",
+    assertEquals(
+        "info { writes { start_ts: 10 commit_ts: 11 short_value: '10' } writes { type: Rollback start_ts: 11 commit_ts: 11 } }",
         region.call("MvccGetByKey", "key: 'a'"));
   }
 
   @Test
   void aPrewriteThatFailsAtOneKeyLocksNone() {
     region.write("Put", "b", 10);
-    Map<String, String> errors = Map.of("op: Insert", "already_exist", "op: CheckNotExists", "already_exist", "assertion: NotExist",
+    Map<String, String> errors = Map.of("op: Insert", "already_exist", "op: CheckNotExists", "already_exist",
+        "assertion: NotExist",
         "existing_commit_ts: 11");
     errors.forEach((mutation, error) -> assertHas(error, region.call("KvPrewrite",
         "mutations { key: 'a' } mutations { key: 'b' " + mutation + " } start_version: 20 assertion_level: Fast")));
@@ -108,7 +111,8 @@ class PercolatorTest {
   @Test
   void aReaderPushesALiveTransactionAndEndsAnExpiredOne() {
     region.prewrite("a", "a", 10, "lock_ttl: 1 min_commit_ts: 11");
-    assertEquals("lock_ttl: 5", region.call("KvTxnHeartBeat", "primary_lock: 'a' start_version: 10 advise_lock_ttl: 5"));
+    assertEquals("lock_ttl: 5",
+        region.call("KvTxnHeartBeat", "primary_lock: 'a' start_version: 10 advise_lock_ttl: 5"));
     assertHas("MinCommitTSPushed", status(10, "caller_start_ts: 20 current_ts: " + Timestamps.of(5, 0)));
     assertHas("commit_ts_expired", region.commit("a", 10, 20));
     assertEquals("action: TTLExpireRollback", status(10, "current_ts: " + Timestamps.of(6, 0)));
@@ -148,7 +152,8 @@ class PercolatorTest {
   private String prewriteMany() {
     List<String> keys = IntStream.range(0, 9000).mapToObj(i -> "'key-" + i + "'").toList();
     region.prewrite("a", "a", 10, "min_commit_ts: 20");
-    region.prewrite("b", "a", 10, keys.stream().map(key -> "mutations { key: " + key + " }").collect(Collectors.joining(" ")));
+    region.prewrite("b", "a", 10,
+        keys.stream().map(key -> "mutations { key: " + key + " }").collect(Collectors.joining(" ")));
     return "keys: 'b' keys: " + keys + " keys: 'a' start_version: 10 ";
   }
 
@@ -191,7 +196,8 @@ class PercolatorTest {
     List<String> committed = new ArrayList<>();
     region.operations = 0;
     region.tx.observe((row, touch) -> {
-      if (touch == MemoryTx.Touch.WRITE && TxnRows.kindOf(row) == TxnRows.HEAD) committed.add((char) row[1] + " in " + region.operations);
+      if (touch == MemoryTx.Touch.WRITE && TxnRows.kindOf(row) == TxnRows.HEAD)
+        committed.add((char) row[1] + " in " + region.operations);
     });
     assertEquals("", region.call("KvCommit", "keys: ['a', 'b', 'c'] start_version: 10 commit_version: 11"));
     assertEquals(List.of("c in 1", "a in 2", "b in 3"), committed);
@@ -231,7 +237,8 @@ class PercolatorTest {
     HexFormat hex = HexFormat.of();
     assertEquals(List.of("7461000100 01030402060500", "7461000101 0100070900080201610101016237",
         "7461000102fffffffffffffffd 0101020000000131", "74610001030000000000000005 010000000000000006"),
-        region.tx.data().entrySet().stream().map(row -> hex.formatHex(row.getKey()) + " " + hex.formatHex(row.getValue())).toList());
+        region.tx.data().entrySet().stream()
+            .map(row -> hex.formatHex(row.getKey()) + " " + hex.formatHex(row.getValue())).toList());
     assertEquals(List.of(14L, 13L), List.copyOf(region.tx.reminders().values()));
   }
 }

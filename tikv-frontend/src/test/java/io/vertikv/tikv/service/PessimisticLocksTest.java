@@ -70,7 +70,8 @@ class PessimisticLocksTest {
     List<String> first = region.begin(LOCK, lockRequest("k2", 1, ""));
     List<String> second = region.begin(LOCK, lockRequest("k3", 2, ""));
     String deadlock = region.lock("k1", 3, "");
-    assertTrue(deadlock.matches("errors . deadlock . lock_ts: 1 lock_key: 'k1'.* txn: 1 .* txn: 2 .* txn: 3 .*"), deadlock);
+    assertTrue(deadlock.matches("errors . deadlock . lock_ts: 1 lock_key: 'k1'.* txn: 1 .* txn: 2 .* txn: 3 .*"),
+        deadlock);
     release(3);
     assertHas("conflict { start_ts: 2", second.toString());
     assertEquals("", region.lock("k3", 2, ""));

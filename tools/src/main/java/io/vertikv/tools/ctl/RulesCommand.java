@@ -32,7 +32,8 @@ final class RulesCommand extends CtlSubcommand {
       String space = tikv ? "tikv-" : "";
       // By itself --tikv names all of its keys, so that it is refused beside --all, --tag and --slots.
       String start = tikv && prefix == null && from == null ? "" : from;
-      return given("all", all) + given(space + "prefix", prefix) + given(space + "from", start) + given(space + "to", to)
+      return given("all", all) + given(space + "prefix", prefix) + given(space + "from", start)
+          + given(space + "to", to)
           + given("tag", tag) + given("slots", slots);
     }
   }

@@ -43,24 +43,29 @@ public record PlaygroundPlan(int nodes, int port, Path data, boolean tikv) {
 
   /** All ports that must be free. */
   List<Integer> ports() {
-    return IntStream.range(0, nodes).boxed().flatMap(node -> Stream.concat(Stream.of(redisPort(node), adminPort(node), nodePort(node),
-        nodePort(node) + DiscoveryConfig.PORT_OFFSET, nodePort(node) + DiscoveryConfig.BUS_PORT_OFFSET),
-        tikv ? Stream.of(tikvPort(node), tikvRawPort(node)) : Stream.empty())).toList();
+    return IntStream.range(0, nodes).boxed()
+        .flatMap(node -> Stream.concat(Stream.of(redisPort(node), adminPort(node), nodePort(node),
+            nodePort(node) + DiscoveryConfig.PORT_OFFSET, nodePort(node) + DiscoveryConfig.BUS_PORT_OFFSET),
+            tikv ? Stream.of(tikvPort(node), tikvRawPort(node)) : Stream.empty()))
+        .toList();
   }
 
   /** The arguments of {@code vertikv} for this node. A single one needs no cluster. */
   List<String> arguments(int node) {
-    List<String> own = new ArrayList<>(List.of("start", "--bind", HOST, "--port", String.valueOf(redisPort(node)), "--admin-port",
-        String.valueOf(adminPort(node)), "--node-port", String.valueOf(nodePort(node)), "--data",
-        data.resolve(name(node)).toString(), "--cluster", "playground"));
+    List<String> own = new ArrayList<>(
+        List.of("start", "--bind", HOST, "--port", String.valueOf(redisPort(node)), "--admin-port",
+            String.valueOf(adminPort(node)), "--node-port", String.valueOf(nodePort(node)), "--data",
+            data.resolve(name(node)).toString(), "--cluster", "playground"));
     if (tikv)
-      own.addAll(List.of("--tikv-port", String.valueOf(tikvPort(node)), "--tikv-raw-port", String.valueOf(tikvRawPort(node))));
+      own.addAll(
+          List.of("--tikv-port", String.valueOf(tikvPort(node)), "--tikv-raw-port", String.valueOf(tikvRawPort(node))));
     if (nodes > 1) own.addAll(List.of("--join", addresses(this::nodePort)));
     return own;
   }
 
   private String addresses(IntUnaryOperator portOfNode) {
-    return IntStream.range(0, nodes).map(portOfNode).mapToObj(each -> HOST + ":" + each).collect(Collectors.joining(","));
+    return IntStream.range(0, nodes).map(portOfNode).mapToObj(each -> HOST + ":" + each)
+        .collect(Collectors.joining(","));
   }
 
   /** For people: what is where. */

@@ -89,14 +89,16 @@ public final class Restore {
         contents.read(plan.full(), full, _ -> true);
         for (int i = 0; i < changes.size(); i++)
           contents.read(plan.changes().get(i), changes.get(i), commitTs -> commitTs > full.untilTs() && commitTs <= ts);
-        refuse(RestoreCheck.obstacles(cluster, link, cleared, contents, full.bytes(), new RestoredUsers(link, last.users()),
+        refuse(RestoreCheck.obstacles(cluster, link, cleared, contents, full.bytes(),
+            new RestoredUsers(link, last.users()),
             new RestoredSettings(link, last.settings(), keepsSettings)));
         functions = contents.functions();
       }
       // The lease stops expiry and eviction, on whose absence the changes rely. Its creation shows that all regions take writes.
       try (LeaseKeeper lease = LeaseKeeper.create(cluster, LeaseKeeper.newName("restore"), LeaseKeeper.SHORT,
           RetentionLease.Kind.EXPIRED)) {
-        if (Timestamps.millis(lease.ts()) <= Timestamps.millis(ts) && hasVersions(full, changes)) spaces.awaitOracle(ts);
+        if (Timestamps.millis(lease.ts()) <= Timestamps.millis(ts) && hasVersions(full, changes))
+          spaces.awaitOracle(ts);
         if (functions.isPresent()) tryFunctions(link, functions.get());
         try {
           if (replaces) clear(link, cleared);

@@ -60,7 +60,8 @@ public final class RestoreCheck {
     if (check.obstacles.isEmpty())
       check.obstacles.addAll(
           check.refusals(
-              Stream.of(ALWAYS_SENT, deletions(cleared), contents.samples(), users.samples()).flatMap(List::stream).toList()));
+              Stream.of(ALWAYS_SENT, deletions(cleared), contents.samples(), users.samples()).flatMap(List::stream)
+                  .toList()));
     if (check.obstacles.isEmpty()) {
       List<String> refusals = check.refusals(settings.samples());
       for (String obstacle : refusals.isEmpty() ? settings.obstacles(check.node) : refusals)

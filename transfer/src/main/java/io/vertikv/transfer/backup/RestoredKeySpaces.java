@@ -40,7 +40,8 @@ final class RestoredKeySpaces {
 
   /** A key space with versions that the user may not read. Restored rows could mix with those that it has. */
   Optional<OrderedKeySpace> hiddenVersions() throws IOException {
-    for (OrderedKeySpace space : KeySpaces.ORDERED) if (space.keepsVersions() && link.hides(space)) return Optional.of(space);
+    for (OrderedKeySpace space : KeySpaces.ORDERED)
+      if (space.keepsVersions() && link.hides(space)) return Optional.of(space);
     return Optional.empty();
   }
 

@@ -32,7 +32,9 @@ public record ExtraData(OrderedKeySpace.Section keys) {
   }
 
   /** See {@link OrderedKeySpace#isOptional}. */
-  public boolean isOptional() { return keys != null && keys.space().isOptional(); }
+  public boolean isOptional() {
+    return keys != null && keys.space().isOptional();
+  }
 
   /** The word in options and settings. */
   @Override

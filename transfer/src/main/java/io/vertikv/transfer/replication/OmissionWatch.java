@@ -98,7 +98,8 @@ final class OmissionWatch {
     } catch (IOException failure) {
       for (ExtraData kind : ExtraData.ALL)
         if (kind.isOptional() && !accepted.contains(kind))
-          LOG.warn("master {}: its {} could not be checked at the switch: {}", master.get(), kind, failure.getMessage());
+          LOG.warn("master {}: its {} could not be checked at the switch: {}", master.get(), kind,
+              failure.getMessage());
       return found.isEmpty() && !ExtraData.ALL.stream().allMatch(kind -> kind.isOptional() || accepted.contains(kind))
           ? "the master's raw keys and users could not be checked: " + failure.getMessage()
           : summary();

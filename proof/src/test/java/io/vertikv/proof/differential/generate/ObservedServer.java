@@ -101,7 +101,8 @@ final class ObservedServer implements AutoCloseable {
   private void note(byte[] stored, Touch touch) {
     byte[] unit = KeySpaces.UNITS.startOf(stored);
     boolean ordered = KeySpaces.of(unit) != KeySpaces.REDIS;
-    if (!ordered && !RedisKeys.isOfKey(unit) || stored.length >= unit.length && stored[unit.length - 1] == COMMIT_RECORD)
+    if (!ordered && !RedisKeys.isOfKey(unit)
+        || stored.length >= unit.length && stored[unit.length - 1] == COMMIT_RECORD)
       return;
     String key = new String(ordered ? KeySpaces.of(unit).nameOf(unit) : RedisKeys.keyOf(unit).name(),
         StandardCharsets.ISO_8859_1);

@@ -28,14 +28,15 @@ public final class StampedChecker {
 
   private StampedChecker(List<StampedRead> all) {
     reads = all.stream().sorted(Comparator.comparingLong(StampedRead::ts))
-      .collect(Collectors.groupingBy(StampedRead::key));
+        .collect(Collectors.groupingBy(StampedRead::key));
   }
 
   /** @param reads all, including the basis of each commit */
   public static Verdict check(List<StampedRead> reads, List<StampedCommit> commits) {
     StampedChecker checker = new StampedChecker(reads);
     long[] stamps = commits.stream().mapToLong(checker::commitTs).toArray();
-    for (int i = 0; i < stamps.length; i++) if (stamps[i] != StampedCommit.FAILED) checker.add(commits.get(i), stamps[i]);
+    for (int i = 0; i < stamps.length; i++)
+      if (stamps[i] != StampedCommit.FAILED) checker.add(commits.get(i), stamps[i]);
     for (int i = 0; i < stamps.length; i++)
       if (stamps[i] != StampedCommit.FAILED) checker.checkBasis(commits.get(i), stamps[i]);
     reads.forEach(checker::checkRead);

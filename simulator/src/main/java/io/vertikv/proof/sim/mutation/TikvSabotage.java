@@ -24,7 +24,7 @@ public final class TikvSabotage {
   /** How an operation describes itself, before the code of its method. Routers have wrapped it, so its class says nothing. */
   private static final String CALL = "TiKV call ";
   private static final Map<String, String> METHODS = Stream.of(TxnMethods.TABLE, LockScan.STEPS, SafePointMethods.STEPS)
-    .flatMap(List::stream).collect(Collectors.toUnmodifiableMap(method -> CALL + method.code(), TikvMethod::name));
+      .flatMap(List::stream).collect(Collectors.toUnmodifiableMap(method -> CALL + method.code(), TikvMethod::name));
   private static final int SKIP_CONSTRAINT_CHECK = 6;
   private static final int ASSERTION_LEVEL = 15;
 
@@ -44,7 +44,8 @@ public final class TikvSabotage {
     return switch (mutation) {
       case TIKV_READS_IGNORE_LOCKS -> method.equals("KvGet") || method.equals("KvBatchGet") ? withoutLocks(tx) : tx;
       case TIKV_COLLECTOR_MISSES_LOCKS -> method.equals("ListLocks") ? withoutLocks(tx) : tx;
-      case TIKV_ROLLBACK_MARKS_LOST -> losing(tx, (row, value) -> is(row, TxnRows.MARK) && TxnRows.decodeMark(value) == 0);
+      case TIKV_ROLLBACK_MARKS_LOST ->
+        losing(tx, (row, value) -> is(row, TxnRows.MARK) && TxnRows.decodeMark(value) == 0);
       case TIKV_PUSHES_LOST -> method.equals("KvCheckTxnStatus") ? losing(tx, (row, _) -> is(row, TxnRows.LOCK)) : tx;
       case TIKV_SERVICE_SAFE_POINTS_LOST -> method.equals("UpdateServiceGCSafePoint") ? losing(tx, (_, _) -> true) : tx;
       case TIKV_COMMITS_IGNORE_READS -> InterceptedTx.of(tx, "noteRead", _ -> null);
@@ -75,6 +76,8 @@ public final class TikvSabotage {
   /** As the node reports it. */
   public static CallResult result(Mutation mutation, KvRpc method, CallResult result) {
     boolean denies = mutation == Mutation.TIKV_UNKNOWN_AS_REGION_ERROR && method == KvRpc.RAW_SWAP;
-    return denies && result instanceof CallResult.Undetermined(String reason) ? RegionMessages.notFound(0, reason) : result;
+    return denies && result instanceof CallResult.Undetermined(String reason)
+        ? RegionMessages.notFound(0, reason)
+        : result;
   }
 }

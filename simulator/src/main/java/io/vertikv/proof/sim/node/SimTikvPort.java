@@ -42,7 +42,9 @@ public final class SimTikvPort implements TikvPort {
   }
 
   /** At all stores. @param millis the life time; 0 stops the collectors */
-  public void collect(long millis) { for (SimNode node : cluster.nodes()) collectAt(node.id(), millis); }
+  public void collect(long millis) {
+    for (SimNode node : cluster.nodes()) collectAt(node.id(), millis);
+  }
 
   /** At this store, and at each that starts later. */
   public void collectAt(long store, long millis) {
@@ -61,14 +63,14 @@ public final class SimTikvPort implements TikvPort {
   /** The latest that a running collector knows. */
   public long safePoint() {
     return cluster.nodes().stream().map(node -> server(node.id())).filter(Objects::nonNull)
-      .mapToLong(SimTikvServer::safePoint).max().orElse(0);
+        .mapToLong(SimTikvServer::safePoint).max().orElse(0);
   }
 
   @Override
   public void call(long store, KvRpc rpc, byte[] request, Consumer<ProtoMessage> done) {
     this.<CallResult>ask(store, cluster.profile().clientPatienceMillis(), (calls, reply) -> {
       TikvMethod method = calls.methods(rpc.api()).stream().filter(each -> each.name().equals(rpc.wireName()))
-        .findFirst().orElseThrow();
+          .findFirst().orElseThrow();
       calls.call(rpc.api(), method, TikvSabotage.request(cluster.mutation(), rpc, ProtoMessage.of(request)), reply);
     }, result -> done.accept(switch (TikvSabotage.result(cluster.mutation(), rpc, result)) {
       case null -> null;
@@ -98,8 +100,8 @@ public final class SimTikvPort implements TikvPort {
   private static Located located(TikvApi api, RegionRoute route) {
     KeyRange rows = api.rows().intersect(route.range());
     return new Located(route.region(), route.epoch().confVersion(), route.epoch().version(),
-      Work.text(api.keys().keyAt(rows.start())), Work.text(api.keys().keyAt(rows.end())), route.leaderStore(),
-      route.stores());
+        Work.text(api.keys().keyAt(rows.start())), Work.text(api.keys().keyAt(rows.end())), route.leaderStore(),
+        route.stores());
   }
 
   @Override
@@ -107,7 +109,7 @@ public final class SimTikvPort implements TikvPort {
     int safePoint = 4;
     ProtoMessage request = new ProtoWriter().text(2, service).number(3, ttlSeconds).number(safePoint, ts).toMessage();
     askForTimestamp((calls, reply) -> SafePointMethods.call(calls.sender(), "UpdateServiceGCSafePoint", request,
-      result -> reply.accept(result.message() == null ? NO_ANSWER : result.message().number(safePoint))), done);
+        result -> reply.accept(result.message() == null ? NO_ANSWER : result.message().number(safePoint))), done);
   }
 
   @Override
@@ -128,7 +130,7 @@ public final class SimTikvPort implements TikvPort {
       done.accept(result);
     };
     Consumer<T> reply = result -> cluster.time().handOverAfter(random.nextLong(WAY_MICROS_MAX * SimScheduler.MICRO),
-      () -> once.accept(result));
+        () -> once.accept(result));
     if (server(store) == null) {
       reply.accept(null);
       return;

@@ -51,7 +51,8 @@ final class TikvTraffic implements SimTraffic {
   TikvTraffic(SimCluster cluster, RandomGenerator random) {
     this.cluster = cluster;
     port = cluster.tikv();
-    long ttlMillis = 10 + random.nextLong(40) + random.nextLong(20) * Math.min(cluster.profile().delayMicros() / 1_000, 10);
+    long ttlMillis = 10 + random.nextLong(40)
+        + random.nextLong(20) * Math.min(cluster.profile().delayMicros() / 1_000, 10);
     long lifeMillis = 100 + random.nextLong(8 * ttlMillis);
     bank = new PercolatorBank(new ClientLife.World(port, random, ttlMillis, this::note, what -> {
       throw new SimViolation("TiKV bank: " + what);
@@ -74,7 +75,8 @@ final class TikvTraffic implements SimTraffic {
     long safePoint = port.safePoint();
     if (safePoint <= checkedSafePoint) return;
     for (Map.Entry<byte[], byte[]> row : rows(reference.engine()).entrySet()) {
-      if (TxnRows.kindOf(row.getKey()) != TxnRows.LOCK || KeyLock.decode(row.getValue()).startTs() >= safePoint) continue;
+      if (TxnRows.kindOf(row.getKey()) != TxnRows.LOCK || KeyLock.decode(row.getValue()).startTs() >= safePoint)
+        continue;
       // Its removal may be committed and not yet applied; then the next entry decides.
       long region = reference.regionAt(row.getKey());
       if (!reference.hasDigestAt(region, cluster.ledger().of(region).highest())) return;
@@ -92,8 +94,8 @@ final class TikvTraffic implements SimTraffic {
 
   private void awaitCollection(int looks, long lastTs) {
     List<String> left = rows(cluster.ledger().reference().engine()).entrySet().stream()
-      .filter(row -> TxnRows.kindOf(row.getKey()) != TxnRows.HEAD || KeyVersion.decode(row.getValue()).hasGarbage())
-      .map(row -> Work.text(TxnRows.KEYS.keyOf(row.getKey())) + "/" + TxnRows.kindOf(row.getKey())).toList();
+        .filter(row -> TxnRows.kindOf(row.getKey()) != TxnRows.HEAD || KeyVersion.decode(row.getValue()).hasGarbage())
+        .map(row -> Work.text(TxnRows.KEYS.keyOf(row.getKey())) + "/" + TxnRows.kindOf(row.getKey())).toList();
     if (left.isEmpty()) {
       finish("has collected all of TiKV's garbage");
       return;
@@ -111,7 +113,9 @@ final class TikvTraffic implements SimTraffic {
     }));
   }
 
-  private boolean hasWrongClocks() { return cluster.has(SimFeature.CLOCK_JUMPS) || cluster.has(SimFeature.CLOCK_STEPS); }
+  private boolean hasWrongClocks() {
+    return cluster.has(SimFeature.CLOCK_JUMPS) || cluster.has(SimFeature.CLOCK_STEPS);
+  }
 
   private void finish(String how) {
     cluster.trace().note(0, how, 0, 0);
@@ -134,9 +138,10 @@ final class TikvTraffic implements SimTraffic {
   public Verdict judge(EngineReader replica) {
     Comparator<StoredReminder> order = Comparator.comparing(StoredReminder::key);
     List<StoredReminder> needed = rows(replica).entrySet().stream()
-      .map(row -> new StoredReminder(Work.text(row.getKey()), TxnRows.listOf(row.getKey(), row.getValue())))
-      .filter(TikvTraffic::isListed).sorted(order).toList();
-    List<StoredReminder> stored = StoredReminder.all(replica).stream().filter(TikvTraffic::isListed).sorted(order).toList();
+        .map(row -> new StoredReminder(Work.text(row.getKey()), TxnRows.listOf(row.getKey(), row.getValue())))
+        .filter(TikvTraffic::isListed).sorted(order).toList();
+    List<StoredReminder> stored = StoredReminder.all(replica).stream().filter(TikvTraffic::isListed).sorted(order)
+        .toList();
     SimViolation.check(stored.equals(needed), "TiKV's rows need the reminders %s, and have %s", needed, stored);
     return bank.judge();
   }

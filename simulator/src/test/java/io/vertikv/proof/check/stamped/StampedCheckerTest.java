@@ -47,7 +47,7 @@ class StampedCheckerTest {
       -1, a1,   , a0, b0, false
       """)
   void aCommitIsSeenWholeFromItsTimestampOnOrNever(long outcome, String a, String b, String nextA, String nextB,
-    boolean holds) {
+      boolean holds) {
     commit(read(10, "a0", "b0"), outcome, "a1", null);
     read(19, a, b);
     read(20, nextA, nextB);

@@ -95,7 +95,9 @@ public final class LoopDuties implements LeaderDuties {
   public void raiseSafePoint(long ts) { state.raiseSafePoint(ts); }
 
   @Override
-  public List<byte[]> unappliedIn(KeyRange range) { throw new IllegalStateException("this operation must run on a worker"); }
+  public List<byte[]> unappliedIn(KeyRange range) {
+    throw new IllegalStateException("this operation must run on a worker");
+  }
 
   @Override
   public void retain(RetentionLeases next) { state.retain(next); }
