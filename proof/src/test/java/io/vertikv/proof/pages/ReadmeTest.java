@@ -59,7 +59,7 @@ class ReadmeTest {
     int port;
     do
       port = ChaosPorts.free(1).getFirst().redis();
-    while (port > PLAYGROUND_PORT_MAX || Playground.takenPort(new PlaygroundPlan(3, port, folder)).isPresent());
+    while (port > PLAYGROUND_PORT_MAX || Playground.takenPort(new PlaygroundPlan(3, port, folder, false)).isPresent());
     terminal.use(port, 0);
     Job playground = terminal.start(lines.get(2) + " --port " + port);
     playground.await(READY, 3);

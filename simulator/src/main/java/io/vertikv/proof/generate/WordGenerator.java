@@ -250,7 +250,7 @@ public final class WordGenerator {
       case STREAM -> 'x';
       case GEO -> 'g';
       case HYPERLOGLOG -> 'p';
-      case GENERIC, MODULE, RAW, TRANSACTIONS, SCRIPTING, PUBSUB, CONNECTION, SERVER, CLUSTER -> '?';
+      case GENERIC, MODULE, RAW, TIKV, TRANSACTIONS, SCRIPTING, PUBSUB, CONNECTION, SERVER, CLUSTER -> '?';
     };
     if (type == '?' || chance(0.08)) return anyKey();
     if (type == 'x' && chance(0.6)) return "x1"; // most of what is done to a stream needs something done before
