@@ -19,7 +19,10 @@ final class SilentLog extends TurboFilter {
   private static final ThreadLocal<Consumer<Throwable>> DEFECTS = new InheritableThreadLocal<>();
 
   static {
-    ((LoggerContext) LoggerFactory.getILoggerFactory()).addTurboFilter(new SilentLog());
+    // SLF4J starts under this lock, and meanwhile gives other threads a substitute.
+    synchronized (LoggerFactory.class) {
+      ((LoggerContext) LoggerFactory.getILoggerFactory()).addTurboFilter(new SilentLog());
+    }
   }
 
   /** @param defects gets each exception that is logged as an error */
