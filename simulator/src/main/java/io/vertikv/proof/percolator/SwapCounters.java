@@ -26,6 +26,7 @@ public final class SwapCounters {
   private final Map<String, String> lastSeen = new HashMap<>();
   private final Set<String> seen = new HashSet<>();
   private final List<String> declined = new ArrayList<>();
+  private final List<Finding> findings = new ArrayList<>();
   private int operations;
 
   public void increment(ClientLife client, String key, Runnable done) {
@@ -36,6 +37,8 @@ public final class SwapCounters {
         _ -> new ProtoWriter().text(2, key).text(3, value).flag(4, expected.isEmpty()).text(5, expected), part -> {
           boolean swapped = part.response.flag(3);
           String previous = part.response.text(5);
+          if (part.error == null && swapped != previous.equals(expected))
+            findings.add(new Finding("the answer of a swap contradicts the value that it has found", value));
           see(key, swapped ? value : previous);
           if (swapped) {
             client.note(SWAPPED);
@@ -71,6 +74,7 @@ public final class SwapCounters {
   }
 
   public Verdict judge() {
+    if (!findings.isEmpty()) return Verdict.of(findings);
     List<Finding> done = declined.stream().filter(seen::contains)
         .map(value -> new Finding("a swap has taken effect, though each answer said that it had not", value)).toList();
     return done.isEmpty() ? new CounterChecker().check(recorder.history()) : Verdict.of(done);

@@ -3,6 +3,7 @@ package io.vertikv.tikv.grpc;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.tikv.call.CallLimits;
 import io.vertikv.tikv.call.CallResult;
+import io.vertikv.tikv.wait.LockWaits;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.grpc.common.GrpcStatus;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +55,8 @@ final class GrpcConnection {
   private final Deque<QueuedCall> large = new ArrayDeque<>();
   /** By method: what recent calls needed, if that was more than usual. */
   private final Map<String, Integer> rooms = new HashMap<>();
+  /** The room of the small calls that run. */
+  private long smallBytes;
   private int refusedSeconds;
   private boolean runScheduled;
   private boolean retryScheduled;
@@ -112,8 +116,8 @@ final class GrpcConnection {
   }
 
   void runCalls() {
-    run(small);
-    if (!yielding) run(large);
+    run(small, this::admitsSmall);
+    if (!yielding) run(large, responses::takeForLarge);
     if (nothingWaits() || retryScheduled) return;
     retryScheduled = true;
     yielding = responses.isAboveLimit();
@@ -124,10 +128,15 @@ final class GrpcConnection {
     });
   }
 
-  private void run(Deque<QueuedCall> waiting) {
+  /** While large calls wait, small ones leave them half of the share. */
+  private boolean admitsSmall(long room) {
+    return (large.isEmpty() || smallBytes < responses.share() / 2) && responses.take(room);
+  }
+
+  private void run(Deque<QueuedCall> waiting, LongPredicate admits) {
     while (!waiting.isEmpty()) {
       if (waiting.element().stream.hasEnded()) waiting.remove().release();
-      else if (responses.take(waiting.element().room)) waiting.remove().run();
+      else if (admits.test(waiting.element().room)) waiting.remove().run();
       else break;
     }
   }
@@ -191,6 +200,7 @@ final class GrpcConnection {
     }
 
     void run() {
+      if (room <= Rpc.USUAL_ROOM) smallBytes += room;
       try {
         rpc.call(request, room, this);
       } catch (RuntimeException defect) {
@@ -203,6 +213,7 @@ final class GrpcConnection {
     public void accept(CallResult result) {
       if (room == 0) return;
       int reserved = room;
+      if (room <= Rpc.USUAL_ROOM) smallBytes -= room;
       if (result instanceof CallResult.NeedsRoom(int needed)) {
         // A scan stops at the first row that does not fit, so it may need far more than it says.
         room = Math.min(Math.max(needed, room * ROOM_GROWTH), CallLimits.RESPONSE_BYTES_MAX);
@@ -218,6 +229,8 @@ final class GrpcConnection {
     }
 
     private void remember(int bytes) {
+      // Its calls keep their room while they wait, and would leave none for the holder of the lock.
+      if (rpc.name().equals(LockWaits.METHOD_NAME)) return;
       int before = rooms.getOrDefault(rpc.name(), 0);
       rooms.put(rpc.name(),
           Math.clamp(Math.max(bytes + bytes / 4, before - before / ROOM_DECAY), rpc.room(), REMEMBERED_ROOM_MAX));

@@ -28,9 +28,16 @@ final class PortMemory {
     /** The part that was taken while there was room. */
     private long admitted;
 
-    boolean take(long bytes) {
-      if (own < bytesMax / 2 && !isFull()) admitted = own + bytes;
-      else if (own + bytes > admitted + SMALL_BYTES || isOverrun()) return false;
+    boolean take(long bytes) { return take(bytes, SMALL_BYTES); }
+
+    /** Leaves some of the extra bytes to small calls. */
+    boolean takeForLarge(long bytes) {
+      return take(bytes, SMALL_BYTES / 2);
+    }
+
+    private boolean take(long bytes, int extraBytes) {
+      if (own < share() && !isFull()) admitted = own + bytes;
+      else if (own + bytes > admitted + extraBytes || isOverrun()) return false;
       add(bytes);
       return true;
     }
@@ -48,6 +55,8 @@ final class PortMemory {
       admitted = Math.min(admitted, own);
       used.addAndGet(bytes);
     }
+
+    long share() { return bytesMax / 2; }
 
     boolean isAboveLimit() { return own >= bytesMax; }
   }

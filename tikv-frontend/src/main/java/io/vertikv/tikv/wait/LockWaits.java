@@ -30,6 +30,7 @@ import java.util.function.Consumer;
  * again. It reports each wait to the {@link WaitGraph} of the node that leads the first row of the key space. One for each node; any thread.
  */
 public final class LockWaits {
+  public static final String METHOD_NAME = "KvPessimisticLock";
   private static final int DEADLOCK = 2;
   private static final TikvMethod AWAIT = TikvMethod.step("AwaitUnlock", 10,
       entry -> new Unlock(WaitGraph.Wait.of(entry)));
@@ -44,7 +45,7 @@ public final class LockWaits {
       }));
 
   public TikvMethod lockMethod() {
-    return new TikvMethod("KvPessimisticLock", 23, TikvMethod.ErrorField.KEY_ERROR, PessimisticLockCall::new,
+    return new TikvMethod(METHOD_NAME, 23, TikvMethod.ErrorField.KEY_ERROR, PessimisticLockCall::new,
         ClientTimestamps.checking(PessimisticLockCall.FOR_UPDATE_TS,
             (sender, call, done) -> new Locking(sender, call, done).attempt(call)));
   }
