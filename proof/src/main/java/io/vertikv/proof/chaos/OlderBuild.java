@@ -66,7 +66,10 @@ final class OlderBuild {
   private static void compile(Path source) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(MAVEN);
     // Maven cannot resolve a dependency on test classes that it has not compiled.
-    if (!Files.readString(source.resolve("tools/pom.xml")).contains("test-jar")) command.add("-Dmaven.test.skip");
+    boolean sharesTests = false;
+    for (String module : List.of("tools", "txn-layer"))
+      sharesTests |= Files.readString(source.resolve(module).resolve("pom.xml")).contains("<type>test-jar");
+    if (!sharesTests) command.add("-Dmaven.test.skip");
     ProcessBuilder maven = new ProcessBuilder(command).directory(source.toFile()).redirectErrorStream(true);
     maven.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process process = maven.start();
