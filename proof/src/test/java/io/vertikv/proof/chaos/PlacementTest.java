@@ -12,6 +12,7 @@ import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.NodeLogs;
+import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.tools.Main;
@@ -24,6 +25,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +56,12 @@ class PlacementTest {
       ChaosNode dying = cluster.node((place + 2) % 3);
       long dead = dying.storeId();
 
+      // Placement moves to the leader of the only region, and knows no region for a moment after that.
+      assertTrue(Poll.until(Duration.ofNanos(PATIENCE_NANOS), 100, () -> {
+        try (AdminPort leader = cluster.node(cluster.awaitLeader()).admin()) {
+          return leader.figure("vertikv_placement_regions") == 1;
+        }
+      }));
       await(asked, "stores", said -> states(said).equals(List.of("serving", "serving", "serving")));
       JsonObject regions = await(asked, "regions", said -> said.getJsonArray("regions").size() == 1);
       assertEquals(3, regions.getJsonArray("regions").getJsonObject(0).getJsonArray("peers").size());
