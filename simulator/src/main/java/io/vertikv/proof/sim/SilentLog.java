@@ -14,6 +14,7 @@ import org.slf4j.Marker;
  * Drops what a thread logs while it plays stores that do not exist: a simulated crash is nobody's business. It joins the logging of
  * the process when something is simulated for the first time; a server's is spared it.
  */
+@SuppressWarnings("LockOnNonEnclosingClassLiteral")
 final class SilentLog extends TurboFilter {
   /** Null outside a run. The threads of simulated scripts inherit it. */
   private static final ThreadLocal<Consumer<Throwable>> DEFECTS = new InheritableThreadLocal<>();
