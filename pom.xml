@@ -31,6 +31,7 @@
     <module>txn-layer</module>
     <module>redis-data</module>
     <module>resp-frontend</module>
+    <module>tidb-coprocessor</module>
     <module>tikv-frontend</module>
     <module>transfer</module>
     <module>server</module>
@@ -143,6 +144,7 @@
       </dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>region</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>redis-data</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.vertikv</groupId><artifactId>tidb-coprocessor</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>tikv-frontend</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>transfer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>simulator</artifactId><version>${project.version}</version></dependency>

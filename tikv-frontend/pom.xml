@@ -17,6 +17,10 @@
       <groupId>io.vertikv</groupId>
       <artifactId>redis-data</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.vertikv</groupId>
+      <artifactId>tidb-coprocessor</artifactId>
+    </dependency>
     <!-- FarmHash, for the reports of deadlocks. -->
     <dependency>
       <groupId>com.dynatrace.hash4j</groupId>

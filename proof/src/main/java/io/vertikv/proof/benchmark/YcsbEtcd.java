@@ -1,7 +1,7 @@
 package io.vertikv.proof.benchmark;
 
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tools.bench.etcd.EtcdRpc;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

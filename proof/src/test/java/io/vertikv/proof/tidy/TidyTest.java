@@ -75,6 +75,7 @@ class TidyTest {
         "embedded", "tools|proof", "tools", "embedded|proof"));
     for (String below : List.of("store", "placement", "region", "txn-layer", "redis-data"))
       above.merge(below, "|tikv", String::concat);
+    above.put("tidb-coprocessor", "store\\.(?!bytes|proto)\\w+|raft|" + shell);
     above.put("tikv-frontend", "resp|" + shell);
     above.forEach((module, packages) -> assertEquals(NO_VIOLATIONS,
         sources.main(module).lines("^import (static )?io\\.vertikv\\.(" + packages + ")\\..*")));

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.vertikv.embedded.Vertikv;
 import io.vertikv.embedded.VertikvOptions;
 import io.vertikv.proof.chaos.cluster.AdminPort;
-import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

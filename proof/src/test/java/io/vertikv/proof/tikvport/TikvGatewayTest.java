@@ -8,7 +8,7 @@ import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.merge.PlacementRequests;
 import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tools.Main;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;

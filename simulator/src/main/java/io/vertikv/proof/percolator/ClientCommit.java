@@ -2,7 +2,7 @@ package io.vertikv.proof.percolator;
 
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.proof.check.stamped.StampedCommit;
-import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.store.proto.ProtoWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package io.vertikv.proof.percolator;
 
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 
 /** A {@code KeyError}. */
 record KvError(ProtoMessage message) {

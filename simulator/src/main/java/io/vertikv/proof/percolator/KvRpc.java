@@ -1,7 +1,7 @@
 package io.vertikv.proof.percolator;
 
+import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.tikv.call.TikvApi;
-import io.vertikv.tikv.proto.ProtoMessage;
 
 /** The methods of the service {@code tikvpb.Tikv} that the client calls. */
 public enum KvRpc {

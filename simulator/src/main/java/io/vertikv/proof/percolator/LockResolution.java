@@ -1,6 +1,6 @@
 package io.vertikv.proof.percolator;
 
-import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.store.proto.ProtoWriter;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;

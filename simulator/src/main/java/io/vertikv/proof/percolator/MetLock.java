@@ -1,7 +1,7 @@
 package io.vertikv.proof.percolator;
 
 import io.vertikv.placement.time.Timestamps;
-import io.vertikv.tikv.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

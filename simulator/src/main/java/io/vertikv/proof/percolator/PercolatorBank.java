@@ -5,7 +5,7 @@ import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.check.stamped.StampedChecker;
 import io.vertikv.proof.check.stamped.StampedCommit;
 import io.vertikv.proof.check.stamped.StampedRead;
-import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.store.proto.ProtoWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.vertikv.proof.percolator;
 
 import io.vertikv.proof.check.stamped.StampedRead;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

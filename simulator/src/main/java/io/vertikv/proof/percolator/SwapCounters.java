@@ -6,7 +6,7 @@ import io.vertikv.proof.check.Finding;
 import io.vertikv.proof.check.HistoryRecorder;
 import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.check.tally.CounterChecker;
-import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.store.proto.ProtoWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.vertikv.proof.percolator;
 
+import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.tikv.call.TikvApi;
-import io.vertikv.tikv.proto.ProtoMessage;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;

@@ -133,7 +133,9 @@ public enum Feature {
   /** A forwarded command travels as the bytes that its client sent. */
   PASSED_COMMANDS(17),
   /** Leaders run the calls of TiKV's clients, the keys of their transactions are among the data, and regions have a safe point. */
-  TIKV(18);
+  TIKV(18),
+  /** Leaders run TiDB's plans and etcd's calls, and etcd's keys are among the data. */
+  TIDB(19);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -1,9 +1,9 @@
 package io.vertikv.tikv.call;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.mvcc.TxnRows;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 
 /**
  * A request and where it goes.

@@ -1,6 +1,6 @@
 package io.vertikv.tikv.call;
 
-import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.txn.Tx;
 
 /** The limits of a call, in bytes. Each check throws {@link CallEnded}. */

@@ -4,7 +4,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
-import io.vertikv.tikv.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.RegionFailure;

@@ -1,7 +1,7 @@
 package io.vertikv.tikv.call;
 
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import java.util.function.Consumer;
 
 /** The end of a call. */

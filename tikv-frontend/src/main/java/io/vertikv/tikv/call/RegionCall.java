@@ -1,7 +1,7 @@
 package io.vertikv.tikv.call;
 
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.RegionOperation.Mode;

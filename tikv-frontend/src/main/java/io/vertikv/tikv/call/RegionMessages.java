@@ -1,7 +1,7 @@
 package io.vertikv.tikv.call;
 
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.txn.region.RegionRoute;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package io.vertikv.tikv.gc;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.RegionCall;
 import io.vertikv.tikv.call.TikvMethod;
@@ -8,7 +9,6 @@ import io.vertikv.tikv.mvcc.KeyVersion;
 import io.vertikv.tikv.mvcc.TxnKey;
 import io.vertikv.tikv.mvcc.TxnRows;
 import io.vertikv.tikv.percolator.TxnCall;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;

@@ -1,6 +1,8 @@
 package io.vertikv.tikv.gc;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.AddressedCall;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallResult;
@@ -10,8 +12,6 @@ import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvMethod;
 import io.vertikv.tikv.mvcc.TxnRows;
 import io.vertikv.tikv.percolator.TxnCall;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,8 @@
 package io.vertikv.tikv.gc;
 
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.AddressedCall;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallResult;
@@ -9,8 +11,6 @@ import io.vertikv.tikv.call.TikvMethod;
 import io.vertikv.tikv.mvcc.TxnRows;
 import io.vertikv.tikv.percolator.ClientTimestamps;
 import io.vertikv.tikv.percolator.TxnCall;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.List;
 import java.util.function.BiFunction;

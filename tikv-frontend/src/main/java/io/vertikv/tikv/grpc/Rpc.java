@@ -1,10 +1,10 @@
 package io.vertikv.tikv.grpc;
 
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallResult;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;

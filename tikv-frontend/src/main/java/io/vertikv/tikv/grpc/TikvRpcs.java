@@ -1,12 +1,12 @@
 package io.vertikv.tikv.grpc;
 
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.call.TikvMethod;
 import io.vertikv.tikv.call.TikvMethod.ErrorField;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.tikv.service.TikvCalls;
 import java.util.HashMap;
 import java.util.List;

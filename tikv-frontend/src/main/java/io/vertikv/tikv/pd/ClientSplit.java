@@ -1,13 +1,13 @@
 package io.vertikv.tikv.pd;
 
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallLimits;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionMessages;
 import io.vertikv.tikv.call.TikvApi;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.ordered.SqlRange;
 import io.vertikv.txn.region.RegionRoute;
 import java.util.ArrayList;

@@ -1,6 +1,8 @@
 package io.vertikv.tikv.pd;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionSender;
@@ -8,8 +10,6 @@ import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.gc.SafePointMethods;
 import io.vertikv.tikv.grpc.Rpc;
 import io.vertikv.tikv.grpc.TikvRpcs;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.vertikv.tikv.pd;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.RegionMessages;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.grpc.Rpc;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.util.Arrays;

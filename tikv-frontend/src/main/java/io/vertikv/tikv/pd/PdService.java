@@ -1,6 +1,8 @@
 package io.vertikv.tikv.pd;
 
 import io.vertikv.placement.time.Timestamps;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.store.version.Feature;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallResult;
@@ -11,8 +13,6 @@ import io.vertikv.tikv.gc.RangeDeletion;
 import io.vertikv.tikv.gc.SafePointMethods;
 import io.vertikv.tikv.grpc.Rpc;
 import io.vertikv.tikv.grpc.TikvRpcs;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.tikv.service.TikvCalls;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.vertikv.tikv.pd;
 
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.gc.SafePointMethods;
-import io.vertikv.tikv.proto.ProtoWriter;
 
 /**
  * A timestamp up to which no transaction can commit any more. It is the GC safe point, because all older locks are resolved. Clients

@@ -1,10 +1,10 @@
 package io.vertikv.tikv.percolator;
 
 import io.vertikv.placement.time.Timestamps;
+import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvMethod;
-import io.vertikv.tikv.proto.ProtoMessage;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
 

@@ -1,12 +1,12 @@
 package io.vertikv.tikv.percolator;
 
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.mvcc.KeyVersion;
 import io.vertikv.tikv.mvcc.TxnKey;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.split.KeyUnits;
 
 /** The kinds of {@code KeyError}. Texts begin with TiKV's name of the error, which some programs look for. */

@@ -2,11 +2,11 @@ package io.vertikv.tikv.percolator;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.Span;
+import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallLimits;
 import io.vertikv.tikv.mvcc.KeyLock;
 import io.vertikv.tikv.mvcc.KeyVersion;
-import io.vertikv.tikv.proto.ProtoMessage;
 
 /**
  * One {@code Mutation} of a request.

@@ -1,8 +1,8 @@
 package io.vertikv.tikv.percolator;
 
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.mvcc.KeyLock;
 import io.vertikv.tikv.mvcc.TxnKey;
-import io.vertikv.tikv.proto.ProtoWriter;
 
 /** The fields of a lock as clients see it. */
 public final class LockInfo {

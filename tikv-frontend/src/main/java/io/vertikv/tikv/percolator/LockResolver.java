@@ -2,14 +2,14 @@ package io.vertikv.tikv.percolator;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.AddressedCall;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvMethod;
 import io.vertikv.tikv.mvcc.KeyLock;
 import io.vertikv.tikv.mvcc.TxnRows;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,8 @@
 package io.vertikv.tikv.percolator;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.AddressedCall;
 import io.vertikv.tikv.call.CallLimits;
 import io.vertikv.tikv.call.CallResult;
@@ -9,8 +11,6 @@ import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvMethod;
 import io.vertikv.tikv.mvcc.KeyLock;
 import io.vertikv.tikv.mvcc.TxnRows;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;

@@ -2,14 +2,14 @@ package io.vertikv.tikv.percolator;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallLimits;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionCall;
 import io.vertikv.tikv.mvcc.KeyLock;
 import io.vertikv.tikv.mvcc.TxnKey;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation.Mode;

@@ -1,10 +1,10 @@
 package io.vertikv.tikv.percolator;
 
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.AddressedCall;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionSender;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package io.vertikv.tikv.percolator;
 
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallLimits;
 import io.vertikv.tikv.call.RegionCall;
 import io.vertikv.tikv.mvcc.KeyLock;
 import io.vertikv.tikv.mvcc.TxnKey;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.List;
 

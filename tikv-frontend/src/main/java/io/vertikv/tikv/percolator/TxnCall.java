@@ -1,9 +1,9 @@
 package io.vertikv.tikv.percolator;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.RegionCall;
 import io.vertikv.tikv.mvcc.TxnKey;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.vertikv.tikv.raw;
 
-import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.txn.ordered.RawValue;
 import java.util.stream.LongStream;
 

@@ -1,8 +1,8 @@
 package io.vertikv.tikv.raw;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.RegionCall;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.vertikv.tikv.raw;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallEnded;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.ordered.OrderedKeys;

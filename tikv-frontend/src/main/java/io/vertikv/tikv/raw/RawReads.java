@@ -1,7 +1,7 @@
 package io.vertikv.tikv.raw;
 
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.ordered.RawEntry;
 import io.vertikv.txn.ordered.RawValue;

@@ -2,6 +2,7 @@ package io.vertikv.tikv.service;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.tikv.call.AddressedCall;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallLimits;
@@ -10,7 +11,6 @@ import io.vertikv.tikv.call.RegionMessages;
 import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.call.TikvMethod;
-import io.vertikv.tikv.proto.ProtoMessage;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.route.cache.RouteMap;
 import java.util.HashMap;

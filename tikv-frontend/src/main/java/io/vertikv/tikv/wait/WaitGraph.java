@@ -2,9 +2,9 @@ package io.vertikv.tikv.wait;
 
 import com.dynatrace.hash4j.hashing.Hashing;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.percolator.PessimisticLockCall;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -8,14 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.tso.TimestampWire;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.grpc.Rpc;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.route.cache.RouteCache;

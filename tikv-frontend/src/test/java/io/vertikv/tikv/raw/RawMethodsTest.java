@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.memory.MemoryTx;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallLimits;
 import io.vertikv.tikv.call.RegionCall;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.call.TikvMethod;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.ordered.OrderedKeys;
 import io.vertikv.txn.ordered.RawEntry;
 import io.vertikv.txn.ordered.RawValue;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.call.TikvMethod;
 import io.vertikv.tikv.gc.TxnCollector;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.mvcc.TxnRows;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.ArrayList;
 import java.util.HexFormat;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.time.Timestamps;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.gc.SafePointMethods;
 import io.vertikv.tikv.gc.TxnCollector;
 import io.vertikv.tikv.mvcc.TxnRows;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.ArrayList;
 import java.util.HexFormat;

@@ -1,6 +1,6 @@
 package io.vertikv.tools.bench;
 
-import io.vertikv.tikv.proto.ProtoWriter;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tools.bench.etcd.EtcdRpc;
 import io.vertikv.tools.bench.keys.BenchKeys;
 import io.vertikv.tools.bench.keys.KeyGenerator;

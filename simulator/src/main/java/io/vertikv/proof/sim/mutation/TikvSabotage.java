@@ -1,6 +1,8 @@
 package io.vertikv.proof.sim.mutation;
 
 import io.vertikv.proof.percolator.KvRpc;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionMessages;
 import io.vertikv.tikv.call.TikvMethod;
@@ -8,8 +10,6 @@ import io.vertikv.tikv.gc.SafePointMethods;
 import io.vertikv.tikv.mvcc.TxnRows;
 import io.vertikv.tikv.percolator.LockScan;
 import io.vertikv.tikv.percolator.TxnMethods;
-import io.vertikv.tikv.proto.ProtoMessage;
-import io.vertikv.tikv.proto.ProtoWriter;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.RegionOperation;

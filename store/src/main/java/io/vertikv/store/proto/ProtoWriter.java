@@ -1,4 +1,4 @@
-package io.vertikv.tikv.proto;
+package io.vertikv.store.proto;
 
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Span;
@@ -17,6 +17,12 @@ public final class ProtoWriter {
   /** One item of a repeated field, which is written even if it is 0. */
   public ProtoWriter item(int field, long value) {
     tag(field, ProtoMessage.VARINT).varint(value);
+    return this;
+  }
+
+  /** Of the type {@code double}. */
+  public ProtoWriter real(int field, double value) {
+    tag(field, ProtoMessage.FIXED_64).u64(Long.reverseBytes(Double.doubleToRawLongBits(value)));
     return this;
   }
 

@@ -1,2 +1,2 @@
 /** Protocol Buffers by field numbers, which are all that the wire has. Nothing here knows a message of TiKV. */
-package io.vertikv.tikv.proto;
+package io.vertikv.store.proto;

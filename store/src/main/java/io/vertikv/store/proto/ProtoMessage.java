@@ -1,4 +1,4 @@
-package io.vertikv.tikv.proto;
+package io.vertikv.store.proto;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
@@ -21,7 +21,7 @@ public final class ProtoMessage {
   static final int VARINT = 0;
   static final int SIZED = 2;
   static final int TYPE_BITS = 3;
-  private static final int FIXED_64 = 1;
+  static final int FIXED_64 = 1;
   private static final int FIXED_32 = 5;
   private static final byte[] NO_BYTES = {};
   private static final ProtoMessage EMPTY = of(NO_BYTES);
@@ -87,6 +87,14 @@ public final class ProtoMessage {
   public long number(int field) {
     int at = last(field);
     return at < 0 ? 0 : valueAt(at, VARINT);
+  }
+
+  /** Of the type {@code double}. */
+  public double real(int field) {
+    int at = last(field);
+    if (at < 0) return 0;
+    int offset = (int) (valueAt(at, FIXED_64) >>> Integer.SIZE);
+    return Double.longBitsToDouble(Long.reverseBytes(new ByteReader(array, offset, Long.BYTES).u64()));
   }
 
   public boolean flag(int field) { return number(field) != 0; }

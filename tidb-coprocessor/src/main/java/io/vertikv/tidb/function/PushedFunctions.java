@@ -1,0 +1,21 @@
+package io.vertikv.tidb.function;
+
+import io.vertikv.tidb.expression.SignatureTable;
+
+/** The one table of functions, from which both the evaluator and TiDB's blacklist come. */
+public final class PushedFunctions {
+  private PushedFunctions() {}
+
+  public static SignatureTable table() {
+    SignatureTable table = new SignatureTable();
+    // Numbers, comparisons and logic
+
+    // Strings
+
+    // Dates and times
+
+    // JSON
+
+    return table;
+  }
+}

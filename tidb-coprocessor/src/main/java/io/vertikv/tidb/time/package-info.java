@@ -1,0 +1,2 @@
+/** MySQL's dates, times and durations. */
+package io.vertikv.tidb.time;

@@ -1,0 +1,23 @@
+package io.vertikv.tidb.type;
+
+/** An error or a warning of a statement, with the code that TiDB would give it. */
+public final class MysqlError extends RuntimeException {
+  private static final long serialVersionUID = 1;
+
+  private final int code;
+
+  public MysqlError(int code, String message) {
+    super(message, null, false, false);
+    this.code = code;
+  }
+
+  public static MysqlError truncated(String type, String value) {
+    return new MysqlError(1292, "Truncated incorrect " + type + " value: '" + value + "'");
+  }
+
+  public static MysqlError outOfRange(String type, String expression) {
+    return new MysqlError(1690, type + " value is out of range in '" + expression + "'");
+  }
+
+  public int code() { return code; }
+}

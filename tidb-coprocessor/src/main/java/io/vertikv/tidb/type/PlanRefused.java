@@ -1,0 +1,26 @@
+package io.vertikv.tidb.type;
+
+/** A plan uses what this module lacks, or exceeds a limit. The message names the cause and the remedy. */
+public final class PlanRefused extends RuntimeException {
+  private static final long serialVersionUID = 1;
+
+  private final boolean needsSetup;
+
+  public PlanRefused(String message) { this(message, false); }
+
+  private PlanRefused(String message, boolean needsSetup) {
+    super(message, null, false, false);
+    this.needsSetup = needsSetup;
+  }
+
+  public static PlanRefused unsupported(String what, String remedy) {
+    return new PlanRefused("VertiKV does not support " + what + ". " + remedy);
+  }
+
+  /** For what TiDB computes itself once it has run the setup file. */
+  public static PlanRefused blacklisted(String what) {
+    return new PlanRefused("VertiKV does not compute " + what + ". Run deploy/tidb/setup.sql on each TiDB server", true);
+  }
+
+  public boolean needsSetup() { return needsSetup; }
+}
