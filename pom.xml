@@ -79,6 +79,7 @@
     <junit.version>6.1.3</junit.version>
     <jedis.version>8.0.2</jedis.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
+    <mariadb.version>3.5.6</mariadb.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
     <tikv-client.version>3.3.5</tikv-client.version>
     <lincheck.version>3.7</lincheck.version>
@@ -187,6 +188,7 @@
       <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version></dependency>
+      <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>${mariadb.version}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${pgjdbc.version}</version></dependency>
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-pg-client</artifactId><version>${vertx-web.version}</version></dependency>
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-sql-client-codec</artifactId><version>${vertx-web.version}</version></dependency>
