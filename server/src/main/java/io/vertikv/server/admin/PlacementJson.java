@@ -36,7 +36,7 @@ import java.util.Optional;
 /** What the placement leader knows, as JSON. */
 public final class PlacementJson {
   /** Rows of one answer. */
-  static final int ROWS_MAX = 1_000;
+  public static final int ROWS_MAX = 1_000;
 
   private PlacementJson() {}
 

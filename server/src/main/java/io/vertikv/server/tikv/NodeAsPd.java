@@ -1,6 +1,7 @@
 package io.vertikv.server.tikv;
 
 import io.vertikv.placement.cluster.StoreRecord;
+import io.vertikv.server.admin.PlacementJson;
 import io.vertikv.server.admin.PlacementPages;
 import io.vertikv.server.cluster.ClientAddress;
 import io.vertikv.server.core.NodeCore;
@@ -14,6 +15,11 @@ import io.vertikv.tikv.pd.PdCluster;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteLookup;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -30,6 +36,7 @@ final class NodeAsPd implements PdCluster {
   private static final long LOOK_MILLIS = 100;
   /** Looks without a timestamp; longer than an election. */
   private static final int CUT_OFF_LOOKS = 40;
+  private static final long FIGURES_MILLIS_MAX = 2_000;
   private static final int PROBE_LOOKS = 10;
   /** Between two looks. */
   private static final int VERIFIED_MAX = 32;
@@ -126,5 +133,39 @@ final class NodeAsPd implements PdCluster {
     String cuts = rows.stream().map(HexFormat.of()::formatHex).collect(Collectors.joining(","));
     new PlacementPages(home, core.placement().client()).ask(true, "regions/split", Map.of("rows", cuts))
         .onSuccess(answer -> refusal.accept(answer.status() == 503 ? null : answer.body().getString("error")));
+  }
+
+  @Override
+  public Future<Map<Long, RegionFigures>> regionFigures(byte[] row, int count) {
+    return addFigures(new HashMap<>(), HexFormat.of().formatHex(row), count);
+  }
+
+  private Future<Map<Long, RegionFigures>> addFigures(Map<Long, RegionFigures> found, String from, int left) {
+    int limit = Math.min(left, PlacementJson.ROWS_MAX);
+    return rows("regions", Map.of("from", from, "limit", Integer.toString(limit))).compose(rows -> {
+      if (rows.isEmpty()) return Future.succeededFuture(Map.of());
+      for (JsonObject row : rows)
+        found.put(row.getLong("region"), new RegionFigures(row.getLong("bytes"), row.getLong("keys")));
+      String end = rows.getLast().getString("end");
+      return left == limit || end.isEmpty() ? Future.succeededFuture(found) : addFigures(found, end, left - limit);
+    });
+  }
+
+  @Override
+  public Future<Map<Long, StoreFigures>> storeFigures() {
+    return rows("stores", Map.of()).map(rows -> rows.stream().filter(row -> row.containsKey("disk"))
+        .collect(Collectors.toMap(row -> row.getLong("store"),
+            row -> new StoreFigures(row.getJsonObject("disk").getLong("capacity"),
+                row.getJsonObject("disk").getLong("available"), row.getLong("leaders"), row.getLong("regions"),
+                row.getLong("bytes"), home.wallMillis() - row.getLong("silentMillis")))));
+  }
+
+  /** Of one of placement's lists; none if it does not answer. */
+  private Future<List<JsonObject>> rows(String page, Map<String, String> parameters) {
+    Promise<List<JsonObject>> rows = Promise.promise();
+    home.execute(() -> new PlacementPages(home, core.placement().client()).look(page, parameters, FIGURES_MILLIS_MAX,
+        answer -> rows.complete(
+            answer.body().getJsonArray(page, new JsonArray()).stream().map(JsonObject.class::cast).toList())));
+    return rows.future();
   }
 }

@@ -32,6 +32,7 @@ public final class RegionSender {
       Consumer<LongConsumer> timestamps, ClusterVersion version, Supplier<String> roomLacking) {}
 
   private final Environment environment;
+  private Consumer<String> missingSetup = _ -> {};
   private boolean flushScheduled;
   private long newestTs;
   private long nextLookupNanos;
@@ -42,6 +43,12 @@ public final class RegionSender {
   }
 
   public Environment environment() { return environment; }
+
+  /** Call it before the first call. */
+  public void onMissingSetup(Consumer<String> listener) { missingSetup = listener; }
+
+  /** Tells the operator of a refusal that TiDB's setup file would have prevented. */
+  public void reportMissingSetup(String refusal) { missingSetup.accept(refusal); }
 
   /** @param done told once, perhaps within this call */
   public void send(AddressedCall call, Consumer<CallResult> done) {

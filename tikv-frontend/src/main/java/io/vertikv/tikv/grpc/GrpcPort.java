@@ -13,7 +13,6 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
-import io.vertx.core.json.Json;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.WireFormat;
 import io.vertx.grpc.server.GrpcProtocol;
@@ -55,7 +54,7 @@ public final class GrpcPort {
 
   private final Environment environment;
   private final TikvRpcs tikv;
-  private final Function<String, Object> pages;
+  private final Function<PageRequest, Future<?>> pages;
   private final Map<String, Rpc> byPath = new HashMap<>();
   private final Map<HttpConnection, GrpcConnection> connections = new HashMap<>();
   private GrpcServer grpc;
@@ -64,8 +63,8 @@ public final class GrpcPort {
   private HttpServerRequest dispatched;
   private boolean closing;
 
-  /** @param pages gives the JSON value at a path; null: there is none */
-  public GrpcPort(Environment environment, TikvRpcs tikv, List<Rpc> others, Function<String, Object> pages) {
+  /** @param pages gives a JSON value on any thread, or fails with {@code CallEnded}; null: there is no such page */
+  public GrpcPort(Environment environment, TikvRpcs tikv, List<Rpc> others, Function<PageRequest, Future<?>> pages) {
     this.environment = environment;
     this.tikv = tikv;
     this.pages = pages;
@@ -113,7 +112,7 @@ public final class GrpcPort {
       grpc.handle(request);
       dispatched = null;
     } else {
-      page(connection, request);
+      new PageExchange(connection, request, pages).begin();
     }
   }
 
@@ -132,21 +131,6 @@ public final class GrpcPort {
   private static void refuse(HttpServerRequest request, GrpcServerResponse<Buffer, Buffer> response, String reason) {
     request.handler(_ -> {});
     GrpcStream.endBothSides(request, response.statusMessage(reason)).onFailure(GrpcPort::failed);
-  }
-
-  private void page(GrpcConnection connection, HttpServerRequest request) {
-    if (!connection.responses.take(Rpc.USUAL_ROOM)) {
-      GrpcConnection.abort(request.connection());
-      return;
-    }
-    String refusal = connection.refusal();
-    Object page = refusal == null && request.method().equals(HttpMethod.GET) ? pages.apply(request.path()) : null;
-    String error = refusal != null ? refusal : "VertiKV does not support " + request.method() + " " + request.path();
-    Buffer body = Json.encodeToBuffer(page != null ? page : error);
-    connection.responses.add(body.length());
-    request.response().setStatusCode(page != null ? 200 : refusal != null ? 401 : 404)
-        .putHeader("Content-Type", "application/json").end(body).onFailure(GrpcPort::failed)
-        .onComplete(_ -> connection.responses.add(-((long) body.length() + Rpc.USUAL_ROOM)));
   }
 
   private void everySecond() {

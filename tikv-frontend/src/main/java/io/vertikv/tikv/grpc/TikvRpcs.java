@@ -40,6 +40,8 @@ public final class TikvRpcs {
     }
     add(GET_HEALTH_FEEDBACK,
         Rpc.atOnce(SERVICE, "GetHealthFeedback", _ -> new ProtoWriter().message(2, healthFeedback())));
+    add(TikvMethod.UNBATCHED,
+        new Rpc(SERVICE, "GetLockWaitInfo", Rpc.USUAL_ROOM, (_, room, done) -> done.accept(calls.waits().list(room))));
     byField[EMPTY] = Rpc.atOnce(SERVICE, "Empty", request -> new ProtoWriter().number(1, request.number(1)));
   }
 

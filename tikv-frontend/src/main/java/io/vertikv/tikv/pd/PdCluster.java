@@ -1,6 +1,7 @@
 package io.vertikv.tikv.pd;
 
 import io.vertikv.txn.region.RegionRoute;
+import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -53,6 +54,19 @@ public interface PdCluster {
       return store.address != null ? store.address : stores.get(self).address;
     }
   }
+
+  /** Estimates. */
+  record RegionFigures(long bytes, long keys) {}
+
+  /** Of all key spaces. */
+  record StoreFigures(long capacityBytes, long availableBytes, long leaders, long regions, long regionBytes,
+      long heardMillis) {}
+
+  /** By id, from the last reports to placement, for at most so many regions from the stored row on. Empty if placement does not answer. */
+  Future<Map<Long, RegionFigures>> regionFigures(byte[] row, int count);
+
+  /** The same for all stores. */
+  Future<Map<Long, StoreFigures>> storeFigures();
 
   /** As of a moment ago. */
   View view();

@@ -1,20 +1,37 @@
 package io.vertikv.tikv.pd;
 
-import io.vertikv.tikv.call.RegionMessages;
 import io.vertikv.tikv.call.TikvApi;
-import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.tikv.grpc.PageRequest;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.Collection;
-import java.util.HexFormat;
+import java.util.Locale;
 import java.util.function.Function;
 
 /** The pages of PD's HTTP API, and of a store's status address, that clients read. */
 record PdPages(PdCluster.View view, PdRegions regions, ResolvedTimestamp resolved) {
-  private static final String API = "/pd/api/v1/";
+  static final String API = "/pd/api/v1/";
+  private static final long MEBIBYTE = 1 << 20;
+  private static final double GIBIBYTE = 1 << 30;
 
-  /** Null: there is none. */
-  Object at(String path) {
+  /** Null: there is no such page. */
+  Future<?> answer(PageRequest request) {
+    Object rules = AbsentRules.answer(request);
+    if (rules != null) return Future.succeededFuture(rules);
+    if (!request.method().equals("GET")) return null;
+    if (request.path().equals(API + "stores"))
+      return regions.cluster().storeFigures().map(figures -> JsonObject.of("count", view.stores().size(), "stores",
+          array(view.stores().values(), store -> store(store).put("status", status(figures.get(store.id()))))));
+    Object page = at(request.path());
+    return page != null ? Future.succeededFuture(page) : new PdRegionPages(regions, regions.now()).answer(request);
+  }
+
+  /** PD's unit for the size of regions. */
+  static long mebibytes(long bytes) { return Math.ceilDiv(bytes, MEBIBYTE); }
+
+  private Object at(String path) {
     return switch (path) {
       case API + "status", API + "version" -> JsonObject.of("version", "v" + PdCluster.VERSION);
       case API + "members" -> JsonObject.of("header", JsonObject.of("cluster_id", view.cluster()), "members",
@@ -22,9 +39,7 @@ record PdPages(PdCluster.View view, PdRegions regions, ResolvedTimestamp resolve
           member(view.leader()));
       case API + "leader" -> member(view.leader());
       case API + "health" -> array(view.members(), store -> member(store).put("health", store.serves()));
-      case API + "stores" ->
-        JsonObject.of("count", view.stores().size(), "stores", array(view.stores().values(), this::store));
-      case API + "regions" -> regionsOf(regions.now());
+      case API + "config" -> JsonObject.of("replication", JsonObject.of("enable-placement-rules", "false"));
       case API + "min-resolved-ts" -> resolvedAt(resolved.poll());
       case "/config" ->
         JsonObject.of("storage", JsonObject.of("api-version", 1, "enable-ttl", regions.api() == TikvApi.RAW));
@@ -38,7 +53,7 @@ record PdPages(PdCluster.View view, PdRegions regions, ResolvedTimestamp resolve
     return JsonObject.of("min_resolved_ts", ts, "is_real_time", true, "stores_min_resolved_ts", byStore);
   }
 
-  private static <T> JsonArray array(Collection<T> items, Function<T, JsonObject> json) {
+  static <T> JsonArray array(Collection<T> items, Function<T, JsonObject> json) {
     return new JsonArray(items.stream().map(json).toList());
   }
 
@@ -49,20 +64,18 @@ record PdPages(PdCluster.View view, PdRegions regions, ResolvedTimestamp resolve
   private JsonObject store(PdCluster.StoreView store) {
     return JsonObject.of("store", JsonObject.of("id", store.id(), "address", view.addressOf(store), "status_address",
         view.addressOf(store), "version", PdCluster.VERSION, "state_name",
-        store.serves() || store.address() == null ? "Up" : "Disconnected"));
+        store.serves() || store.address() == null ? "Up" : "Disconnected", "labels",
+        array(store.labels().entrySet(), label -> JsonObject.of("key", label.getKey(), "value", label.getValue()))));
   }
 
-  private JsonObject regionsOf(ApiRegions now) {
-    HexFormat hex = HexFormat.of().withUpperCase();
-    return JsonObject.of("count", now.all().size(), "regions",
-        array(now.all(), route -> JsonObject.of("id", route.region(),
-            "start_key", hex.formatHex(now.bounds(route).start()), "end_key", hex.formatHex(now.bounds(route).end()),
-            "epoch", JsonObject.of("conf_ver", route.epoch().confVersion(), "version", route.epoch().version()),
-            "peers", array(route.stores(), store -> peer(route, store)), "leader",
-            peer(route, regions.leaderOf(route)))));
+  /** @param figures null: not known */
+  private static JsonObject status(PdCluster.StoreFigures figures) {
+    if (figures == null) return new JsonObject();
+    return JsonObject.of("capacity", gibibytes(figures.capacityBytes()), "available",
+        gibibytes(figures.availableBytes()), "leader_count", figures.leaders(), "region_count", figures.regions(),
+        "region_size", mebibytes(figures.regionBytes()), "last_heartbeat_ts",
+        Instant.ofEpochMilli(figures.heardMillis()).toString());
   }
 
-  private static JsonObject peer(RegionRoute route, long store) {
-    return JsonObject.of("id", RegionMessages.peer(route.region(), store).toMessage().number(1), "store_id", store);
-  }
+  private static String gibibytes(long bytes) { return String.format(Locale.ROOT, "%.2fGiB", bytes / GIBIBYTE); }
 }

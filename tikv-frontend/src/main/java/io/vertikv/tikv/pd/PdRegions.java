@@ -18,6 +18,7 @@ import java.util.Set;
 record PdRegions(TikvApi api, RouteCache routes, PdCluster cluster, PdHeaders headers) {
   /** Keys or ranges of one request. The Go client sends up to 10,000. */
   static final int KEYS_MAX = 16_384;
+  static final String MISSING = "this node does not know all regions of the range yet";
   private static final int PERCENT = 100;
 
   List<Rpc> rpcs() {
@@ -64,7 +65,7 @@ record PdRegions(TikvApi api, RouteCache routes, PdCluster cluster, PdHeaders he
   }
 
   private ProtoWriter missing() {
-    return headers.error(PdHeaders.REGIONS_MISSING, "this node does not know all regions of the range yet");
+    return headers.error(PdHeaders.REGIONS_MISSING, MISSING);
   }
 
   private ProtoWriter query(ProtoMessage request) {

@@ -11,9 +11,11 @@ import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.call.TikvMethod;
 import io.vertikv.tikv.gc.RangeDeletion;
 import io.vertikv.tikv.gc.SafePointMethods;
+import io.vertikv.tikv.grpc.PageRequest;
 import io.vertikv.tikv.grpc.Rpc;
 import io.vertikv.tikv.grpc.TikvRpcs;
 import io.vertikv.tikv.service.TikvCalls;
+import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -52,8 +54,7 @@ public final class PdService {
     all.addAll(regions.rpcs());
     all.add(Rpc.atOnce("grpc.health.v1.Health", "Check",
         _ -> new ProtoWriter().number(1, cluster.view().cutOff() ? NOT_SERVING : SERVING)));
-    // The Go client looks there for PD's microservices, and would retry a refusal for seconds.
-    all.add(Rpc.atOnce("meta_storagepb.MetaStorage", "Get", _ -> headers.response()));
+    all.addAll(new TidbRpcs(headers, sender, resolved).rpcs());
     all.addAll(new EtcdService(regions.api(), cluster, sender).rpcs());
     all.add(ofStore("SplitRegion",
         (request, done) -> new ClientSplit(regions, sender.environment().loop(), request, done).proceed()));
@@ -105,9 +106,9 @@ public final class PdService {
     else SafePointMethods.call(sender, name, request, reply);
   }
 
-  /** The JSON value at a path of HTTP; null: there is none. */
-  public Object page(String path) {
-    return new PdPages(cluster.view(), regions, resolved).at(path);
+  /** Gives a JSON value on any thread, or fails with {@link CallEnded}; null: there is no such page. */
+  public Future<?> page(PageRequest request) {
+    return new PdPages(cluster.view(), regions, resolved).answer(request);
   }
 
   private ProtoWriter members() {

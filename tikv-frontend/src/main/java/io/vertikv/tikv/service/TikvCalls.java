@@ -11,6 +11,7 @@ import io.vertikv.tikv.call.RegionMessages;
 import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.call.TikvMethod;
+import io.vertikv.tikv.wait.LockWaits;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.route.cache.RouteMap;
 import java.util.HashMap;
@@ -50,6 +51,8 @@ public final class TikvCalls {
   }
 
   public List<TikvMethod> methods(TikvApi api) { return methods.of(api); }
+
+  public LockWaits waits() { return methods.waits(); }
 
   public RegionSender sender() { return sender; }
 

@@ -34,6 +34,8 @@ public final class TikvMethods {
     return api == TikvApi.RAW ? RawMethods.TABLE : transactional;
   }
 
+  LockWaits waits() { return waits; }
+
   /**
    * Reads the calls of other nodes, and leaves all other operations to the given reader.
    *

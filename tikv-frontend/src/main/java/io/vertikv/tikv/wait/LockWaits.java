@@ -6,6 +6,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.AddressedCall;
+import io.vertikv.tikv.call.CallLimits;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionCall;
 import io.vertikv.tikv.call.RegionSender;
@@ -22,6 +23,8 @@ import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.WaitHandle;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -35,6 +38,8 @@ public final class LockWaits {
   private static final TikvMethod AWAIT = TikvMethod.step("AwaitUnlock", 10,
       entry -> new Unlock(WaitGraph.Wait.of(entry)));
 
+  /** The calls of this node's clients that wait, with their entries. */
+  private final Map<Locking, byte[]> current = new ConcurrentHashMap<>();
   private final WaitGraph graph = new WaitGraph();
   private final TikvMethod beginWait = TikvMethod.step("BeginWait", 11,
       entry -> new TxnCall(Mode.READ, List.of(), (tx, _) -> detect(WaitGraph.Wait.of(entry), tx.nowMillis())));
@@ -51,6 +56,19 @@ public final class LockWaits {
   }
 
   public List<TikvMethod> steps() { return List.of(AWAIT, beginWait, endWait); }
+
+  /** Answers GetLockWaitInfo, which TiDB asks of every store. @param room in bytes */
+  public CallResult list(int room) {
+    int entries = 3;
+    ProtoWriter response = new ProtoWriter();
+    for (byte[] entry : current.values()) {
+      int bytes = response.length() + ProtoWriter.sizeOf(entries, entry.length);
+      if (bytes > CallLimits.RESPONSE_BYTES_MAX) break;
+      if (bytes > room) return new CallResult.NeedsRoom(bytes);
+      response.bytes(entries, entry);
+    }
+    return CallResult.of(response);
+  }
 
   private ProtoWriter detect(WaitGraph.Wait wait, long nowMillis) {
     List<WaitGraph.Wait> others = graph.add(wait, nowMillis);
@@ -103,12 +121,14 @@ public final class LockWaits {
         if (!request.isFirstLock()) sender.send(AddressedCall.at(TxnRows.safePoints(), endWait, entry), _ -> {});
         if (waiting == null) return;
         waiting = null;
+        current.remove(this);
         deadline.cancel();
         attempt(call.with(call.method(),
             new ProtoWriter().fieldsOf(call.request()).bytes(PessimisticLockCall.AWAITED_KEY,
                 lock.bytes(LockInfo.KEY))));
       });
       waiting = own;
+      current.put(this, entry.toByteArray());
       deadline = loop.schedule(request.waitMillis() - waitedMillis, () -> {
         if (own.equals(waiting)) giveUp(locked);
       });
@@ -125,6 +145,7 @@ public final class LockWaits {
       WaitHandle ended = waiting;
       waiting = null;
       deadline.cancel();
+      current.remove(this);
       sender.withdraw(ended);
       done.accept(result);
     }

@@ -19,6 +19,7 @@ import io.vertikv.tikv.grpc.Rpc;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.route.cache.RouteCache;
+import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -61,6 +62,17 @@ class PdServiceTest implements PdCluster {
 
   @Override
   public void split(List<byte[]> rows, Consumer<String> refusal) { refusal.accept(null); }
+
+  @Override
+  public Future<Map<Long, RegionFigures>> regionFigures(byte[] row, int count) {
+    return Future.succeededFuture(
+        cutOff ? Map.of() : Map.of(11L, new RegionFigures(3 << 20, 50), 12L, new RegionFigures(1, 7)));
+  }
+
+  @Override
+  public Future<Map<Long, StoreFigures>> storeFigures() {
+    return Future.succeededFuture(Map.of(2L, new StoreFigures(8L << 30, 1 << 29, 1, 3, 0, 0)));
+  }
 
   /** Regions 11 to 13 have the API's keys, and are led by the stores 2 to 4. */
   private void know(int... regions) {

@@ -1,0 +1,41 @@
+package io.vertikv.tikv.pd;
+
+import io.vertikv.store.proto.ProtoWriter;
+import io.vertikv.tikv.call.CallEnded;
+import io.vertikv.tikv.call.RegionSender;
+import io.vertikv.tikv.grpc.Rpc;
+import io.vertikv.tikv.grpc.TikvRpcs;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The small methods that only TiDB calls. For the sender's loop. */
+record TidbRpcs(PdHeaders headers, RegionSender sender, ResolvedTimestamp resolved) {
+  private static final String META_STORAGE = "meta_storagepb.MetaStorage";
+  private static final String CONTROLLER_KEY = "resource_group/controller";
+
+  List<Rpc> rpcs() {
+    List<Rpc> all = new ArrayList<>(ResourceGroups.rpcs());
+    all.add(Rpc.atOnce(META_STORAGE, "Get", request -> meta(request.text(2))));
+    // TiDB collects no garbage unless it can list them.
+    all.add(Rpc.atOnce("keyspacepb.Keyspace", "GetAllKeyspaces", _ -> headers.response()));
+    all.add(Rpc.atOnce(TikvRpcs.SERVICE, "GetStoreSafeTS", _ -> new ProtoWriter().number(1, resolved.poll())));
+    for (String name : List.of("MultiIngest", "Ingest", "Write"))
+      all.add(Rpc.atOnce("import_sstpb.ImportSST", name, _ -> {
+        sender.reportMissingSetup("an import of SST files, with which TiDB builds indexes");
+        throw CallEnded.unsupported("imports of SST files (" + name + "). For indexes, run deploy/tidb/setup.sql in TiDB");
+      }));
+    return all;
+  }
+
+  /**
+   * Nothing can be written there. The Go client looks for PD's microservices, and would retry a refusal for seconds. TiDB looks for
+   * the settings of resource control, and gets its defaults.
+   */
+  private ProtoWriter meta(String key) {
+    int pairs = 2;
+    int count = 4;
+    int value = 5;
+    if (!key.equals(CONTROLLER_KEY)) return headers.response();
+    return headers.response().message(pairs, new ProtoWriter().text(1, key).text(value, "{}")).number(count, 1);
+  }
+}
