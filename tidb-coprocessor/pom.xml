@@ -12,6 +12,10 @@
   <name>VertiKV tidb-coprocessor: TiDB's rows and plans</name>
 
   <dependencies>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
     <!-- For bytes and Protocol Buffers. -->
     <dependency>
       <groupId>io.vertikv</groupId>

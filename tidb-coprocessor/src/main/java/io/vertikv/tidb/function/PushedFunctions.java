@@ -15,6 +15,8 @@ public final class PushedFunctions {
     // Dates and times
 
     // JSON
+    JsonCasts.addTo(table);
+    JsonSignatures.addTo(table);
 
     return table;
   }

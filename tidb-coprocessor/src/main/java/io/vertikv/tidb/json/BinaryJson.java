@@ -4,10 +4,14 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.bytes.Span;
+import io.vertikv.tidb.number.NumberFit;
 import io.vertikv.tidb.time.MysqlDuration;
 import io.vertikv.tidb.time.MysqlTime;
+import io.vertikv.tidb.type.EvalContext;
 import io.vertikv.tidb.type.MysqlType;
 import io.vertikv.tidb.type.PlanRefused;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
@@ -30,7 +34,7 @@ public final class BinaryJson implements Comparable<BinaryJson> {
   static final int VALUE_ENTRY_BYTES = 5;
   /** Above TiDB's limit, which not all of its functions check. */
   private static final int STORED_DEPTH_MAX = 256;
-  private static final int DURATION_DECIMALS = 6;
+  static final int TIME_DECIMALS = 6;
   /** The bits of a time in a chunk that hold its type and decimals. They are zero here. */
   private static final long TIME_TYPE_BITS = 0xF;
 
@@ -60,7 +64,7 @@ public final class BinaryJson implements Comparable<BinaryJson> {
 
   public static BinaryJson of(MysqlDuration duration) {
     return new BinaryJson(JsonTypeCode.DURATION,
-        new ByteWriter(12).u64(Long.reverseBytes(duration.nanos())).u32(Integer.reverseBytes(DURATION_DECIMALS)).finish(), 0);
+        new ByteWriter(12).u64(Long.reverseBytes(duration.nanos())).u32(Integer.reverseBytes(TIME_DECIMALS)).finish(), 0);
   }
 
   public static BinaryJson ofString(byte[] text) {
@@ -102,8 +106,7 @@ public final class BinaryJson implements Comparable<BinaryJson> {
   private void check(int depth) {
     if (depth > STORED_DEPTH_MAX)
       throw PlanRefused.unsupported("JSON of more than " + STORED_DEPTH_MAX + " levels", "Store flatter documents");
-    if (type == JsonTypeCode.LITERAL) require(unsigned(0, 1) <= 2);
-    if (type == JsonTypeCode.DOUBLE) require(Double.isFinite(toDouble()));
+    if (type == JsonTypeCode.LITERAL) require(firstByte() <= 2);
     if (!isContainer()) return;
     int size = size();
     long used = HEADER_BYTES + unsigned(0, 4) * (keyEntryBytes() + VALUE_ENTRY_BYTES);
@@ -129,9 +132,9 @@ public final class BinaryJson implements Comparable<BinaryJson> {
   }
 
   /** The type code, then the value. */
-  public void write(ByteWriter out) { writeValue(out.u8(type.code)); }
+  public void write(ByteWriter out) { out.u8(type.code).raw(bytes, offset, size()); }
 
-  void writeValue(ByteWriter out) { out.raw(bytes, offset, size()); }
+  void putValue(ByteBuffer out) { out.put(bytes, offset, size()); }
 
   /** The bytes that {@link #write} writes. */
   public int length() { return 1 + size(); }
@@ -186,7 +189,7 @@ public final class BinaryJson implements Comparable<BinaryJson> {
   /** Of a number. */
   public double toDouble() {
     if (type == JsonTypeCode.DOUBLE) return Double.longBitsToDouble(bits());
-    return type == JsonTypeCode.UNSIGNED && bits() < 0 ? Double.parseDouble(Long.toUnsignedString(bits())) : (double) bits();
+    return NumberFit.toReal(bits(), type == JsonTypeCode.UNSIGNED);
   }
 
   /** Of a string or an opaque value. */
@@ -195,7 +198,8 @@ public final class BinaryJson implements Comparable<BinaryJson> {
     return new ByteReader(bytes, start, bytes.length - start).sized();
   }
 
-  int opaqueType() { return (int) unsigned(0, 1); }
+  /** The code of a literal, or the column type of an opaque value. */
+  int firstByte() { return (int) unsigned(0, 1); }
 
   /** Differs between any two values of one document. */
   int position() { return offset; }
@@ -242,4 +246,11 @@ public final class BinaryJson implements Comparable<BinaryJson> {
 
   @Override
   public int compareTo(BinaryJson other) { return JsonOrder.compare(this, other); }
+
+  /** As TiDB prints it, in UTF-8. */
+  public byte[] toText(EvalContext context) { return JsonTextWriter.write(this, context::allocate); }
+
+  /** Outside of any budget. */
+  @Override
+  public String toString() { return new String(JsonTextWriter.write(this, size -> {}), StandardCharsets.UTF_8); }
 }

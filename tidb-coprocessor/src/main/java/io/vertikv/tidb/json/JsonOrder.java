@@ -24,7 +24,7 @@ public final class JsonOrder {
       case DATE -> TypeRank.DATE;
       case DURATION -> TypeRank.TIME;
       case DATETIME, TIMESTAMP -> TypeRank.DATETIME;
-      case OPAQUE -> opaqueRank(value.opaqueType());
+      case OPAQUE -> opaqueRank(value.firstByte());
     };
   }
 

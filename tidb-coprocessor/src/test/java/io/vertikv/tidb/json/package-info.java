@@ -1,0 +1,2 @@
+/** Tests of TiDB's JSON. */
+package io.vertikv.tidb.json;
