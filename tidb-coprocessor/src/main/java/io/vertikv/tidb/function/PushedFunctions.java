@@ -9,6 +9,12 @@ public final class PushedFunctions {
   public static SignatureTable table() {
     SignatureTable table = new SignatureTable();
     // Numbers, comparisons and logic
+    ComparisonFunctions.addTo(table);
+    ChoiceFunctions.addTo(table);
+    LogicFunctions.addTo(table);
+    ArithmeticFunctions.addTo(table);
+    MathFunctions.addTo(table);
+    NumberCasts.addTo(table);
 
     // Strings
 

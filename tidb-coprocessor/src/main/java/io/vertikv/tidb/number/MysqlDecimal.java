@@ -2,10 +2,10 @@ package io.vertikv.tidb.number;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.tidb.type.EvalContext;
 import io.vertikv.tidb.type.MysqlError;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.function.Consumer;
 
 /**
  * A DECIMAL. Immutable. Arithmetic throws {@link MysqlError}.
@@ -48,7 +48,7 @@ public final class MysqlDecimal implements Comparable<MysqlDecimal> {
   }
 
   public static MysqlDecimal of(long number, boolean unsigned) {
-    BigDecimal value = unsigned && number < 0 ? new BigDecimal(Long.toUnsignedString(number)) : BigDecimal.valueOf(number);
+    BigDecimal value = unsigned && number < 0 ? new BigDecimal(NumberFit.exact(number, true)) : BigDecimal.valueOf(number);
     return of(value, padded(value.precision()));
   }
 
@@ -121,21 +121,25 @@ public final class MysqlDecimal implements Comparable<MysqlDecimal> {
   }
 
   /**
-   * @param divisor   not zero
-   * @param increment {@code div_precision_increment}
-   * @param onLoss    gets a quotient that had no room for all its digits after the point
+   * A quotient without room for all its digits after the point is reported as truncated.
+   *
+   * @param divisor  not zero
+   * @param scaleMin the decimals of the result's type
    */
-  public MysqlDecimal divide(MysqlDecimal divisor, int increment, Consumer<MysqlDecimal> onLoss) {
+  public MysqlDecimal divide(MysqlDecimal divisor, int scaleMin, EvalContext context) {
+    int increment = context.divisionScale();
     int shown = Math.min(resultScale + increment, RESULT_SCALE_MAX);
-    if (signum() == 0) return zero(shown);
+    if (signum() == 0) return zero(shown).round(Math.max(shown, scaleMin));
     int wanted = Math.max(padded(scale) + padded(divisor.scale), padded(scale + divisor.scale + increment));
     BigDecimal exact = value.divide(divisor.value, wanted, RoundingMode.DOWN);
     int digits = integerDigits(exact);
     if (digits > DIGITS_MAX) throw overflow();
     int kept = Math.min(wanted, scaleMax(digits));
     MysqlDecimal quotient = new MysqlDecimal(cut(exact, kept), digits, kept, shown);
-    if (kept < wanted) onLoss.accept(quotient);
-    return quotient;
+    if (kept < wanted) context.truncated(MysqlError.truncated("DECIMAL", quotient.shown().toString()));
+    if (kept < wanted || kept >= scaleMin) return quotient;
+    if (scaleMin > scaleMax(digits)) throw digitsLost();
+    return quotient.round(scaleMin);
   }
 
   /** @param divisor not zero */
@@ -185,6 +189,8 @@ public final class MysqlDecimal implements Comparable<MysqlDecimal> {
 
   /** TiDB leaves the blanks of this message unfilled. */
   public static MysqlError digitsLost() { return new MysqlError(1265, "Data truncated for column '%s' at row %d"); }
+
+  public static MysqlError badNumber() { return new MysqlError(8029, "Bad Number"); }
 
   public static boolean isOverflow(MysqlError error) { return error.code() == 1690; }
 

@@ -58,6 +58,13 @@ public final class NumberFit {
     return unsigned && value < 0 ? 2 * (double) ((value >>> 1) | (value & 1)) : (double) value;
   }
 
+  public static BigInteger exact(long value, boolean unsigned) {
+    return unsigned && value < 0 ? BigInteger.valueOf(value & Long.MAX_VALUE).setBit(Long.SIZE - 1) : BigInteger.valueOf(value);
+  }
+
+  /** For messages. */
+  public static String integerType(boolean unsigned) { return unsigned ? "BIGINT UNSIGNED" : "BIGINT"; }
+
   /** True if it is a BIGINT, or a BIGINT UNSIGNED. */
   public static boolean fits(BigInteger value, boolean unsigned) {
     return unsigned ? value.signum() >= 0 && value.bitLength() <= Long.SIZE : value.bitLength() < Long.SIZE;

@@ -136,7 +136,7 @@ public final class NumberText {
 
   private static ParsedDecimal withExponent(MysqlDecimal mantissa, String text, MysqlError earlier) {
     LeadingInteger written = LeadingInteger.of(text);
-    if (written.value().abs().bitLength() > Long.SIZE) return new ParsedDecimal(MysqlDecimal.ZERO, new MysqlError(8029, "Bad Number"));
+    if (written.value().abs().bitLength() > Long.SIZE) return new ParsedDecimal(MysqlDecimal.ZERO, MysqlDecimal.badNumber());
     double exponent = written.value().doubleValue();
     if (exponent > EXPONENT_MAX) return tooLarge(mantissa.signum() < 0 && written.value().bitLength() < Long.SIZE);
     MysqlError problem = written.isAllOf(text) ? earlier : MysqlDecimal.digitsLost();
