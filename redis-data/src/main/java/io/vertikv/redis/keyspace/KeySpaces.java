@@ -30,6 +30,8 @@ public final class KeySpaces {
           .map(ServiceLoader.Provider::get))
       .toList();
   public static final List<KeySpace> ALL = Stream.concat(Stream.of(REDIS), ORDERED.stream()).toList();
+  /** The rows of etcd's API, which are one unit. They are the state of running TiDB servers, so no command reaches them and no copy gets them. */
+  public static final KeyRange ETCD = KeyRange.prefix(RedisKeys.meta("etcd"));
   public static final KeyUnits UNITS = new Units();
 
   private static final KeySpace[] BY_TAG = byTag(ORDERED);
@@ -75,6 +77,8 @@ public final class KeySpaces {
   private static final class Units implements KeyUnits {
     private static UnitLayout at(byte[] key) { return of(key).units(); }
 
+    private static boolean isOfEtcd(byte[] key) { return key.length > 0 && key[0] == ETCD.start()[0] && ETCD.contains(key); }
+
     @Override
     public KeyRange walkable() { return RedisKeys.databases(); }
 
@@ -96,13 +100,13 @@ public final class KeySpaces {
     }
 
     @Override
-    public byte[] startOf(byte[] key) { return at(key).startOf(key); }
+    public byte[] startOf(byte[] key) { return isOfEtcd(key) ? ETCD.start() : at(key).startOf(key); }
 
     @Override
     public boolean isInUnit(byte[] key) { return at(key).isInUnit(key); }
 
     @Override
-    public byte[] endOf(byte[] start) { return at(start).endOf(start); }
+    public byte[] endOf(byte[] start) { return isOfEtcd(start) ? ETCD.end() : at(start).endOf(start); }
 
     @Override
     public byte[] record(byte[] start, byte[] name) { return at(start).record(start, name); }

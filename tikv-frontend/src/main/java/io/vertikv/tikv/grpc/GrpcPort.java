@@ -124,6 +124,8 @@ public final class GrpcPort {
     if (refusal != null) refuse(request, response.status(GrpcStatus.UNAUTHENTICATED), refusal);
     else if (closing) refuse(request, response.status(GrpcStatus.UNAVAILABLE), "the node is stopping");
     else if (batch) connection.open(new BatchStream(connection, request, response, tikv));
+    else if (rpc != null && rpc.body() instanceof Rpc.Pushing body)
+      connection.open(new PushStream(connection, request, response, rpc, body));
     else if (rpc != null) connection.open(new MethodStream(connection, request, response, rpc));
     else refuse(request, response.status(GrpcStatus.UNIMPLEMENTED), "VertiKV does not support " + request.path());
   }

@@ -51,6 +51,15 @@ abstract class GrpcStream {
   /** The end of a call. Not called after the stream has ended. */
   abstract void answer(long id, int field, CallResult result);
 
+  /** A message has been sent. */
+  void proceed() {}
+
+  /** False if it stays open after the client has ended its side. */
+  boolean endsWithRequests() { return true; }
+
+  /** Called once, when nothing more can be sent. */
+  void release() {}
+
   final void open() {
     http.handler(this::read).endHandler(_ -> {
       requestsEnded = true;
@@ -141,12 +150,16 @@ abstract class GrpcStream {
     endIfAnswered();
   }
 
+  /** For a call whose messages did not count as its answer. */
+  final void countAnswer() { unanswered--; }
+
   private void sent(long bytes) {
     if (disposed) return;
     writingSeconds = 0;
     unsentBytes -= bytes;
     connection.responses.add(-bytes);
     if (ended && unsentBytes == 0) dispose();
+    proceed();
     connection.runCallsSoon();
   }
 
@@ -161,7 +174,7 @@ abstract class GrpcStream {
   private void endIfAnswered() {
     if (ended || !requestsEnded || backlog != null) return;
     if (deframer.isWithinMessage()) fail(GrpcStatus.INVALID_ARGUMENT, "the stream ends within a message");
-    else if (unanswered == 0) end();
+    else if (unanswered == 0 && endsWithRequests()) end();
   }
 
   /** Its other calls get no response, so clients take their outcome as unknown. */
@@ -203,6 +216,7 @@ abstract class GrpcStream {
     deframer.drop();
     connection.responses.add(-unsentBytes);
     connection.forget(this);
+    release();
     resume();
   }
 }

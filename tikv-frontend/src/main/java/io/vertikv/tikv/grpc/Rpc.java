@@ -5,12 +5,15 @@ import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallResult;
+import io.vertikv.tikv.call.PushSource;
+import io.vertx.grpc.common.GrpcStatus;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A method of a gRPC service that gives one response for each request. On a stream, it must answer in the order of the requests.
+ * A method of a gRPC service that gives one response for each request. On a stream, it must answer in the order of the requests,
+ * unless each response names its request.
  *
  * @param room in bytes: what is reserved for the response at the first attempt
  */
@@ -26,6 +29,20 @@ public record Rpc(String service, String name, int room, Body body) {
      * @param done told once, on the same loop
      */
     void call(ProtoMessage request, int room, Consumer<CallResult> done);
+
+    default GrpcStatus statusOfRefusal(String reason) { return GrpcStatus.INVALID_ARGUMENT; }
+  }
+
+  record Pushing(Function<PushSource.Outlet, PushSource> sources) implements Body {
+    @Override
+    public void call(ProtoMessage request, int room, Consumer<CallResult> done) {
+      throw CallEnded.refused("the method needs a stream of its own");
+    }
+  }
+
+  /** One whose responses do not follow its requests. Each stream gets a source, which must not use the outlet before a request. */
+  public static Rpc pushing(String service, String name, Function<PushSource.Outlet, PushSource> sources) {
+    return new Rpc(service, name, USUAL_ROOM, new Pushing(sources));
   }
 
   /** One whose responses do not grow with the data. */

@@ -1,64 +1,100 @@
 package io.vertikv.tikv.pd;
 
-import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvApi;
+import io.vertikv.tikv.call.TikvMethod;
+import io.vertikv.tikv.etcd.EtcdError;
+import io.vertikv.tikv.etcd.EtcdMethods;
+import io.vertikv.tikv.etcd.EtcdSender;
 import io.vertikv.tikv.gc.SafePointMethods;
 import io.vertikv.tikv.grpc.Rpc;
 import io.vertikv.tikv.grpc.TikvRpcs;
-import java.nio.charset.StandardCharsets;
+import io.vertx.grpc.common.GrpcStatus;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The part of etcd's API that TiKV's clients use at PD's address: its members, and one key that holds the safe point. */
-record EtcdService(TikvApi api, PdCluster cluster, RegionSender sender) {
+/**
+ * etcd's API at PD's address. The members, and one key that stands for the safe point, are answered here: TiKV's clients need them at both
+ * ports and in every cluster version. All else goes to {@link EtcdSender}. For the sender's loop.
+ */
+record EtcdService(TikvApi api, PdCluster cluster, RegionSender sender, EtcdSender calls) {
   private static final String VERSION = "3.5.0";
-  /** There is no history. */
+  /** The safe point has no history. */
   private static final int REVISION = 1;
-  private static final byte[] SAFE_POINT = "/tidb/store/gcworker/saved_safe_point".getBytes(StandardCharsets.US_ASCII);
-  /** As the end of a range. */
-  private static final byte[] NO_END = {0};
+  private static final byte[] SAFE_POINT = EtcdSender.SAFE_POINT.array();
   /** Of a request of Range: the revision to read at, and the four filters. */
   private static final List<Integer> REVISION_FIELDS = List.of(4, 10, 11, 12, 13);
   private static final List<Integer> PUT_OPTIONS = List.of(3, 4, 5, 6);
   private static final int KEY_VALUES = 2;
   private static final int COUNT = 4;
 
-  List<Rpc> rpcs() {
-    return List.of(Rpc.of("etcdserverpb.KV", "Range", this::range), Rpc.of("etcdserverpb.KV", "Put", this::put),
-        Rpc.atOnce("etcdserverpb.Cluster", "MemberList", _ -> members()),
-        Rpc.atOnce("etcdserverpb.Maintenance", "Status",
-            _ -> response().text(2, VERSION).number(4, cluster.view().leader().id())));
+  EtcdService(TikvApi api, PdCluster cluster, RegionSender sender) {
+    this(api, cluster, sender, new EtcdSender(sender, cluster.view().cluster(), cluster.view().self()));
   }
 
-  private void range(ProtoMessage request, Consumer<CallResult> done) {
-    if (REVISION_FIELDS.stream().anyMatch(request::flag)) throw CallEnded.unsupported("etcd's revisions");
+  List<Rpc> rpcs() {
+    List<Rpc> all = new ArrayList<>(List.of(Rpc.atOnce("etcdserverpb.Cluster", "MemberList", _ -> members()),
+        Rpc.atOnce("etcdserverpb.Maintenance", "Status",
+            _ -> response().text(2, VERSION).number(4, cluster.view().leader().id()))));
+    for (TikvMethod method : EtcdMethods.OF_KEYS) all.add(rpc("etcdserverpb.KV", method));
+    for (TikvMethod method : EtcdMethods.OF_LEASES) all.add(rpc("etcdserverpb.Lease", method));
+    if (api == TikvApi.TXN) all.add(Rpc.pushing("etcdserverpb.Watch", "Watch", calls::watch));
+    return all;
+  }
+
+  private Rpc rpc(String service, TikvMethod method) {
+    return new Rpc(service, method.name(), Rpc.USUAL_ROOM, new Rpc.Body() {
+      @Override
+      public void call(ProtoMessage request, int room, Consumer<CallResult> done) {
+        if (method.equals(EtcdMethods.RANGE)) range(request, room, done);
+        else if (method.equals(EtcdMethods.PUT) && Arrays.equals(request.bytes(1), SAFE_POINT)) put(request, done);
+        else if (api == TikvApi.RAW) done.accept(TikvRpcs.wrongPort("etcd's " + method.name(), TikvApi.TXN));
+        else calls.call(method, request, room, done);
+      }
+
+      @Override
+      public GrpcStatus statusOfRefusal(String reason) { return EtcdError.statusOf(reason); }
+    });
+  }
+
+  private void range(ProtoMessage request, int room, Consumer<CallResult> done) {
+    boolean covers = EtcdSender.coversSafePoint(request);
+    boolean isOneKey = request.bytes(2).length == 0;
+    if (api == TikvApi.RAW || !calls.isOn() || (covers && isOneKey)) rangeOfSafePoint(request, done);
+    else if (!covers) calls.call(EtcdMethods.RANGE, request, room, done);
+    else safePoint(true, done, pair -> calls.call(EtcdMethods.RANGE,
+        new ProtoWriter().fieldsOf(request).message(EtcdSender.UNSTORED_PAIR, pair).toMessage(), room, done));
+  }
+
+  /** As if there were no other key. */
+  private void rangeOfSafePoint(ProtoMessage request, Consumer<CallResult> done) {
+    if (REVISION_FIELDS.stream().anyMatch(request::flag)) throw CallEnded.unsupported("etcd's revisions for this key");
     boolean keysOnly = request.flag(8);
     boolean countOnly = request.flag(9);
-    if (!coversSafePoint(request.bytes(1), request.bytes(2))) {
-      done.accept(CallResult.of(response()));
-      return;
-    }
-    SafePointMethods.call(sender, "GetGCState", new ProtoWriter().toMessage(), CallResult.then(done, state -> {
+    if (!EtcdSender.coversSafePoint(request)) done.accept(CallResult.of(response()));
+    else safePoint(!keysOnly, done, pair -> done
+        .accept(CallResult.of((countOnly ? response() : response().message(KEY_VALUES, pair)).number(COUNT, 1))));
+  }
+
+  private void safePoint(boolean withValue, Consumer<CallResult> failed, Consumer<ProtoWriter> then) {
+    SafePointMethods.call(sender, "GetGCState", new ProtoWriter().toMessage(), CallResult.then(failed, state -> {
       long txnSafePoint = state.message(2).number(3);
       ProtoWriter pair = new ProtoWriter().bytes(1, SAFE_POINT).number(2, REVISION).number(3, REVISION).number(4,
           REVISION);
-      if (!keysOnly) pair.text(5, Long.toUnsignedString(txnSafePoint));
-      done.accept(CallResult.of((countOnly ? response() : response().message(KEY_VALUES, pair)).number(COUNT, 1)));
+      then.accept(withValue ? pair.text(5, Long.toUnsignedString(txnSafePoint)) : pair);
     }));
   }
 
   /** The older form of AdvanceTxnSafePoint. So the value never falls, and does not pass a barrier. */
   private void put(ProtoMessage request, Consumer<CallResult> done) {
-    if (!Arrays.equals(request.bytes(1), SAFE_POINT))
-      throw CallEnded.unsupported("etcd's Put of other keys than the safe point");
     if (PUT_OPTIONS.stream().anyMatch(request::flag))
-      throw CallEnded.unsupported("etcd's Put with lease, prev_kv, ignore_value or ignore_lease");
+      throw CallEnded.unsupported("a Put of the safe point with lease, prev_kv, ignore_value or ignore_lease");
     if (api == TikvApi.RAW) throw new CallEnded(TikvRpcs.wrongPort("the safe point", TikvApi.TXN));
     int target = 3;
     SafePointMethods.call(sender, "AdvanceTxnSafePoint",
@@ -74,16 +110,7 @@ record EtcdService(TikvApi api, PdCluster cluster, RegionSender sender) {
     }
   }
 
-  private static boolean coversSafePoint(byte[] key, byte[] end) {
-    if (end.length == 0) return Arrays.equals(key, SAFE_POINT);
-    return new KeyRange(key, Arrays.equals(end, NO_END) ? KeyRange.ALL.end() : end).contains(SAFE_POINT);
-  }
-
-  private ProtoWriter response() {
-    PdCluster.View view = cluster.view();
-    return new ProtoWriter().message(1,
-        new ProtoWriter().number(1, view.cluster()).number(2, view.self()).number(3, REVISION));
-  }
+  private ProtoWriter response() { return calls.response(REVISION); }
 
   private ProtoWriter members() {
     ProtoWriter response = response();

@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.tikv.call.CallOperation;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.call.TikvMethod;
+import io.vertikv.tikv.etcd.EtcdMethods;
 import io.vertikv.tikv.gc.GarbageSteps;
 import io.vertikv.tikv.gc.RangeDeletion;
 import io.vertikv.tikv.gc.SafePointMethods;
@@ -26,7 +27,8 @@ public final class TikvMethods {
   private final List<TikvMethod> transactional = Stream.concat(TxnMethods.TABLE.stream(),
       Stream.of(waits.lockMethod(), RangeDeletion.METHOD)).toList();
   private final Map<Integer, TikvMethod> byCode = Stream
-      .of(RawMethods.TABLE, transactional, LockScan.STEPS, waits.steps(), SafePointMethods.STEPS, GarbageSteps.STEPS)
+      .of(RawMethods.TABLE, transactional, LockScan.STEPS, waits.steps(), SafePointMethods.STEPS, GarbageSteps.STEPS,
+          EtcdMethods.STEPS)
       .flatMap(List::stream).collect(Collectors.toUnmodifiableMap(TikvMethod::code, method -> method));
 
   /** Those that clients of the API may call. */
