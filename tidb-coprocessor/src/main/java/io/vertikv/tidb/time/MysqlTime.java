@@ -3,10 +3,13 @@ package io.vertikv.tidb.time;
 import io.vertikv.tidb.type.FieldType;
 import io.vertikv.tidb.type.MysqlError;
 import io.vertikv.tidb.type.MysqlType;
+import java.math.BigDecimal;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 
 /**
  * A DATE, DATETIME or TIMESTAMP, in the statement's time zone. It need not be in the calendar: MySQL can store
@@ -18,6 +21,9 @@ import java.time.ZoneOffset;
 public record MysqlTime(long packed, MysqlType type, int decimals) implements Comparable<MysqlTime> {
   private static final int YEAR_MASK = (1 << 14) - 1;
   private static final int MICROS_MASK = (1 << 20) - 1;
+  private static final long CLOCK_MASK = (1L << 41) - 1;
+  /** These parts have the same bits in a chunk. */
+  private static final long DAY_TO_SECOND_MASK = (1L << 46) - (1L << 24);
   private static final int CHUNK_DATE = 0b1110;
 
   public MysqlTime {
@@ -32,7 +38,7 @@ public record MysqlTime(long packed, MysqlType type, int decimals) implements Co
   /** The reverse of {@link #toChunk}, which is also the form inside JSON. Ignores the four bits of the type. */
   public static MysqlTime ofChunk(long bits, MysqlType type, int decimals) {
     long months = (bits >>> 50) * 13 + ((bits >>> 46) & 15);
-    return new MysqlTime((months << 46) | (bits & ((1L << 46) - (1L << 24))) | ((bits >>> 4) & MICROS_MASK), type, decimals);
+    return new MysqlTime((months << 46) | (bits & DAY_TO_SECOND_MASK) | ((bits >>> 4) & MICROS_MASK), type, decimals);
   }
 
   public static MysqlTime of(LocalDateTime local, MysqlType type, int decimals) {
@@ -40,7 +46,7 @@ public record MysqlTime(long packed, MysqlType type, int decimals) implements Co
         local.getMinute(), local.getSecond()) | (local.getNano() / 1000), type, decimals);
   }
 
-  static long pack(long year, long month, long day, long hour, long minute, long second) {
+  private static long pack(long year, long month, long day, long hour, long minute, long second) {
     return (((year & YEAR_MASK) * 13 + month) << 46) | (day << 41) | (hour << 36) | (minute << 30) | (second << 24);
   }
 
@@ -50,13 +56,13 @@ public record MysqlTime(long packed, MysqlType type, int decimals) implements Co
   /** TiDB's form in memory. */
   public long toChunk() {
     int kind = type == MysqlType.DATE ? CHUNK_DATE : (decimals << 1) | (type == MysqlType.TIMESTAMP ? 1 : 0);
-    return ((long) year() << 50) | ((long) month() << 46) | (packed & ((1L << 46) - (1L << 24))) | ((long) micros() << 4) | kind;
+    return ((long) year() << 50) | ((long) month() << 46) | (packed & DAY_TO_SECOND_MASK) | ((long) micros() << 4) | kind;
   }
 
   private MysqlTime moved(ZoneId from, ZoneId to) {
     if (type != MysqlType.TIMESTAMP || isZero() || from.equals(to)) return this;
     if (!occursIn(from)) throw notInCalendar();
-    return of(LocalDateTime.ofInstant(TimeZones.instant(toLocal(), from), to), type, decimals);
+    return of(LocalDateTime.ofInstant(toInstant(from), to), type, decimals);
   }
 
   public int year() { return (int) ((packed >>> 46) / 13) & YEAR_MASK; }
@@ -84,9 +90,34 @@ public record MysqlTime(long packed, MysqlType type, int decimals) implements Co
     return LocalDate.of(year(), 1, 1).plusMonths(month() - 1L).plusDays(day() - 1L).atStartOfDay().plusNanos(microsOfDay() * 1000);
   }
 
+  public Instant toInstant(ZoneId zone) { return TimeZones.instant(toLocal(), zone); }
+
   /** False if it is not in the calendar, or the zone's clocks skip it. */
   public boolean occursIn(ZoneId zone) {
-    return of(LocalDateTime.ofInstant(TimeZones.instant(toLocal(), zone), zone), type, decimals).packed == packed;
+    return of(LocalDateTime.ofInstant(toInstant(zone), zone), type, decimals).packed == packed;
+  }
+
+  public MysqlTime withoutDate() { return new MysqlTime(packed & CLOCK_MASK, type, decimals); }
+
+  public MysqlDuration clock() { return new MysqlDuration(microsOfDay() * 1000, decimals); }
+
+  /** Throws {@link MysqlError} if that passes the end of a day that is not in the calendar. */
+  public MysqlTime roundToSeconds(ZoneId zone) {
+    if (decimals == 0) return this;
+    if (occursIn(zone)) {
+      Instant rounded = toInstant(zone).plusMillis(500).truncatedTo(ChronoUnit.SECONDS);
+      return of(LocalDateTime.ofInstant(rounded, zone), type, 0);
+    }
+    MysqlDuration clock = clock().round(0);
+    if (clock.hour() >= 24) throw incorrect("time", this);
+    return new MysqlTime(pack(year(), month(), day(), clock.hour(), clock.minute(), clock.second()), type, 0);
+  }
+
+  /** YYYYMMDD, or YYYYMMDDHHMMSS with its decimals. */
+  public BigDecimal toNumber() {
+    long date = year() * 10_000L + month() * 100L + day();
+    if (type == MysqlType.DATE || isZero()) return BigDecimal.valueOf(date);
+    return BigDecimal.valueOf(date * 1_000_000).add(clock().toNumber());
   }
 
   public MysqlError notInCalendar() {

@@ -1,5 +1,8 @@
 package io.vertikv.tidb.time;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+
 /** The digits of times and durations. */
 final class TimeDigits {
   static final int DECIMALS_MAX = 6;
@@ -15,6 +18,10 @@ final class TimeDigits {
 
   static String clock(long hour, long minute, long second) {
     return padded(hour, 2) + ":" + padded(minute, 2) + ":" + padded(second, 2);
+  }
+
+  static BigDecimal number(long whole, int micros, int decimals) {
+    return BigDecimal.valueOf(micros, DECIMALS_MAX).setScale(decimals, RoundingMode.DOWN).add(BigDecimal.valueOf(whole));
   }
 
   /** Cut, not rounded. */

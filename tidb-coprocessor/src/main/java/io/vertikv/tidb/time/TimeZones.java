@@ -2,14 +2,18 @@ package io.vertikv.tidb.time;
 
 import io.vertikv.tidb.type.PlanRefused;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 
 /** The time zone of a statement, by the JDK's rules. */
 public final class TimeZones {
+  private static final Duration CHANGE_DISTANCE_MAX = Duration.ofHours(4);
+
   private TimeZones() {}
 
   /** TiDB sends no name for a fixed offset, and "System" until it has read the name of its own zone. Throws {@link PlanRefused}. */
@@ -21,6 +25,12 @@ public final class TimeZones {
       throw PlanRefused.unsupported("the time zone '%.64s' with the offset %s".formatted(name, offsetSeconds),
           "Set time_zone to another name, or to an offset");
     }
+  }
+
+  /** TiDB moves a time that does not occur to a change of the clocks nearby. Null if there is none. */
+  public static Instant changeNear(Instant instant, ZoneId zone) {
+    ZoneOffsetTransition change = zone.getRules().nextTransition(instant.minus(CHANGE_DISTANCE_MAX).minusNanos(1));
+    return change == null || change.getInstant().isAfter(instant.plus(CHANGE_DISTANCE_MAX)) ? null : change.getInstant();
   }
 
   /**
