@@ -19,6 +19,10 @@ public final class PushedFunctions {
     // Strings
 
     // Dates and times
+    TimeCasts.addTo(table);
+    TimeParts.addTo(table);
+    DateArithmetic.addTo(table);
+    UnixTimes.addTo(table);
 
     // JSON
     JsonCasts.addTo(table);

@@ -92,6 +92,11 @@ public record MysqlTime(long packed, MysqlType type, int decimals) implements Co
 
   public Instant toInstant(ZoneId zone) { return TimeZones.instant(toLocal(), zone); }
 
+  /** TiDB moves a time that does not occur to a change of the clocks nearby. Null if there is none. */
+  public Instant nearestInstant(ZoneId zone) {
+    return occursIn(zone) ? toInstant(zone) : TimeZones.changeNear(toInstant(zone), zone);
+  }
+
   /** False if it is not in the calendar, or the zone's clocks skip it. */
   public boolean occursIn(ZoneId zone) {
     return of(LocalDateTime.ofInstant(toInstant(zone), zone), type, decimals).packed == packed;

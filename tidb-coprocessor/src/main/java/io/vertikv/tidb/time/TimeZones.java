@@ -27,8 +27,8 @@ public final class TimeZones {
     }
   }
 
-  /** TiDB moves a time that does not occur to a change of the clocks nearby. Null if there is none. */
-  public static Instant changeNear(Instant instant, ZoneId zone) {
+  /** A change of the clocks nearby, or null. */
+  static Instant changeNear(Instant instant, ZoneId zone) {
     ZoneOffsetTransition change = zone.getRules().nextTransition(instant.minus(CHANGE_DISTANCE_MAX).minusNanos(1));
     return change == null || change.getInstant().isAfter(instant.plus(CHANGE_DISTANCE_MAX)) ? null : change.getInstant();
   }
@@ -37,7 +37,7 @@ public final class TimeZones {
    * Where the clocks change, Go takes the offset that a first guess leads to. Of a repeated time that is the first
    * occurrence west of Greenwich and the second east of it, whereas java.time always takes the first.
    */
-  public static Instant instant(LocalDateTime local, ZoneId zone) {
+  static Instant instant(LocalDateTime local, ZoneId zone) {
     if (zone instanceof ZoneOffset fixed) return local.toInstant(fixed);
     ZoneRules rules = zone.getRules();
     Instant guess = local.toInstant(rules.getOffset(local.toInstant(ZoneOffset.UTC)));

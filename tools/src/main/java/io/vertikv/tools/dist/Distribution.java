@@ -69,6 +69,8 @@ public final class Distribution {
     Path conf = Files.createDirectory(draft.resolve("conf"));
     for (String file : CONF) Folders.copy(project.resolve("deploy").resolve(file), conf.resolve(file));
     Folders.copy(project.resolve("deploy/helm"), draft.resolve("helm"));
+    // Error messages name the file by this path.
+    Folders.copy(project.resolve("deploy/tidb"), Files.createDirectory(draft.resolve("deploy")).resolve("tidb"));
     Folders.copy(project.resolve("docs"), draft.resolve("docs"));
     for (String text : TEXTS) Folders.copy(project.resolve(text), draft.resolve(text));
     Files.copy(target.resolve("licences").resolve(THIRD_PARTY), draft.resolve(THIRD_PARTY));
