@@ -3,6 +3,7 @@ package io.vertikv.tidb.function;
 import static io.vertikv.tidb.expression.ValueKind.DECIMAL;
 import static io.vertikv.tidb.expression.ValueKind.DURATION;
 import static io.vertikv.tidb.expression.ValueKind.INT;
+import static io.vertikv.tidb.expression.ValueKind.JSON;
 import static io.vertikv.tidb.expression.ValueKind.REAL;
 import static io.vertikv.tidb.expression.ValueKind.STRING;
 import static io.vertikv.tidb.expression.ValueKind.TIME;
@@ -27,6 +28,7 @@ final class LogicFunctions {
     addTruthTests(table, "Int", INT, value -> value != 0);
     addTruthTests(table, "Real", REAL, value -> value != 0);
     addTruthTests(table, "Decimal", DECIMAL, value -> value.signum() != 0);
+    table.add("UnaryNotJSON", INT, call -> call.unary(JSON, value -> truth(value.isZero())));
     Map.of("Int", INT, "Real", REAL, "Decimal", DECIMAL, "String", STRING, "Time", TIME, "Duration", DURATION, "VectorFloat32", VECTOR)
         .forEach((name, kind) -> table.add(name + "IsNull", INT, call -> test(call, kind, Objects::isNull)));
     table.add("BitAndSig", INT, call -> call.binary(INT, INT, (a, b) -> a & b));

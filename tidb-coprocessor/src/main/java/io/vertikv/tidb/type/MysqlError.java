@@ -3,6 +3,7 @@ package io.vertikv.tidb.type;
 /** An error or a warning of a statement, with the code that TiDB would give it. */
 public final class MysqlError extends RuntimeException {
   private static final long serialVersionUID = 1;
+  private static final int QUOTED_CHARACTERS_MAX = 128;
 
   private final int code;
 
@@ -12,7 +13,8 @@ public final class MysqlError extends RuntimeException {
   }
 
   public static MysqlError truncated(String type, String value) {
-    return new MysqlError(1292, "Truncated incorrect " + type + " value: '" + value + "'");
+    int end = value.offsetByCodePoints(0, (int) value.codePoints().limit(QUOTED_CHARACTERS_MAX).count());
+    return new MysqlError(1292, "Truncated incorrect " + type + " value: '" + value.substring(0, end) + "'");
   }
 
   public static MysqlError outOfRange(String type, String expression) {
