@@ -21,5 +21,9 @@
       <groupId>io.vertikv</groupId>
       <artifactId>store</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.google.re2j</groupId>
+      <artifactId>re2j</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -4,9 +4,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** The cryptographic hashes that every Java platform has. Any thread. */
+/** The cryptographic hashes that OpenJDK has. Any thread. */
 public enum Digest {
-  MD5("MD5"), SHA_1("SHA-1"), SHA_256("SHA-256");
+  MD5("MD5"), SHA_1("SHA-1"), SHA_224("SHA-224"), SHA_256("SHA-256"), SHA_384("SHA-384"), SHA_512("SHA-512");
 
   private final String algorithm;
 
@@ -19,7 +19,7 @@ public enum Digest {
     try {
       return MessageDigest.getInstance(algorithm);
     } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java platform has " + algorithm, impossible);
+      throw new IllegalStateException("OpenJDK has " + algorithm, impossible);
     }
   }
 

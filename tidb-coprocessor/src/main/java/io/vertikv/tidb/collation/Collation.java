@@ -78,10 +78,12 @@ public enum Collation {
     return key.finish();
   }
 
+  boolean ignoresCase() { return !isBin() && this != GBK_BIN && this != GB18030_BIN; }
+
   /** Whether LIKE takes one character for another. */
   boolean matches(int a, int b) {
     if (a == b) return true;
-    if (isBin() || this == GBK_BIN || this == GB18030_BIN) return false;
+    if (!ignoresCase()) return false;
     if (this == UNICODE_CI && (Math.max(a, b) > Character.MAX_VALUE || weight(a, 4) != NO_WEIGHT)) return false;
     for (int index = 0;; index++) {
       int weight = weight(a, index);
@@ -106,7 +108,10 @@ public enum Collation {
       case GENERAL_CI -> GeneralWeights.weight(point, index);
       case UNICODE_CI -> UnicodeWeights.Version4.weight(point, index);
       case UNICODE_0900_AI_CI -> UnicodeWeights.Version9.weight(point, index);
-      case GBK_BIN, GB18030_BIN, GBK_CHINESE_CI, GB18030_CHINESE_CI -> throw PlanRefused.unsupported("GBK", "Use utf8mb4");
+      case GBK_BIN -> ChineseCharset.GBK.binWeight(point, index);
+      case GB18030_BIN -> ChineseCharset.GB18030.binWeight(point, index);
+      case GBK_CHINESE_CI -> ChineseCharset.GBK.caselessWeight(point, index);
+      case GB18030_CHINESE_CI -> ChineseCharset.GB18030.caselessWeight(point, index);
     };
   }
 

@@ -19,15 +19,14 @@ public final class StringFit {
     if (length < 0 || text.length == length) return text;
     if (text.length > length) return cut(text, type, context);
     if (type.type() != MysqlType.STRING || !isBinary(type)) return text;
-    return allocate(length, "cast_as_binary", context) ? Arrays.copyOf(text, length) : null;
+    if (!fitsPacket(length, "cast_as_binary", context)) return null;
+    context.allocate(length);
+    return Arrays.copyOf(text, length);
   }
 
-  /** Announces the result of a function. If it is too large, warns and returns false, or throws {@link MysqlError}. */
-  public static boolean allocate(long bytes, String function, EvalContext context) {
-    if (bytes <= PACKET_BYTES_MAX) {
-      context.allocate(bytes);
-      return true;
-    }
+  /** If the result of a function is too large, warns and returns false, or throws {@link MysqlError}. */
+  public static boolean fitsPacket(long bytes, String function, EvalContext context) {
+    if (bytes <= PACKET_BYTES_MAX) return true;
     MysqlError error = new MysqlError(1301,
         "Result of " + function + "() was larger than max_allowed_packet (" + PACKET_BYTES_MAX + ") - truncated");
     if (!context.has(EvalContext.IGNORE_TRUNCATE | EvalContext.TRUNCATE_AS_WARNING)) throw error;

@@ -37,13 +37,14 @@ public final class Utf8Text {
     return true;
   }
 
-  static boolean isValid(byte[] text) {
+  /** The offset of the first invalid byte, or the end. */
+  static int validLength(byte[] text) {
     for (int at = 0; at < text.length;) {
       int point = decode(text, at);
-      if (point == INVALID) return false;
+      if (point == INVALID) return at;
       at += width(point);
     }
-    return true;
+    return text.length;
   }
 
   public static int characterCount(byte[] text) {
@@ -67,7 +68,7 @@ public final class Utf8Text {
 
   /** With U+FFFD for each invalid byte. */
   public static byte[] repaired(byte[] text, EvalContext context) {
-    return isValid(text) ? text : map(text, point -> point, context);
+    return validLength(text) == text.length ? text : map(text, point -> point, context);
   }
 
   /** An invalid byte is mapped as U+FFFD. */
@@ -82,7 +83,7 @@ public final class Utf8Text {
     return out.finish();
   }
 
-  static void write(int point, ByteWriter out) {
+  private static void write(int point, ByteWriter out) {
     if (point < 0x80) out.u8(point);
     else out.raw(Character.toString(point).getBytes(StandardCharsets.UTF_8));
   }

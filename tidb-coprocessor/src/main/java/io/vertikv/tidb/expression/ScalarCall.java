@@ -51,4 +51,22 @@ public interface ScalarCall {
       return left == null || right == null ? null : body.apply(left, right);
     };
   }
+
+  interface TernaryBody<A, B, C, R> {
+    R apply(A first, B second, C third);
+  }
+
+  /** Like {@link #binary}. */
+  default <A, B, C, R> RowFunction<R> ternary(ValueKind<A> firstKind, ValueKind<B> secondKind, ValueKind<C> thirdKind,
+      TernaryBody<A, B, C, R> body) {
+    RowFunction<A> first = argument(0, firstKind);
+    RowFunction<B> second = argument(1, secondKind);
+    RowFunction<C> third = argument(2, thirdKind);
+    return row -> {
+      A a = first.eval(row);
+      B b = second.eval(row);
+      C c = third.eval(row);
+      return a == null || b == null || c == null ? null : body.apply(a, b, c);
+    };
+  }
 }

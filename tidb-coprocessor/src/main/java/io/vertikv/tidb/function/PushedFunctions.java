@@ -17,6 +17,10 @@ public final class PushedFunctions {
     NumberCasts.addTo(table);
 
     // Strings
+    TextFunctions.addTo(table);
+    SubstringFunctions.addTo(table);
+    PatternFunctions.addTo(table);
+    DigestFunctions.addTo(table);
 
     // Dates and times
     TimeCasts.addTo(table);
