@@ -40,6 +40,11 @@ import java.util.random.RandomGenerator;
  * repaired like any other fault.
  */
 public final class PlacementDriver {
+  /** A store without a replica of the placement group finds a new leader only with its next heartbeat, after up to 10 s. */
+  private static final long GAP_MILLIS_MAX = 15_000;
+  /** Shorter, because a store that has failed is the usual cause of a new leader. */
+  private static final long FIRST_HEARTBEAT_MILLIS_MAX = 3_000;
+
   private final StoreTable stores = new StoreTable();
   private final RegionTable regions = new RegionTable(stores);
   private final OperatorTable operators;
@@ -52,12 +57,15 @@ public final class PlacementDriver {
   private ClusterState record;
   private ClusterView view;
   private boolean collecting = true;
+  /** The last tick at which all ranges were known, or the start. */
+  private long wholeMillis;
 
   public PlacementDriver(ClusterState record, RandomGenerator random, long now) {
     this.operators = new OperatorTable(stores, regions, new IdPool(), this::leaderCost);
     this.record = record;
     this.random = random;
     this.beganMillis = now;
+    this.wholeMillis = now;
     this.rounds = new SchedulerRounds(now);
     this.removalDelay = new RemovalDelay(record, now);
     stores.onRecord(record, now);
@@ -117,6 +125,7 @@ public final class PlacementDriver {
   /** @param votes whether a store has a voter of the placement group */
   public TickResult tick(LongPredicate votes, long now) {
     view = viewAt(now);
+    if (regions.gaps() == 0) wholeMillis = now;
     collecting = collecting && !complete(now);
     if (collecting) rounds.collecting();
     else rounds.turn(view);
@@ -143,6 +152,12 @@ public final class PlacementDriver {
   /** For questions; valid until the next call of anything else. */
   public PlacementQueries overview(long now) {
     return new PlacementQueries(viewAt(now), rounds, collecting, removalDelay.leftMillis(now));
+  }
+
+  /** Whether reports are missing that should come within seconds, as under a new leader or after a split. */
+  public boolean awaitsReports(long now) {
+    if (regions.gaps() > 0 || collecting) return now - (regions.gaps() > 0 ? wholeMillis : beganMillis) < GAP_MILLIS_MAX;
+    return now - beganMillis < FIRST_HEARTBEAT_MILLIS_MAX && view.stores().stream().anyMatch(store -> store.report() == null);
   }
 
   private double leaderCost(long store) {

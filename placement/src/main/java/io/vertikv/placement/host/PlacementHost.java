@@ -1,11 +1,5 @@
 package io.vertikv.placement.host;
 
-import io.vertikv.placement.cluster.PlacementSetting;
-import io.vertikv.placement.driver.StoreAnswer;
-import io.vertikv.store.loop.TimeTrust;
-import io.vertikv.store.version.ClusterVersion;
-import io.vertikv.store.version.Feature;
-import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.ClusterLog;
 import io.vertikv.placement.cluster.ClusterState;
@@ -13,16 +7,22 @@ import io.vertikv.placement.cluster.ClusterWatcher;
 import io.vertikv.placement.cluster.CommandOutcome;
 import io.vertikv.placement.cluster.CommandResult;
 import io.vertikv.placement.cluster.GcBarrier;
+import io.vertikv.placement.cluster.PlacementSetting;
+import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.driver.PlacementDriver;
 import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.driver.RegionAnswer;
+import io.vertikv.placement.driver.StoreAnswer;
 import io.vertikv.placement.driver.TickResult;
 import io.vertikv.placement.operator.AddOutcome;
 import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.Order;
 import io.vertikv.placement.report.RegionReport;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.loop.TimeTrust;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -195,6 +195,9 @@ public final class PlacementHost implements ClusterWatcher {
   public Optional<PlacementQueries> overview() {
     return driver == null ? Optional.empty() : Optional.of(driver.overview(nowMillis()));
   }
+
+  /** See {@link PlacementDriver#awaitsReports}. */
+  public boolean awaitsReports() { return driver != null && driver.awaitsReports(nowMillis()); }
 
   /** @param send takes what is to be done to the stores that lead the regions */
   public void everySecond(Consumer<List<Order>> send) {

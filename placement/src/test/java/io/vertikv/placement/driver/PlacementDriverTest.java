@@ -121,6 +121,21 @@ class PlacementDriverTest {
   }
 
   @Test
+  void reportsAreAwaitedForSomeSecondsUnderANewLeaderAndAfterASplit() {
+    stores(1);
+    tick(14_000);
+    assertTrue(driver.awaitsReports(now));
+    assertFalse(driver.awaitsReports(now + 1_000));
+    driver.heard(region(1, "", "", 1, voter(11, 1)), now);
+    tick(60_000);
+    assertFalse(driver.awaitsReports(now));
+    driver.heard(region(1, "", "m", 2, voter(11, 1)), now);
+    assertTrue(driver.awaitsReports(now));
+    tick(15_000);
+    assertFalse(driver.awaitsReports(now));
+  }
+
+  @Test
   void aRangeWithoutALeaderDoesNotStopTheOthersForEver() {
     stores(4);
     driver.heard(region(1, "", "m", 1, voter(11, 1), voter(12, 2)), now);

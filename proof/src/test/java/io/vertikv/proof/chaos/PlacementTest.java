@@ -95,6 +95,15 @@ class PlacementTest {
       JsonObject back = await(asked, "stores", said -> state(said, dead).equals("serving"));
       assertEquals("b", of(back, dead).getJsonObject("labels").getString("zone"));
       assertEquals(0, new JsonObject(ctl(asked, "operators", "--json")).getJsonArray("history").size());
+      answersAreWholeUnderANewLeader(cluster, asked);
+    }
+  }
+
+  private static void answersAreWholeUnderANewLeader(ChaosCluster cluster, ChaosNode asked) throws Exception {
+    for (String key : List.of("--key=a", "--hot=read")) {
+      ctl(asked, "transfer-leader", Long.toString(cluster.node((cluster.awaitLeader() + 1) % 3).storeId()));
+      String said = ctl(asked, "regions", key);
+      assertTrue(said.contains("0-16383"), said);
     }
   }
 
@@ -171,7 +180,9 @@ class PlacementTest {
       await(gateway, "rules", said -> said.getJsonArray("rules").stream()
           .allMatch(rule -> ((JsonObject) rule).getString("state").equals("met")));
       assertTrue(ctl(gateway, "rules").contains("raw prefix \"user/\""));
-      JsonObject cache = new JsonObject(ctl(gateway, "regions", "--key", "{c}1", "--json"));
+      String ofCache = ctl(gateway, "regions", "--key", "{c}1", "--json");
+      assertTrue(ofCache.startsWith("{"), ofCache);
+      JsonObject cache = new JsonObject(ofCache);
       assertEquals(1, cache.getJsonArray("peers").size());
       assertNotEquals(inZoneA, cache.getLong("leaderStore"));
       servesEveryKindOfCommand(gateway, first);

@@ -180,6 +180,8 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
       switch (said) {
         case PlacementAnswer.Text(String text) when PlacementQuestion.Answer.of(text).status() == 409 -> promise
             .complete(answer("refused", PlacementQuestion.Answer.of(text).body().getString("error", "by placement")));
+        case PlacementAnswer.Text(String text) when PlacementQuestion.Answer.of(text).status() == 503 ->
+          promise.complete(answer("working", PlacementQuestion.Answer.of(text).body().getString("error")));
         case PlacementAnswer.NotNow(String why) -> promise.complete(answer("working", why));
         case PlacementAnswer.Text _, PlacementAnswer.Refused _, PlacementAnswer.Elsewhere _, PlacementAnswer.Done _,
             PlacementAnswer.OfStore _, PlacementAnswer.OfRegions _, PlacementAnswer.NameWanted _ ->

@@ -39,6 +39,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -51,6 +52,10 @@ import java.util.stream.Stream;
 public final class PlacementAdmin implements PlacementHandler.Questions {
   static final List<String> PAGES = List.of("stores", "regions", "operators", "schedulers", "config", "barriers",
       "rules", "timestamp");
+  /** The pages whose answers depend on reports, of which a new leader has none. */
+  private static final Set<String> FROM_REPORTS = Set.of("stores", "regions", "rules", "regions/split", "regions/merge",
+      "regions/transfer", "stores/add");
+  private static final String UNREPORTED = "not now: not every leader has reported its region";
   private static final int OK = 200;
   private static final int BAD = 400;
   private static final int ABSENT = 404;
@@ -83,11 +88,34 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
       return;
     }
     try {
-      if (question.get().change()) change(question.get(), overview.get(), reply);
-      else reply.accept(look(question.get(), overview.get()));
+      answer(question.get(), overview.get(), reply);
     } catch (IllegalArgumentException wrong) {
       reply.accept(error(BAD, wrong.getMessage()));
     }
+  }
+
+  /** Lists are given at once, for the console. {@code ctl} asks again while they have the mark. */
+  private void answer(PlacementQuestion question, PlacementQueries overview, Consumer<PlacementQuestion.Answer> reply) {
+    boolean early = FROM_REPORTS.contains(question.page()) && host.awaitsReports();
+    Consumer<PlacementQuestion.Answer> marking = said -> {
+      if (early && said.status() == (question.change() ? UNAVAILABLE : OK)) markEarly(said);
+      reply.accept(said);
+    };
+    if (early && namesUnknownRegion(question, overview)) reply.accept(markEarly(error(UNAVAILABLE, UNREPORTED)));
+    else if (question.change()) change(question, overview, marking);
+    else marking.accept(look(question, overview));
+  }
+
+  private static PlacementQuestion.Answer markEarly(PlacementQuestion.Answer said) {
+    said.body().put(PlacementQuestion.Answer.AWAITS_REPORTS, true);
+    return said;
+  }
+
+  private static boolean namesUnknownRegion(PlacementQuestion question, PlacementQueries overview) {
+    if (overview.gaps() == 0) return false;
+    if (question.page().equals("stores/add")) return overview.region(StoreGroups.FIRST_REGION).isEmpty();
+    if (question.parameter("id").isPresent()) return overview.region(question.number("id")).isEmpty();
+    return question.parameter("key").isPresent() && PlacementJson.regions(question, overview).isEmpty();
   }
 
   private PlacementQuestion.Answer look(PlacementQuestion question, PlacementQueries overview) {
@@ -224,7 +252,7 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
   /** Asked again and again until nothing is left to be done. */
   private void split(SplitRequest wish, Consumer<PlacementQuestion.Answer> reply) {
     if (wish.regions().isEmpty() && !wish.known()) {
-      reply.accept(error(UNAVAILABLE, "not now: not every leader has reported its region"));
+      reply.accept(error(UNAVAILABLE, UNREPORTED));
       return;
     }
     List<Long> operators = new ArrayList<>();

@@ -19,6 +19,9 @@ import java.util.TreeMap;
 public record PlacementQuestion(boolean change, String page, Map<String, String> parameters) {
   /** @param status as of HTTP */
   public record Answer(int status, JsonObject body) {
+    /** In a body: the answer may be incomplete, and will be better within seconds. */
+    public static final String AWAITS_REPORTS = "awaitsReports";
+
     static Answer error(int status, String why) { return new Answer(status, new JsonObject().put("error", why)); }
 
     String text() { return new JsonObject().put("status", status).put("body", body).encode(); }

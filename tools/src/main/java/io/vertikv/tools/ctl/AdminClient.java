@@ -1,6 +1,7 @@
 package io.vertikv.tools.ctl;
 
 import io.vertikv.redis.reply.ErrorKind;
+import io.vertikv.server.admin.PlacementQuestion;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -17,6 +18,8 @@ import javax.net.ssl.SSLContext;
 final class AdminClient {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final Duration CHANGE_PATIENCE = Duration.ofSeconds(30);
+  /** Enough for two changes of the leader, each of which limits its own wait. */
+  private static final Duration REPORTS_PATIENCE = Duration.ofSeconds(30);
   private static final int OK = 200;
   /** No placement leader is known just now. */
   private static final int UNAVAILABLE = 503;
@@ -57,7 +60,7 @@ final class AdminClient {
   }
 
   /**
-   * Asks again for a while when no placement leader is known.
+   * Asks again for a while when no placement leader is known, or a new one still waits for reports.
    *
    * @param page with its parameters, below /placement/
    */
@@ -112,12 +115,21 @@ final class AdminClient {
 
   private HttpResponse<String> sendUntilLed(HttpRequest request, Duration patience) throws InterruptedException {
     long beganNanos = System.nanoTime();
-    HttpResponse<String> response = send(request);
-    while (response.statusCode() == UNAVAILABLE && System.nanoTime() - beganNanos < patience.toNanos()) {
-      Thread.sleep(PAUSE_MILLIS);
-      response = send(request);
+    for (long ledNanos = beganNanos;; Thread.sleep(PAUSE_MILLIS)) {
+      HttpResponse<String> response = send(request);
+      long nowNanos = System.nanoTime();
+      if (awaitsReports(response) && nowNanos - beganNanos < REPORTS_PATIENCE.toNanos()) ledNanos = nowNanos;
+      else if (response.statusCode() != UNAVAILABLE || nowNanos - ledNanos >= patience.toNanos()) return response;
     }
-    return response;
+  }
+
+  private static boolean awaitsReports(HttpResponse<String> response) {
+    try {
+      return new JsonObject(response.body()).containsKey(PlacementQuestion.Answer.AWAITS_REPORTS);
+    } catch (DecodeException _) {
+      // The caller reports such a body.
+      return false;
+    }
   }
 
   private HttpResponse<String> send(HttpRequest request) throws InterruptedException {
