@@ -120,6 +120,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is far from the placement leader, and each of its writes waits for that round trip."
           action: Check the network, or keep the leaders in one zone with a placement rule (docs/placement.md).
+      - alert: VertikvTidbSetupMissing
+        expr: vertikv_store_condition{condition="tidb-setup-missing"} == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} serves a TiDB that runs without its setup file, so some statements fail."
+          action: Run deploy/tidb/setup.sql at each TiDB server.
       - alert: VertikvReplicasDiffer
         expr: vertikv_store_condition{condition="replicas-differ"} == 1
         for: 1m

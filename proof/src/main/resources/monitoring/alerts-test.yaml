@@ -470,6 +470,15 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'vertikv_store_condition{vertikv_cluster="sick",condition="tidb-setup-missing"}', values: 1+0x3}
+      - {series: 'vertikv_store_condition{vertikv_cluster="well",condition="tidb-setup-missing"}', values: 1+0x0 0 0 0}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="VertikvTidbSetupMissing",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
       - {series: 'vertikv_store_condition{vertikv_cluster="sick",condition="replicas-differ"}', values: 1+0x3}
       - {series: 'vertikv_store_condition{vertikv_cluster="well",condition="replicas-differ"}', values: 1+0x0 0 0 0}
     promql_expr_test:

@@ -149,6 +149,9 @@ public final class PlacementDriver {
     return outcome;
   }
 
+  /** The orders that the next tick would send. */
+  public List<Order> dueOrders(long now) { return operators.tick(record.config(), now); }
+
   /** For questions; valid until the next call of anything else. */
   public PlacementQueries overview(long now) {
     return new PlacementQueries(viewAt(now), rounds, collecting, removalDelay.leftMillis(now));

@@ -196,6 +196,9 @@ public final class PlacementHost implements ClusterWatcher {
     return driver == null ? Optional.empty() : Optional.of(driver.overview(nowMillis()));
   }
 
+  /** See {@link PlacementDriver#dueOrders}. */
+  public List<Order> dueOrders() { return driver == null ? List.of() : driver.dueOrders(nowMillis()); }
+
   /** See {@link PlacementDriver#awaitsReports}. */
   public boolean awaitsReports() { return driver != null && driver.awaitsReports(nowMillis()); }
 

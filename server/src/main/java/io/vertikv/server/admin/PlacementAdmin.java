@@ -67,10 +67,12 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
   private final ClusterUpgrade upgrade;
   private final HistoryHolds holds;
   private final LongSupplier wallMillis;
+  private final Runnable sendOrders;
 
   /** @param store this one, which leads placement whenever it answers */
   public PlacementAdmin(PlacementHost host, long store, ClusterUpgrade upgrade, HistoryHolds holds,
-      LongSupplier wallMillis) {
+      LongSupplier wallMillis, Runnable sendOrders) {
+    this.sendOrders = sendOrders;
     this.host = host;
     this.store = store;
     this.upgrade = upgrade;
@@ -214,6 +216,7 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
     pin(cuts, true, record, reply, () -> host.overview().ifPresentOrElse(
         overview -> split(SplitRequest.of(question, overview), reply),
         () -> reply.accept(error(UNAVAILABLE, "the leader has changed: ask again"))));
+    if (question.parameter("rows").isPresent()) sendOrders.run();
   }
 
   /** Runs {@code then} once the record is as wanted; otherwise replies why it is not. */

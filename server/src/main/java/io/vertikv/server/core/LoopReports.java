@@ -5,12 +5,17 @@ import io.vertikv.placement.host.RaftRegion;
 import io.vertikv.placement.host.RegionReplica;
 import io.vertikv.placement.host.RegionReporter;
 import io.vertikv.placement.operator.Order;
+import io.vertikv.placement.operator.SplitBy;
+import io.vertikv.placement.operator.Step;
+import io.vertikv.placement.report.RegionPeers;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.Feature;
+import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +34,9 @@ final class LoopReports implements RegionReporter.Regions {
 
   private record Replica(RegionHost.Hosted hosted, RegionReplica region) {}
 
+  /** The times after a split at which its parts are reported, if they have leaders by then. */
+  private static final List<Integer> EARLY_REPORT_MILLIS = List.of(10, 40, 120, 360);
+
   private final NodePorts ports;
   private final StoreLoop owner;
   private final PlacementPeer peer;
@@ -41,6 +49,7 @@ final class LoopReports implements RegionReporter.Regions {
   /** The regions that have changed, and those whose turn it is. */
   private final Set<RegionHost.Hosted> due = new LinkedHashSet<>();
   private volatile Counts counts;
+  private long term;
 
   /** @param searching shared by the store's loops; see {@link SplitRunner} */
   LoopReports(NodePorts ports, StoreLoop owner, PlacementPeer peer, LongPredicate progresses,
@@ -70,7 +79,8 @@ final class LoopReports implements RegionReporter.Regions {
   void everySecond(Collection<RegionHost.Hosted> some, long placementTerm) {
     if (!due.isEmpty()) count();
     due.addAll(some);
-    reporter.everySecond(placementTerm);
+    term = placementTerm;
+    reporter.everySecond(term);
   }
 
   /** Once a second, or less often if there are thousands of regions. */
@@ -118,8 +128,20 @@ final class LoopReports implements RegionReporter.Regions {
         TimeUnit.NANOSECONDS.toMillis(loop.nanoTime()));
     return ports.probe().placedRegion(new RaftRegion(hosted::region, hosted.group(), peer.membersOf(hosted),
         hosted.executor().reconfiguration()::transferLeader, progresses, () -> sizes.of(hosted.region()), flow,
-        splits.of(hosted),
+        (order, parents) -> split(hosted, order, parents),
         hosted.executor().merges()::mergeInto));
+  }
+
+  /** TiDB splits at each new table, and placement orders the next split only when it knows the parts of the last. */
+  private String split(RegionHost.Hosted hosted, Step.Split order, RegionPeers parents) {
+    if (order.by() == SplitBy.HAND && order.keys().stream().anyMatch(key -> TikvApi.TXN.rows().contains(key.array()))) {
+      Set<Long> ids = new HashSet<>(Set.of(hosted.id()));
+      order.parts().forEach(part -> ids.add(part.region()));
+      for (int millis : EARLY_REPORT_MILLIS)
+        loop.schedule(millis,
+            () -> everySecond(owner.regions().stream().filter(each -> ids.contains(each.id())).toList(), term));
+    }
+    return splits.of(hosted).split(order, parents);
   }
 
   /** An older placement leader refuses a report that has a busy time. */

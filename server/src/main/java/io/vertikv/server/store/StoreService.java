@@ -130,7 +130,7 @@ public final class StoreService implements Service {
     StorePlacement placement = core.placement();
     departed = new DepartedStores(member, core.store().ports().links()::canAsk, placement.client());
     placement.answerWith(new PlacementAdmin(placement.host(), member.store(), placement.clusterUpgrade(),
-        host.holds(), loop::wallMillis));
+        host.holds(), loop::wallMillis, placement::sendOrders));
     core.onRegionsChanged(this::regionsChanged);
     core.routing().onRoutesLearned(this::lookAtSlots);
     dataCheck = new DataCheck(routes(), core.routing().replicas(), core.routing()::remoteLeadersReached, wire::troubles,

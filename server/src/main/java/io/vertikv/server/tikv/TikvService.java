@@ -18,6 +18,7 @@ import io.vertikv.tikv.gc.TxnCollector;
 import io.vertikv.tikv.grpc.GrpcPort;
 import io.vertikv.tikv.grpc.TikvRpcs;
 import io.vertikv.tikv.pd.PdService;
+import io.vertikv.tikv.pd.TidbSetupWatch;
 import io.vertikv.tikv.service.TikvCalls;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -45,6 +46,8 @@ final class TikvService implements Service {
   private final Map<Context, GrpcPort> ports = new ConcurrentHashMap<>();
   /** For the home loop; null: none runs. */
   private TxnCollector collector;
+  /** Set before the other loops open their ports; null: none runs. */
+  private TidbSetupWatch setup;
 
   TikvService(TikvApi api, NodeContext context, NodeCore core, Access access, TikvReadings readings) {
     this.api = api;
@@ -90,6 +93,7 @@ final class TikvService implements Service {
   private Future<HttpServer> open(Context at, Loop loop) {
     TikvCalls calls = core.routing().tikvCalls(loop, store -> cluster.view().serves(store));
     if (api == TikvApi.TXN && at.equals(context.loops().getFirst())) collect(calls.sender());
+    if (setup != null) calls.sender().onMissingSetup(setup::refused);
     PdService pd = new PdService(api, cluster, calls.sender());
     GrpcPort port = new GrpcPort(new GrpcPort.Environment(loop, readings.budget(), guard, readings.newMeter()),
         new TikvRpcs(api, calls, cluster.view().self()), pd.rpcs(), pd::page);
@@ -106,12 +110,15 @@ final class TikvService implements Service {
     collector = new TxnCollector(sender, config.tikv().gcLifeMillis());
     readings.watch(collector);
     collector.start();
+    setup = new TidbSetupWatch(sender, core.store().conditions());
+    setup.start();
   }
 
   @Override
   public Future<?> stop() {
     context.loops().getFirst().runOnContext(_ -> {
       if (collector != null) collector.stop();
+      if (setup != null) setup.stop();
     });
     cluster.stop();
     long drainMillis = context.lifetime().hasFailed() ? 0 : DRAIN_MILLIS;

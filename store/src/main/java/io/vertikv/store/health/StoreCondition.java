@@ -21,7 +21,9 @@ public enum StoreCondition {
   /** The replicas of a region that it leads have different contents. */
   REPLICAS_DIFFER,
   /** Another store was started from an older copy of its data folder. That store exits, so those that refused it report this. */
-  DATA_ROLLED_BACK;
+  DATA_ROLLED_BACK,
+  /** A TiDB runs on the cluster without the settings that VertiKV needs. */
+  TIDB_SETUP_MISSING;
 
   /** {@code disk-stalled}. */
   public String label() {

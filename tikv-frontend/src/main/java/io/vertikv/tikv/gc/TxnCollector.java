@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * <li>Delete the versions and marks before it. Earlier, this could lose a primary's outcome that a lock in another region needs.
  * </ol>
  *
- * A round may fail anywhere, and two may overlap. For the sender's loop, apart from the figures.
+ * If the cluster has TiDB's data, the first two steps are left to TiDB. A round may fail anywhere, and two may overlap. For the sender's loop, apart from the figures.
  */
 public final class TxnCollector {
   private static final Logger LOG = LoggerFactory.getLogger(TxnCollector.class);
@@ -80,12 +80,26 @@ public final class TxnCollector {
     });
   }
 
+  /**
+   * Only TiDB knows its life time, and it calls nothing while it is down or its collection is off. So its data is the sign, which is also
+   * there after a restore. Its first transaction writes this key.
+   */
   private void chooseSafePoint(long nowTs) {
+    new TidbKeys(sender, this::failed).has("NextGlobalID", ofTidb -> {
+      if (ofTidb) advance(0);
+      else advanceByAge(nowTs);
+    });
+  }
+
+  private void advance(long ts) {
+    ask(SafePointMethods.ADVANCE, ts, advanced -> collect(advanced.number(SafePointMethods.VALUE)));
+  }
+
+  private void advanceByAge(long nowTs) {
     long oldTs = Timestamps.minusMillis(nowTs, lifeMillis);
     targetTs = oldTs;
     walk((bounds, done) -> resolve(bounds, oldTs, nowTs, done),
-        () -> ask(SafePointMethods.ADVANCE, Math.max(targetTs, Timestamps.minusMillis(oldTs, TRANSACTION_MILLIS_MAX)),
-            advanced -> collect(advanced.number(SafePointMethods.VALUE))));
+        () -> advance(Math.max(targetTs, Timestamps.minusMillis(oldTs, TRANSACTION_MILLIS_MAX))));
   }
 
   private void collect(long ts) {

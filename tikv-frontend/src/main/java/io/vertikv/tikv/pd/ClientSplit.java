@@ -18,12 +18,11 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** One call of SplitRegion: asks placement until a region begins at each key. Small regions merge again later. */
+/** One call of SplitRegion: it waits in the {@link SplitQueue} until a region begins at each key. Small regions merge again later. */
 final class ClientSplit {
   /** The Go client sends up to 2,048 keys at once. */
   private static final int KEYS_MAX = 2048;
-  private static final int KEY_BYTES_IN_ALL_MAX = 256 << 10;
-  private static final long PAUSE_MILLIS = 50;
+  static final int KEY_BYTES_IN_ALL_MAX = 256 << 10;
   private static final long DEADLINE_NANOS = TimeUnit.SECONDS.toNanos(20);
   private static final int SPLIT_KEY = 2;
   static final int SPLIT_KEYS = 3;
@@ -35,6 +34,7 @@ final class ClientSplit {
   private final Loop loop;
   private final Consumer<CallResult> done;
   private final SortedSet<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
+  private final List<byte[]> missing = new ArrayList<>();
   private final long startNanos;
 
   ClientSplit(PdRegions regions, Loop loop, ProtoMessage request, Consumer<CallResult> done) {
@@ -52,10 +52,13 @@ final class ClientSplit {
     if (keys.isEmpty()) throw CallEnded.refused("a split needs a key that is not empty");
   }
 
-  void proceed() {
-    ApiRegions now = regions.now();
+  /** The stored rows at which no region began at the last look. */
+  List<byte[]> missing() { return missing; }
+
+  /** Answers the call if the split is done or overdue. */
+  boolean tryToEnd(ApiRegions now) {
     List<RegionRoute> parts = new ArrayList<>();
-    List<byte[]> missing = new ArrayList<>();
+    missing.clear();
     for (byte[] key : keys) {
       byte[] bound = regions.api().encodeBound(key);
       RegionRoute route = now.at(bound);
@@ -67,14 +70,11 @@ final class ClientSplit {
     if (missing.isEmpty() && first != null) answer(first, parts);
     else if (loop.nanoTime() - startNanos > DEADLINE_NANOS)
       done.accept(new CallResult.Undetermined("the split has not finished in time"));
-    else if (missing.isEmpty()) asked(null);
-    else regions.cluster().split(missing, refusal -> loop.execute(() -> asked(refusal)));
+    else return false;
+    return true;
   }
 
-  private void asked(String refusal) {
-    if (refusal == null) loop.schedule(PAUSE_MILLIS, this::proceed);
-    else done.accept(new CallResult.Refused(refusal));
-  }
+  void refuse(String reason) { done.accept(new CallResult.Refused(reason)); }
 
   private void answer(RegionRoute first, List<RegionRoute> parts) {
     ProtoWriter left = RegionMessages.region(regions.api(), first);

@@ -86,7 +86,7 @@ record PdRegionPages(PdRegions regions, ApiRegions now) {
     // ANALYZE would sample every row of a table that seems empty.
     if (figures.isEmpty()) throw new CallEnded(new CallResult.Undetermined("placement does not know the sizes yet"));
     List<RegionFigures> all = routes.stream().map(route -> figures.getOrDefault(route.region(), UNREPORTED)).toList();
-    return JsonObject.of("count", all.size(), "empty_count", all.stream().filter(each -> each.bytes() == 0).count(),
+    return JsonObject.of("count", all.size(), "empty_count", all.stream().filter(each -> each.keys() == 0).count(),
         "storage_size", PdPages.mebibytes(all.stream().mapToLong(RegionFigures::bytes).sum()), "storage_keys",
         all.stream().mapToLong(RegionFigures::keys).sum(), "store_leader_count",
         counts(routes.stream().map(regions::leaderOf)), "store_peer_count",

@@ -33,6 +33,7 @@ public final class PdService {
   private final RegionSender sender;
   private final PdHeaders headers;
   private final PdRegions regions;
+  private final SplitQueue splits;
   private final TsoQueue timestamps;
   private final ResolvedTimestamp resolved;
 
@@ -41,6 +42,7 @@ public final class PdService {
     this.sender = sender;
     headers = new PdHeaders(cluster.view().cluster());
     regions = new PdRegions(api, sender.environment().routes(), cluster, headers);
+    splits = new SplitQueue(regions, sender.environment().loop());
     timestamps = new TsoQueue(sender.environment().loop(), cluster);
     resolved = new ResolvedTimestamp(sender);
   }
@@ -56,8 +58,7 @@ public final class PdService {
         _ -> new ProtoWriter().number(1, cluster.view().cutOff() ? NOT_SERVING : SERVING)));
     all.addAll(new TidbRpcs(headers, sender, resolved).rpcs());
     all.addAll(new EtcdService(regions.api(), cluster, sender).rpcs());
-    all.add(ofStore("SplitRegion",
-        (request, done) -> new ClientSplit(regions, sender.environment().loop(), request, done).proceed()));
+    all.add(ofStore("SplitRegion", splits::add));
     all.add(headers.rpc("SplitRegions", this::splitRegions));
     all.add(ofStore("UnsafeDestroyRange", this::destroyRange));
     for (String name : SafePointMethods.NAMES)
@@ -69,14 +70,14 @@ public final class PdService {
   private void splitRegions(ProtoMessage request, Consumer<CallResult> done) {
     List<byte[]> keys = request.byteStrings(2).stream().map(this::keyOf).toList();
     ProtoMessage split = new ProtoWriter().byteStrings(ClientSplit.SPLIT_KEYS, keys).toMessage();
-    new ClientSplit(regions, sender.environment().loop(), split, CallResult.then(done, parts -> {
+    splits.add(split, CallResult.then(done, parts -> {
       int finishedPercent = 2;
       int newRegions = 3;
       ProtoWriter response = headers.response().number(finishedPercent, 100);
       List<Long> ids = parts.messages(ClientSplit.REGIONS, region -> region.number(1));
       for (long id : ids.subList(1, ids.size())) response.item(newRegions, id);
       done.accept(CallResult.of(response));
-    })).proceed();
+    }));
   }
 
   /** Undoes {@link TikvApi#encodeBound}. */

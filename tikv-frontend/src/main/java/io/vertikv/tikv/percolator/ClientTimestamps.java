@@ -48,7 +48,7 @@ public final class ClientTimestamps {
 
   static CallEnded tooOld(Tx tx, long ts) {
     return CallEnded.refused("the timestamp " + ts + " is before the GC safe point " + LeaderDuties.of(tx).safePoint()
-        + ": begin a new transaction, or raise tikv.gc-life-time");
+        + ": begin a new transaction, or raise tikv.gc-life-time (with TiDB: tidb_gc_life_time)");
   }
 
   static void requireKept(Tx tx, long ts) { if (ts < LeaderDuties.of(tx).safePoint()) throw tooOld(tx, ts); }

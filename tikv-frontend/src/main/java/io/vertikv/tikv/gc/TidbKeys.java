@@ -1,0 +1,63 @@
+package io.vertikv.tikv.gc;
+
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.proto.ProtoWriter;
+import io.vertikv.tikv.call.AddressedCall;
+import io.vertikv.tikv.call.CallResult;
+import io.vertikv.tikv.call.RegionSender;
+import io.vertikv.tikv.call.TikvApi;
+import io.vertikv.tikv.call.TikvMethod;
+import io.vertikv.tikv.mvcc.TxnRows;
+import io.vertikv.tikv.percolator.TxnMethods;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Reads what TiDB keeps about itself among the transactional keys. For the sender's loop. */
+public record TidbKeys(RegionSender sender, Consumer<CallResult> failed) {
+  private static final TikvMethod GET = method("KvGet");
+  private static final TikvMethod SCAN = method("KvScan");
+  private static final long NEWEST = Long.MAX_VALUE;
+
+  private static TikvMethod method(String name) {
+    return TxnMethods.TABLE.stream().filter(each -> each.name().equals(name)).findAny().orElseThrow();
+  }
+
+  /** @param kind 's' for one value, 'h' for the prefix of a hash's fields */
+  public static byte[] meta(String name, char kind) {
+    return new ByteWriter().u8('m').raw(TikvApi.TXN.encodeBound(name.getBytes(StandardCharsets.US_ASCII))).u64(kind).toByteArray();
+  }
+
+  /** The prefix of a table's rows. */
+  public static byte[] rowsOf(long table) {
+    return new ByteWriter().u8('t').u64(table ^ Long.MIN_VALUE).u8('_').u8('r').toByteArray();
+  }
+
+  /** Whether the value of this name exists, or is being written. */
+  public void has(String name, Consumer<Boolean> then) {
+    int keyField = 2;
+    int version = 3;
+    int notFound = 4;
+    byte[] key = meta(name, 's');
+    sender.send(AddressedCall.at(TxnRows.KEYS.place(key), GET, new ProtoWriter().bytes(keyField, key).number(version, NEWEST)),
+        CallResult.then(failed, response -> then.accept(!response.flag(notFound))));
+  }
+
+  /** The first values under one of the prefixes above. That of a locked key is empty. */
+  public void values(byte[] prefix, int count, Consumer<List<String>> then) {
+    int limit = 3;
+    int version = 4;
+    int pairs = 2;
+    int value = 3;
+    byte[] end = prefix.clone();
+    end[end.length - 1]++;
+    List<String> found = new ArrayList<>();
+    RegionVisits.walk(sender, TxnRows.KEYS.range(prefix, end), (part, visited) -> sender.send(
+        AddressedCall.within(part, SCAN, new ProtoWriter().number(limit, count - found.size()).number(version, NEWEST)),
+        CallResult.then(visited, page -> {
+          found.addAll(page.messages(pairs, pair -> pair.text(value)));
+          visited.accept(CallResult.of(new ProtoWriter()));
+        })), CallResult.then(failed, _ -> then.accept(found)));
+  }
+}
