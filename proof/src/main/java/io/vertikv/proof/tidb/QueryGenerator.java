@@ -1,0 +1,179 @@
+package io.vertikv.proof.tidb;
+
+import io.vertikv.proof.tidb.GeneratedTable.GeneratedColumn;
+import io.vertikv.proof.tidb.GeneratedTable.GeneratedIndex;
+import io.vertikv.proof.tidb.SqlTemplates.SqlTemplate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+
+/**
+ * Queries over one table whose answers do not depend on the plan. A plan may skip rows and arguments, so only an expression that is
+ * <i>quiet</i> (no row makes it warn or fail) is nested, or used in filters, orders and groups. Every order ends with the row's number.
+ */
+final class QueryGenerator {
+  private static final List<String> KINDS = List.of("int", "real", "decimal", "string", "time", "duration", "json");
+  private static final int NESTED_CHARS_MAX = 160;
+  private static final String SCAN = " FROM t USE INDEX ()";
+  private static final String HASHED = "SELECT /*+ AGG_TO_COP(), HASH_AGG() */ ";
+  private static final String STREAMED = "SELECT /*+ AGG_TO_COP(), STREAM_AGG() */ ";
+
+  private final SqlTemplates rules;
+  private final GeneratedTable table;
+  private final List<String> rows;
+  private final RandomGenerator random;
+  private final List<GeneratedExpression> columns;
+  private final List<GeneratedExpression> quiet = new ArrayList<>();
+  /** By the query or expression that is being made. */
+  private final List<GeneratedExpression> used = new ArrayList<>();
+
+  /** @param rows their numbers */
+  QueryGenerator(SqlTemplates rules, GeneratedTable table, List<String> rows, RandomGenerator random) {
+    this.rules = rules;
+    this.table = table;
+    this.rows = rows;
+    this.random = random;
+    columns = table.columns.stream().map(GeneratedExpression::of).toList();
+  }
+
+  void noteQuiet(GeneratedExpression expression) {
+    if (expression.sql().length() <= NESTED_CHARS_MAX && !expression.arguments().isEmpty()) quiet.add(expression);
+  }
+
+  GeneratedExpression expression(SqlTemplate template) {
+    used.clear();
+    String sql = SqlTemplates.fill(template.text(), random, hole -> argument(hole, true));
+    // TiDB computes a function of constants itself.
+    if (used.isEmpty()) sql = SqlTemplates.fill(template.text(), random, hole -> argument(hole, false));
+    return new GeneratedExpression(template.name(), "(" + sql + ")", template.text(), List.copyOf(used));
+  }
+
+  private String argument(String hole, boolean mayBeConstant) {
+    String kind = hole.equals("any") ? pick(KINDS) : hole;
+    if (!mayBeConstant || random.nextInt(4) > 0) return operand(kind).sql();
+    return random.nextInt(20) == 0 ? "NULL" : "(" + rules.draw(kind + "-constant", random) + ")";
+  }
+
+  private GeneratedExpression operand(String kind) {
+    List<GeneratedExpression> nested = random.nextInt(4) == 0 ? ofKind(quiet, kind) : List.of();
+    return use(pick(nested.isEmpty() ? ofKind(columns, kind) : nested));
+  }
+
+  private static List<GeneratedExpression> ofKind(List<GeneratedExpression> all, String kind) {
+    return all.stream().filter(each -> each.kind().equals(kind)).toList();
+  }
+
+  /** TiDB pushes few projections down, but any argument of an aggregate. So each row is a group. @param row null: all */
+  static GeneratedQuery values(GeneratedExpression expression, String row) {
+    return new GeneratedQuery("values", HASHED + "n, CONCAT(MAX(" + expression.sql() + "))" + SCAN
+        + (row == null ? "" : " WHERE n = " + row) + " GROUP BY n", "Agg", List.of(expression));
+  }
+
+  /** In a write, strict mode turns warnings into errors. */
+  GeneratedQuery write(GeneratedExpression expression) {
+    String count = HASHED + "COUNT(" + expression.sql() + ") c" + SCAN + " WHERE n = " + pick(rows);
+    String sql = choose("{INSERT INTO sink %s HAVING c = 0|INSERT IGNORE INTO sink %s HAVING c = 0"
+        + "|DELETE sink FROM (%s) s LEFT JOIN sink ON v = c + 1}").replace("%s", count);
+    return new GeneratedQuery("write", sql, "Agg", List.of(expression));
+  }
+
+  GeneratedQuery plan() {
+    used.clear();
+    GeneratedIndex index = pick(table.indexes);
+    String from = " FROM t USE INDEX (" + index.name() + ")";
+    GeneratedExpression key = use(GeneratedExpression.of(index.columns().getFirst()));
+    return switch (random.nextInt(12)) {
+      case 0 -> query("filter", "Selection", "SELECT " + someColumns() + SCAN + filter());
+      case 1 -> query("truth", "Selection", "SELECT n" + SCAN + " WHERE "
+          + use(pick(ofKind(columns, pick(KINDS.subList(0, KINDS.indexOf("json")))))).sql());
+      case 2 -> query("projection", "Projection", "SELECT n, " + choose("{JSON_TYPE(%s)|JSON_EXTRACT(%s, '$[0]')}")
+          .replace("%s", operand("json").sql()) + SCAN + maybe(filter()));
+      case 3 -> query("top-N", "TopN", "SELECT /*+ LIMIT_TO_COP() */ " + someColumns() + SCAN + maybe(filter())
+          + " ORDER BY " + sortKey() + maybe(", " + sortKey()) + ", n" + maybe(" DESC") + limit());
+      case 4 -> query("limit", "Limit", "SELECT COUNT(*) FROM (SELECT n" + SCAN + maybe(filter()) + limit() + ") s");
+      case 5 -> query("total", "Agg", pick(List.of(HASHED, STREAMED)) + aggregates() + SCAN + maybe(filter()));
+      case 6 -> query("groups", "Agg", HASHED + aggregates() + SCAN + maybe(filter()) + " GROUP BY "
+          + operand(pick(KINDS)).sql() + maybe(", n % 2"));
+      case 7 -> query("index groups", "Agg", pick(List.of(HASHED, STREAMED, STREAMED)) + canonical(key, key.sql())
+          + ", COUNT(*), " + aggregate(use(GeneratedExpression.of(index.columns().getLast()))) + from
+          + maybe(range(index)) + " GROUP BY " + key.sql());
+      case 8 -> query("index order", "Scan", "SELECT " + canonical(key, key.sql()) + from + maybe(range(index))
+          + " ORDER BY " + key.sql() + maybe(" DESC") + maybe(limit()));
+      case 9 -> query("covering index", "Scan", "SELECT " + shown(index.columns())
+          + maybe(", " + shown(table.indexes.getFirst().columns())) + from + maybe(range(index)));
+      case 10 -> query("lookup", "Scan", "SELECT " + someColumns() + from + pick(List.of(range(index), filter())));
+      default -> query("pushed lookup", "LookUp", "SELECT /*+ INDEX_LOOKUP_PUSHDOWN(t, " + index.name() + ") */ "
+          + someColumns() + " FROM t" + maybe(range(index)));
+    };
+  }
+
+  GeneratedQuery wholeTable() { return query("whole table", "Scan", "SELECT n, " + shown(table.columns) + SCAN); }
+
+  private GeneratedQuery query(String form, String executor, String sql) {
+    return new GeneratedQuery(form, sql, executor, List.copyOf(used));
+  }
+
+  /** The IF keeps TiDB from making ranges of it, which the oracle would not do. */
+  private String filter() {
+    List<GeneratedExpression> conditions = ofKind(quiet, "int");
+    return " WHERE " + (conditions.isEmpty() ? "n % 3" : "IF(" + use(pick(conditions)).sql() + ", 1, 0)")
+        + maybe(" AND n <> " + pick(rows));
+  }
+
+  /** TiDB replaces the subqueries by constants of the column's type before it plans. */
+  private String range(GeneratedIndex index) {
+    String column = index.columns().getFirst().name();
+    return " WHERE " + column + SqlTemplates.fill(" {IS NULL|IS NOT NULL|{=|<|<=|>|>=|<>} {stored}|IN ({stored}, {stored})}",
+        random, _ -> "(SELECT " + column + SCAN + " WHERE n = " + pick(rows) + ")");
+  }
+
+  private String sortKey() { return operand(pick(KINDS)).sql() + maybe(" DESC"); }
+
+  private String limit() { return choose(" LIMIT {||1, }{1|2|5|70}"); }
+
+  private String aggregates() {
+    return "COUNT(*), MIN(n), " + aggregate(operand(pick(KINDS))) + ", " + aggregate(operand(pick(KINDS)));
+  }
+
+  /** A sum of arbitrary doubles depends on their order. Equal JSON values, such as 1 and 1.0, have no common form. */
+  private String aggregate(GeneratedExpression argument) {
+    String of = "(" + argument.sql() + ")";
+    if (argument.kind().equals("json")) return "COUNT" + of;
+    if (random.nextBoolean()) return canonical(argument, choose("{MIN|MAX}") + of);
+    return switch (argument.kind()) {
+      case "int" -> choose("{SUM|AVG|BIT_AND|BIT_OR|BIT_XOR}") + of;
+      case "decimal" -> choose("{SUM|AVG}") + of;
+      case "real" -> choose("{SUM|AVG}") + "(IF(" + of + " > 0, n * 0.25e0, NULL))";
+      default -> "COUNT" + of;
+    };
+  }
+
+  /** The same text for values that compare as equal, such as 'a' and 'A', or 0 and -0. */
+  private static String canonical(GeneratedExpression like, String sql) {
+    return switch (like.kind()) {
+      case "string" -> "HEX(WEIGHT_STRING(CONCAT(" + sql + ")))";
+      case "real" -> sql + " + 0e0";
+      default -> "CONCAT(" + sql + ")";
+    };
+  }
+
+  private String someColumns() { return "n, " + shown(List.of(pick(table.columns), pick(table.columns))); }
+
+  /** As strings, which the driver does not change. */
+  private String shown(List<GeneratedColumn> some) {
+    return some.stream().map(column -> "CONCAT(" + use(GeneratedExpression.of(column)).sql() + ")")
+        .collect(Collectors.joining(", "));
+  }
+
+  private GeneratedExpression use(GeneratedExpression expression) {
+    used.add(expression);
+    return expression;
+  }
+
+  private String maybe(String text) { return random.nextBoolean() ? text : ""; }
+
+  private String choose(String choices) { return SqlTemplates.fill(choices, random, hole -> rules.draw(hole, random)); }
+
+  private <T> T pick(List<T> choices) { return SqlTemplates.pick(choices, random); }
+}

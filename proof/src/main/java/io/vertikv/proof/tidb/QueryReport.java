@@ -1,0 +1,54 @@
+package io.vertikv.proof.tidb;
+
+import java.io.PrintWriter;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** What the generated queries have shown. For any thread. */
+final class QueryReport {
+  /** @param example the shortest */
+  private record DifferenceGroup(int count, String example) {
+    DifferenceGroup plus(DifferenceGroup other) {
+      return new DifferenceGroup(count + other.count, example.length() <= other.example.length() ? example : other.example);
+    }
+  }
+
+  private final Map<String, DifferenceGroup> byTemplate = new TreeMap<>();
+  private final Map<String, IntSummaryStatistics> pushedPercent = new TreeMap<>();
+  private int queries;
+  private int errors;
+  private int warned;
+
+  synchronized void count(boolean fails, boolean warns) {
+    queries++;
+    if (fails) errors++;
+    if (warns) warned++;
+  }
+
+  synchronized void explained(String form, boolean pushed) {
+    for (String name : List.of("all", form))
+      pushedPercent.computeIfAbsent(name, _ -> new IntSummaryStatistics()).accept(pushed ? 100 : 0);
+  }
+
+  synchronized void differs(String template, String example) {
+    byTemplate.merge(template, new DifferenceGroup(1, example), DifferenceGroup::plus);
+  }
+
+  synchronized int differences() { return byTemplate.values().stream().mapToInt(DifferenceGroup::count).sum(); }
+
+  synchronized String totals() {
+    return String.format(Locale.ROOT, "%,d queries, %,d with an error and %,d with warnings: %,d differ", queries, errors,
+        warned, differences());
+  }
+
+  synchronized void print(PrintWriter out) {
+    byTemplate.forEach((template, group) -> out.printf("%s times: %.100s%n%s%n", group.count, template, group.example));
+    out.println("pushed down, by EXPLAIN of a sample: " + pushedPercent.entrySet().stream()
+        .map(each -> each.getKey() + " " + Math.round(each.getValue().getAverage()) + "%").collect(Collectors.joining(", ")));
+    out.println(totals());
+  }
+}

@@ -1,0 +1,182 @@
+package io.vertikv.proof.tidb;
+
+import io.vertikv.proof.run.TrialFailed;
+import io.vertikv.proof.tidb.SqlTemplates.SqlTemplate;
+import io.vertikv.proof.tidb.TidbSession.Diagnostic;
+import io.vertikv.proof.tidb.TidbSession.TidbAnswer;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One seed: a table in a database of its own, and queries on it that go to both servers. For one thread. */
+final class QueryRound {
+  /** A store reports no more for one request. */
+  private static final int WARNINGS_MAX = 64;
+  private static final int HINT_NOT_APPLIED = 1815;
+  private static final int SINGLE_ROWS = 3;
+  private static final int EXPLAIN_ONE_IN = 20;
+  /** SHOW BUILTINS lacks them. */
+  private static final List<String> UNLISTED = List.of("cast", "istrue_with_null", "from_binary", "to_binary", "count", "sum",
+      "avg", "min", "max", "firstrow", "bit_and", "bit_or", "bit_xor");
+
+  private final TidbSession ours;
+  private final TidbSession oracle;
+  private final QueryReport report;
+  private final long seed;
+  private final RandomGenerator random;
+  private GeneratedTable table;
+  private QueryGenerator generator;
+  private List<String> rows;
+  private int compared;
+
+  QueryRound(TidbSession ours, TidbSession oracle, QueryReport report, long seed) {
+    this.ours = ours;
+    this.oracle = oracle;
+    this.report = report;
+    this.seed = seed;
+    random = new SplittableRandom(seed);
+  }
+
+  /** Makes a TiDB compute all functions and aggregates itself. */
+  static void blacklistAll(TidbSession oracle) {
+    String names = Stream.concat(UNLISTED.stream(), oracle.rows("SHOW BUILTINS").stream().map(List::getFirst))
+        .map(name -> "('" + name + "')").collect(Collectors.joining(", "));
+    oracle.execute("INSERT INTO mysql.expr_pushdown_blacklist (name) VALUES " + names, "ADMIN RELOAD expr_pushdown_blacklist");
+  }
+
+  void createTable() throws IOException {
+    String database = "seed" + seed;
+    onBoth(List.of("DROP DATABASE IF EXISTS " + database, "CREATE DATABASE " + database, "USE " + database,
+        "CREATE TEMPORARY TABLE sink (v INT)", "SET time_zone = 'UTC', tidb_opt_fix_control = '44262:ON'"));
+    SqlTemplates rules = new SqlTemplates(List.of("tables.templates"));
+    table = new GeneratedTable(rules, random, column -> oracle.ask("CREATE TEMPORARY TABLE probe (" + column + ")").error() == null);
+    onBoth(table.statements);
+    // TiDB refuses a bound that does not fit its column.
+    for (String split : table.splits) if (oracle.ask(split).error() == null) ours.execute(split);
+    rows = oracle.rows("SELECT n FROM t ORDER BY n").stream().map(List::getFirst).toList();
+    generator = new QueryGenerator(rules, table, rows, random);
+  }
+
+  private void onBoth(List<String> statements) {
+    for (TidbSession session : List.of(oracle, ours)) statements.forEach(session::execute);
+  }
+
+  /** Compares at least so many queries. */
+  void run(List<SqlTemplate> templates, int queries) {
+    compare(generator.wholeTable());
+    while (compared < queries) {
+      if (random.nextInt(3) == 0) compare(generator.plan());
+      else compare(generator.expression(SqlTemplates.pick(templates, random)));
+    }
+  }
+
+  /** The table is so small that ANALYZE samples all rows. */
+  void compareStatistics() {
+    onBoth(List.of("ANALYZE TABLE t ALL COLUMNS"));
+    String ofTable = " WHERE table_id = (SELECT tidb_table_id FROM information_schema.tables "
+        + "WHERE table_schema = DATABASE() AND table_name = 't')";
+    compare(new GeneratedQuery("statistics", "SELECT is_index, hist_id, distinct_count, null_count "
+        + "FROM mysql.stats_histograms" + ofTable, "Scan", List.of()));
+  }
+
+  private void compare(GeneratedExpression expression) {
+    GeneratedQuery all = QueryGenerator.values(expression, null);
+    TidbAnswer expected = oracle.ask(all.sql());
+    if (expected.error() == null && expected.warnings().size() < WARNINGS_MAX) {
+      compare(all, expected);
+      if (warningCodes(expected).isEmpty()) generator.noteQuiet(expression);
+      else if (random.nextBoolean()) compare(generator.write(expression));
+    } else if (oracle.ask("EXPLAIN " + all.sql()).error() == null) {
+      // Which row fails first depends on the plan.
+      for (int i = 0; i < SINGLE_ROWS; i++) compare(QueryGenerator.values(expression, SqlTemplates.pick(rows, random)));
+    }
+  }
+
+  private void compare(GeneratedQuery query) { compare(query, oracle.ask(query.sql())); }
+
+  private void compare(GeneratedQuery query, TidbAnswer expected) {
+    TidbAnswer actual = ours.ask(query.sql());
+    report.count(expected.error() != null, !warningCodes(expected).isEmpty());
+    if (!agree(query, expected, actual) && !reportSmaller(query)) {
+      boolean ofOne = query.form().equals("values") || query.form().equals("write");
+      report.differs(query.form() + (ofOne ? " " + query.uses().getFirst().template() : ""),
+          describe(query, expected, actual, null));
+    }
+    if (++compared % EXPLAIN_ONE_IN != 0) return;
+    report.explained(query.form(), pushes(ours, query.sql(), query.executor()));
+    if (pushes(oracle, query.sql(), "Selection|Agg")) throw new TrialFailed("the oracle pushes down " + query.sql());
+  }
+
+  private static boolean pushes(TidbSession session, String sql, String executors) {
+    return session.ask("EXPLAIN " + sql).rows().stream()
+        .anyMatch(step -> step.contains("cop[tikv]") && step.getFirst().matches("(?s).*(" + executors + ").*"));
+  }
+
+  /** Looks for the smallest expression of the query that differs on one row. */
+  private boolean reportSmaller(GeneratedQuery query) {
+    for (GeneratedExpression part : query.uses().stream().flatMap(GeneratedExpression::parts).distinct().toList()) {
+      GeneratedQuery all = QueryGenerator.values(part, null);
+      TidbAnswer whole = oracle.ask(all.sql());
+      if (whole.error() == null && agree(all, whole, ours.ask(all.sql()))) continue;
+      for (String row : rows) {
+        GeneratedQuery one = QueryGenerator.values(part, row);
+        TidbAnswer expected = oracle.ask(one.sql());
+        TidbAnswer actual = ours.ask(one.sql());
+        if (agree(one, expected, actual)) continue;
+        report.differs(part.template(), describe(one, expected, actual, row));
+        return true;
+      }
+    }
+    return false;
+  }
+
+  static boolean agree(GeneratedQuery query, TidbAnswer expected, TidbAnswer actual) {
+    if (expected.error() != null || actual.error() != null)
+      return expected.error() != null && actual.error() != null && expected.error().code() == actual.error().code();
+    return warningCodes(expected).equals(warningCodes(actual)) && (query.isOrdered()
+        ? expected.rows().equals(actual.rows()) : counted(expected).equals(counted(actual)));
+  }
+
+  private static Map<List<String>, Long> counted(TidbAnswer answer) {
+    return answer.rows().stream().collect(Collectors.groupingBy(row -> row, Collectors.counting()));
+  }
+
+  private static Set<Integer> warningCodes(TidbAnswer answer) {
+    return warnings(answer).map(Diagnostic::code).collect(Collectors.toSet());
+  }
+
+  /** The oracle cannot follow a hint to push down. */
+  private static Stream<Diagnostic> warnings(TidbAnswer answer) {
+    return answer.warnings().stream().filter(warning -> warning.code() != HINT_NOT_APPLIED);
+  }
+
+  /** @param row null: the query reads several */
+  private String describe(GeneratedQuery query, TidbAnswer expected, TidbAnswer actual, String row) {
+    String columns = table.columns.stream().filter(column -> query.sql().contains(column.name()))
+        .map(column -> column.name() + " " + column.type() + (row == null ? ""
+            : " = " + readable(oracle.value("SELECT QUOTE(" + column.name() + ") FROM t WHERE n = " + row))))
+        .collect(Collectors.joining(", "));
+    return "  seed %s: %s%n    with   %.400s%n    oracle %s%n    ours   %s".formatted(seed,
+        row == null ? query.sql() : query.uses().getFirst().sql() + " at n = " + row, columns,
+        describe(expected, actual), describe(actual, expected));
+  }
+
+  private static String describe(TidbAnswer answer, TidbAnswer other) {
+    if (answer.error() != null) return "error %s %.300s".formatted(answer.error().code(), answer.error().message());
+    List<List<String>> own = new ArrayList<>(answer.rows());
+    other.rows().forEach(own::remove);
+    return "%s rows, %.300s %.200s".formatted(answer.rows().size(), readable((own.isEmpty() ? answer.rows() : own).toString()),
+        warnings(answer).map(each -> each.code() + " " + each.message()).distinct().collect(Collectors.joining("; ")));
+  }
+
+  private static String readable(String bytes) {
+    return String.valueOf(bytes).chars().mapToObj(each -> each >= ' ' && each <= '~' ? Character.toString(each) : "\\x%02x".formatted(each))
+        .collect(Collectors.joining());
+  }
+}
