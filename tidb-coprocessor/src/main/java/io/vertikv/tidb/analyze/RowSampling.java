@@ -1,0 +1,128 @@
+package io.vertikv.tidb.analyze;
+
+import io.vertikv.resp.session.operation.ScanPage;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
+import io.vertikv.tidb.codec.Datums;
+import io.vertikv.tidb.codec.PairCursor;
+import io.vertikv.tidb.codec.ScannedRow;
+import io.vertikv.tidb.codec.TableRecord;
+import io.vertikv.tidb.codec.ValueSizes;
+import io.vertikv.tidb.type.EvalContext;
+import io.vertikv.tidb.type.FieldType;
+import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.random.RandomGenerator;
+
+/** Answers a {@code tipb.AnalyzeColumnsReq}: a sample of the rows, and totals for each column and for the columns of each index. */
+public final class RowSampling {
+  private static final int STEPS_PER_VALUE = 32;
+
+  private record SampledRow(long weight, ProtoWriter datums) {}
+
+  private final ScanPage page;
+  private final RandomGenerator random;
+  private final EvalContext context;
+  private final TableRecord row;
+  private final List<FieldType> types;
+  /** Each column alone, and then those of the indexes. */
+  private final List<ColumnTotals> totals = new ArrayList<>();
+  /** 0: each row is taken with the probability {@link #rate}. */
+  private final long sampleSize;
+  private final double rate;
+  private final Queue<SampledRow> sample;
+  private final byte[][] datums;
+  private final long[] hashes;
+  private final ByteWriter scratch = new ByteWriter();
+
+  public RowSampling(ProtoMessage request, ScanPage page, RandomGenerator random) {
+    this.page = page;
+    this.random = random;
+    context = new EvalContext(0, ZoneOffset.UTC, 0, page);
+    row = new TableRecord(request.messages(4, ScannedRow.ScannedColumn::of), request.numbers(7), context);
+    types = row.types();
+    sampleSize = Math.max(0, request.number(2));
+    rate = request.real(11);
+    sample = sampleSize == 0 ? new ArrayDeque<>() : new PriorityQueue<>(Comparator.comparingLong(SampledRow::weight));
+    datums = new byte[types.size()][];
+    hashes = new long[types.size()];
+    long sketchSize = request.number(3);
+    for (int i = 0; i < types.size(); i++) totals.add(new ColumnTotals(new long[]{i}, sketchSize));
+    totals.addAll(request.messages(10, group -> new ColumnTotals(group.numbers(1), sketchSize)));
+  }
+
+  /** A {@code tipb.AnalyzeColumnsResp}. */
+  public ProtoWriter run() {
+    long rows = 0;
+    for (PairCursor pair = page.next(); pair != null; pair = page.next(), rows++) {
+      context.beginRow();
+      row.moveTo(pair);
+      for (int i = 0; i < datums.length; i++) encode(i);
+      for (ColumnTotals each : totals) each.addRow();
+      offer();
+    }
+    ProtoWriter collector = new ProtoWriter().number(3, rows);
+    for (SampledRow each : sample) collector.message(1, each.datums.number(2, each.weight));
+    for (ColumnTotals each : totals) collector.item(2, each.nulls).message(4, each.sketch.encoded()).item(5, each.bytes);
+    return new ProtoWriter().message(3, collector);
+  }
+
+  private void encode(int column) {
+    Object value = row.get(column);
+    FieldType type = types.get(column);
+    context.allocate(2 * ValueSizes.of(value));
+    scratch.clear();
+    Datums.writeStored(scratch, value, type);
+    datums[column] = scratch.toByteArray();
+    // Without the 1, an empty string would have the hash 0.
+    hashes[column] = value instanceof byte[] text
+        ? DistinctSketch.hash(Collation.of(type).key(text)) + 1
+        : DistinctSketch.hash(datums[column]);
+  }
+
+  /** A sample of a fixed size has the rows with the greatest random weights. */
+  private void offer() {
+    if (sampleSize == 0 && random.nextDouble() >= rate) return;
+    long weight = sampleSize == 0 ? 0 : random.nextLong(Long.MAX_VALUE);
+    if (sampleSize > 0 && sample.size() == sampleSize) {
+      if (weight <= sample.element().weight) return;
+      page.addResult(-sample.remove().datums.length());
+    }
+    ProtoWriter encoded = new ProtoWriter().byteStrings(1, Arrays.asList(datums));
+    page.addResult(encoded.length());
+    sample.add(new SampledRow(weight, encoded));
+  }
+
+  private final class ColumnTotals {
+    private final long[] columns;
+    private final DistinctSketch sketch;
+    private long nulls;
+    private long bytes;
+
+    ColumnTotals(long[] columns, long sketchSize) {
+      for (long column : columns)
+        if (column < 0 || column >= types.size()) throw new MalformedBytes("an index has column " + column);
+      this.columns = columns;
+      sketch = new DistinctSketch(sketchSize, page);
+    }
+
+    void addRow() {
+      page.spend((long) STEPS_PER_VALUE + columns.length);
+      long hash = 0;
+      for (long column : columns) {
+        bytes += datums[(int) column].length - 1;
+        hash = Long.rotateLeft(hash * 31, 29) + hashes[(int) column];
+      }
+      if (columns.length == 1 && row.get((int) columns[0]) == null) nulls++;
+      else sketch.add(hash);
+    }
+  }
+}

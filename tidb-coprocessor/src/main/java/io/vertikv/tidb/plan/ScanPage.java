@@ -1,0 +1,143 @@
+package io.vertikv.tidb.plan;
+
+import io.vertikv.store.bytes.Span;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
+import io.vertikv.tidb.codec.PairCursor;
+import io.vertikv.tidb.type.PlanBudget;
+import io.vertikv.tidb.type.PlanRefused;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The pairs that one response covers. TiDB asks again for the rest of its ranges whenever a response names the part that it covers,
+ * and merges partial results as it does those of several regions. So every request ends after bounded work and memory.
+ */
+public final class ScanPage implements PlanBudget, AutoCloseable {
+  /** Some tens of milliseconds. */
+  private static final long PAGE_STEPS = 16 << 20;
+  /** Some seconds, which only a single row can reach. */
+  private static final long STEPS_MAX = 1L << 30;
+  private static final int STEPS_PER_KEY = 128;
+  private static final int STEPS_PER_RANGE = 2048;
+  private static final int STEPS_PER_REPORT = 1 << 16;
+  private static final long RESULT_BYTES = 512 << 10;
+  /** A byte of the result is held as an object, in a buffer that grows, and in copies. */
+  private static final int HEAP_PER_RESULT_BYTE = 4;
+
+  private final PairCursor.Snapshot snapshot;
+  private final PlanBudget budget;
+  private final List<ProtoMessage> ranges;
+  private final long rowsMax;
+  private final long keysMax;
+  private final long bytesMax;
+  private boolean descending;
+  private int openedRanges;
+  /** Null: between two ranges. */
+  private PairCursor cursor;
+  /** Null: the page has not been cut. */
+  private ProtoWriter covered;
+  private long steps;
+  private long reportedSteps;
+  private long stepsBeforeScan;
+  private long seenKeys;
+  private long keys;
+  private long bytes;
+  private long rows;
+  private long resultBytes;
+  private long keptResultBytes;
+
+  /** @param request a {@code coprocessor.Request}, whose ranges are in ascending order */
+  public ScanPage(ProtoMessage request, PairCursor.Snapshot snapshot, PlanBudget budget) {
+    this.snapshot = snapshot;
+    this.budget = budget;
+    ranges = request.messages(4, range -> range);
+    rowsMax = limit(request.number(10));
+    keysMax = limit(request.number(16));
+    bytesMax = limit(request.number(17));
+  }
+
+  private static long limit(long sent) { return sent > 0 ? sent : Long.MAX_VALUE; }
+
+  /** Before the first pair. */
+  void descend() { descending = true; }
+
+  /** At the next key that has a value; null: the page has ended. */
+  public PairCursor next() {
+    while (covered == null && advance()) {
+      if (seenKeys > 0 && isFull()) {
+        cutBefore(cursor.key());
+        break;
+      }
+      seenKeys++;
+      Span value = cursor.value();
+      spend(STEPS_PER_KEY + (value == null ? 0 : value.length() / 2L));
+      if (value == null) continue;
+      keys++;
+      bytes += value.length();
+      return cursor;
+    }
+    return null;
+  }
+
+  private boolean advance() {
+    if (openedRanges == 0) stepsBeforeScan = steps;
+    while (cursor == null || !cursor.next()) {
+      close();
+      if (openedRanges == ranges.size()) return false;
+      ProtoMessage range = (descending ? ranges.reversed() : ranges).get(openedRanges++);
+      spend(STEPS_PER_RANGE);
+      cursor = snapshot.scan(range.bytes(1), range.bytes(2), descending);
+    }
+    return true;
+  }
+
+  private boolean isFull() {
+    long spent = steps - stepsBeforeScan;
+    // A lock would discard the work that was done.
+    return spent >= PAGE_STEPS || resultBytes >= RESULT_BYTES || rows >= rowsMax || keys >= keysMax || bytes >= bytesMax
+        || (spent >= STEPS_PER_REPORT && cursor.isLocked());
+  }
+
+  private void cutBefore(byte[] key) {
+    covered = descending
+        ? new ProtoWriter().bytes(1, Arrays.copyOf(key, key.length + 1)).bytes(2, ranges.getLast().bytes(2))
+        : new ProtoWriter().bytes(1, ranges.getFirst().bytes(1)).bytes(2, key);
+  }
+
+  /** Announces bytes that will be in the result, or takes them back. */
+  public void addResult(long more) {
+    resultBytes += more;
+    if (resultBytes <= keptResultBytes) return;
+    keep(HEAP_PER_RESULT_BYTE * (resultBytes - keptResultBytes));
+    keptResultBytes = resultBytes;
+  }
+
+  void countRow() { rows++; }
+
+  @Override
+  public void spend(long more) {
+    steps += more;
+    if (steps - reportedSteps < STEPS_PER_REPORT) return;
+    if (steps > STEPS_MAX)
+      throw new PlanRefused("a single row takes more than " + STEPS_MAX + " steps in VertiKV. Let TiDB compute the "
+          + "slow function: add it to mysql.expr_pushdown_blacklist");
+    budget.spend(steps - reportedSteps);
+    reportedSteps = steps;
+  }
+
+  @Override
+  public void keep(long more) { budget.keep(more); }
+
+  /** A {@code coprocessor.KeyRange}; null: nothing is left to ask for. */
+  public ProtoWriter covered() { return covered; }
+
+  /** A {@code kvrpcpb.ScanDetailV2}. */
+  public ProtoWriter details() { return new ProtoWriter().number(1, keys).number(2, seenKeys).number(8, bytes); }
+
+  @Override
+  public void close() {
+    if (cursor != null) cursor.close();
+    cursor = null;
+  }
+}
