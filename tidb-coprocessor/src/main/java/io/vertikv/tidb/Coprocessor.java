@@ -1,19 +1,19 @@
 package io.vertikv.tidb;
 
-import io.vertikv.resp.session.operation.ScanPage;
 import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tidb.analyze.IndexHistogram;
+import io.vertikv.tidb.analyze.PairChecksum;
 import io.vertikv.tidb.analyze.RowSampling;
 import io.vertikv.tidb.codec.PairCursor;
 import io.vertikv.tidb.codec.ScannedRow;
 import io.vertikv.tidb.expression.SignatureTable;
 import io.vertikv.tidb.function.PushedFunctions;
 import io.vertikv.tidb.plan.DagRun;
+import io.vertikv.tidb.plan.PlanPage;
 import io.vertikv.tidb.type.MysqlError;
 import io.vertikv.tidb.type.PlanBudget;
 import io.vertikv.tidb.type.PlanRefused;
-import io.vertikv.tikv.raw.PairChecksum;
 import java.util.random.RandomGenerator;
 
 /** Answers plans, ANALYZE and checksums. Any thread; a call computes for some tens of milliseconds, and blocks if its snapshot does. */
@@ -46,7 +46,7 @@ public final class Coprocessor {
     budget.keep((long) HEAP_PER_REQUEST_BYTE * request.length());
     if (request.has(15)) throw PlanRefused.ofOtherVersion("versioned_ranges");
     ProtoMessage body = request.message(3);
-    try (ScanPage page = new ScanPage(request, snapshot, budget)) {
+    try (PlanPage page = new PlanPage(request, snapshot, budget)) {
       ProtoWriter data = switch ((int) request.number(2)) {
         case PLAN -> DagRun.answer(body, signatures, page);
         case ANALYZE -> analyze(body, page, random);
@@ -60,7 +60,7 @@ public final class Coprocessor {
     }
   }
 
-  private static ProtoWriter analyze(ProtoMessage request, ScanPage page, RandomGenerator random) {
+  private static ProtoWriter analyze(ProtoMessage request, PlanPage page, RandomGenerator random) {
     return switch ((int) request.number(1)) {
       case OF_INDEX -> new IndexHistogram(request.message(5), ScannedRow.INDEX_PREFIX_BYTES, page).run();
       case OF_CLUSTERED_KEY -> new IndexHistogram(request.message(5), ScannedRow.RECORD_PREFIX_BYTES, page).run();
@@ -69,7 +69,7 @@ public final class Coprocessor {
     };
   }
 
-  private static ProtoWriter checksum(ProtoMessage request, ScanPage page) {
+  private static ProtoWriter checksum(ProtoMessage request, PlanPage page) {
     if (request.number(3) != PairChecksum.ALGORITHM)
       throw PlanRefused.ofOtherVersion("the checksum algorithm " + request.number(3));
     if (request.has(4)) throw PlanRefused.unsupported("BR's checksums of rewritten keys", "Use VertiKV's backups");

@@ -50,7 +50,7 @@ public final class StoreRouting {
   private final TransactionCounters counters = new TransactionCounters();
   private final UnitClaims claims = new UnitClaims();
   private final JointCommits jointCommits = new JointCommits(this::jointReplica);
-  private final TikvMethods tikv = new TikvMethods();
+  private final TikvMethods tikv;
   private final StoreReplicas replicas;
   /** By loop. */
   private final List<OfLoop> ofLoops = new ArrayList<>();
@@ -65,6 +65,7 @@ public final class StoreRouting {
     this.reads = reads;
     ports = store.ports();
     Loop loop = ports.links().home();
+    tikv = new TikvMethods(loop::nanoTime);
     Transport transport = ports.links().transport(loop);
     replicas = new StoreReplicas(ports.store(), routes, (hosted, leader) -> ports.probe().localReplica(hosted,
         new RoutedGateway.Replica(hosted.id(), ports.store(), hosted.loop(), hosted.executor(),

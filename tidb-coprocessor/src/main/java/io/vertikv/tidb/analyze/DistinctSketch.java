@@ -1,5 +1,6 @@
 package io.vertikv.tidb.analyze;
 
+import com.dynatrace.hash4j.hashing.Hashing;
 import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tidb.type.PlanBudget;
 import java.util.HashSet;

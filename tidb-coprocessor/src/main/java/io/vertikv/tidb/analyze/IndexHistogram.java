@@ -1,12 +1,12 @@
 package io.vertikv.tidb.analyze;
 
-import io.vertikv.resp.session.operation.ScanPage;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tidb.codec.Datums;
 import io.vertikv.tidb.codec.PairCursor;
+import io.vertikv.tidb.plan.PlanPage;
 import io.vertikv.tidb.type.PlanRefused;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,7 +29,7 @@ public final class IndexHistogram {
     long bytes() { return (long) ENTRY_BYTES + lower.length() + upper.length(); }
   }
 
-  private final ScanPage page;
+  private final PlanPage page;
   private final int prefixBytes;
   private final long bucketsMax;
   private final long columns;
@@ -41,7 +41,7 @@ public final class IndexHistogram {
   private long depth = 1;
 
   /** @param prefixBytes before the first column of a key */
-  public IndexHistogram(ProtoMessage request, int prefixBytes, ScanPage page) {
+  public IndexHistogram(ProtoMessage request, int prefixBytes, PlanPage page) {
     if (request.number(8) != VERSION) throw otherVersion();
     this.page = page;
     this.prefixBytes = prefixBytes;

@@ -1,6 +1,5 @@
 package io.vertikv.tidb.analyze;
 
-import io.vertikv.resp.session.operation.ScanPage;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.proto.ProtoMessage;
@@ -10,6 +9,8 @@ import io.vertikv.tidb.codec.PairCursor;
 import io.vertikv.tidb.codec.ScannedRow;
 import io.vertikv.tidb.codec.TableRecord;
 import io.vertikv.tidb.codec.ValueSizes;
+import io.vertikv.tidb.collation.Collation;
+import io.vertikv.tidb.plan.PlanPage;
 import io.vertikv.tidb.type.EvalContext;
 import io.vertikv.tidb.type.FieldType;
 import java.time.ZoneOffset;
@@ -28,7 +29,7 @@ public final class RowSampling {
 
   private record SampledRow(long weight, ProtoWriter datums) {}
 
-  private final ScanPage page;
+  private final PlanPage page;
   private final RandomGenerator random;
   private final EvalContext context;
   private final TableRecord row;
@@ -43,7 +44,7 @@ public final class RowSampling {
   private final long[] hashes;
   private final ByteWriter scratch = new ByteWriter();
 
-  public RowSampling(ProtoMessage request, ScanPage page, RandomGenerator random) {
+  public RowSampling(ProtoMessage request, PlanPage page, RandomGenerator random) {
     this.page = page;
     this.random = random;
     context = new EvalContext(0, ZoneOffset.UTC, 0, page);

@@ -3,6 +3,7 @@ package io.vertikv.tidb.codec;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.bytes.Span;
+import io.vertikv.tidb.collation.Collation;
 import io.vertikv.tidb.type.EvalContext;
 import io.vertikv.tidb.type.FieldType;
 import io.vertikv.tidb.type.MysqlType;

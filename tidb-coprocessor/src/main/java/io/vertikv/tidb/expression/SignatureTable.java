@@ -16,7 +16,7 @@ public final class SignatureTable {
   /** @param functions TiDB's names of the functions that have it */
   public record PushedSignature(long code, String name, List<String> functions) {}
 
-  record Computed<T>(ValueKind<T> result, Function<ScalarCall, RowFunction<T>> compiler) {}
+  public record Computed<T>(ValueKind<T> result, Function<ScalarCall, RowFunction<T>> compiler) {}
 
   private final Map<String, PushedSignature> byName = new LinkedHashMap<>();
   private final Map<Long, Computed<?>> computed = new HashMap<>();
@@ -42,7 +42,16 @@ public final class SignatureTable {
 
   public boolean computes(PushedSignature signature) { return computed.containsKey(signature.code()); }
 
-  Computed<?> get(long code) {
+  /** @throws PlanRefused we do not compute it */
+  public Computed<?> cast(ValueKind<?> from, ValueKind<?> to) {
+    String name = "Cast" + from.name() + "As" + to.name();
+    PushedSignature signature = byName.get(name);
+    if (signature != null && computes(signature)) return get(signature.code());
+    throw PlanRefused.unsupported("an implicit " + name, "Write the CAST in the statement");
+  }
+
+  /** @throws PlanRefused we do not compute it */
+  public Computed<?> get(long code) {
     Computed<?> found = computed.get(code);
     if (found != null) return found;
     for (PushedSignature known : byName.values())

@@ -1,9 +1,9 @@
 package io.vertikv.tidb.plan;
 
-import io.vertikv.resp.session.operation.ScanPage;
 import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tidb.expression.SignatureTable;
+import io.vertikv.tidb.time.TimeZones;
 import io.vertikv.tidb.type.EvalContext;
 import io.vertikv.tidb.type.MysqlError;
 import io.vertikv.tidb.type.PlanRefused;
@@ -37,12 +37,12 @@ public final class DagRun {
   private static final int INTERMEDIATE_OUTPUT = 11;
 
   private final ProtoMessage plan;
-  private final ScanPage page;
+  private final PlanPage page;
   private final EvalContext context;
   private final List<ProtoMessage> executors;
   private final boolean byColumns;
 
-  private DagRun(ProtoMessage plan, ScanPage page) {
+  private DagRun(ProtoMessage plan, PlanPage page) {
     this.plan = plan;
     this.page = page;
     long scale = plan.has(DIVISION_SCALE) ? plan.number(DIVISION_SCALE) : DEFAULT_DIVISION_SCALE;
@@ -56,7 +56,7 @@ public final class DagRun {
     byColumns = plan.number(WANTED_ENCODING) == BY_COLUMNS && !bigEndian;
   }
 
-  public static ProtoWriter answer(ProtoMessage plan, SignatureTable signatures, ScanPage page) {
+  public static ProtoWriter answer(ProtoMessage plan, SignatureTable signatures, PlanPage page) {
     try {
       return new DagRun(plan, page).run(signatures);
     } catch (MysqlError error) {

@@ -1,6 +1,5 @@
 package io.vertikv.tidb.plan;
 
-import io.vertikv.resp.session.operation.ScanPage;
 import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.tidb.codec.IndexRecord;
 import io.vertikv.tidb.codec.PairCursor;
@@ -23,13 +22,13 @@ final class ExecutorChain {
 
   private final SignatureTable signatures;
   private final EvalContext context;
-  private final ScanPage page;
+  private final PlanPage page;
   private final long[] produced;
   private long stepsPerRow;
   private List<FieldType> types = List.of();
   private RowSupply rows;
 
-  ExecutorChain(List<ProtoMessage> executors, SignatureTable signatures, EvalContext context, ScanPage page) {
+  ExecutorChain(List<ProtoMessage> executors, SignatureTable signatures, EvalContext context, PlanPage page) {
     this.signatures = signatures;
     this.context = context;
     this.page = page;

@@ -82,7 +82,7 @@ final class ExprCompiler {
       case MysqlDecimal decimal -> decimal.value().signum() != 0;
       case MysqlTime time -> time.packed() != 0;
       case MysqlDuration duration -> duration.nanos() != 0;
-      case BinaryJson json -> json.compareTo(BinaryJson.ofInt(0, false)) != 0;
+      case BinaryJson json -> !json.isZero();
       default -> ((float[]) value).length != 0;
     };
   }
@@ -118,7 +118,7 @@ final class ExprCompiler {
   @SuppressWarnings("unchecked") // the kinds are compared
   private <T> RowFunction<T> as(Term term, ValueKind<T> wanted) {
     if (term.kind == null || term.kind.equals(wanted)) return (RowFunction<T>) term.function;
-    ScalarCall cast = new CompiledCall(this, wanted.plainType(), ProtoMessage.of(new byte[0]), List.of(term));
+    ScalarCall cast = new CompiledCall(this, FieldType.plain(wanted.widest(), 0), ProtoMessage.of(new byte[0]), List.of(term));
     if (term.type.isHybrid() && term.kind.equals(ValueKind.INT) && wanted.equals(ValueKind.STRING))
       return cast.unary(ValueKind.INT, number -> (T) Hybrids.text(number, term.type));
     if (term.type.isHybrid() && term.kind.equals(ValueKind.STRING))

@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.tidb.codec.Datums;
 import io.vertikv.tidb.codec.ValueSizes;
+import io.vertikv.tidb.collation.Collation;
 import io.vertikv.tidb.expression.ColumnValues;
 import io.vertikv.tidb.expression.ValueKind;
 import io.vertikv.tidb.json.BinaryJson;

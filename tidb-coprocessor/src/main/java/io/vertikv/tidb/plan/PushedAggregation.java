@@ -1,6 +1,5 @@
 package io.vertikv.tidb.plan;
 
-import io.vertikv.resp.session.operation.ScanPage;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.tidb.codec.ValueSizes;
@@ -21,14 +20,14 @@ final class PushedAggregation implements RowSupply {
   private static final int GROUP_BYTES = 16;
 
   private final RowSupply source;
-  private final ScanPage page;
+  private final PlanPage page;
   private final GroupKeys keys;
   private final List<PartialAggregate> aggregates;
   private final boolean isSorted;
   /** Null: the source has not been read. */
   private Iterator<Object[]> results;
 
-  PushedAggregation(ProtoMessage plan, boolean isSorted, RowSupply source, ExprCompiler compiler, ScanPage page) {
+  PushedAggregation(ProtoMessage plan, boolean isSorted, RowSupply source, ExprCompiler compiler, PlanPage page) {
     this.source = source;
     this.page = page;
     this.isSorted = isSorted;

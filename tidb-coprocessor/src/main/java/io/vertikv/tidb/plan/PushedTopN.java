@@ -1,6 +1,5 @@
 package io.vertikv.tidb.plan;
 
-import io.vertikv.resp.session.operation.ScanPage;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.tidb.codec.ValueSizes;
@@ -32,7 +31,7 @@ final class PushedTopN implements RowSupply {
 
   private final RowSupply source;
   private final int width;
-  private final ScanPage page;
+  private final PlanPage page;
   private final long limit;
   private final List<TypedFunction> keys = new ArrayList<>();
   private final List<Comparator<Object>> orders = new ArrayList<>();
@@ -40,7 +39,7 @@ final class PushedTopN implements RowSupply {
   /** Null: the source has not been read. */
   private Iterator<RankedRow> sorted;
 
-  PushedTopN(ProtoMessage plan, RowSupply source, int width, ExprCompiler compiler, ScanPage page) {
+  PushedTopN(ProtoMessage plan, RowSupply source, int width, ExprCompiler compiler, PlanPage page) {
     this.source = source;
     this.width = width;
     this.page = page;

@@ -1,6 +1,5 @@
 package io.vertikv.tidb.plan;
 
-import io.vertikv.resp.session.operation.ScanPage;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tidb.codec.ChunkColumn;
@@ -24,11 +23,11 @@ final class ReplyChunks {
   /** Null: datums. */
   private final ChunkColumn[] columns;
   private final ZoneId zone;
-  private final ScanPage page;
+  private final PlanPage page;
   private final ByteWriter chunk = new ByteWriter();
 
   /** @param offsets of the wanted columns */
-  ReplyChunks(List<FieldType> types, long[] offsets, boolean byColumns, ZoneId zone, ScanPage page) {
+  ReplyChunks(List<FieldType> types, long[] offsets, boolean byColumns, ZoneId zone, PlanPage page) {
     page.keep((long) COLUMN_BYTES * offsets.length);
     this.types = types;
     this.offsets = Arrays.stream(offsets).mapToInt(offset -> ExprCompiler.column(offset, types)).toArray();

@@ -1,6 +1,7 @@
 package io.vertikv.tidb.plan;
 
 import io.vertikv.tidb.codec.Hybrids;
+import io.vertikv.tidb.collation.Collation;
 import io.vertikv.tidb.expression.ColumnValues;
 import io.vertikv.tidb.expression.RowFunction;
 import io.vertikv.tidb.expression.ValueKind;

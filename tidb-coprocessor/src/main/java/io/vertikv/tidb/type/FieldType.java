@@ -20,6 +20,12 @@ public record FieldType(MysqlType type, long flags, int length, int decimals, in
   public static final int PARSE_TO_JSON = 1 << 18;
   public static final int IS_BOOLEAN = 1 << 19;
   public static final int ENUM_SET_AS_INT = 1 << 21;
+  private static final int BINARY_COLLATION = -63;
+
+  /** Without a length, decimals or a character set. */
+  public static FieldType plain(MysqlType type, long flags) {
+    return new FieldType(type, flags, UNSPECIFIED, UNSPECIFIED, BINARY_COLLATION, "binary", List.of());
+  }
 
   /** Of a {@code tipb.FieldType}. */
   public static FieldType of(ProtoMessage type) {

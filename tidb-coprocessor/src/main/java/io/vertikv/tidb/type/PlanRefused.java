@@ -17,6 +17,11 @@ public final class PlanRefused extends RuntimeException {
     return new PlanRefused("VertiKV does not support " + what + ". " + remedy);
   }
 
+  /** For what the tested TiDB never sends. */
+  public static PlanRefused ofOtherVersion(String what) {
+    return unsupported(what, "Use the version of TiDB that docs/tidb.md names");
+  }
+
   /** For what TiDB computes itself once it has run the setup file. */
   public static PlanRefused blacklisted(String what) {
     return new PlanRefused("VertiKV does not compute " + what + ". Run deploy/tidb/setup.sql on each TiDB server", true);

@@ -90,7 +90,10 @@ public sealed class CallOperation implements PortableOperation {
   public void routingKeys(Consumer<byte[]> each) { each.accept(bounds.start()); }
 
   @Override
-  public boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT && !call.isBounded(); }
+  public boolean is(OperationTrait trait) {
+    if (trait == OperationTrait.MAY_RUN_LONG) return call.mayRunLong();
+    return trait == OperationTrait.OF_CLIENT && !call.isBounded();
+  }
 
   @Override
   public void run(Tx tx) {

@@ -22,6 +22,9 @@ public interface RegionCall {
     return false;
   }
 
+  /** True if it must not take the workers that read the disk for other clients. */
+  default boolean mayRunLong() { return false; }
+
   /** Its place, if it {@linkplain RegionSender#await waits} for a write; else null. */
   default Waiter waiter() {
     return null;

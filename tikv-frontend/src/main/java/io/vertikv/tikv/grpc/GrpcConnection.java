@@ -222,7 +222,7 @@ final class GrpcConnection {
         if (room > rpc.room() && result instanceof CallResult.Answered(byte[] response)) remember(response.length);
         release();
         environment.meter().ended(rpc, result, loop().nanoTime() - arrivedNanos);
-        if (!stream.hasEnded()) stream.answer(id, field, result);
+        if (!stream.hasEnded()) stream.answer(id, field, rpc.encoding().apply(result));
       }
       responses.add(-reserved);
       runCallsSoon();

@@ -10,14 +10,16 @@ import io.vertx.grpc.common.GrpcStatus;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * A method of a gRPC service that gives one response for each request. On a stream, it must answer in the order of the requests,
  * unless each response names its request.
  *
  * @param room in bytes: what is reserved for the response at the first attempt
+ * @param encoding turns a result into what the client gets
  */
-public record Rpc(String service, String name, int room, Body body) {
+public record Rpc(String service, String name, int room, Body body, UnaryOperator<CallResult> encoding) {
   public static final int USUAL_ROOM = 8 << 10;
 
   /** Runs on the port's loop. */
@@ -44,6 +46,8 @@ public record Rpc(String service, String name, int room, Body body) {
   public static Rpc pushing(String service, String name, Function<PushSource.Outlet, PushSource> sources) {
     return new Rpc(service, name, USUAL_ROOM, new Pushing(sources));
   }
+
+  public Rpc(String service, String name, int room, Body body) { this(service, name, room, body, result -> result); }
 
   /** One whose responses do not grow with the data. */
   public static Rpc of(String service, String name, BiConsumer<ProtoMessage, Consumer<CallResult>> body) {

@@ -7,6 +7,7 @@ import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.call.TikvMethod;
 import io.vertikv.tikv.call.TikvMethod.ErrorField;
+import io.vertikv.tikv.pushdown.CoprocessorMethod;
 import io.vertikv.tikv.service.TikvCalls;
 import java.util.HashMap;
 import java.util.List;
@@ -34,9 +35,11 @@ public final class TikvRpcs {
     for (TikvMethod method : calls.methods(other))
       refuse(method.name(), method.code(), method.error(), wrongPort(method.name(), other).reason());
     for (TikvMethod method : calls.methods(api)) {
-      boolean many = method.name().contains("Scan") || method.name().endsWith("BatchGet");
+      boolean isPlan = method.code() == CoprocessorMethod.CODE;
+      boolean many = isPlan || method.name().contains("Scan") || method.name().endsWith("BatchGet");
       add(method.code(), new Rpc(SERVICE, method.name(), many ? RANGE_ROOM : Rpc.USUAL_ROOM,
-          (request, room, done) -> calls.call(api, method, request, room, done)));
+          (request, room, done) -> calls.call(api, method, request, room, done),
+          isPlan ? CoprocessorMethod::forClient : result -> result));
     }
     add(GET_HEALTH_FEEDBACK,
         Rpc.atOnce(SERVICE, "GetHealthFeedback", _ -> new ProtoWriter().message(2, healthFeedback())));
@@ -54,8 +57,7 @@ public final class TikvRpcs {
   /** Those that may come in a batch. All others get the status UNIMPLEMENTED. */
   private void addLacking() {
     lack("KvImport", 5, ErrorField.TEXT, "imports");
-    lack("Coprocessor", 22, new ErrorField(4, false), "the coprocessor");
-    lack("RawCoprocessor", 34, ErrorField.TEXT, "the coprocessor");
+    lack("RawCoprocessor", 34, ErrorField.TEXT, "coprocessor plugins");
     lack("KvFlashbackToVersion", 35, ErrorField.TEXT, "flashback");
     lack("KvPrepareFlashbackToVersion", 36, ErrorField.TEXT, "flashback");
     lack("KvFlush", 37, ErrorField.KEY_ERROR, "pipelined transactions");

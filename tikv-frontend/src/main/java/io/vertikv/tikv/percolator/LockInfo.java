@@ -19,7 +19,7 @@ public final class LockInfo {
 
   private LockInfo() {}
 
-  static ProtoWriter of(TxnKey key) { return of(key.key(), key.lock(), key.lock().ttlMillis()); }
+  public static ProtoWriter of(TxnKey key) { return of(key.key(), key.lock(), key.lock().ttlMillis()); }
 
   static ProtoWriter of(byte[] key, KeyLock lock, long ttlMillis) {
     ProtoWriter info = new ProtoWriter().bytes(PRIMARY, lock.primary().array()).number(START_TS, lock.startTs())

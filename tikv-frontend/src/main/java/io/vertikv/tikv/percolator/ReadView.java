@@ -12,7 +12,7 @@ import io.vertikv.txn.Tx;
 import java.util.Arrays;
 
 /** What a read sees of a key: its timestamp, its isolation level, and the transactions whose state its client has found out. */
-final class ReadView {
+public final class ReadView {
   private static final int READ_COMMITTED = 1;
   private static final int READ_COMMITTED_CHECKING = 2;
 
@@ -24,7 +24,7 @@ final class ReadView {
   private final long[] committed;
 
   /** @param needsCommitTs a lock cannot serve as the value, since it has no commit timestamp */
-  ReadView(ProtoMessage request, int versionField, boolean needsCommitTs) {
+  public ReadView(ProtoMessage request, int versionField, boolean needsCommitTs) {
     ts = ClientTimestamps.capped(request, versionField);
     notedTs = ClientTimestamps.toNote(request, versionField);
     ProtoMessage context = request.message(1);
@@ -38,16 +38,15 @@ final class ReadView {
   }
 
   /** Before the first row is read. */
-  void begin(Tx tx) {
+  public void begin(Tx tx) {
     LeaderDuties.of(tx).noteRead(notedTs);
     ClientTimestamps.requireKept(tx, ts);
   }
 
   /** The key error that the read gets instead of a value; null: none. */
-  ProtoWriter errorAt(TxnKey key) {
+  public ProtoWriter errorAt(TxnKey key) {
     KeyLock lock = key.lock();
-    if (isolation != READ_COMMITTED_CHECKING)
-      return mayBeVisible(key) && !isIn(committed, lock) ? KeyErrors.locked(LockInfo.of(key)) : null;
+    if (isolation != READ_COMMITTED_CHECKING) return isLocked(key) ? KeyErrors.locked(LockInfo.of(key)) : null;
     if (lock != null && lock.changesValue() && !isIn(resolved, lock))
       return KeyErrors.conflict(key, ts, lock.primary(), KeyErrors.ConflictReason.RC_CHECK_TS, lock.startTs(), 0);
     return key.head().conflictTs() > ts
@@ -55,8 +54,13 @@ final class ReadView {
         : null;
   }
 
+  /** True if the {@linkplain #errorAt error} is a lock that the client has to resolve. */
+  public boolean isLocked(TxnKey key) {
+    return isolation != READ_COMMITTED_CHECKING && mayBeVisible(key) && !isIn(committed, key.lock());
+  }
+
   /** For a key without an {@linkplain #errorAt error}. */
-  KeyVersion versionOf(TxnKey key) {
+  public KeyVersion versionOf(TxnKey key) {
     if (!mayBeVisible(key)) return key.versionAt(ts);
     KeyLock lock = key.lock();
     return new KeyVersion(lock.startTs(), 0, 0, 0, 0, lock.intent() == KeyLock.Intent.PUT ? lock.value() : null);

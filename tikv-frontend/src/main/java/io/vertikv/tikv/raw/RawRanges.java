@@ -1,8 +1,10 @@
 package io.vertikv.tikv.raw;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;
+import io.vertikv.tidb.analyze.PairChecksum;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
@@ -85,8 +87,9 @@ final class RawRanges {
       PairChecksum sum = new PairChecksum();
       for (KeyRange each : named)
         visit(tx, OrderedKeys.RAW.range(each.start(), each.end()).intersect(bounds), Direction.FORWARD, Long.MAX_VALUE,
-            sum::add);
-      return sum.toResponse();
+            
+            (key, value) -> sum.add(key, new Span().of(value.array(), value.offset(), value.length())));
+      return sum.toResponse(3);
     });
   }
 

@@ -10,6 +10,7 @@ import io.vertikv.tikv.gc.RangeDeletion;
 import io.vertikv.tikv.gc.SafePointMethods;
 import io.vertikv.tikv.percolator.LockScan;
 import io.vertikv.tikv.percolator.TxnMethods;
+import io.vertikv.tikv.pushdown.CoprocessorMethod;
 import io.vertikv.tikv.raw.RawMethods;
 import io.vertikv.tikv.wait.LockWaits;
 import io.vertikv.txn.region.RegionFailure;
@@ -17,6 +18,7 @@ import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.route.wire.OperationReader;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,12 +26,18 @@ import java.util.stream.Stream;
 /** All methods of a node: those of both APIs, and those that only nodes send. Any thread. */
 public final class TikvMethods {
   private final LockWaits waits = new LockWaits();
-  private final List<TikvMethod> transactional = Stream.concat(TxnMethods.TABLE.stream(),
-      Stream.of(waits.lockMethod(), RangeDeletion.METHOD)).toList();
-  private final Map<Integer, TikvMethod> byCode = Stream
+  private final List<TikvMethod> transactional;
+  private final Map<Integer, TikvMethod> byCode;
+
+  /** @param nanoTime monotonic; workers read it */
+  public TikvMethods(LongSupplier nanoTime) {
+    transactional = Stream.concat(TxnMethods.TABLE.stream(),
+      Stream.of(waits.lockMethod(), RangeDeletion.METHOD, CoprocessorMethod.of(nanoTime))).toList();
+    byCode = Stream
       .of(RawMethods.TABLE, transactional, LockScan.STEPS, waits.steps(), SafePointMethods.STEPS, GarbageSteps.STEPS,
           EtcdMethods.STEPS)
       .flatMap(List::stream).collect(Collectors.toUnmodifiableMap(TikvMethod::code, method -> method));
+  }
 
   /** Those that clients of the API may call. */
   public List<TikvMethod> of(TikvApi api) {

@@ -54,7 +54,7 @@ final class MemoryRegion implements RegionGateway {
   MemoryRegion() {
     RouteCache routes = new RouteCache();
     routes.put(List.of(new RegionRoute(1, KeyRange.ALL, RegionEpoch.FIRST, 1, List.of(1L))));
-    TikvMethods methods = new TikvMethods();
+    TikvMethods methods = new TikvMethods(loop::nanoTime);
     reader = methods.reader(null, () -> null);
     calls = new TikvCalls(methods, new RegionSender(new RegionSender.Environment(loop, this, routes, (_, _) -> {},
         told -> loop.execute(() -> told.accept(now())), ClusterVersion.newest(), () -> null)), _ -> false);

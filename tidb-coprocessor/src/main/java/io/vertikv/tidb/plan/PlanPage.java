@@ -13,7 +13,7 @@ import java.util.List;
  * The pairs that one response covers. TiDB asks again for the rest of its ranges whenever a response names the part that it covers,
  * and merges partial results as it does those of several regions. So every request ends after bounded work and memory.
  */
-public final class ScanPage implements PlanBudget, AutoCloseable {
+public final class PlanPage implements PlanBudget, AutoCloseable {
   /** Some tens of milliseconds. */
   private static final long PAGE_STEPS = 16 << 20;
   /** Some seconds, which only a single row can reach. */
@@ -48,7 +48,7 @@ public final class ScanPage implements PlanBudget, AutoCloseable {
   private long keptResultBytes;
 
   /** @param request a {@code coprocessor.Request}, whose ranges are in ascending order */
-  public ScanPage(ProtoMessage request, PairCursor.Snapshot snapshot, PlanBudget budget) {
+  public PlanPage(ProtoMessage request, PairCursor.Snapshot snapshot, PlanBudget budget) {
     this.snapshot = snapshot;
     this.budget = budget;
     ranges = request.messages(4, range -> range);

@@ -1,16 +1,13 @@
-package io.vertikv.tikv.raw;
+package io.vertikv.tidb.analyze;
 
+import io.vertikv.store.bytes.Span;
 import io.vertikv.store.proto.ProtoWriter;
-import io.vertikv.txn.ordered.RawValue;
 import java.util.stream.LongStream;
 
-/** TiKV's checksum of pairs: the XOR of the CRC-64/XZ of each key followed by its value. */
-final class PairChecksum {
+/** TiKV's checksum of pairs: the XOR of the CRC-64/XZ of each key followed by its value. For one thread. */
+public final class PairChecksum {
   /** {@code Crc64_Xor} */
-  static final int ALGORITHM = 0;
-  private static final int CHECKSUM = 3;
-  private static final int TOTAL_PAIRS = 4;
-  private static final int TOTAL_BYTES = 5;
+  public static final int ALGORITHM = 0;
   /** Of ECMA-182, its bits in reverse order. */
   private static final long POLYNOMIAL = 0xC96C5795D7870F42L;
   private static final long[] TABLE = LongStream.range(0, 1 << Byte.SIZE).map(PairChecksum::ofByte).toArray();
@@ -31,13 +28,14 @@ final class PairChecksum {
     return crc;
   }
 
-  void add(byte[] key, RawValue value) {
-    sum ^= ~next(next(-1, key, 0, key.length), value.array(), value.offset(), value.length());
+  public void add(byte[] key, Span value) {
+    sum ^= ~next(next(-1, key, 0, key.length), value.bytes(), value.at(), value.length());
     pairs++;
     bytes += key.length + value.length();
   }
 
-  ProtoWriter toResponse() {
-    return new ProtoWriter().number(CHECKSUM, sum).number(TOTAL_PAIRS, pairs).number(TOTAL_BYTES, bytes);
+  /** @param field of the checksum, which the numbers of pairs and bytes follow */
+  public ProtoWriter toResponse(int field) {
+    return new ProtoWriter().number(field, sum).number(field + 1, pairs).number(field + 2, bytes);
   }
 }

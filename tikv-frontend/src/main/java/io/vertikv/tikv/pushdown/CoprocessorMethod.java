@@ -1,0 +1,56 @@
+package io.vertikv.tikv.pushdown;
+
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.version.Feature;
+import io.vertikv.tikv.call.AddressedCall;
+import io.vertikv.tikv.call.CallEnded;
+import io.vertikv.tikv.call.CallResult;
+import io.vertikv.tikv.call.RegionSender;
+import io.vertikv.tikv.call.TikvMethod;
+import io.vertikv.tikv.percolator.ClientTimestamps;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * What the client's node does with a plan. Alone of all responses, this one has its region error in field 2 and its data in field 1.
+ * Between nodes the two are swapped, so that it travels like any other. Any thread.
+ */
+public final class CoprocessorMethod {
+  public static final int CODE = 22;
+  static final int START_TS = 7;
+  // The response's fields
+  static final int DATA = 2;
+  static final int LOCKED = 3;
+  static final int OTHER_ERROR = 4;
+  /** Only nodes know it. */
+  static final int NEEDS_SETUP = 10_000;
+  private static final TikvMethod.ErrorField ERROR = new TikvMethod.ErrorField(OTHER_ERROR, false);
+  private static final TikvMethod.Flow SEND = ClientTimestamps.checking(START_TS);
+  private static final int TAG_OF_FIRST = 0x0A;
+  private static final int TAG_OF_SECOND = 0x12;
+
+  private CoprocessorMethod() {}
+
+  public static TikvMethod of(LongSupplier nanoTime) {
+    return new TikvMethod("Coprocessor", CODE, ERROR, request -> new PlanCall(request, nanoTime), CoprocessorMethod::begin);
+  }
+
+  private static void begin(RegionSender sender, AddressedCall call, Consumer<CallResult> done) {
+    if (!sender.environment().version().supports(Feature.TIDB))
+      throw CallEnded.refused("TiDB needs cluster version " + Feature.TIDB.since() + ": upgrade all nodes");
+    SEND.begin(sender, call, result -> {
+      ProtoMessage response = result.message();
+      if (response != null && response.flag(NEEDS_SETUP)) sender.reportMissingSetup(response.text(OTHER_ERROR));
+      done.accept(result);
+    });
+  }
+
+  /** Swaps the two fields back, in place. A response has at most one of them, at its start. */
+  public static CallResult forClient(CallResult result) {
+    if (result instanceof CallResult.Answered(byte[] response)) {
+      if (response[0] == TAG_OF_FIRST) response[0] = TAG_OF_SECOND;
+      else if (response[0] == TAG_OF_SECOND) response[0] = TAG_OF_FIRST;
+    }
+    return ERROR.apply(result);
+  }
+}

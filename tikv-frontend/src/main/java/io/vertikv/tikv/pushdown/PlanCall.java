@@ -1,0 +1,102 @@
+package io.vertikv.tikv.pushdown;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
+import io.vertikv.tidb.Coprocessor;
+import io.vertikv.tidb.type.PlanBudget;
+import io.vertikv.tidb.type.PlanRefused;
+import io.vertikv.tikv.call.CallEnded;
+import io.vertikv.tikv.call.CallLimits;
+import io.vertikv.tikv.call.RegionCall;
+import io.vertikv.tikv.call.RegionMessages;
+import io.vertikv.tikv.percolator.ReadView;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/** One page of a plan at its region's leader. The loop only orders the read; a worker decodes the plan and runs it. */
+final class PlanCall implements RegionCall {
+  /** TiKV's default, and TiDB's timeout. */
+  private static final long MILLIS_MAX = 60_000;
+  private static final int CONTEXT = 1;
+  private static final int MAX_EXECUTION_MILLIS = 14;
+  private static final int OTHER_TASKS = 11;
+  private static final int COVERED = 5;
+  private static final int DETAILS = 11;
+  private static final int SCAN_DETAILS = 2;
+  private static final int TIME_DETAILS = 4;
+
+  /** Loaded by the worker of the first plan. */
+  private static final class Loaded {
+    static final Coprocessor COPROCESSOR = new Coprocessor();
+  }
+
+  private final ProtoMessage request;
+  private final ReadView view;
+  private final LongSupplier nanoTime;
+  private final long arrivedNanos;
+  private final long nanosMax;
+
+  PlanCall(ProtoMessage request, LongSupplier nanoTime) {
+    this.request = request;
+    this.nanoTime = nanoTime;
+    view = new ReadView(request, CoprocessorMethod.START_TS, false);
+    arrivedNanos = nanoTime.getAsLong();
+    long millis = request.message(CONTEXT).number(MAX_EXECUTION_MILLIS);
+    nanosMax = TimeUnit.MILLISECONDS.toNanos(millis > 0 ? Math.min(millis, MILLIS_MAX) : MILLIS_MAX);
+  }
+
+  @Override
+  public Mode mode() { return Mode.READ; }
+
+  @Override
+  public boolean mayRunLong() { return true; }
+
+  @Override
+  public ProtoWriter run(Tx tx, KeyRange bounds) {
+    view.begin(tx);
+    tx.execution().takeTime();
+    requireTime(tx);
+    long begunNanos = nanoTime.getAsLong();
+    try {
+      return response(tx, Loaded.COPROCESSOR.answer(request,
+          (start, end, descending) -> VisiblePairs.open(tx, view, bounds, start, end, descending), budget(tx),
+          tx.random()), begunNanos);
+    } catch (PlanRefused refused) {
+      return new ProtoWriter().text(CoprocessorMethod.OTHER_ERROR, refused.getMessage())
+          .flag(CoprocessorMethod.NEEDS_SETUP, refused.needsSetup());
+    } catch (MalformedBytes damaged) {
+      throw CallEnded.refused("a damaged plan or row: " + damaged.getMessage());
+    }
+  }
+
+  private ProtoWriter response(Tx tx, Coprocessor.AnsweredPage page, long begunNanos) {
+    // We leave the tasks for other regions to TiDB, which then sends each alone. But it would forget the rest of this one.
+    if (page.covered() != null && request.has(OTHER_TASKS))
+      throw new CallEnded(RegionMessages.notFound(request.message(CONTEXT).number(1), "a task of several pages must be sent alone"));
+    ProtoWriter response = new ProtoWriter();
+    CallLimits.add(tx, response, CoprocessorMethod.DATA, page.data());
+    if (page.covered() != null) CallLimits.add(tx, response, COVERED, page.covered());
+    ProtoWriter times = new ProtoWriter().number(1, begunNanos - arrivedNanos).number(2, nanoTime.getAsLong() - begunNanos);
+    return response.message(DETAILS, new ProtoWriter().message(SCAN_DETAILS, page.details()).message(TIME_DETAILS, times));
+  }
+
+  private PlanBudget budget(Tx tx) {
+    return new PlanBudget() {
+      @Override
+      public void spend(long steps) { requireTime(tx); }
+
+      @Override
+      public void keep(long bytes) { tx.execution().keep(bytes); }
+    };
+  }
+
+  /** The Go client knows these words. */
+  private void requireTime(Tx tx) {
+    if (nanoTime.getAsLong() - arrivedNanos > nanosMax || tx.execution().isCancelled())
+      throw new CallEnded(RegionMessages.busy("deadline is exceeded"));
+  }
+}
