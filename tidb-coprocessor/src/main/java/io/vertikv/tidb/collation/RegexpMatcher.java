@@ -1,5 +1,6 @@
 package io.vertikv.tidb.collation;
 
+import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.vertikv.store.bytes.RegexLimits;
@@ -17,8 +18,15 @@ import java.util.Locale;
  */
 public final class RegexpMatcher {
   private static final int ERROR_CHARACTERS_MAX = 64;
+  private static final int PRIVATE_USE = 0xE000;
   /** Characters times instructions. One match cannot be interrupted, and this many take some seconds at worst. */
   private static final long MATCH_STEPS_MAX = 1L << 28;
+  private static final CodePointRanges FOLDED_DIFFERENTLY = new CodePointRanges(
+      "1C80-1C88 104B0-104FB 10570-105BC 10C80-10CF2 118A0-118DF 16E40-16E7F 1E900-1E943");
+  /** A bar, or what may have one that is no operator: quoted text, an escape, a class. */
+  private static final Pattern BAR_OR_LITERAL = Pattern.compile(
+      "(?s)\\||\\\\Q.*?(?:\\\\E|$)|\\\\.|\\[\\^?]?(?:\\[:\\^?[a-z]+:]|\\\\.|[^]])*]");
+  private static final Pattern ESCAPE_BEYOND_ASCII = Pattern.compile("(?:^|[^\\\\])(?:\\\\\\\\)*\\\\[^\\x00-\\x7F]");
 
   private final Collation collation;
   private final EvalContext context;
@@ -72,6 +80,7 @@ public final class RegexpMatcher {
     if (size > RegexLimits.SIZE_MAX)
       throw refused("more than " + RegexLimits.SIZE_MAX + " characters, repetitions written out");
     if (RegexLimits.cannotFold(regex)) throw refused("\\x{...} or U+1C80 to U+1C88 that ignores case");
+    if (ESCAPE_BEYOND_ASCII.matcher(regex).find()) throw refused("a backslash before a character other than ASCII");
     ignoresCase = RegexLimits.ignoresCase(regex);
     if (ignoresCase) checkFoldable(regex);
     hasUnicodeClass = regex.contains("\\p") || regex.contains("\\P");
@@ -80,10 +89,34 @@ public final class RegexpMatcher {
     context.budget().spend((RegexLimits.COMPILED_BYTES_PER_CHAR * size) + RegexLimits.stepsForClasses(regex));
     try {
       compiled = Pattern.compile(regex);
+      if (regex.contains("|")) compiled = Pattern.compile(withDistinctAlternatives(regex));
     } catch (PatternSyntaxException e) {
-      if (hasUnicodeClass) throw refused("\\p and this error: " + e.getDescription());
-      throw error(e.getMessage());
+      throw syntaxError(e, regex);
     }
+  }
+
+  /**
+   * RE2/J 1.8 merges the beginnings of alternatives even if only one ignores case, so {@code [aA]b|A} finds "a". To
+   * prevent that, each alternative here begins with a character of its own, repeated zero times.
+   */
+  private static String withDistinctAlternatives(String regex) {
+    StringBuilder out = new StringBuilder();
+    int copied = 0;
+    for (Matcher token = BAR_OR_LITERAL.matcher(regex); token.find(); copied = token.end()) {
+      out.append(regex, copied, token.end());
+      if (token.group().equals("|")) out.appendCodePoint(PRIVATE_USE + token.start()).append("{0}");
+    }
+    return out.append(regex, copied, regex.length()).toString();
+  }
+
+  /** In Go's words. Go has more classes, and accepts a repeated brace and two groups of one name. */
+  private RuntimeException syntaxError(PatternSyntaxException e, String regex) {
+    String problem = e.getDescription();
+    String part = e.getPattern();
+    if (hasUnicodeClass || problem.equals("duplicate capture group name") || part.matches("\\{[*+?{].*"))
+      return refused("`" + part + "` (" + problem + ")");
+    String cause = part.equals("stack underflow") ? "unexpected ): `" + regex : problem + ": `" + part;
+    return error("error parsing regexp: " + cause + "`");
   }
 
   private String flags(byte[] options) {
@@ -109,7 +142,7 @@ public final class RegexpMatcher {
 
   private static void checkFoldable(String text) {
     text.codePoints().forEach(point -> {
-      if (LetterCase.TOO_NEW.contains(point) || (point >= 0x1C80 && point <= 0x1C88))
+      if (LetterCase.TOO_NEW.contains(point) || FOLDED_DIFFERENTLY.contains(point))
         throw refused(String.format(Locale.ROOT, "U+%04X that ignores case", point));
     });
   }

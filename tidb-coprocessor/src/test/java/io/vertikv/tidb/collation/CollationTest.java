@@ -104,6 +104,21 @@ class CollationTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"[kK]e|K, k, false", "[kK]e|K, K, true", "[k|], 0, false", "\\Q|k\\E, |k, true"})
+  void alternativesKeepTheirOwnCase(String pattern, String text, boolean found) {
+    RegexpMatcher matcher = new RegexpMatcher(type(-46), context);
+    matcher.use(bytes(pattern), bytes(""));
+    assertEquals(found, matcher.finds(bytes(text)));
+  }
+
+  @Test
+  void anInvalidRegexpHasTheErrorOfTidb() {
+    RegexpMatcher matcher = new RegexpMatcher(type(-45), context);
+    assertEquals("Got error 'error parsing regexp: unexpected ): `(?i)k)`' from regexp",
+        assertThrows(MysqlError.class, () -> matcher.use(bytes("k)"), bytes(""))).getMessage());
+  }
+
+  @ParameterizedTest
   @CsvSource({"((a{100}){100}){100}, a, 1", "\\x{1C80}, a, 1", "\\pL, é, 1", "в, ᲀ, 1", "a{1000}b, a, 300000"})
   void aRegexpThatIsTooCostlyOrMightDifferIsRefused(String pattern, String text, int times) {
     RegexpMatcher matcher = new RegexpMatcher(type(-45), context);
