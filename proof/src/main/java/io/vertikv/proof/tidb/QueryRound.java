@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,13 +30,16 @@ final class QueryRound {
   private final TidbSession oracle;
   private final QueryReport report;
   private final long seed;
+  private final Consumer<String> answered;
   private final RandomGenerator random;
   private GeneratedTable table;
   private QueryGenerator generator;
   private List<String> rows;
   private int compared;
 
-  QueryRound(TidbSession ours, TidbSession oracle, QueryReport report, long seed) {
+  /** @param answered gets each compared statement, when our TiDB has answered it */
+  QueryRound(TidbSession ours, TidbSession oracle, QueryReport report, long seed, Consumer<String> answered) {
+    this.answered = answered;
     this.ours = ours;
     this.oracle = oracle;
     this.report = report;
@@ -79,6 +83,7 @@ final class QueryRound {
   /** The table is so small that ANALYZE samples all rows. */
   void compareStatistics() {
     onBoth(List.of("ANALYZE TABLE t ALL COLUMNS"));
+    answered.accept("ANALYZE");
     String ofTable = " WHERE table_id = (SELECT tidb_table_id FROM information_schema.tables "
         + "WHERE table_schema = DATABASE() AND table_name = 't')";
     compare(new GeneratedQuery("statistics", "SELECT is_index, hist_id, distinct_count, null_count "
@@ -102,6 +107,7 @@ final class QueryRound {
 
   private void compare(GeneratedQuery query, TidbAnswer expected) {
     TidbAnswer actual = ours.ask(query.sql());
+    answered.accept(query.sql());
     report.count(expected.error() != null, !warningCodes(expected).isEmpty());
     if (!agree(query, expected, actual) && !reportSmaller(query)) {
       boolean ofOne = query.form().equals("values") || query.form().equals("write");

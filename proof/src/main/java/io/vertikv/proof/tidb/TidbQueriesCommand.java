@@ -68,7 +68,7 @@ final class TidbQueriesCommand extends TidbPart {
     ParallelJobs.run(jobs, job -> {
       for (int i = job; i < seeds; i += jobs) {
         try (TidbSession ours = new TidbSession(ourPort); TidbSession oracle = new TidbSession(oraclePort)) {
-          QueryRound round = new QueryRound(ours, oracle, report, first + i);
+          QueryRound round = new QueryRound(ours, oracle, report, first + i, _ -> {});
           round.createTable();
           round.run(templates, QUERIES_PER_SEED);
           round.compareStatistics();

@@ -1,0 +1,51 @@
+package io.vertikv.proof.tidb;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.proof.tidb.TidbSession.Diagnostic;
+import io.vertikv.proof.tidb.TidbSession.TidbAnswer;
+import java.io.IOException;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class QueryRoundTest {
+  private static boolean agree(String sql, TidbAnswer expected, TidbAnswer actual) {
+    return QueryRound.agree(new GeneratedQuery("", sql, "", List.of()), expected, actual);
+  }
+
+  private static TidbAnswer rows(String... cells) {
+    return new TidbAnswer(Stream.of(cells).map(List::of).toList(), List.of(), null);
+  }
+
+  private static TidbAnswer error(int code) { return new TidbAnswer(List.of(), List.of(), new Diagnostic(code, "")); }
+
+  @Test
+  void onlyTheOrderOfUnorderedRowsMayDiffer() {
+    assertTrue(agree("", rows("a", "b"), rows("b", "a")));
+    assertFalse(agree("t ORDER BY n", rows("a", "b"), rows("b", "a")));
+    assertFalse(agree("", rows("a", "a", "b"), rows("a", "b", "b")));
+    assertFalse(agree("", rows(), error(1690)));
+    assertFalse(agree("", error(1105), error(1690)));
+    assertFalse(agree("", rows(), new TidbAnswer(List.of(), List.of(new Diagnostic(1292, "")), null)));
+  }
+
+  @Test
+  void aSeedFillsEveryTemplateInTheSameWayAgain() throws IOException {
+    assertEquals(statements(1), statements(1));
+    assertNotEquals(statements(1), statements(2));
+  }
+
+  private static List<String> statements(long seed) throws IOException {
+    SplittableRandom random = new SplittableRandom(seed);
+    SqlTemplates rules = new SqlTemplates(List.of("tables.templates"));
+    GeneratedTable table = new GeneratedTable(rules, random, _ -> true);
+    QueryGenerator generator = new QueryGenerator(rules, table, List.of("1"), random);
+    return Stream.concat(table.statements.stream(), TidbQueriesCommand.templates(TidbQueriesCommand.TEMPLATE_FILES).stream()
+        .map(template -> generator.expression(template).sql() + generator.plan().sql())).toList();
+  }
+}
