@@ -13,6 +13,8 @@ import java.util.Locale;
 public enum ChineseCharset {
   GBK, GB18030;
 
+  static final int FIRST_IDEOGRAPH = 0x4E00;
+  private static final int LAST_IDEOGRAPH = 0x9FA5;
   private static final Charset ENCODING = Charset.forName("GB18030");
   /** TiDB's GBK is not the JDK's. It has the codes of GB18030 with one or two bytes, except these. */
   private static final CodePointRanges NOT_IN_GBK = new CodePointRanges("1E3F 20AC 9FB4-9FBB E000-E864 FE10-FE19");
@@ -51,13 +53,17 @@ public enum ChineseCharset {
     return index == code.length && MOVED.contains(point) ? 0 : Collation.NO_WEIGHT;
   }
 
-  /** Beyond ASCII, {@code _chinese_ci} has an order by pronunciation that only MySQL's own tables give. */
+  static PlanRefused unknownOrder() {
+    return PlanRefused.unsupported("the order of gbk_chinese_ci and gb18030_chinese_ci beyond ASCII",
+        "Use gbk_bin, gb18030_bin or a collation of utf8mb4");
+  }
+
+  /**
+   * Beyond ASCII, {@code _chinese_ci} has an order by pronunciation that only MySQL's own tables give. But each of the
+   * common ideographs equals only itself, and follows ASCII. For these two purposes its code point serves as its weight.
+   */
   int caselessWeight(int point, int index) {
-    if (point < 0 || point >= 0x80) {
-      String name = name().toLowerCase(Locale.ROOT);
-      throw PlanRefused.unsupported("the collation " + name + "_chinese_ci for text other than ASCII",
-          "Use " + name + "_bin, or a collation of utf8mb4");
-    }
+    if (point < 0 || (point >= 0x80 && point < FIRST_IDEOGRAPH) || point > LAST_IDEOGRAPH) throw unknownOrder();
     if (index > 0) return Collation.NO_WEIGHT;
     int irregular = this == GBK ? "[]~".indexOf(point) : -1;
     return irregular < 0 ? Character.toUpperCase(point) : "\\[Y".charAt(irregular);

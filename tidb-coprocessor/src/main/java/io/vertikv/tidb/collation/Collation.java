@@ -50,7 +50,12 @@ public enum Collation {
    * -1, 0 or 1. Like TiDB's, this order is not transitive: most collations find two strings equal once they reach bytes
    * that are not UTF-8. So it must not be given to {@code List.sort}, which may throw.
    */
-  public int compare(byte[] left, byte[] right) {
+  public int compare(byte[] left, byte[] right) { return compare(left, right, true); }
+
+  /** Refuses fewer strings than {@link #compare}. */
+  public boolean equal(byte[] left, byte[] right) { return compare(left, right, false) == 0; }
+
+  private int compare(byte[] left, byte[] right, boolean needsOrder) {
     if (isBin()) return Integer.signum(Arrays.compareUnsigned(left, 0, end(left), right, 0, end(right)));
     if (Arrays.equals(left, right)) return 0;
     WeightCursor first = new WeightCursor(left);
@@ -59,6 +64,7 @@ public enum Collation {
       int a = first.next();
       int b = second.next();
       if (a == b && a >= 0) continue;
+      if (needsOrder) requireKnownOrder(Math.min(a, b));
       if (a >= 0 && b >= 0) return a < b ? -1 : 1;
       if (a == b || (a != NO_WEIGHT && b != NO_WEIGHT)) return 0;
       return a == NO_WEIGHT ? -second.compareToEnd() : first.compareToEnd();
@@ -72,6 +78,7 @@ public enum Collation {
     ByteWriter key = new ByteWriter(2 * end);
     WeightCursor cursor = new WeightCursor(text);
     for (int weight = cursor.next(); weight >= 0; weight = cursor.next()) {
+      requireKnownOrder(weight);
       if (isChinese()) key.u8(weight);
       else key.u16(weight);
     }
@@ -90,6 +97,10 @@ public enum Collation {
       if (weight != weight(b, index)) return false;
       if (weight == NO_WEIGHT) return true;
     }
+  }
+
+  private void requireKnownOrder(int weight) {
+    if (weight >= ChineseCharset.FIRST_IDEOGRAPH && isChinese()) throw ChineseCharset.unknownOrder();
   }
 
   private boolean isChinese() {

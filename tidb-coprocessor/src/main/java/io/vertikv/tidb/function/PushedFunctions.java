@@ -17,9 +17,9 @@ public final class PushedFunctions {
     NumberCasts.addTo(table);
 
     // Strings
-    TextFunctions.addTo(table);
+    StringBuildingFunctions.addTo(table);
     SubstringFunctions.addTo(table);
-    PatternFunctions.addTo(table);
+    MatchingFunctions.addTo(table);
     DigestFunctions.addTo(table);
 
     // Dates and times

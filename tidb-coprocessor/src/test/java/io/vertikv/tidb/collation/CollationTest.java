@@ -57,7 +57,7 @@ class CollationTest {
   @ParameterizedTest
   @CsvSource({"-63, 'k ', k, 1", "-46, 'k ', k, 0", "46, 'k ', k, 1", "45, K, k, -1", "-309, 'k ', k, 1",
       "-46, é, z, 1", "-45, 'Maß ', mas, 0", "-224, Maß, mass, 0", "-224, 🐟, 🐈, 0", "-255, 🐟, 🐈, 1",
-      "-255, 'k ', K, 1", "-255, ㍻, '', -1", "-87, 一, 丁, 1", "-28, Key, kEY, 0", "-248, a, B, -1"})
+      "-255, 'k ', K, 1", "-255, ㍻, '', -1", "-87, 一, 丁, 1", "-28, 键K, 键k, 0", "-248, z, 键, -1"})
   void stringsCompareByTheirCollation(int id, String left, String right, int sign) {
     assertEquals(sign, Collation.of(type(id)).compare(bytes(left), bytes(right)));
     assertEquals(-sign, Collation.of(type(id)).compare(bytes(right), bytes(left)));
@@ -78,6 +78,8 @@ class CollationTest {
   void anUnknownOrderIsRefusedByName() {
     assertRefused("pinyin", () -> Collation.of(type(-2048)));
     assertRefused("gbk_chinese_ci", () -> Collation.GBK_CHINESE_CI.key(bytes("键")));
+    assertRefused("gbk_chinese_ci", () -> Collation.GBK_CHINESE_CI.compare(bytes("键"), bytes("值")));
+    assertFalse(Collation.GBK_CHINESE_CI.equal(bytes("键"), bytes("值")));
   }
 
   @ParameterizedTest

@@ -26,12 +26,12 @@ import java.util.function.BiPredicate;
  * The functions that convert, build or choose a string. FromBinary is left to TiDB: whether invalid bytes give an error,
  * NULL or themselves depends on {@code sql_mode} and on whether the cast was explicit, and a plan tells neither.
  */
-final class TextFunctions {
+final class StringBuildingFunctions {
   /** For more, TiDB gives NULL. */
   private static final int SPACES_MAX = 16 << 20;
   private static final byte[] NO_SEPARATOR = {};
 
-  private TextFunctions() {}
+  private StringBuildingFunctions() {}
 
   static void addTo(SignatureTable table) {
     table.add("CastStringAsString", STRING,
@@ -44,13 +44,13 @@ final class TextFunctions {
     table.add("Lower", STRING, call -> call.argument(0, STRING));
     table.add("UpperUTF8", STRING, call -> changeCase(call, LetterCase.UPPER));
     table.add("LowerUTF8", STRING, call -> changeCase(call, LetterCase.LOWER));
-    table.add("Concat", STRING, TextFunctions::concat);
-    table.add("ConcatWS", STRING, TextFunctions::concatWithSeparator);
+    table.add("Concat", STRING, StringBuildingFunctions::concat);
+    table.add("ConcatWS", STRING, StringBuildingFunctions::concatWithSeparator);
     table.add("Space", STRING, call -> call.unary(INT, count -> spaces(Math.max(count, 0), call.context())));
     table.add("Replace", STRING,
         call -> call.ternary(STRING, STRING, STRING, (text, from, to) -> replace(text, from, to, call.context())));
     table.add("Strcmp", INT, call -> call.binary(STRING, STRING, order(call)));
-    table.add("Elt", STRING, TextFunctions::element);
+    table.add("Elt", STRING, StringBuildingFunctions::element);
     table.add("FieldInt", INT, call -> field(call, INT, Long::equals));
     table.add("FieldReal", INT, call -> field(call, REAL, (a, b) -> a.doubleValue() == b.doubleValue()));
     table.add("FieldString", INT, call -> field(call, STRING, order(call).andThen(sign -> sign == 0)::apply));

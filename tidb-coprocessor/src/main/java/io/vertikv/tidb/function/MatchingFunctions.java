@@ -13,14 +13,14 @@ import io.vertikv.tidb.type.MysqlError;
 import java.util.List;
 
 /** LIKE and REGEXP. */
-final class PatternFunctions {
+final class MatchingFunctions {
   private static final byte[] NO_OPTIONS = {};
 
-  private PatternFunctions() {}
+  private MatchingFunctions() {}
 
   static void addTo(SignatureTable table) {
-    table.add("LikeSig", INT, PatternFunctions::like);
-    table.add("RegexpLikeSig", INT, PatternFunctions::regexp);
+    table.add("LikeSig", INT, MatchingFunctions::like);
+    table.add("RegexpLikeSig", INT, MatchingFunctions::regexp);
   }
 
   private static RowFunction<Long> like(ScalarCall call) {
