@@ -7,7 +7,6 @@ import io.vertikv.tidb.type.MysqlError;
 import io.vertikv.tidb.type.PlanRefused;
 import java.nio.charset.Charset;
 import java.util.HexFormat;
-import java.util.Locale;
 
 /** The two character sets whose bytes differ from the UTF-8 that TiDB stores. For any thread. */
 public enum ChineseCharset {
