@@ -60,6 +60,7 @@ public final class EngineBatch {
 
   private ByteWriter records;
   private int count;
+  private final List<KeyRange> vacated = new ArrayList<>(0);
   private final List<Runnable> whenCleared = new ArrayList<>(0);
 
   public EngineBatch() { records = new ByteWriter(INITIAL_BYTES).u64(0).u32(0); }
@@ -78,6 +79,7 @@ public final class EngineBatch {
   public void clear() {
     whenCleared.forEach(Runnable::run);
     whenCleared.clear();
+    vacated.clear();
     if (records.buffer().length > KEPT_BYTES_MAX) records = new ByteWriter(INITIAL_BYTES);
     records.clear();
     records.u64(0).u32(0);
@@ -126,10 +128,20 @@ public final class EngineBatch {
     return this;
   }
 
+  /** Deletes a range of {@link Family#WRITE}, with the hint that the engine should give its disk space back soon. */
+  public EngineBatch vacate(KeyRange range) {
+    if (!range.isEmpty()) vacated.add(range);
+    return deleteRange(Family.WRITE, range);
+  }
+
+  /** The hints, which stay if their deletions are cut back. */
+  public List<KeyRange> vacated() { return vacated; }
+
   /** All changes of the other batch, after those of this one. */
   public EngineBatch append(EngineBatch other) {
     records.raw(other.records.buffer(), HEADER_BYTES, other.records.length() - HEADER_BYTES);
     count += other.count;
+    if (!other.vacated.isEmpty()) vacated.addAll(other.vacated);
     return this;
   }
 
@@ -194,6 +206,8 @@ public final class EngineBatch {
     int size = HEADER_BYTES;
     for (FamilyChanges each : families) if (each != null) size += each.sort();
     sorted.clearFor(size);
+    sorted.vacated.clear();
+    if (!vacated.isEmpty()) sorted.vacated.addAll(vacated);
     for (FamilyChanges each : families) if (each != null) sorted.count += each.copyTo(sorted.records);
     return sorted;
   }

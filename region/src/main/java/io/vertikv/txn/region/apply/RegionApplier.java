@@ -489,7 +489,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   public void deleteRange(KeyRange range) {
     boolean kept = keepsDeletedRanges && (history == HistoryScope.ALL || HistoryScope.RAW_KEYS.contains(range));
     Map<Bytes, byte[]> versions = kept ? unwritten.recordsIn(range, DELETED_ROWS_MAX, DELETED_BYTES_MAX) : null;
-    out.deleteRange(Family.WRITE, range);
+    out.vacate(range);
     if (versions != null) {
       versions.forEach((key, version) -> keep(key.array(), version));
     } else {

@@ -91,7 +91,8 @@ final class RocksDatabase {
       if (damagedAtTop.containsKey(each.getKey())) continue;
       boolean calm = each.getValue().isCalm();
       Optional<KeyRange> inTheWay = each.getValue().inTheWay(freeBytes.getAsLong());
-      if (inTheWay.isPresent()) compact(each.getKey(), inTheWay.get());
+      Optional<KeyRange> urgent = inTheWay.isPresent() ? inTheWay : each.getValue().nextVacated(sizes, freeBytes);
+      if (urgent.isPresent()) compact(each.getKey(), urgent.get());
       else if (calm) compactDeleted(each.getKey(), each.getValue());
     }
   }

@@ -124,6 +124,7 @@ public final class RocksEngine implements Engine {
         open.db.write(options.write(), serialized);
       }
       open.properties.wrote(batch.count());
+      for (KeyRange range : batch.vacated()) open.tombstones.get(Family.WRITE).vacated(range);
     });
   }
 

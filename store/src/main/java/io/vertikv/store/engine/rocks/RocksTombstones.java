@@ -1,9 +1,13 @@
 package io.vertikv.store.engine.rocks;
 
 import io.vertikv.store.bytes.KeyRange;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -16,9 +20,10 @@ import org.rocksdb.RocksIterator;
  * is in proportion to what was deleted.
  *
  * <p>A run of tombstones in which a reader gave up is compacted without waiting for either, within a budget of bytes. RocksDB could turn such a run into a
- * range deletion as it reads (min_tombstones_for_range_conversion), but a fault there deletes live data. One thread at a time, a worker, except {@link #met}.
+ * range deletion as it reads (min_tombstones_for_range_conversion), but a fault there deletes live data. One thread at a time, a worker, except {@link #met} and {@link #vacated}.
  */
 final class RocksTombstones {
+  private static final int VACATED_MAX = 4096;
   private static final int COUNT_MIN = 10_000;
   private static final long BYTES_MIN = 16 << 20;
   /** Of the entries of all tables that would be rewritten, one in so many is a tombstone at least. */
@@ -35,6 +40,7 @@ final class RocksTombstones {
   record Obstacle(KeyRange ahead, boolean forward) {}
 
   private final AtomicReference<Obstacle> obstacle = new AtomicReference<>();
+  private final Queue<KeyRange> vacated = new ArrayBlockingQueue<>(VACATED_MAX);
   private final RocksDB db;
   private final ColumnFamilyHandle family;
   private long version = -1;
@@ -80,6 +86,27 @@ final class RocksTombstones {
     long bytes = LiveTable.size(rewrittenWith(run));
     restLooks = Math.max(OBSTACLE_LOOKS_MIN, bytes / BYTES_PER_LOOK);
     return 2 * bytes > freeBytes ? Optional.empty() : Optional.of(run);
+  }
+
+  /** Any thread. The deletion of a range counts as one tombstone, however much it covers. */
+  void vacated(KeyRange range) {
+    // What does not fit is left to normal compactions.
+    var _ = vacated.offer(range);
+  }
+
+  /** After a look: a deleted range that takes much space and is still empty, if the disk has room for its compaction. */
+  Optional<KeyRange> nextVacated(RocksSizes sizes, LongSupplier freeBytes) throws RocksDBException {
+    for (int left = vacated.size(); left > 0; left--) {
+      KeyRange range = vacated.remove();
+      // Each region deletes its own part.
+      for (; left > 1 && Arrays.equals(vacated.element().start(), range.end()); left--)
+        range = new KeyRange(range.start(), vacated.remove().end());
+      long deadBytes = sizes.bytes(family, range);
+      if (deadBytes >= BYTES_MIN && 2 * (LiveTable.size(rewrittenWith(range)) - deadBytes) <= freeBytes.getAsLong()
+          && runOf(new Obstacle(range, true)).equals(range))
+        return Optional.of(range);
+    }
+    return Optional.empty();
   }
 
   /** Up to the first live entry behind the run. */

@@ -14,6 +14,7 @@ import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.engine.ReadTier;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,6 +73,26 @@ class RocksTombstonesTest {
       }
       engine.compactDeleted();
       findsTheLiving(engine, ReadTier.DISK_BOUNDED);
+    }
+  }
+
+  @Test
+  void theSpaceOfALargeRangeReturnsAlthoughItsPartsAreSmall() {
+    try (RocksEngine engine = RocksEngine.open(folder, RocksConfig.defaults(256 << 20))) {
+      EngineBatch batch = new EngineBatch();
+      Random random = new Random(1);
+      byte[] value = new byte[700];
+      for (int i = 0; i <= DELETED; i++) {
+        random.nextBytes(value);
+        batch.put(Family.WRITE, key(i), value);
+      }
+      engine.write(batch);
+      engine.flush();
+      EngineBatch second = new EngineBatch().vacate(new KeyRange(key(DELETED / 2), key(DELETED)));
+      engine.write(new EngineBatch().vacate(new KeyRange(key(0), key(DELETED / 2))).append(second).sorted());
+      engine.compactDeleted();
+      assertTrue(engine.stats().tableFileBytes() < 1 << 20);
+      findsTheLiving(engine, ReadTier.DISK);
     }
   }
 
