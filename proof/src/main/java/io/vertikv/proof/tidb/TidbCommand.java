@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 @Command(name = "tidb", header = "Run TiDB on VertiKV, and check its answers, its consistency and its speed.",
     description = "Needs tidb-server on the PATH, and the project's root as the working folder.",
     synopsisSubcommandLabel = "PART", commandListHeading = "%nParts:%n", subcommands = {
-        TidbSuiteCommand.class, TidbQueriesCommand.class, TidbRecordCommand.class,
+        TidbSuiteCommand.class, TidbGcCommand.class, TidbQueriesCommand.class, TidbRecordCommand.class,
         TidbFaultsCommand.class, TidbSpeedCommand.class, TidbScanCommand.class,
     })
 public final class TidbCommand extends TrialCommand {

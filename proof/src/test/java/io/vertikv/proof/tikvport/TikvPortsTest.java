@@ -17,10 +17,12 @@ import io.vertikv.tikv.gc.SafePointMethods;
 import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -167,6 +170,35 @@ class TikvPortsTest {
             .body();
         assertTrue(body.contains(page.getValue()), body);
       }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      POST  | placement-rule?partial=true | [{"rules":null},{"rules":[]}] | 200
+      POST  | placement-rule              | [{"rules":[]},{"rules":[{}]}] | 400 "VertiKV does not support placement policies
+      POST  | placement-rule              | [{                            | 400 "the body is not JSON
+      POST  | rules/batch                 | [{"action":"del"}]            | 200
+      POST  | rules/batch                 | [{"action":"add"}]            | 400 "VertiKV does not support TiFlash
+      PATCH | region-label/rules          | {"sets":[],"deletes":["a"]}   | 200
+      PATCH | region-label/rules          | {"sets":[{}]}                 | 400 "VertiKV does not support region labels
+      GET   | region-label/rules/ids      | ["a"]                         | 200 []
+      POST  | schedule                    | {}                            | 400 "VertiKV does not support POST
+      """)
+  void onlyAChangeThatAddsNoRuleSucceeds(String method, String page, String body, String expected) throws Exception {
+    try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+      HttpResponse<String> answer = http.send(HttpRequest.newBuilder(URI.create("http://" + node.tikvAddress() + "/pd/api/v1/config/" + page))
+          .method(method, HttpRequest.BodyPublishers.ofString(body)).build(), HttpResponse.BodyHandlers.ofString());
+      assertTrue((answer.statusCode() + " " + answer.body()).startsWith(expected), answer.body());
+    }
+  }
+
+  @Test
+  void aPartOfABodyCountsUntilItsConnectionEnds() throws Exception {
+    try (Socket socket = new Socket("127.0.0.1", URI.create("http://" + node.tikvAddress()).getPort())) {
+      socket.getOutputStream().write("POST /a HTTP/1.1\r\nContent-Length: 999999\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+      socket.getOutputStream().write(LARGE);
+      await(() -> held() >= LARGE.length);
     }
   }
 

@@ -26,6 +26,8 @@ public final class SafePointMethods {
   private static final int TARGET = 3;
   private static final int SAFE_POINT = 2;
   private static final int SERVICE_SAFE_POINT = 4;
+  /** A field that only nodes know. */
+  private static final int OLDEST_START = 10_001;
   private static final long NO_KEYSPACE = 0xFFFF_FFFFL;
 
   static final TikvMethod BEGIN_ROUND = method("BeginRound", 20, Mode.WRITE, 0,
@@ -68,6 +70,11 @@ public final class SafePointMethods {
     } catch (MalformedBytes damaged) {
       done.accept(RegionSender.damaged(method, damaged));
     }
+  }
+
+  /** A request of AdvanceTxnSafePoint that stops at the start of TiDB's oldest transaction; {@link Long#MAX_VALUE}: there is none. */
+  public static ProtoMessage notBeyond(long startTs, ProtoMessage request) {
+    return startTs == Long.MAX_VALUE ? request : new ProtoWriter().fieldsOf(request).item(OLDEST_START, startTs).toMessage();
   }
 
   /** @param targetField has a timestamp that must not lie in the future; 0: none has */
@@ -131,7 +138,10 @@ public final class SafePointMethods {
   private static ProtoWriter advanceTxn(SafePoints points, ProtoMessage request) {
     requireNoKeyspace(request);
     long before = points.txn;
-    String blocker = points.advanceForClient(target(request, TARGET));
+    long target = target(request, TARGET);
+    long allowed = request.has(OLDEST_START) ? Math.clamp(request.number(OLDEST_START), 0, target) : target;
+    String barrier = points.advanceForClient(allowed);
+    String blocker = barrier.isEmpty() && allowed < target ? "an open transaction of TiDB" : barrier;
     return new ProtoWriter().number(2, before).number(3, points.txn).text(4, blocker);
   }
 

@@ -14,7 +14,7 @@ record PdHeaders(long cluster) {
   static final int UNKNOWN = 1;
   static final int REGION_NOT_FOUND = 6;
   static final int REGIONS_MISSING = 12;
-  private static final String SERVICE = "pdpb.PD";
+  static final String SERVICE = "pdpb.PD";
   private static final int HEADER = 1;
   private static final int CLUSTER_ID = 1;
   private static final int ERROR = 2;

@@ -33,6 +33,8 @@ public final class PdService {
   private final RegionSender sender;
   private final PdHeaders headers;
   private final PdRegions regions;
+  private final EtcdService etcd;
+  private final PdKeys pdKeys;
   private final SplitQueue splits;
   private final TsoQueue timestamps;
   private final ResolvedTimestamp resolved;
@@ -42,6 +44,8 @@ public final class PdService {
     this.sender = sender;
     headers = new PdHeaders(cluster.view().cluster());
     regions = new PdRegions(api, sender.environment().routes(), cluster, headers);
+    etcd = new EtcdService(api, cluster, sender);
+    pdKeys = new PdKeys(headers, sender, etcd.calls());
     splits = new SplitQueue(regions, sender.environment().loop());
     timestamps = new TsoQueue(sender.environment().loop(), cluster);
     resolved = new ResolvedTimestamp(sender);
@@ -57,7 +61,8 @@ public final class PdService {
     all.add(Rpc.atOnce("grpc.health.v1.Health", "Check",
         _ -> new ProtoWriter().number(1, cluster.view().cutOff() ? NOT_SERVING : SERVING)));
     all.addAll(new TidbRpcs(headers, sender, resolved).rpcs());
-    all.addAll(new EtcdService(regions.api(), cluster, sender).rpcs());
+    all.addAll(etcd.rpcs());
+    if (regions.api() == TikvApi.TXN) all.addAll(pdKeys.rpcs());
     all.add(ofStore("SplitRegion", splits::add));
     all.add(headers.rpc("SplitRegions", this::splitRegions));
     all.add(ofStore("UnsafeDestroyRange", this::destroyRange));
@@ -104,7 +109,8 @@ public final class PdService {
       case CallResult.Undetermined _, CallResult.NeedsRoom _ -> result;
     });
     if (regions.api() == TikvApi.RAW) reply.accept(TikvRpcs.wrongPort(name, TikvApi.TXN));
-    else SafePointMethods.call(sender, name, request, reply);
+    else if (!name.equals("AdvanceTxnSafePoint")) SafePointMethods.call(sender, name, request, reply);
+    else pdKeys.oldestStart(reply, ts -> SafePointMethods.call(sender, name, SafePointMethods.notBeyond(ts, request), reply));
   }
 
   /** Gives a JSON value on any thread, or fails with {@link CallEnded}; null: there is no such page. */

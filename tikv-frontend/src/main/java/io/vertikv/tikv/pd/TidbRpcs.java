@@ -1,12 +1,16 @@
 package io.vertikv.tikv.pd;
 
+import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallEnded;
+import io.vertikv.tikv.call.CallResult;
+import io.vertikv.tikv.call.PushSource;
 import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.grpc.Rpc;
 import io.vertikv.tikv.grpc.TikvRpcs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The small methods that only TiDB calls. For the sender's loop. */
 record TidbRpcs(PdHeaders headers, RegionSender sender, ResolvedTimestamp resolved) {
@@ -16,6 +20,7 @@ record TidbRpcs(PdHeaders headers, RegionSender sender, ResolvedTimestamp resolv
   List<Rpc> rpcs() {
     List<Rpc> all = new ArrayList<>(ResourceGroups.rpcs());
     all.add(Rpc.atOnce(META_STORAGE, "Get", request -> meta(request.text(2))));
+    all.add(Rpc.pushing(META_STORAGE, "Watch", _ -> new NoEvents()));
     // TiDB collects no garbage unless it can list them.
     all.add(Rpc.atOnce("keyspacepb.Keyspace", "GetAllKeyspaces", _ -> headers.response()));
     all.add(Rpc.atOnce(TikvRpcs.SERVICE, "GetStoreSafeTS", _ -> new ProtoWriter().number(1, resolved.poll())));
@@ -37,5 +42,17 @@ record TidbRpcs(PdHeaders headers, RegionSender sender, ResolvedTimestamp resolv
     int value = 5;
     if (!key.equals(CONTROLLER_KEY)) return headers.response();
     return headers.response().message(pairs, new ProtoWriter().text(1, key).text(value, "{}")).number(count, 1);
+  }
+
+  /** A watch of keys that never change. */
+  private static final class NoEvents implements PushSource {
+    @Override
+    public void received(ProtoMessage request) {}
+
+    @Override
+    public void take(int room, Consumer<CallResult> done) { done.accept(CallResult.of(new ProtoWriter())); }
+
+    @Override
+    public void close() {}
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.tso.TimestampWire;
@@ -12,18 +13,23 @@ import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvApi;
+import io.vertikv.tikv.grpc.PageRequest;
 import io.vertikv.tikv.grpc.Rpc;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -40,9 +46,10 @@ class PdServiceTest implements PdCluster {
   private final VirtualRegionLoop loop = new VirtualRegionLoop();
   private final RouteCache routes = new RouteCache();
   private final Queue<Fetch> fetches = new ArrayDeque<>();
-  private final List<Rpc> rpcs = new PdService(TikvApi.TXN, this,
-      new RegionSender(new RegionSender.Environment(loop, null, routes, null, null, ClusterVersion.newest(), null)))
-      .rpcs();
+  private final PdService service = new PdService(TikvApi.TXN, this,
+      new RegionSender(new RegionSender.Environment(loop, null, routes, null, null, ClusterVersion.newest(), null)));
+  private final List<Rpc> rpcs = service.rpcs();
+  private final List<Integer> splitSizes = new ArrayList<>();
   private boolean cutOff;
 
   /** Store 2 leads the oracle, 3 is down, and the port of 4 is off. */
@@ -61,7 +68,10 @@ class PdServiceTest implements PdCluster {
   public void verify(RegionRoute route) {}
 
   @Override
-  public void split(List<byte[]> rows, Consumer<String> refusal) { refusal.accept(null); }
+  public void split(List<byte[]> rows, Consumer<String> refusal) {
+    splitSizes.add(rows.size());
+    refusal.accept(rows.stream().anyMatch(each -> Arrays.equals(each, row("refused"))) ? "no" : null);
+  }
 
   @Override
   public Future<Map<Long, RegionFigures>> regionFigures(byte[] row, int count) {
@@ -236,5 +246,53 @@ class PdServiceTest implements PdCluster {
     List<CallResult> split = begin("SplitRegion", new ProtoWriter().text(3, "k"));
     loop.elapse(30_000);
     assertEquals(List.of(new CallResult.Undetermined("the split has not finished in time")), split);
+  }
+
+  @Test
+  void waitingSplitsAreAskedForTogetherAndARefusalEndsOnlyItsOwnCall() {
+    know(11);
+    List<CallResult> first = begin("SplitRegion", new ProtoWriter().text(3, "g"));
+    List<CallResult> refused = begin("SplitRegion", new ProtoWriter().text(3, "refused"));
+    List<CallResult> last = begin("SplitRegion", new ProtoWriter().text(3, "p"));
+    loop.elapse(100);
+    assertEquals(List.of(1, 3, 1), splitSizes.subList(0, 3));
+    know(12, 13);
+    loop.elapse(100);
+    assertEquals(12, ProtoMessage.of(response(first)).message(3).number(1));
+    assertEquals(13, ProtoMessage.of(response(last)).message(3).number(1));
+    assertEquals(List.of(new CallResult.Refused("no")), refused);
+  }
+
+  private Future<?> page(String uri) { return service.page(new PageRequest("GET", PdPages.API + uri, Buffer.buffer())); }
+
+  private void assertPageHas(String uri, String part) {
+    String page = page(uri).result().toString().replace('"', '\'');
+    assertTrue(page.contains(part), page);
+  }
+
+  @Test
+  void pagesHaveTheRegionsOfARangeOfAnyBytesWithTheirSizes() {
+    know(11, 12);
+    assertThrows(CallEnded.class, () -> page("stats/region"));
+    know(13);
+    String p = HexFormat.of().withPrefix("%").formatHex(bound("p"));
+    assertPageHas("stats/region?start_key=&end_key=" + p, "'count':2,'empty_count':0,'storage_size':4,'storage_keys':57");
+    assertPageHas("regions/key?limit=-1&key=" + p, "'count':1,'regions':[{'id':13");
+    assertPageHas("regions/key?limit=2", "'count':2");
+    assertPageHas("regions/store/4", "'count':1");
+    assertPageHas("region/id/11", "'approximate_size':3,'approximate_keys':50");
+    assertPageHas("stores", "[{'key':'zone','value':'z'}]},'status':{'capacity':'8.00GiB','available':'0.50GiB'");
+    cutOff = true;
+    assertTrue(page("stats/region").failed());
+  }
+
+  @Test
+  void onlyTheDefaultResourceGroupExistsAndItCannotBeChanged() {
+    ProtoMessage group = ProtoMessage.of(call("GetResourceGroup", new ProtoWriter().text(1, "default"))).message(2);
+    assertEquals(0, call("ModifyResourceGroup", new ProtoWriter().message(1, new ProtoWriter().fieldsOf(group))).length);
+    for (ProtoWriter change : List.of(new ProtoWriter().text(1, "other"), new ProtoWriter().text(3, ""), new ProtoWriter().number(5, 1))) {
+      ProtoWriter request = new ProtoWriter().message(1, new ProtoWriter().fieldsOf(group).fieldsOf(change.toMessage()));
+      assertTrue(ProtoMessage.of(call("AddResourceGroup", request)).message(1).text(1).contains("resource groups"));
+    }
   }
 }

@@ -18,6 +18,11 @@ class PessimisticLocksTest {
     assertEquals("", region.call("KVPessimisticRollback", "start_version: " + startTs + " for_update_ts: " + startTs));
   }
 
+  private List<String> waits() {
+    return region.calls.waits().list(1000).message().messages(3,
+        entry -> entry.number(1) + " " + entry.number(2) + " " + entry.text(4));
+  }
+
   @Test
   void aLockReturnsTheValueAndStopsWritersButNoReader() {
     region.write("Put", "a", 5);
@@ -38,8 +43,10 @@ class PessimisticLocksTest {
     assertEquals(List.of(), impatient);
     region.loop.elapse(1);
     assertHas("locked", impatient.toString());
+    assertEquals(List.of("30 10 a"), waits());
     release(10);
     region.loop.elapse(5000);
+    assertEquals(List.of(), waits());
     assertHas("conflict { start_ts: 30", patient.toString());
     assertEquals(1, patient.size());
     assertEquals("", region.locks());

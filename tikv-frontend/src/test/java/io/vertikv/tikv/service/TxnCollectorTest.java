@@ -110,6 +110,18 @@ class TxnCollectorTest {
   }
 
   @Test
+  void onlyTidbAdvancesTheSafePointOfItsData() {
+    region.write("Put", "mNextGlob\\377alID\\0\\0\\0\\0\\373\\0\\0\\0\\0\\0\\0\\0s", base);
+    for (long i = 0; i < 3; i++) region.write("Put", "a", base + 10 * i);
+    passLifeTime();
+    assertEquals("value: '" + base + "'", region.get("a", base + 5));
+    pd("AdvanceTxnSafePoint", new ProtoWriter().number(3, base + 15));
+    region.loop.elapse(TimeUnit.DAYS.toMillis(3));
+    assertEquals(base + 15, collector.safePoint());
+    assertEquals(1, collector.collectedRows());
+  }
+
+  @Test
   void aSafePointInTheFutureIsRefused() {
     for (long ts : List.of(base + Timestamps.of(1000, 0), -1L))
       assertHas("in the future", pd("UpdateGCSafePoint", new ProtoWriter().number(2, ts)).reason());

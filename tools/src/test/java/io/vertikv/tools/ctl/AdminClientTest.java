@@ -36,6 +36,14 @@ class AdminClientTest {
   }
 
   @Test
+  void aListIsAskedForAgainUntilANewLeaderHasItsReports() throws InterruptedException {
+    int port = vertx.createHttpServer().requestHandler(request -> request.response()
+        .end(requests.incrementAndGet() < 3 ? "{\"awaitsReports\":true,\"known\":0}" : "{\"known\":5}"))
+        .listen(0, "127.0.0.1").await().actualPort();
+    assertEquals(5, new AdminClient("127.0.0.1:" + port, null, null, null).placement("regions").getInteger("known"));
+  }
+
+  @Test
   void aRefusalIsNotRepeated() {
     assertTrue(assertThrows(CtlFailed.class, () -> change(409, 200)).getMessage().endsWith("says: status 409"));
   }
