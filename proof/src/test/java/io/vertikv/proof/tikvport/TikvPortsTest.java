@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
@@ -52,6 +53,8 @@ class TikvPortsTest {
   private static final int RAW_SCAN = 19;
   private static final int EMPTY = 255;
   private static final String HEALTH = "grpc.health.v1.Health/Check";
+  private static final String ETCD_PUT = "etcdserverpb.KV/Put";
+  private static final String ETCD_WATCH = "etcdserverpb.Watch/Watch";
   private static final String SAFE_POINT = "/tidb/store/gcworker/saved_safe_point";
   private static final byte[] LARGE = new byte[200_000];
   private static Vertikv node;
@@ -139,7 +142,7 @@ class TikvPortsTest {
   }
 
   @Test
-  void etcdTakesTheSafePointAndNoOtherKey() throws Exception {
+  void etcdTakesTheSafePoint() throws Exception {
     ProtoMessage now = txn.call("pdpb.PD/Tso", new ProtoWriter().number(2, 1)).message(3);
     long ts = Timestamps.of(now.number(1), (int) now.number(2));
     String method = "etcdserverpb.KV/Put";
@@ -153,7 +156,44 @@ class TikvPortsTest {
     assertTrue(txn.open(method).send(put.text(2, Long.toString(2 * ts))).status().endsWith("lies in the future"));
     assertTrue(txn.open(method).send(put.text(2, "x")).status().endsWith("not a decimal number"));
     assertTrue(txn.open(method).send(put.number(3, 1)).status().contains("lease"));
-    assertTrue(txn.open(method).send(put.text(1, "/other")).status().contains("other keys"));
+  }
+
+  @Test
+  void etcdEndsALeaseAndTellsItsWatchers() {
+    long lease = txn.call("etcdserverpb.Lease/LeaseGrant", new ProtoWriter().number(1, 2)).number(2);
+    ProtoWriter put = new ProtoWriter().text(1, "#leased").number(3, lease);
+    long revision = txn.call(ETCD_PUT, put).message(1).number(3);
+    GrpcWire.OpenCall watch = txn.open(ETCD_WATCH).send(watchOf("#leased", revision + 1)).end();
+    assertTrue(watch.next().flag(3));
+    assertEquals(1, watch.next().message(11).number(1), "a deletion");
+    assertEquals("NOT_FOUND etcdserver: requested lease not found", txn.open(ETCD_PUT).send(put).status());
+    assertTrue(raw.open(ETCD_PUT).send(put).status().endsWith("connect to tikv.port"));
+  }
+
+  @Test
+  void aWatcherThatReadsNothingHoldsLittleMemoryAndMissesNothing() throws Exception {
+    int watches = 10;
+    int puts = 15;
+    ProtoWriter put = new ProtoWriter().text(1, "#large").bytes(2, LARGE);
+    long first = txn.call(ETCD_PUT, put).message(1).number(3);
+    try (GrpcWire slow = new GrpcWire(node.vertx(), node.tikvAddress())) {
+      GrpcWire.OpenCall stream = slow.open(ETCD_WATCH, false);
+      for (int i = 0; i < watches; i++) stream.send(watchOf("#large", first));
+      await(() -> held() > LARGE.length);
+      for (int i = 1; i < puts; i++) txn.call(ETCD_PUT, put);
+      assertTrue(held() < MEMORY_BYTES / 2.0, "the account has " + held());
+      stream.resume();
+      long[] got = new long[watches];
+      while (LongStream.of(got).anyMatch(count -> count < puts)) {
+        ProtoMessage response = stream.next();
+        for (long revision : response.messages(11, event -> event.message(2).number(3)))
+          assertEquals(first + got[(int) response.number(2)]++, revision);
+      }
+    }
+  }
+
+  private static ProtoWriter watchOf(String key, long revision) {
+    return new ProtoWriter().message(1, new ProtoWriter().text(1, key).number(3, revision));
   }
 
   @ParameterizedTest

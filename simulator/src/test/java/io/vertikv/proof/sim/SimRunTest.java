@@ -51,7 +51,8 @@ class SimRunTest {
       "has checked a streamed reply", "compares a generated command", "has compared a whole copy",
       "has lost unrecorded changes", "lowers the replicas", "has collected all of TiKV's garbage",
       "TiKV client commits in two phases", "TiKV client commits in one phase", "TiKV client commits async",
-      "TiKV client commits another client's lock", "TiKV client is refused an old snapshot");
+      "TiKV client commits another client's lock", "TiKV client is refused an old snapshot",
+      "etcd client owns the election", "etcd client sees a lease expire", "etcd client resumes its watches");
 
   @Test
   void theFirstSeedsHold() throws InterruptedException { allHold(1, QUICK_SEEDS); }

@@ -517,6 +517,16 @@ public enum Mutation {
   TIKV_COLLECTOR_MISSES_LOCKS(SimFeature.TIKV),
   /** A compare-and-swap of unknown outcome gets a region error. */
   TIKV_UNKNOWN_AS_REGION_ERROR(Focus.DEPOSED_LEADERS, SimFeature.TIKV),
+  /** A renewal of a lease is acknowledged and not stored. */
+  ETCD_RENEWALS_LOST(SimFeature.ETCD),
+  /** A lease expires, and its keys stay. */
+  ETCD_EXPIRY_KEEPS_KEYS(SimFeature.ETCD),
+  /** Watches find some revisions empty. */
+  ETCD_WATCHES_SKIP_REVISIONS(SimFeature.ETCD),
+  /** Every Txn succeeds. */
+  ETCD_COMPARISONS_IGNORED(SimFeature.ETCD),
+  /** Range gives the newest key when it is asked for the oldest. */
+  ETCD_NEWEST_CANDIDATE_WINS(SimFeature.ETCD),
   /** A restart forgets up to where requests were forgotten. */
   FLOORS_FORGOTTEN(Focus.FORGETTING);
 
@@ -648,7 +658,9 @@ public enum Mutation {
       case RECENT_DELETES_FORGOTTEN -> RangeSabotage.without(operation, Prewrite.class, "mayHaveDeleted", false);
       case COMMIT_TIMESTAMP_IGNORED -> StepSabotage.of(operation, StepSabotage.Fault.NOT_BACKDATED);
       case READS_WAIT_FOR_TIMESTAMPS -> Sabotage.readAsWrite(operation);
-      default -> needs.contains(SimFeature.TIKV) ? TikvSabotage.operation(this, operation) : operation;
+      default -> needs.contains(SimFeature.TIKV) || needs.contains(SimFeature.ETCD)
+          ? TikvSabotage.operation(this, operation)
+          : operation;
     };
   }
 

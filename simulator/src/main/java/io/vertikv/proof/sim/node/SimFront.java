@@ -83,7 +83,7 @@ public final class SimFront {
       else store.loop().execute(() -> record.start(() -> {}));
     }
     loop.execute(frontLoop::start);
-    if (cluster.has(SimFeature.TIKV) && !cluster.programs().earlier(store.id())) {
+    if ((cluster.has(SimFeature.TIKV) || cluster.has(SimFeature.ETCD)) && !cluster.programs().earlier(store.id())) {
       tikv = new SimTikvServer(loop, core.routing().tikvCalls(loop, store::reaches));
       tikv.collect(cluster.tikv().lifeMillis());
     }

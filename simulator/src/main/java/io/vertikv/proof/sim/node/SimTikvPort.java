@@ -7,12 +7,14 @@ import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.mutation.TikvSabotage;
 import io.vertikv.proof.sim.work.Work;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.call.TikvMethod;
+import io.vertikv.tikv.etcd.EtcdSender;
 import io.vertikv.tikv.gc.SafePointMethods;
 import io.vertikv.tikv.service.TikvCalls;
 import io.vertikv.txn.region.RegionRoute;
@@ -26,6 +28,8 @@ import java.util.random.RandomGenerator;
 public final class SimTikvPort implements TikvPort {
   /** Of a run's bank. Regions are split among them. */
   public static final int ACCOUNTS_MAX = 12;
+  /** The TTLs of etcd's leases pass so many times faster. */
+  public static final int ETCD_SPEED = 10;
   private static final long WAY_MICROS_MAX = 300;
   private static final int HURRIED_SPEED = 8;
   /** A client soon asks another node. Longer than {@link SimFeature#LATE_TIMESTAMPS} take. */
@@ -115,6 +119,15 @@ public final class SimTikvPort implements TikvPort {
   @Override
   public void after(long millis, Runnable task) {
     cluster.time().handOverAfter(millis * SimScheduler.MILLI / (hurried ? HURRIED_SPEED : 1), task);
+  }
+
+  public record EtcdNode(EtcdSender etcd, Loop loop) {}
+
+  /** At any store, on its loop. @param done gets null if there is no answer */
+  public void askEtcd(BiConsumer<EtcdNode, Consumer<CallResult>> call, Consumer<CallResult> done) {
+    long store = anyStore();
+    SimTikvServer server = server(store);
+    ask(store, cluster.profile().clientPatienceMillis(), (_, reply) -> call.accept(server.etcd, reply), done);
   }
 
   private void askForTimestamp(BiConsumer<TikvCalls, Consumer<Long>> call, LongConsumer done) {

@@ -1,6 +1,10 @@
 package io.vertikv.proof.sim.node;
 
+import io.vertikv.proof.sim.kernel.FastLoop;
 import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.tikv.call.RegionSender;
+import io.vertikv.tikv.etcd.EtcdSender;
 import io.vertikv.tikv.gc.TxnCollector;
 import io.vertikv.tikv.service.TikvCalls;
 import java.util.LinkedHashSet;
@@ -10,6 +14,7 @@ import java.util.function.Consumer;
 
 /** The TiKV ports of one incarnation of a store, without gRPC, and its collector. They share the loop of its front end. */
 final class SimTikvServer {
+  final SimTikvPort.EtcdNode etcd;
   private final SimLoop loop;
   private final TikvCalls calls;
   /** For each open call, what tells its client that the connection has broken. */
@@ -20,6 +25,11 @@ final class SimTikvServer {
   SimTikvServer(SimLoop loop, TikvCalls calls) {
     this.loop = loop;
     this.calls = calls;
+    RegionSender.Environment node = calls.sender().environment();
+    Loop fast = new FastLoop(loop, SimTikvPort.ETCD_SPEED);
+    RegionSender sender = new RegionSender(new RegionSender.Environment(fast, node.regions(), node.routes(),
+        node.lookup(), node.timestamps(), node.version(), node.roomLacking()));
+    etcd = new SimTikvPort.EtcdNode(new EtcdSender(sender, 0, 0), fast);
   }
 
   /** @param lifeMillis 0 stops the collector */

@@ -252,7 +252,7 @@ public final class FaultProfile {
 
   /** Other clients are few, so that the steps of the run go to transactions over ranges, or to TiKV's. */
   public boolean onlyTransactions() {
-    return focus == Focus.RANGE_TRANSACTIONS || (swarm.focused() && has(SimFeature.TIKV));
+    return focus == Focus.RANGE_TRANSACTIONS || (swarm.focused() && (has(SimFeature.TIKV) || has(SimFeature.ETCD)));
   }
 
   /** When a store takes its leader for gone, all do. */

@@ -77,6 +77,8 @@ public enum SimFeature {
   EVICTION(Kind.WORKLOAD, 25, FRONT_END),
   /** Clients of TiKV's protocol, and the collectors of their garbage. */
   TIKV(Kind.WORKLOAD, 20, FRONT_END),
+  /** Clients of etcd's keys, leases and watches. */
+  ETCD(Kind.WORKLOAD, 20, FRONT_END),
 
   CRASHES(Kind.FAULT, 55),
   POWER_CUTS(Kind.FAULT, 80, CRASHES),

@@ -2,6 +2,7 @@ package io.vertikv.proof.sim.workload;
 
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.proof.sim.work.SimTraffic;
 import java.util.random.RandomGenerator;
 
 /** The clients of a workload, which share one generator and the counts of their outcomes. */

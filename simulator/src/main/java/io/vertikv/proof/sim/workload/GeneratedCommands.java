@@ -7,6 +7,7 @@ import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.sim.work.SimTraffic;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.proof.workload.RequestOutcome;
 import java.util.ArrayDeque;

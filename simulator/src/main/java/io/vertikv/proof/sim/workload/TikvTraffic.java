@@ -11,6 +11,7 @@ import io.vertikv.proof.sim.ledger.ReferenceStore;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimTikvPort;
 import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.sim.work.SimTraffic;
 import io.vertikv.proof.sim.work.StoredReminder;
 import io.vertikv.proof.sim.work.Work;
 import io.vertikv.store.engine.EngineCursor;

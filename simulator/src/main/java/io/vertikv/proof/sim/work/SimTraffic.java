@@ -1,4 +1,4 @@
-package io.vertikv.proof.sim.workload;
+package io.vertikv.proof.sim.work;
 
 import io.vertikv.proof.check.Verdict;
 import io.vertikv.store.engine.EngineReader;
