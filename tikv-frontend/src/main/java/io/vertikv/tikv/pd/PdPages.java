@@ -1,5 +1,6 @@
 package io.vertikv.tikv.pd;
 
+import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.grpc.PageRequest;
 import io.vertx.core.Future;
@@ -39,10 +40,14 @@ record PdPages(PdCluster.View view, PdRegions regions, ResolvedTimestamp resolve
           member(view.leader()));
       case API + "leader" -> member(view.leader());
       case API + "health" -> array(view.members(), store -> member(store).put("health", store.serves()));
+      // BR and the statement BACKUP begin with it.
+      case API + "config/cluster-version" -> throw CallEnded.unsupported("PD's cluster version, or BR: use `vertikv backup`");
       case API + "config" -> JsonObject.of("replication", JsonObject.of("enable-placement-rules", "false"));
       case API + "min-resolved-ts" -> resolvedAt(resolved.poll());
+      // TiDB warns every minute unless it finds the interval, even without a log backup.
       case "/config" ->
-        JsonObject.of("storage", JsonObject.of("api-version", 1, "enable-ttl", regions.api() == TikvApi.RAW));
+        JsonObject.of("storage", JsonObject.of("api-version", 1, "enable-ttl", regions.api() == TikvApi.RAW),
+            "log-backup", JsonObject.of("enable", false, "max-flush-interval", "3m"));
       default -> null;
     };
   }
