@@ -37,7 +37,7 @@ final class ComparisonFunctions {
 
   private interface ArgumentOrder<T> {
     /** Compares the first argument with the one at the index. */
-    Comparator<T> against(ScalarCall call, int index);
+    Comparator<T> against(ScalarCall call, int index, boolean onlyEquality);
   }
 
   private record ListedValue<T>(RowFunction<T> value, Comparator<T> order) {}
@@ -45,15 +45,15 @@ final class ComparisonFunctions {
   private ComparisonFunctions() {}
 
   static void addTo(SignatureTable table) {
-    add(table, "Int", INT, ComparisonFunctions::integerOrder, _ -> value -> value);
+    add(table, "Int", INT, (call, index, _) -> integerOrder(call, index), _ -> value -> value);
     // Adding zero removes the sign of a zero.
-    add(table, "Real", REAL, (_, _) -> (a, b) -> Double.compare(a + 0.0, b + 0.0), _ -> value -> value + 0.0);
-    add(table, "Decimal", DECIMAL, (_, _) -> MysqlDecimal::compareTo, _ -> ComparisonFunctions::decimalKey);
-    add(table, "String", STRING, (call, _) -> stringOrder(call), ComparisonFunctions::stringKeys);
-    add(table, "Time", TIME, (_, _) -> MysqlTime::compareTo, _ -> MysqlTime::packed);
-    add(table, "Duration", DURATION, (_, _) -> MysqlDuration::compareTo, _ -> MysqlDuration::nanos);
+    add(table, "Real", REAL, (_, _, _) -> (a, b) -> Double.compare(a + 0.0, b + 0.0), _ -> value -> value + 0.0);
+    add(table, "Decimal", DECIMAL, (_, _, _) -> MysqlDecimal::compareTo, _ -> ComparisonFunctions::decimalKey);
+    add(table, "String", STRING, (call, _, onlyEquality) -> stringOrder(call, onlyEquality), ComparisonFunctions::stringKeys);
+    add(table, "Time", TIME, (_, _, _) -> MysqlTime::compareTo, _ -> MysqlTime::packed);
+    add(table, "Duration", DURATION, (_, _, _) -> MysqlDuration::compareTo, _ -> MysqlDuration::nanos);
     // Numbers in JSON are equal if they are close, so they have no key.
-    add(table, "Json", JSON, (call, _) -> (a, b) -> {
+    add(table, "Json", JSON, (call, _, _) -> (a, b) -> {
       call.context().budget().spend(Math.min(a.length(), b.length()));
       return a.compareTo(b);
     }, _ -> null);
@@ -62,13 +62,13 @@ final class ComparisonFunctions {
   private static <T> void add(SignatureTable table, String name, ValueKind<T> kind, ArgumentOrder<T> orders,
       Function<ScalarCall, Function<T, Object>> keys) {
     OPERATORS.forEach((operator, holds) -> table.add(operator + name, INT, call -> {
-      Comparator<T> order = orders.against(call, 1);
+      Comparator<T> order = orders.against(call, 1, holds.test(-1) == holds.test(1));
       return call.binary(kind, kind, (a, b) -> holds.test(order.compare(a, b)) ? 1L : 0L);
     }));
     table.add("NullEQ" + name, INT, call -> {
       RowFunction<T> left = call.argument(0, kind);
       RowFunction<T> right = call.argument(1, kind);
-      Comparator<T> order = Comparator.nullsFirst(orders.against(call, 1));
+      Comparator<T> order = Comparator.nullsFirst(orders.against(call, 1, true));
       return row -> order.compare(left.eval(row), right.eval(row)) == 0 ? 1L : 0L;
     });
     table.add("In" + name, INT, call -> in(call, kind, orders, keys.apply(call)));
@@ -80,7 +80,7 @@ final class ComparisonFunctions {
     Set<Object> constants = new HashSet<>();
     List<ListedValue<T>> others = new ArrayList<>();
     for (int i = 1; i < call.argumentCount(); i++) {
-      ListedValue<T> listed = new ListedValue<>(call.argument(i, kind), orders.against(call, i));
+      ListedValue<T> listed = new ListedValue<>(call.argument(i, kind), orders.against(call, i, true));
       T constant = key != null && call.isConstant(i) ? listed.value().eval(null) : null;
       // The same 64 bits may be two numbers, if only one side is unsigned.
       if (constant == null) others.add(listed);
@@ -109,11 +109,12 @@ final class ComparisonFunctions {
     return (a, b) -> a < 0 || b < 0 ? unsignedIsGreater : Long.compare(a, b);
   }
 
-  private static Comparator<byte[]> stringOrder(ScalarCall call) {
+  private static Comparator<byte[]> stringOrder(ScalarCall call, boolean onlyEquality) {
     Collation collation = Collation.of(call.type());
     PlanBudget budget = call.context().budget();
     return (a, b) -> {
       budget.spend((long) a.length + b.length);
+      if (onlyEquality) return collation.equal(a, b) ? 0 : 1;
       return collation.compare(a, b);
     };
   }

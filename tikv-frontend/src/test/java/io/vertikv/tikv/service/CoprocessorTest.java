@@ -1,0 +1,191 @@
+package io.vertikv.tikv.service;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
+import io.vertikv.tidb.codec.Datums;
+import io.vertikv.tikv.call.CallEnded;
+import io.vertikv.tikv.call.CallResult;
+import io.vertikv.tikv.call.RegionCall;
+import io.vertikv.tikv.call.TikvApi;
+import io.vertikv.tikv.pushdown.CoprocessorMethod;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.tikv.kvproto.Coprocessor.Response;
+
+/** Plans over the rows of transactions. The table has one column, its handle. */
+class CoprocessorTest {
+  private static final ProtoWriter BIGINT = new ProtoWriter().number(1, 8);
+  private static final ProtoWriter HANDLE = new ProtoWriter().number(1, 201).bytes(2, ordered(0)).message(5, BIGINT);
+  private static final int NOT = 3104;
+  private static final int SINE = 2152;
+
+  private final MemoryRegion region = new MemoryRegion();
+  private int pages;
+
+  @Test
+  void aPlanSeesTheSnapshotOfItsTimestamp() {
+    write("Put", 0, 3, 10);
+    write("Del", 1, 2, 20);
+    write("Put", 3, 4, 30);
+    assertEquals(List.of(0L, 1L, 2L), handles(call(request(15, scan(false)))));
+    assertEquals(List.of(0L, 2L), handles(call(request(25, scan(false)))));
+    assertEquals(List.of(3L, 2L, 0L), handles(call(request(35, scan(true)))));
+  }
+
+  @Test
+  void pagesReturnEachRowOnceInBothDirections() {
+    write("Put", 0, 10, 10);
+    write("Del", 3, 5, 20);
+    List<Long> expected = List.of(0L, 1L, 2L, 5L, 6L, 7L, 8L, 9L);
+    assertEquals(expected, allPages(false));
+    assertEquals(expected.reversed(), allPages(true));
+    assertEquals(6, pages);
+  }
+
+  @Test
+  void aLockIsReportedUnlessThePlanEndsBeforeIt() {
+    write("Put", 0, 3, 10);
+    region.prewrite(text(2), text(2), 20, "");
+    assertEquals(20, call(request(25, scan(false))).getLocked().getLockVersion());
+    assertEquals(List.of(0L, 1L, 2L), handles(call(request(15, scan(false)))));
+    ProtoWriter limit = new ProtoWriter().number(1, 5).message(7, new ProtoWriter().number(1, 2));
+    assertEquals(List.of(0L, 1L), handles(call(request(25, scan(false), limit))));
+  }
+
+  @Test
+  void aLockAfterManyRowsEndsThePageAndKeepsThem() {
+    write("Put", 0, 1000, 10);
+    region.prewrite(text(900), text(900), 20, "");
+    Response response = call(request(25, scan(false)));
+    assertEquals(900, handles(response).size());
+    assertArrayEquals(key(900), response.getRange().getEnd().toByteArray());
+  }
+
+  @Test
+  void aOnePhaseCommitComesAfterAPlanThatHasNotSeenIt() {
+    call(request(100, scan(false)));
+    MemoryRegion.assertHas("one_pc_commit_ts: 101", region.prewrite(text(1), text(1), 10, "try_one_pc: true"));
+  }
+
+  @Test
+  void aBatchOfTasksGetsNoPartOfAnAnswer() {
+    write("Put", 0, 3, 10);
+    assertEquals(3, handles(call(request(15, scan(false)).begin(11, 0))).size());
+    Response cut = call(request(15, scan(false)).begin(11, 0).number(10, 1));
+    assertTrue(cut.getRegionError().hasRegionNotFound() && cut.getData().isEmpty(), cut.toString());
+  }
+
+  @Test
+  void aPlanThatHasWaitedBeyondItsDeadlineDoesNotRun() {
+    AtomicLong nanos = new AtomicLong();
+    RegionCall plan = CoprocessorMethod.of(nanos::get).decoder().apply(request(15, scan(false)).toMessage());
+    nanos.set(TimeUnit.SECONDS.toNanos(61));
+    CallEnded ended = assertThrows(CallEnded.class, () -> plan.run(region.tx, TikvApi.TXN.rows()));
+    assertEquals("deadline is exceeded", ended.result().reason());
+  }
+
+  @Test
+  void whatWeLackIsNamedWithItsRemedy() {
+    assertEquals("VertiKV does not compute the function sin (Sin). Run deploy/tidb/setup.sql on each TiDB server",
+        call(request(15, scan(false), selection(SINE, 1))).getOtherError());
+    MemoryRegion.assertHas("the executor Window. Use the version",
+        call(request(15, scan(false), new ProtoWriter().number(1, 14))).getOtherError());
+    MemoryRegion.assertHas("a damaged plan", call(request(15).text(3, "?")).getOtherError());
+  }
+
+  @Test
+  void theDepthOfAnExpressionIsLimited() {
+    write("Put", 0, 2, 10);
+    assertEquals(List.of(1L), handles(call(request(15, scan(false), selection(NOT, 400)))));
+    MemoryRegion.assertHas("400 levels", call(request(15, scan(false), selection(NOT, 401))).getOtherError());
+  }
+
+  private List<Long> allPages(boolean descending) {
+    List<Long> all = new ArrayList<>();
+    for (KeyRange rest = new KeyRange(key(0), key(100));;) {
+      Response page = call(request(25, rest, scan(descending)).number(10, 3));
+      pages++;
+      all.addAll(handles(page));
+      if (!page.hasRange()) return all;
+      rest = descending ? new KeyRange(rest.start(), page.getRange().getStart().toByteArray())
+          : new KeyRange(page.getRange().getEnd().toByteArray(), rest.end());
+    }
+  }
+
+  private void write(String op, int from, int to, long ts) {
+    for (int handle = from; handle < to; handle++) {
+      assertEquals("", region.call("KvPrewrite", "mutations { op: %s key: '%s' value: '\\000' } primary_lock: '%s' start_version: %d"
+          .formatted(op, text(handle), text(handle), ts)));
+      assertEquals("", region.commit(text(handle), ts, ts + 1));
+    }
+  }
+
+  private static byte[] ordered(long number) { return new ByteWriter().u64(number ^ Long.MIN_VALUE).finish(); }
+
+  private static byte[] key(long handle) {
+    return new ByteWriter().u8('t').raw(ordered(7)).u8('_').u8('r').followedBy(ordered(handle));
+  }
+
+  private static String text(long handle) { return HexFormat.of().withPrefix("\\x").formatHex(key(handle)); }
+
+  private static ProtoWriter scan(boolean descending) {
+    ProtoWriter column = new ProtoWriter().number(1, 1).number(2, 8).flag(21, true);
+    return new ProtoWriter().message(2, new ProtoWriter().message(2, column).flag(3, descending));
+  }
+
+  /** By a function that is applied to the handle so many times. */
+  private static ProtoWriter selection(int signature, int times) {
+    ProtoWriter expr = HANDLE;
+    for (int i = 0; i < times; i++)
+      expr = new ProtoWriter().number(1, 10_000).message(3, expr).number(4, signature).message(5, BIGINT);
+    return new ProtoWriter().number(1, 2).message(4, new ProtoWriter().message(1, expr));
+  }
+
+  private static ProtoWriter request(long ts, ProtoWriter... executors) {
+    return request(ts, new KeyRange(key(0), key(Long.MAX_VALUE)), executors);
+  }
+
+  private static ProtoWriter request(long ts, KeyRange range, ProtoWriter... executors) {
+    ProtoWriter plan = new ProtoWriter().item(5, 0);
+    for (ProtoWriter executor : executors) plan.message(2, executor);
+    return MemoryRegion.request("Coprocessor", "tp: 103 start_ts: " + ts).message(3, plan)
+        .message(4, new ProtoWriter().bytes(1, range.start()).bytes(2, range.end()));
+  }
+
+  private Response call(ProtoWriter request) {
+    List<CallResult> results = new ArrayList<>();
+    region.calls.call(TikvApi.TXN, CoprocessorMethod.of(region.loop::nanoTime), request.toMessage(), results::add);
+    region.loop.until(() -> !results.isEmpty());
+    try {
+      return Response.parseFrom(((CallResult.Answered) CoprocessorMethod.forClient(results.getFirst())).response());
+    } catch (IOException damaged) {
+      throw new UncheckedIOException(damaged);
+    }
+  }
+
+  private static List<Object> datums(ProtoMessage chunk) {
+    List<Object> datums = new ArrayList<>();
+    for (ByteReader in = new ByteReader(chunk.bytes(3)); in.remaining() > 0;) datums.add(Datums.read(in));
+    return datums;
+  }
+
+  private static List<Long> handles(Response response) {
+    assertEquals("", response.getOtherError());
+    return ProtoMessage.of(response.getData().toByteArray()).messages(3, CoprocessorTest::datums).stream()
+        .flatMap(List::stream).map(Long.class::cast).toList();
+  }
+}
