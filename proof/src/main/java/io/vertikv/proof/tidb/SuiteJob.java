@@ -75,11 +75,12 @@ final class SuiteJob implements AutoCloseable {
       // A schema lease of 0 is only for a store in TiDB's process.
       String config = read(suite.resolve("config.toml")).replaceFirst("(?m)^lease = .*", "");
       servers = TidbOnNode.start(folder.resolve("start" + ++starts), config);
-      return;
     }
     // Some files empty the blacklist, or reset the variables of the setup file.
     try (TidbSession session = servers.tidb().connect()) {
       session.execute(Files.readString(TidbServer.SETUP));
+      // TiDB would repeat each refused CREATE RESOURCE GROUP for minutes.
+      session.execute("SET GLOBAL tidb_enable_resource_control = OFF");
     }
   }
 

@@ -109,7 +109,7 @@ class TikvPortsTest {
   @Test
   void whatAPortLacksIsRefusedByName() {
     ProtoWriter none = new ProtoWriter();
-    assertEquals("VertiKV does not support the coprocessor (Coprocessor)", inBatch(txn, 22, none).text(4));
+    assertEquals("VertiKV does not support coprocessor plugins (RawCoprocessor)", inBatch(txn, 34, none).text(2));
     assertEquals("VertiKV does not support pipelined transactions (KvFlush)",
         inBatch(txn, 37, none).message(2).text(3));
     assertEquals("VertiKV does not support command 999 of BatchCommands", inBatch(txn, 999, none).message(1).text(1));

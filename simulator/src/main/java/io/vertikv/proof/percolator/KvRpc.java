@@ -1,6 +1,7 @@
 package io.vertikv.proof.percolator;
 
 import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.TikvApi;
 
 /** The methods of the service {@code tikvpb.Tikv} that the client calls. */
@@ -8,6 +9,7 @@ public enum KvRpc {
   GET("KvGet", 2),
   BATCH_GET("KvBatchGet", 5),
   SCAN("KvScan", 3),
+  COPROCESSOR("Coprocessor", 4),
   PESSIMISTIC_LOCK("KvPessimisticLock", 2),
   PESSIMISTIC_ROLLBACK("KVPessimisticRollback", 2),
   HEARTBEAT("KvTxnHeartBeat", 2),
@@ -36,9 +38,12 @@ public enum KvRpc {
   /** The last one, of the response or of a pair that was read; null: there is none. */
   KvError errorOf(ProtoMessage response) {
     if (response.has(errorField))
-      return api() == TikvApi.RAW
+      return api() == TikvApi.RAW || this == COPROCESSOR
           ? KvError.aborted(response.text(errorField))
           : new KvError(response.message(errorField));
+    int locked = 3;
+    if (this == COPROCESSOR && response.has(locked))
+      return new KvError(new ProtoWriter().bytes(KvError.LOCKED, response.bytes(locked)).toMessage());
     if (this != BATCH_GET && this != SCAN) return null;
     int pairs = 2;
     int error = 1;

@@ -202,7 +202,8 @@ public final class PercolatorBank {
       client.note("reads all accounts");
       done.accept(true);
     });
-    if (client.oneIn(3)) snapshot.get(accounts);
+    if (client.world().port().runsPlans() && client.oneIn(2)) snapshot.checksum(accounts);
+    else if (client.oneIn(3)) snapshot.get(accounts);
     else if (client.oneIn(2)) snapshot.scan(accounts, false);
     else snapshot.scan(accounts.reversed(), true);
   }

@@ -1,9 +1,13 @@
 package io.vertikv.proof.percolator;
 
 import io.vertikv.proof.check.stamped.StampedRead;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;
+import io.vertikv.tidb.analyze.PairChecksum;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +22,8 @@ public final class StampedSnapshot {
   private static final int PAIRS = 2;
   private static final int KEY = 2;
   private static final int VALUE = 3;
+  private static final int CHECKSUM_REQUEST = 105;
+  private static final int COVERED_RANGE = 5;
 
   private final ClientLife client;
   private final long ts;
@@ -72,6 +78,41 @@ public final class StampedSnapshot {
           add(covered, part.response);
           scan(keys.subList(covered.size(), keys.size()), backward);
         }).send(keys.subList(0, 1), () -> done.accept(reads));
+  }
+
+  /**
+   * Asks the coprocessor for checksums, page by page. Each must be that of the values that are read afterwards.
+   *
+   * @param keys all that may exist in a range, ascending
+   */
+  public void checksum(List<String> keys) {
+    if (keys.isEmpty()) {
+      done.accept(reads);
+      return;
+    }
+    int keysMax = 1 + client.world().random().nextInt(keys.size());
+    call(KvRpc.COPROCESSOR, part -> {
+      String last = keys.stream().filter(part.region::contains).toList().getLast();
+      return new ProtoWriter().number(2, CHECKSUM_REQUEST).number(7, ts).number(16, keysMax)
+          .message(4, new ProtoWriter().text(1, keys.getFirst()).text(2, last + '\0'));
+    }, part -> {
+      String end = part.response.message(COVERED_RANGE).text(2);
+      List<String> covered = keys.stream().filter(key -> part.region.contains(key) && (end.isEmpty() || key.compareTo(end) < 0)).toList();
+      new StampedSnapshot(client, ts, found -> {
+        if (found.size() == covered.size()) compare(part.response.bytes(2), found);
+        reads.addAll(found);
+        checksum(keys.subList(covered.size(), keys.size()));
+      }).get(covered);
+    }).send(keys.subList(0, 1), () -> done.accept(reads));
+  }
+
+  private void compare(byte[] checksum, List<StampedRead> found) {
+    PairChecksum expected = new PairChecksum();
+    for (StampedRead read : found)
+      if (read.value() != null) expected.add(Bytes.utf8(read.key()).array(), Span.whole(Bytes.utf8(read.value()).array()));
+    client.note("checks a page of the coprocessor");
+    if (!Arrays.equals(checksum, expected.toResponse(1).toByteArray()))
+      client.world().violation().accept("the coprocessor's checksum is not that of " + found);
   }
 
   private void add(List<String> keys, ProtoMessage response) {

@@ -24,6 +24,9 @@ public interface TikvPort {
   /** @param done gets null if the call broke or took too long, so that it may take effect at any time */
   void call(long store, KvRpc method, byte[] request, Consumer<ProtoMessage> done);
 
+  /** True if {@link KvRpc#COPROCESSOR} may be called. It is answered in the form that nodes send each other. */
+  default boolean runsPlans() { return false; }
+
   void timestamp(LongConsumer done);
 
   /** @param done gets null if there is no answer */

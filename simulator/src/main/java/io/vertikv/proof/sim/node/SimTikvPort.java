@@ -5,6 +5,7 @@ import io.vertikv.proof.percolator.TikvPort;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.mutation.TikvSabotage;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.sim.work.Work;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
@@ -84,6 +85,10 @@ public final class SimTikvPort implements TikvPort {
       case CallResult.Refused(String reason) -> throw new SimViolation(rpc.wireName() + " was refused: " + reason);
     }));
   }
+
+  /** As for TiDB, which also uses etcd. */
+  @Override
+  public boolean runsPlans() { return cluster.has(SimFeature.ETCD); }
 
   @Override
   public void timestamp(LongConsumer done) {
