@@ -92,7 +92,10 @@ final class WatchStream implements PushSource {
   @Override
   public void take(int room, Consumer<CallResult> done) {
     int arrived = requests.size();
-    calls.send(EtcdMethods.HISTORY, HistoryPage.request(leastNext(), room / 2), room, CallResult.then(done, response -> {
+    // A client gives its watches up after a refusal, although a lack of memory or disk space passes.
+    Consumer<CallResult> failed = result -> done.accept(
+        result instanceof CallResult.Refused(String reason) && calls.isOn() ? new CallResult.Undetermined(reason) : result);
+    calls.send(EtcdMethods.HISTORY, HistoryPage.request(leastNext(), room / 2), room, CallResult.then(failed, response -> {
       ProtoWriter out = new ProtoWriter();
       if (!closed) respond(HistoryPage.of(response), arrived, out, room / 2);
       done.accept(CallResult.of(out));

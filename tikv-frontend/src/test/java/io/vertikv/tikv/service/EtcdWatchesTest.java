@@ -7,9 +7,14 @@ import static io.vertikv.tikv.service.MemoryEtcd.key;
 import static io.vertikv.tikv.service.MemoryEtcd.number;
 import static io.vertikv.tikv.service.MemoryEtcd.pair;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.vertikv.resp.session.client.Watches;
 import io.vertikv.store.proto.ProtoWriter;
+import io.vertikv.tikv.call.CallResult;
+import io.vertikv.tikv.grpc.Rpc;
+import io.vertikv.txn.region.RegionFailure;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -64,6 +69,15 @@ class EtcdWatchesTest {
   void aWatchWithoutKeysOrWithATakenIdIsRefused() {
     stream.send(CREATE, pair("b", "a")).send(CREATE, key("a").number(7, 4)).send(CREATE, key("b").number(7, 4));
     gets("-1@1 created canceled 0", "4@1 created", "-1@1 created canceled 0");
+  }
+
+  @Test
+  void aRefusedReadingEndsTheStreamSoThatItsClientResumes() {
+    List<CallResult> results = new ArrayList<>();
+    etcd.region.failures = () -> new RegionFailure.TooLarge(2, 1);
+    stream.send(CREATE, key("a")).source.take(Rpc.USUAL_ROOM, results::add);
+    etcd.region.loop.elapse(0);
+    assertInstanceOf(CallResult.Undetermined.class, results.getFirst());
   }
 
   @Test

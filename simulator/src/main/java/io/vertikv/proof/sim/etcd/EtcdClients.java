@@ -48,6 +48,10 @@ final class EtcdClients {
 
   /** @param failed runs after a pause, if the call is refused or its outcome is unknown */
   void call(TikvMethod method, ProtoWriter request, Runnable failed, Consumer<ProtoMessage> answered) {
+    send(method, request, _ -> later(failed), answered);
+  }
+
+  private void send(TikvMethod method, ProtoWriter request, Consumer<CallResult> failed, Consumer<ProtoMessage> answered) {
     long seen = order.newest();
     ProtoMessage sent = TikvSabotage.etcdRequest(cluster.mutation(), method, request.toMessage());
     cluster.tikv().askEtcd((node, reply) -> node.etcd().call(method, sent, CallLimits.RESPONSE_BYTES_MAX, reply), result -> {
@@ -58,14 +62,15 @@ final class EtcdClients {
         answered.accept(response);
       } else {
         requireExpected(result);
-        later(failed);
+        failed.accept(result);
       }
     });
   }
 
   static void requireExpected(CallResult failure) {
     if (failure instanceof CallResult.Refused(String reason))
-      SimViolation.check(reason.equals(EtcdError.LEASE_NOT_FOUND.text()) || reason.endsWith("upgrade all nodes"), "etcd refused a call: %s", reason);
+      SimViolation.check(reason.equals(EtcdError.LEASE_NOT_FOUND.text()) || reason.endsWith("upgrade all nodes")
+          || reason.startsWith("the disk is full"), "etcd refused a call: %s", reason);
   }
 
   /** See {@link RevisionOrder.Swap}. @param lease 0: none */
@@ -76,7 +81,10 @@ final class EtcdClients {
     ProtoWriter delete = new ProtoWriter().message(3, new ProtoWriter().text(1, deleted));
     ProtoWriter txn = new ProtoWriter().message(2, put).message(2, delete);
     order.begin(swap);
-    call(EtcdMethods.TXN, ifModified < 0 ? txn : txn.message(1, comparison), failed, response -> {
+    send(EtcdMethods.TXN, ifModified < 0 ? txn : txn.message(1, comparison), failure -> {
+      if (failure instanceof CallResult.Refused) order.notDone(swap);
+      later(failed);
+    }, response -> {
       boolean succeeded = response.flag(2);
       order.answered(swap, revisionOf(response), succeeded);
       if (succeeded) acknowledged++;

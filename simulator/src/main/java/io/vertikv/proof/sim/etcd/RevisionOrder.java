@@ -46,8 +46,10 @@ final class RevisionOrder {
 
   void begin(Swap swap) { swaps.put(swap.value, new Begun(swap, newest)); }
 
+  void notDone(Swap swap) { swaps.remove(swap.value); }
+
   void answered(Swap swap, long revision, boolean succeeded) {
-    if (!succeeded) swaps.remove(swap.value);
+    if (!succeeded) notDone(swap);
     claim(revision, swap + (succeeded ? " has succeeded" : " has failed"), state -> succeeded
         ? state.get(swap.key) instanceof SeenPair pair && pair.modified() == revision && pair.value().equals(swap.value)
         : !swap.holds(state));
