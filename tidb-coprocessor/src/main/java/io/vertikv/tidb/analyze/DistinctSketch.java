@@ -2,22 +2,22 @@ package io.vertikv.tidb.analyze;
 
 import com.dynatrace.hash4j.hashing.Hashing;
 import io.vertikv.store.proto.ProtoWriter;
-import io.vertikv.tidb.type.PlanBudget;
+import io.vertikv.tidb.plan.PlanPage;
 import java.util.HashSet;
 import java.util.Set;
 
 /** Estimates the number of distinct values from the hashes that end in enough zero bits (Flajolet and Martin, 1985). */
 final class DistinctSketch {
-  private static final int HASH_BYTES = 64;
+  private static final int HASH_BYTES = 11;
 
   private final long sizeMax;
-  private final PlanBudget budget;
+  private final PlanPage page;
   private final Set<Long> hashes = new HashSet<>();
   private long mask;
 
-  DistinctSketch(long sizeMax, PlanBudget budget) {
+  DistinctSketch(long sizeMax, PlanPage page) {
     this.sizeMax = sizeMax;
-    this.budget = budget;
+    this.page = page;
   }
 
   /** TiDB stores sketches and merges them later, so this must never change. */
@@ -25,10 +25,12 @@ final class DistinctSketch {
 
   void add(long hash) {
     if ((hash & mask) != 0 || !hashes.add(hash)) return;
-    if (mask == 0) budget.keep(HASH_BYTES);
+    page.addResult(HASH_BYTES);
     if (hashes.size() <= sizeMax) return;
     mask = 2 * mask + 1;
+    long before = hashes.size();
     hashes.removeIf(each -> (each & mask) != 0);
+    page.addResult(HASH_BYTES * (hashes.size() - before));
   }
 
   /** A {@code tipb.FMSketch}. */

@@ -46,6 +46,7 @@ public final class RowSampling {
 
   public RowSampling(ProtoMessage request, PlanPage page, RandomGenerator random) {
     this.page = page;
+    page.enlarge();
     this.random = random;
     context = new EvalContext(0, ZoneOffset.UTC, 0, page);
     row = new TableRecord(request.messages(4, ScannedRow.ScannedColumn::of), request.numbers(7), context);

@@ -16,12 +16,13 @@ import java.util.List;
 public final class PlanPage implements PlanBudget, AutoCloseable {
   /** Some tens of milliseconds. */
   private static final long PAGE_STEPS = 16 << 20;
-  /** Some seconds, which only a single row can reach. */
+  /** Of one row: some seconds. */
   private static final long STEPS_MAX = 1L << 30;
   private static final int STEPS_PER_KEY = 128;
   private static final int STEPS_PER_RANGE = 2048;
   private static final int STEPS_PER_REPORT = 1 << 16;
   private static final long RESULT_BYTES = 512 << 10;
+  private static final long LARGE_RESULT_BYTES = 2 << 20;
   /** A byte of the result is held as an object, in a buffer that grows, and in copies. */
   private static final int HEAP_PER_RESULT_BYTE = 4;
 
@@ -32,6 +33,8 @@ public final class PlanPage implements PlanBudget, AutoCloseable {
   private final long keysMax;
   private final long bytesMax;
   private boolean descending;
+  private boolean mayBeCut = true;
+  private long resultBytesMax = RESULT_BYTES;
   private int openedRanges;
   /** Null: between two ranges. */
   private PairCursor cursor;
@@ -40,6 +43,7 @@ public final class PlanPage implements PlanBudget, AutoCloseable {
   private long steps;
   private long reportedSteps;
   private long stepsBeforeScan;
+  private long stepsBeforeRow;
   private long seenKeys;
   private long keys;
   private long bytes;
@@ -62,14 +66,27 @@ public final class PlanPage implements PlanBudget, AutoCloseable {
   /** Before the first pair. */
   void descend() { descending = true; }
 
+  /**
+   * TiDB's index merge, which asks for no pages, forgets that its scan of a table descends, and would skip what a page has left.
+   * Only the request's budget then bounds the scan.
+   */
+  void descendInTable() {
+    descend();
+    mayBeCut = rowsMax != Long.MAX_VALUE;
+  }
+
+  /** For a result that is a selection of a fixed size, since each page repeats it. */
+  public void enlarge() { resultBytesMax = LARGE_RESULT_BYTES; }
+
   /** At the next key that has a value; null: the page has ended. */
   public PairCursor next() {
     while (covered == null && advance()) {
-      if (seenKeys > 0 && isFull()) {
+      if (mayBeCut && seenKeys > 0 && isFull()) {
         cutBefore(cursor.key());
         break;
       }
       seenKeys++;
+      stepsBeforeRow = steps;
       Span value = cursor.value();
       spend(STEPS_PER_KEY + (value == null ? 0 : value.length() / 2L));
       if (value == null) continue;
@@ -95,7 +112,7 @@ public final class PlanPage implements PlanBudget, AutoCloseable {
   private boolean isFull() {
     long spent = steps - stepsBeforeScan;
     // A lock would discard the work that was done.
-    return spent >= PAGE_STEPS || resultBytes >= RESULT_BYTES || rows >= rowsMax || keys >= keysMax || bytes >= bytesMax
+    return spent >= PAGE_STEPS || resultBytes >= resultBytesMax || rows >= rowsMax || keys >= keysMax || bytes >= bytesMax
         || (spent >= STEPS_PER_REPORT && cursor.isLocked());
   }
 
@@ -119,7 +136,7 @@ public final class PlanPage implements PlanBudget, AutoCloseable {
   public void spend(long more) {
     steps += more;
     if (steps - reportedSteps < STEPS_PER_REPORT) return;
-    if (steps > STEPS_MAX)
+    if (steps - stepsBeforeRow > STEPS_MAX)
       throw new PlanRefused("a single row takes more than " + STEPS_MAX + " steps in VertiKV. Let TiDB compute the "
           + "slow function: add it to mysql.expr_pushdown_blacklist");
     budget.spend(steps - reportedSteps);

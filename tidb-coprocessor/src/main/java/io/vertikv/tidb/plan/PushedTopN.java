@@ -43,6 +43,7 @@ final class PushedTopN implements RowSupply {
     this.source = source;
     this.width = width;
     this.page = page;
+    page.enlarge();
     limit = plan.number(2) < 0 ? Long.MAX_VALUE : plan.number(2);
     partitions = compiler.partitionKeys(plan, 4);
     for (ProtoMessage item : plan.messages(1, each -> each)) {

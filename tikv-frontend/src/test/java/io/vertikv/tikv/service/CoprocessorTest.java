@@ -76,6 +76,14 @@ class CoprocessorTest {
   }
 
   @Test
+  void aDescendingScanOfATableIsCutOnlyIfItAsksForPages() {
+    write("Put", 0, 1000, 10);
+    region.prewrite(text(100), text(100), 20, "");
+    assertTrue(call(request(25, scan(true))).hasLocked());
+    assertEquals(899, handles(call(request(25, scan(true)).number(10, 5000))).size());
+  }
+
+  @Test
   void aOnePhaseCommitComesAfterAPlanThatHasNotSeenIt() {
     call(request(100, scan(false)));
     MemoryRegion.assertHas("one_pc_commit_ts: 101", region.prewrite(text(1), text(1), 10, "try_one_pc: true"));
