@@ -52,6 +52,9 @@ public enum Collation {
    */
   public int compare(byte[] left, byte[] right) { return compare(left, right, true); }
 
+  /** False if {@link #key} refuses some strings. */
+  public boolean hasAllKeys() { return this != GBK_CHINESE_CI && this != GB18030_CHINESE_CI; }
+
   /** Refuses fewer strings than {@link #compare}. */
   public boolean equal(byte[] left, byte[] right) { return compare(left, right, false) == 0; }
 

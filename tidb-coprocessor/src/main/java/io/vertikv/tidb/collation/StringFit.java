@@ -4,12 +4,14 @@ import io.vertikv.tidb.type.EvalContext;
 import io.vertikv.tidb.type.FieldType;
 import io.vertikv.tidb.type.MysqlError;
 import io.vertikv.tidb.type.MysqlType;
+import io.vertikv.tidb.type.PlanRefused;
 import java.util.Arrays;
 
 /** Holds strings to the length of their type, and to the size that TiDB allows. */
 public final class StringFit {
   /** The default of {@code max_allowed_packet}. A plan does not carry the session's value. */
   private static final int PACKET_BYTES_MAX = 64 << 20;
+  private static final int GREATEST_SETTING = 1 << 30;
 
   private StringFit() {}
 
@@ -27,6 +29,9 @@ public final class StringFit {
   /** If the result of a function is too large, warns and returns false, or throws {@link MysqlError}. */
   public static boolean fitsPacket(long bytes, String function, EvalContext context) {
     if (bytes <= PACKET_BYTES_MAX) return true;
+    if (bytes <= GREATEST_SETTING)
+      throw PlanRefused.unsupported("a result of " + function + "() above " + PACKET_BYTES_MAX + " bytes",
+          "Add the function to mysql.expr_pushdown_blacklist");
     MysqlError error = new MysqlError(1301,
         "Result of " + function + "() was larger than max_allowed_packet (" + PACKET_BYTES_MAX + ") - truncated");
     if (!context.has(EvalContext.IGNORE_TRUNCATE | EvalContext.TRUNCATE_AS_WARNING)) throw error;

@@ -54,7 +54,7 @@ final class ComparisonFunctions {
     add(table, "Duration", DURATION, (_, _, _) -> MysqlDuration::compareTo, _ -> MysqlDuration::nanos);
     // Numbers in JSON are equal if they are close, so they have no key.
     add(table, "Json", JSON, (call, _, _) -> (a, b) -> {
-      call.context().budget().spend(Math.min(a.length(), b.length()));
+      call.context().budget().spend((long) a.length() + b.length());
       return a.compareTo(b);
     }, _ -> null);
   }
@@ -121,6 +121,7 @@ final class ComparisonFunctions {
 
   private static Function<byte[], Object> stringKeys(ScalarCall call) {
     Collation collation = Collation.of(call.type());
+    if (!collation.hasAllKeys()) return null;
     long growthMax = collation.isBin() ? 1 : 6;
     return text -> {
       call.context().allocate(growthMax * text.length);

@@ -1,13 +1,8 @@
 package io.vertikv.tidb.function;
 
-import static io.vertikv.tidb.expression.ValueKind.DECIMAL;
-import static io.vertikv.tidb.expression.ValueKind.DURATION;
 import static io.vertikv.tidb.expression.ValueKind.INT;
 import static io.vertikv.tidb.expression.ValueKind.JSON;
-import static io.vertikv.tidb.expression.ValueKind.REAL;
 import static io.vertikv.tidb.expression.ValueKind.STRING;
-import static io.vertikv.tidb.expression.ValueKind.TIME;
-import static io.vertikv.tidb.expression.ValueKind.VECTOR;
 
 import io.vertikv.tidb.expression.ColumnValues;
 import io.vertikv.tidb.expression.RowFunction;
@@ -21,7 +16,6 @@ import io.vertikv.tidb.json.JsonStrings;
 import io.vertikv.tidb.json.JsonTextReader;
 import io.vertikv.tidb.json.MysqlJsonPath;
 import io.vertikv.tidb.type.EvalContext;
-import io.vertikv.tidb.type.FieldType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +36,7 @@ final class JsonSignatures {
     table.add("JsonTypeSig", STRING, call -> call.unary(JSON, value -> value.typeName().getBytes(StandardCharsets.US_ASCII)));
     table.add("JsonValidJsonSig", INT, call -> call.unary(JSON, value -> 1L));
     table.add("JsonValidStringSig", INT, call -> call.unary(STRING, text -> JsonTextReader.isValid(text, call.context()) ? 1L : 0L));
-    table.add("JsonValidOthersSig", INT, call -> call.unary(otherKind(call.argumentType(0)), value -> 0L));
+    table.add("JsonValidOthersSig", INT, call -> call.unary(ValueKind.of(call.argumentType(0)), value -> 0L));
     table.add("JsonArraySig", JSON, call -> {
       List<RowFunction<BinaryJson>> values = call.argumentsFrom(0, JSON);
       return row -> JsonContainers.array(values.stream().map(value -> orNull(value.eval(row))).toList(), call.context());
@@ -52,17 +46,6 @@ final class JsonSignatures {
         call -> call.binary(JSON, JSON, (value, array) -> JsonOrder.isMember(value, array, call.context().budget()) ? 1L : 0L));
     table.add("JsonContainsSig", INT, JsonSignatures::contains);
     table.add("JsonLengthSig", INT, JsonSignatures::length);
-  }
-
-  private static ValueKind<?> otherKind(FieldType type) {
-    return switch (type.type()) {
-      case FLOAT, DOUBLE -> REAL;
-      case DECIMAL -> DECIMAL;
-      case DATE, DATETIME, TIMESTAMP -> TIME;
-      case DURATION -> DURATION;
-      case VECTOR -> VECTOR;
-      default -> INT;
-    };
   }
 
   /** Parses the values of an argument. A constant is parsed once, at its first use: without a row there is no error. */

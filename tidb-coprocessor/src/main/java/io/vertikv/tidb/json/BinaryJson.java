@@ -226,7 +226,9 @@ public final class BinaryJson implements Comparable<BinaryJson> {
     int high = count();
     while (low < high) {
       int middle = (low + high) >>> 1;
-      int order = Arrays.compareUnsigned(key(middle), key);
+      int entry = HEADER_BYTES + middle * KEY_ENTRY_BYTES;
+      int start = offset + (int) unsigned(entry, 4);
+      int order = Arrays.compareUnsigned(bytes, start, start + (int) unsigned(entry + 4, 2), key, 0, key.length);
       if (order == 0) return child(middle);
       if (order < 0) low = middle + 1;
       else high = middle;

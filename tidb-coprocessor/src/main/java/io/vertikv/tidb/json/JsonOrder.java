@@ -80,7 +80,7 @@ public final class JsonOrder {
   /** JSON_CONTAINS. */
   public static boolean contains(BinaryJson whole, BinaryJson part, PlanBudget budget) {
     if (!whole.isContainer()) return equal(whole, part, budget);
-    budget.spend((long) whole.size() + part.size());
+    budget.spend(part.size());
     if (whole.type() == part.type()) {
       for (int i = 0; i < part.count(); i++) {
         BinaryJson within = whole.type() == JsonTypeCode.OBJECT ? whole.member(part.key(i)) : whole;

@@ -16,7 +16,7 @@ public final class TimeZones {
 
   private TimeZones() {}
 
-  /** TiDB sends no name for a fixed offset, and "System" until it has read the name of its own zone. Throws {@link PlanRefused}. */
+  /** TiDB sends no name for a fixed offset, and "System" while it cannot name its own zone. Throws {@link PlanRefused}. */
   public static ZoneId of(String name, long offsetSeconds) {
     try {
       if (name.isEmpty() || name.equals("System")) return ZoneOffset.ofTotalSeconds(Math.toIntExact(offsetSeconds));

@@ -10,8 +10,6 @@ public final class EvalContext {
   public static final int TRUNCATE_AS_WARNING = 1 << 1;
   public static final int IN_INSERT = 1 << 3;
   public static final int IN_UPDATE_OR_DELETE = 1 << 4;
-  public static final int IN_SELECT = 1 << 5;
-  public static final int IGNORE_ZERO_IN_DATE = 1 << 7;
   public static final int DIVIDED_BY_ZERO_AS_WARNING = 1 << 8;
   /** As in TiKV. More are only counted. */
   private static final int WARNINGS_MAX = 64;

@@ -19,7 +19,6 @@ public record FieldType(MysqlType type, long flags, int length, int decimals, in
   public static final int UNSIGNED = 1 << 5;
   public static final int PARSE_TO_JSON = 1 << 18;
   public static final int IS_BOOLEAN = 1 << 19;
-  public static final int ENUM_SET_AS_INT = 1 << 21;
   private static final int BINARY_COLLATION = -63;
 
   /** Without a length, decimals or a character set. */
