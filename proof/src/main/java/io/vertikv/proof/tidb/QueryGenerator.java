@@ -83,7 +83,7 @@ final class QueryGenerator {
     GeneratedIndex index = pick(table.indexes);
     String from = " FROM t USE INDEX (" + index.name() + ")";
     GeneratedExpression key = use(GeneratedExpression.of(index.columns().getFirst()));
-    return switch (random.nextInt(12)) {
+    return switch (random.nextInt(14)) {
       case 0 -> query("filter", "Selection", "SELECT " + someColumns() + SCAN + filter());
       case 1 -> query("truth", "Selection", "SELECT n" + SCAN + " WHERE "
           + use(pick(ofKind(columns, pick(KINDS.subList(0, KINDS.indexOf("json")))))).sql());
@@ -103,6 +103,10 @@ final class QueryGenerator {
       case 9 -> query("covering index", "Scan", "SELECT " + shown(index.columns())
           + maybe(", " + shown(table.indexes.getFirst().columns())) + from + maybe(range(index)));
       case 10 -> query("lookup", "Scan", "SELECT " + someColumns() + from + pick(List.of(range(index), filter())));
+      case 11 -> query("converting aggregate", "Agg", HASHED + choose("{SUM|AVG|BIT_OR}") + "(" + operand(pick(KINDS)).sql() + ")"
+          + SCAN + " WHERE n = " + pick(rows));
+      case 12 -> query("union", "Selection", "SELECT n FROM (" + numbers() + " UNION ALL " + numbers() + ") u WHERE IF(v "
+          + choose("{<|=|>} {0|1|2.5}") + ", 1, 0)");
       default -> query("pushed lookup", "LookUp", "SELECT /*+ INDEX_LOOKUP_PUSHDOWN(t, " + index.name() + ") */ "
           + someColumns() + " FROM t" + maybe(range(index)));
     };
@@ -127,6 +131,8 @@ final class QueryGenerator {
     return " WHERE " + column + SqlTemplates.fill(" {IS NULL|IS NOT NULL|{=|<|<=|>|>=|<>} {stored}|IN ({stored}, {stored})}",
         random, _ -> "(SELECT " + column + SCAN + " WHERE n = " + pick(rows) + ")");
   }
+
+  private String numbers() { return "SELECT n, " + use(pick(ofKind(columns, choose("{int|real|decimal}")))).sql() + " v" + SCAN; }
 
   private String sortKey() { return operand(pick(KINDS)).sql() + maybe(" DESC"); }
 

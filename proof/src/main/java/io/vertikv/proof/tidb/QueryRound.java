@@ -20,6 +20,8 @@ final class QueryRound {
   /** A store reports no more for one request. */
   private static final int WARNINGS_MAX = 64;
   private static final int HINT_NOT_APPLIED = 1815;
+  /** TiDB shows any other code that a store sends as 1105, so then the texts are compared. */
+  private static final Set<Integer> KEPT_CODES = Set.of(1292, 1365, 1690);
   private static final int SINGLE_ROWS = 3;
   private static final int EXPLAIN_ONE_IN = 20;
   /** SHOW BUILTINS lacks them. */
@@ -47,17 +49,18 @@ final class QueryRound {
     random = new SplittableRandom(seed);
   }
 
-  /** Makes a TiDB compute all functions and aggregates itself. */
+  /** Makes a TiDB compute all functions, aggregates and top-N itself. */
   static void blacklistAll(TidbSession oracle) {
     String names = Stream.concat(UNLISTED.stream(), oracle.rows("SHOW BUILTINS").stream().map(List::getFirst))
         .map(name -> "('" + name + "')").collect(Collectors.joining(", "));
-    oracle.execute("INSERT INTO mysql.expr_pushdown_blacklist (name) VALUES " + names, "ADMIN RELOAD expr_pushdown_blacklist");
+    oracle.execute("INSERT INTO mysql.expr_pushdown_blacklist (name) VALUES " + names, "ADMIN RELOAD expr_pushdown_blacklist",
+        "INSERT INTO mysql.opt_rule_blacklist VALUES ('topn_push_down')", "ADMIN RELOAD opt_rule_blacklist");
   }
 
   void createTable() throws IOException {
     String database = "seed" + seed;
     onBoth(List.of("DROP DATABASE IF EXISTS " + database, "CREATE DATABASE " + database, "USE " + database,
-        "CREATE TEMPORARY TABLE sink (v INT)", "SET time_zone = 'UTC', tidb_opt_fix_control = '44262:ON'"));
+        "CREATE TEMPORARY TABLE sink (v INT)", "SET GLOBAL tidb_enable_stmt_summary = OFF", "SET time_zone = 'UTC', tidb_opt_fix_control = '44262:ON', tidb_executor_concurrency = 1"));
     SqlTemplates rules = new SqlTemplates(List.of("tables.templates"));
     table = new GeneratedTable(rules, random, column -> oracle.ask("CREATE TEMPORARY TABLE probe (" + column + ")").error() == null);
     onBoth(table.statements);
@@ -86,6 +89,8 @@ final class QueryRound {
     answered.accept("ANALYZE");
     String ofTable = " WHERE table_id = (SELECT tidb_table_id FROM information_schema.tables "
         + "WHERE table_schema = DATABASE() AND table_name = 't')";
+    // The oracle's store counts nothing for a clustered key with a prefix.
+    if (table.statements.stream().anyMatch(sql -> sql.matches(".*\\(2\\)[\\w, ]*\\) CLUSTERED.*"))) ofTable += " AND (is_index, hist_id) <> (1, 1)";
     compare(new GeneratedQuery("statistics", "SELECT is_index, hist_id, distinct_count, null_count "
         + "FROM mysql.stats_histograms" + ofTable, "Scan", List.of()));
   }
@@ -116,7 +121,8 @@ final class QueryRound {
     }
     if (++compared % EXPLAIN_ONE_IN != 0) return;
     report.explained(query.form(), pushes(ours, query.sql(), query.executor()));
-    if (pushes(oracle, query.sql(), "Selection|Agg")) throw new TrialFailed("the oracle pushes down " + query.sql());
+    // A bare column as a condition has no name for the blacklist.
+    if (!query.form().equals("truth") && pushes(oracle, query.sql(), "Selection|Agg|TopN")) throw new TrialFailed("the oracle pushes down " + query.sql());
   }
 
   private static boolean pushes(TidbSession session, String sql, String executors) {
@@ -144,7 +150,7 @@ final class QueryRound {
 
   static boolean agree(GeneratedQuery query, TidbAnswer expected, TidbAnswer actual) {
     if (expected.error() != null || actual.error() != null)
-      return expected.error() != null && actual.error() != null && expected.error().code() == actual.error().code();
+      return expected.error() != null && actual.error() != null && identity(expected.error()).equals(identity(actual.error()));
     return warningCodes(expected).equals(warningCodes(actual)) && (query.isOrdered()
         ? expected.rows().equals(actual.rows()) : counted(expected).equals(counted(actual)));
   }
@@ -153,8 +159,12 @@ final class QueryRound {
     return answer.rows().stream().collect(Collectors.groupingBy(row -> row, Collectors.counting()));
   }
 
-  private static Set<Integer> warningCodes(TidbAnswer answer) {
-    return warnings(answer).map(Diagnostic::code).collect(Collectors.toSet());
+  private static Set<String> warningCodes(TidbAnswer answer) {
+    return warnings(answer).map(QueryRound::identity).collect(Collectors.toSet());
+  }
+
+  private static String identity(Diagnostic diagnostic) {
+    return KEPT_CODES.contains(diagnostic.code()) ? Integer.toString(diagnostic.code()) : diagnostic.message();
   }
 
   /** The oracle cannot follow a hint to push down. */
@@ -166,7 +176,7 @@ final class QueryRound {
   private String describe(GeneratedQuery query, TidbAnswer expected, TidbAnswer actual, String row) {
     String columns = table.columns.stream().filter(column -> query.sql().contains(column.name()))
         .map(column -> column.name() + " " + column.type() + (row == null ? ""
-            : " = " + readable(oracle.value("SELECT QUOTE(" + column.name() + ") FROM t WHERE n = " + row))))
+            : " = " + readable(oracle.value("SELECT CONCAT(" + column.name() + ") FROM t WHERE n = " + row))))
         .collect(Collectors.joining(", "));
     return "  seed %s: %s%n    with   %.400s%n    oracle %s%n    ours   %s".formatted(seed,
         row == null ? query.sql() : query.uses().getFirst().sql() + " at n = " + row, columns,

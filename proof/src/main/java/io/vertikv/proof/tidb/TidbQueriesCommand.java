@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 /** {@code vertikv trial tidb queries}. */
 @Command(name = "queries", header = "Compare generated queries with and without push-down.",
     description = "The oracle is a second TiDB on its own test store, with all functions on its blacklist. "
-        + "Fails if rows, an error's code or the codes of the warnings differ.")
+        + "Fails if rows, errors or warnings differ.")
 final class TidbQueriesCommand extends TidbPart {
   static final List<String> TEMPLATE_FILES = List.of("numbers", "text", "time", "json");
   /** Without a lease for statistics, TiDB runs no ANALYZE of its own. */

@@ -8,17 +8,15 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
-import java.sql.Types;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.regex.Pattern;
 
 /** A connection to a TiDB on this machine, as root in the database {@code test}. For one thread. Methods throw {@link TrialFailed}. */
 final class TidbSession implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
-  private static final Set<Integer> STRING_TYPES = Set.of(Types.CHAR, Types.VARCHAR, Types.LONGVARCHAR, Types.BINARY,
-      Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB);
+  private static final Pattern STRING_TYPE = Pattern.compile("CHAR|BINARY|TEXT|BLOB");
 
   private final Connection connection;
 
@@ -66,7 +64,7 @@ final class TidbSession implements AutoCloseable {
       return new TidbAnswer(rows, warnings, null);
     } catch (SQLException failed) {
       if (failed.getErrorCode() <= 0) throw new TrialFailed("no answer to %.2000s".formatted(sql), failed);
-      return new TidbAnswer(List.of(), List.of(), new Diagnostic(failed.getErrorCode(), failed.getMessage()));
+      return new TidbAnswer(List.of(), List.of(), new Diagnostic(failed.getErrorCode(), failed.getMessage().replaceFirst("^\\(conn=-?\\d+\\) ", "")));
     }
   }
 
@@ -83,7 +81,7 @@ final class TidbSession implements AutoCloseable {
 
   /** The driver gives the bytes only of strings. It parses dates, so select an invalid one as a string. */
   private static String cell(ResultSet result, int column) throws SQLException {
-    if (!STRING_TYPES.contains(result.getMetaData().getColumnType(column))) return result.getString(column);
+    if (!STRING_TYPE.matcher(result.getMetaData().getColumnTypeName(column)).find()) return result.getString(column);
     byte[] bytes = result.getBytes(column);
     return bytes == null ? null : new String(bytes, StandardCharsets.ISO_8859_1);
   }

@@ -120,11 +120,13 @@ public final class Datums {
       case Long number -> out.u8(VARINT).varint(zigzag(number));
       case Double real -> {
         long bits = Double.doubleToLongBits(real);
-        out.u8(REAL).u64(real >= 0 ? bits | Long.MIN_VALUE : ~bits);
+        out.u8(REAL).u64(bits >= 0 ? bits | Long.MIN_VALUE : ~bits);
       }
       case byte[] bytes -> out.u8(SIZED_BYTES).varint(zigzag(bytes.length)).raw(bytes);
       case MysqlDecimal decimal -> decimal.write(out.u8(DECIMAL));
-      case MysqlTime time -> out.u8(UNSIGNED_VARINT).varint(time.toStored(zone));
+      // TiDB reads it by the column's type, which differs from the value's after COALESCE(timestamp, datetime).
+      case MysqlTime time ->
+        out.u8(UNSIGNED_VARINT).varint(new MysqlTime(time.packed(), type.type(), time.decimals()).toStored(zone));
       case MysqlDuration duration -> out.u8(VARINT).varint(zigzag(duration.nanos()));
       case BinaryJson json -> json.write(out.u8(JSON));
       default -> writeVector(out.u8(VECTOR), (float[]) value);

@@ -46,6 +46,8 @@ final class GroupKeys {
       switch (values[i]) {
         case byte[] text -> out.sized(collations[i].key(text));
         case MysqlDecimal decimal -> out.text(decimal.value().stripTrailingZeros().toString());
+        // Adding zero makes the two zeros equal.
+        case Double real -> out.u64(Double.doubleToLongBits(real + 0.0));
         case BinaryJson json -> json.writeGroupKey(out);
         case null, default -> Datums.write(out, values[i], functions.get(i).type(), ZoneOffset.UTC);
       }
