@@ -8,5 +8,10 @@ import java.util.List;
  * @param uses what it computes
  */
 record GeneratedQuery(String form, String sql, String executor, List<GeneratedExpression> uses) {
+  boolean isWrite() { return !sql.startsWith("SELECT"); }
+
+  /** For a write its subquery, which TiDB runs while it plans. */
+  String select() { return isWrite() ? sql.substring(sql.indexOf("(SELECT")) : sql; }
+
   boolean isOrdered() { return sql.contains(" ORDER BY "); }
 }

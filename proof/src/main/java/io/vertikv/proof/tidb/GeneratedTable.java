@@ -60,7 +60,7 @@ final class GeneratedTable {
     statements.add("ALTER TABLE t ADD " + (accepts.test(withDefault) ? withDefault : definition + " NOT NULL"));
     columns.add(added);
     insert(count - (count / 2));
-    statements.add("SET sql_mode = DEFAULT, " + rules.draw("settings", random));
+    statements.add("SET " + rules.draw("settings", random));
   }
 
   private GeneratedColumn newColumn(String sort) {

@@ -70,12 +70,11 @@ final class QueryGenerator {
         + (row == null ? "" : " WHERE n = " + row) + " GROUP BY n", "Agg", List.of(expression));
   }
 
-  /** In a write, strict mode turns warnings into errors. */
+  /** A write has other rules for warnings. This one changes no row, and leaves the value in {@code @written}. */
   GeneratedQuery write(GeneratedExpression expression) {
-    String count = HASHED + "COUNT(" + expression.sql() + ") c" + SCAN + " WHERE n = " + pick(rows);
-    String sql = choose("{INSERT INTO sink %s HAVING c = 0|INSERT IGNORE INTO sink %s HAVING c = 0"
-        + "|DELETE sink FROM (%s) s LEFT JOIN sink ON v = c + 1}").replace("%s", count);
-    return new GeneratedQuery("write", sql, "Agg", List.of(expression));
+    return new GeneratedQuery("write", choose("{INSERT{| IGNORE} INTO sink SELECT v FROM sink|UPDATE{| IGNORE} sink SET v = 1"
+        + "|DELETE{| IGNORE} FROM sink}") + " WHERE v = (" + HASHED + "LENGTH(@written := CONCAT('=', IFNULL(CONCAT(MAX(" + expression.sql()
+        + ")), 'NULL')))" + SCAN + " WHERE n = " + pick(rows) + ")", "Agg", List.of(expression));
   }
 
   GeneratedQuery plan() {

@@ -19,9 +19,12 @@ final class QueryReport {
 
   private final Map<String, DifferenceGroup> byTemplate = new TreeMap<>();
   private final Map<String, IntSummaryStatistics> pushedPercent = new TreeMap<>();
+  private final PrintWriter out;
   private int queries;
   private int errors;
   private int warned;
+
+  QueryReport(PrintWriter out) { this.out = out; }
 
   synchronized void count(boolean fails, boolean warns) {
     queries++;
@@ -34,7 +37,9 @@ final class QueryReport {
       pushedPercent.computeIfAbsent(name, _ -> new IntSummaryStatistics()).accept(pushed ? 100 : 0);
   }
 
+  /** Prints the first of each template at once. */
   synchronized void differs(String template, String example) {
+    if (!byTemplate.containsKey(template)) out.println(example);
     byTemplate.merge(template, new DifferenceGroup(1, example), DifferenceGroup::plus);
   }
 
@@ -45,7 +50,7 @@ final class QueryReport {
         warned, differences());
   }
 
-  synchronized void print(PrintWriter out) {
+  synchronized void print() {
     byTemplate.forEach((template, group) -> out.printf("%s times: %.100s%n%s%n", group.count, template, group.example));
     out.println("pushed down, by EXPLAIN of a sample: " + pushedPercent.entrySet().stream()
         .map(each -> each.getKey() + " " + Math.round(each.getValue().getAverage()) + "%").collect(Collectors.joining(", ")));

@@ -23,7 +23,7 @@ final class QueryRound {
   /** TiDB shows any other code that a store sends as 1105, so then the texts are compared. */
   private static final Set<Integer> KEPT_CODES = Set.of(1292, 1365, 1690);
   private static final int SINGLE_ROWS = 3;
-  private static final int EXPLAIN_ONE_IN = 20;
+  private static final int EXPLAIN_ONE_IN = 50;
   /** SHOW BUILTINS lacks them. */
   private static final List<String> UNLISTED = List.of("cast", "istrue_with_null", "from_binary", "to_binary", "count", "sum",
       "avg", "min", "max", "firstrow", "bit_and", "bit_or", "bit_xor");
@@ -101,28 +101,34 @@ final class QueryRound {
     if (expected.error() == null && expected.warnings().size() < WARNINGS_MAX) {
       compare(all, expected);
       if (warningCodes(expected).isEmpty()) generator.noteQuiet(expression);
-      else if (random.nextBoolean()) compare(generator.write(expression));
+      else compare(generator.write(expression));
     } else if (oracle.ask("EXPLAIN " + all.sql()).error() == null) {
       // Which row fails first depends on the plan.
       for (int i = 0; i < SINGLE_ROWS; i++) compare(QueryGenerator.values(expression, SqlTemplates.pick(rows, random)));
     }
   }
 
-  private void compare(GeneratedQuery query) { compare(query, oracle.ask(query.sql())); }
+  private void compare(GeneratedQuery query) { compare(query, ask(oracle, query)); }
+
+  private static TidbAnswer ask(TidbSession session, GeneratedQuery query) {
+    TidbAnswer answer = session.ask(query.sql());
+    if (!query.isWrite() || answer.error() != null) return answer;
+    return new TidbAnswer(session.rows("SELECT @written"), answer.warnings(), null);
+  }
 
   private void compare(GeneratedQuery query, TidbAnswer expected) {
-    TidbAnswer actual = ours.ask(query.sql());
+    TidbAnswer actual = ask(ours, query);
     answered.accept(query.sql());
     report.count(expected.error() != null, !warningCodes(expected).isEmpty());
     if (!agree(query, expected, actual) && !reportSmaller(query)) {
-      boolean ofOne = query.form().equals("values") || query.form().equals("write");
+      boolean ofOne = query.form().equals("values") || query.isWrite();
       report.differs(query.form() + (ofOne ? " " + query.uses().getFirst().template() : ""),
           describe(query, expected, actual, null));
     }
     if (++compared % EXPLAIN_ONE_IN != 0) return;
-    report.explained(query.form(), pushes(ours, query.sql(), query.executor()));
+    report.explained(query.form(), pushes(ours, query.select(), query.executor()));
     // A bare column as a condition has no name for the blacklist.
-    if (!query.form().equals("truth") && pushes(oracle, query.sql(), "Selection|Agg|TopN")) throw new TrialFailed("the oracle pushes down " + query.sql());
+    if (!query.form().equals("truth") && pushes(oracle, query.select(), "Selection|Agg|TopN")) throw new TrialFailed("the oracle pushes down " + query.sql());
   }
 
   private static boolean pushes(TidbSession session, String sql, String executors) {

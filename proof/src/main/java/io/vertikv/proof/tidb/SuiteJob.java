@@ -79,6 +79,8 @@ final class SuiteJob implements AutoCloseable {
     // Some files empty the blacklist, or reset the variables of the setup file.
     try (TidbSession session = servers.tidb().connect()) {
       session.execute(Files.readString(TidbServer.SETUP));
+      // With the suite's configuration TiDB never removes these rows, and parses them all every second.
+      session.execute("DELETE FROM mysql.tidb_ddl_notifier");
       // TiDB would repeat each refused CREATE RESOURCE GROUP for minutes.
       session.execute("SET GLOBAL tidb_enable_resource_control = OFF");
     }

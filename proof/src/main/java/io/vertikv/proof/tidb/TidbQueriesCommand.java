@@ -15,8 +15,8 @@ import picocli.CommandLine.Option;
         + "Fails if rows, errors or warnings differ.")
 final class TidbQueriesCommand extends TidbPart {
   static final List<String> TEMPLATE_FILES = List.of("numbers", "text", "time", "json");
-  /** Without a lease for statistics, TiDB runs no ANALYZE of its own. */
-  static final String CONFIG = TidbServer.NO_CACHE + "performance.stats-lease = '0'\nsplit-table = false\n";
+  /** With this lease, TiDB neither loads statistics nor runs ANALYZE in the background. */
+  static final String CONFIG = TidbServer.NO_CACHE + "performance.stats-lease = '24h'\nsplit-table = false\n";
   private static final int QUERIES_PER_SEED = 500;
   private static final int PROGRESS_SEEDS = 20;
   private static final int JOBS_MAX = 16;
@@ -64,7 +64,7 @@ final class TidbQueriesCommand extends TidbPart {
     long first = seedOrNew(seed);
     int seeds = Math.ceilDiv(queries, QUERIES_PER_SEED);
     out.println("seeds " + first + " to " + (first + seeds - 1));
-    QueryReport report = new QueryReport();
+    QueryReport report = new QueryReport(out);
     ParallelJobs.run(jobs, job -> {
       for (int i = job; i < seeds; i += jobs) {
         try (TidbSession ours = new TidbSession(ourPort); TidbSession oracle = new TidbSession(oraclePort)) {
@@ -74,11 +74,12 @@ final class TidbQueriesCommand extends TidbPart {
           round.compareStatistics();
         } catch (TrialFailed failed) {
           report.differs("seed " + (first + i) + " did not reach its end", "  " + failed.getMessage());
+          return;
         }
         if ((i + 1) % PROGRESS_SEEDS == 0) out.println(report.totals());
       }
     });
-    report.print(out);
+    report.print();
     return report.differences() == 0;
   }
 }

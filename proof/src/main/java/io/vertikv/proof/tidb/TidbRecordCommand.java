@@ -30,7 +30,7 @@ final class TidbRecordCommand extends TidbPart {
   @Override
   boolean runIn(Path folder, PrintWriter out) throws IOException, InterruptedException {
     PlanRecording recording = new PlanRecording();
-    QueryReport report = new QueryReport();
+    QueryReport report = new QueryReport(out);
     int port = ChaosPorts.free(1).getFirst().admin();
     NodeProcess node = TidbOnNode.startNode(folder, port, TidbOnNode.HEAP_MEGABYTES, List.of());
     try (RecordingProxy proxy = new RecordingProxy(port, recording);
@@ -42,7 +42,7 @@ final class TidbRecordCommand extends TidbPart {
     } finally {
       node.kill();
     }
-    report.print(out);
+    report.print();
     if (report.differences() > 0) return false;
     out.printf(Locale.ROOT, "%,d requests, %,d bytes in %s%n", recording.write(file), Files.size(file), file);
     return true;

@@ -124,7 +124,7 @@ public final class Datums {
       }
       case byte[] bytes -> out.u8(SIZED_BYTES).varint(zigzag(bytes.length)).raw(bytes);
       case MysqlDecimal decimal -> decimal.write(out.u8(DECIMAL));
-      // TiDB reads it by the column's type, which differs from the value's after COALESCE(timestamp, datetime).
+      // TiDB reads it by the column's type, which a computed value need not have.
       case MysqlTime time ->
         out.u8(UNSIGNED_VARINT).varint(new MysqlTime(time.packed(), type.type(), time.decimals()).toStored(zone));
       case MysqlDuration duration -> out.u8(VARINT).varint(zigzag(duration.nanos()));

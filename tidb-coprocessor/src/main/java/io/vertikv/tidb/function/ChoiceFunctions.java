@@ -13,7 +13,6 @@ import io.vertikv.tidb.expression.ScalarCall;
 import io.vertikv.tidb.expression.SignatureTable;
 import io.vertikv.tidb.expression.ValueKind;
 import io.vertikv.tidb.time.MysqlDuration;
-import io.vertikv.tidb.time.MysqlTime;
 import io.vertikv.tidb.type.FieldType;
 import java.util.List;
 import java.util.Map;
@@ -28,16 +27,21 @@ final class ChoiceFunctions {
   static void addTo(SignatureTable table) {
     Map.of("Int", INT, "Real", REAL, "Decimal", DECIMAL, "String", STRING, "Json", JSON)
         .forEach((name, kind) -> add(table, name, kind, (value, _) -> value));
-    add(table, "Time", TIME, (time, type) -> new MysqlTime(time.packed(), time.type(), type.decimals()));
+    // In TiDB's CoalesceTime a DATE stays one in a DATETIME column, which a reply of datums cannot express.
+    addBranches(table, "Time", TIME);
     add(table, "Duration", DURATION, (duration, type) -> new MysqlDuration(duration.nanos(), type.decimals()));
   }
 
   /** @param coalesced gives a result of COALESCE the decimals of its type */
   private static <T> void add(SignatureTable table, String name, ValueKind<T> kind, BiFunction<T, FieldType, T> coalesced) {
+    addBranches(table, name, kind);
+    table.add("Coalesce" + name, kind, call -> firstPresent(call.argumentsFrom(0, kind), value -> coalesced.apply(value, call.type())));
+  }
+
+  private static <T> void addBranches(SignatureTable table, String name, ValueKind<T> kind) {
     table.add("If" + name, kind, call -> firstTrue(call, kind));
     table.add("CaseWhen" + name, kind, call -> firstTrue(call, kind));
     table.add("IfNull" + name, kind, call -> firstPresent(call.argumentsFrom(0, kind), value -> value));
-    table.add("Coalesce" + name, kind, call -> firstPresent(call.argumentsFrom(0, kind), value -> coalesced.apply(value, call.type())));
   }
 
   /** The arguments are pairs of a condition and a result, and perhaps a last result. */

@@ -39,7 +39,6 @@ final class MathFunctions {
   private static void addRounding(SignatureTable table, String name, RoundingMode mode, UnaryOperator<Double> ofReal) {
     table.add(name + "Real", REAL, call -> call.unary(REAL, ofReal));
     table.add(name + "IntToInt", INT, call -> call.argument(0, INT));
-    table.add(name + "IntToDec", DECIMAL, call -> call.unary(INT, value -> MysqlDecimal.of(value, call.argumentType(0).isUnsigned())));
     table.add(name + "DecToDec", DECIMAL, call -> call.unary(DECIMAL, value -> value.round(0, mode)));
     table.add(name + "DecToInt", INT, call -> call.unary(DECIMAL, value -> {
       if (!NumberFit.fits(value.value().toBigInteger(), false)) throw MysqlDecimal.overflow();

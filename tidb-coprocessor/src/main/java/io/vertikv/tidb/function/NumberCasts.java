@@ -47,7 +47,7 @@ final class NumberCasts {
     add(table, "CastIntAsDecimal", INT, DECIMAL, (cast, value) -> cast.fit(MysqlDecimal.of(cast.clampInteger(value), cast.hasUnsigned())));
     add(table, "CastIntAsString", INT, STRING, (cast, value) -> cast.fit(value == 0 && cast.source.type() == MysqlType.YEAR ? "0000"
         : NumberText.of(value, cast.source.isUnsigned())));
-    add(table, "CastRealAsInt", REAL, INT, (cast, value) -> NumberFit.toInteger(cast.clamp(value), cast.target.isUnsigned(), cast.context));
+    // CastRealAsInt is left to TiDB: a negative number as UNSIGNED differs between UPDATE and DELETE, which a plan does not tell apart.
     add(table, "CastRealAsReal", REAL, REAL, NumberCasts::clamp);
     add(table, "CastRealAsDecimal", REAL, DECIMAL, NumberCasts::realAsDecimal);
     add(table, "CastRealAsString", REAL, STRING, (cast, value) -> cast.fit(NumberText.plain(value, cast.source.type() == MysqlType.FLOAT)));

@@ -43,16 +43,6 @@ public final class NumberFit {
     return fitted;
   }
 
-  /** Rounds halves to even. An overflow is treated as the statement asks. */
-  public static long toInteger(double value, boolean unsigned, EvalContext context) {
-    double whole = Math.rint(value);
-    if (unsigned ? whole < 0 || whole >= 0x1p64 : Math.abs(whole) > 0x1p63) context.truncated(overflows(NumberText.general(whole), "bigint"));
-    if (!unsigned) return (long) whole;
-    // A plan does not tell UPDATE from DELETE. In TiDB only the first gives zero.
-    if (whole < 0 && context.has(EvalContext.IN_INSERT | EvalContext.IN_UPDATE_OR_DELETE)) return 0;
-    return whole < 0x1p63 ? (long) whole : (long) (whole - 0x1p63) + Long.MIN_VALUE;
-  }
-
   public static double toReal(long value, boolean unsigned) {
     // The last bit is kept, because it decides the rounding of a half.
     return unsigned && value < 0 ? 2 * (double) ((value >>> 1) | (value & 1)) : (double) value;

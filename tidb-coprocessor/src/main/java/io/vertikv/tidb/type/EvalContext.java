@@ -8,8 +8,6 @@ import java.util.List;
 public final class EvalContext {
   public static final int IGNORE_TRUNCATE = 1;
   public static final int TRUNCATE_AS_WARNING = 1 << 1;
-  public static final int IN_INSERT = 1 << 3;
-  public static final int IN_UPDATE_OR_DELETE = 1 << 4;
   public static final int DIVIDED_BY_ZERO_AS_WARNING = 1 << 8;
   /** As in TiKV. More are only counted. */
   private static final int WARNINGS_MAX = 64;

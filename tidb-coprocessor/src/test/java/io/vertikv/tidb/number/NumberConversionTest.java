@@ -35,8 +35,6 @@ class NumberConversionTest {
     FieldType type = new FieldType(MysqlType.DECIMAL, 0, 3, 1, 0, "", List.of());
     Map.of("4", "4.0 []", "4.25", "4.3 [1292]", "-99.95", "-99.9 [1690]")
         .forEach((text, expected) -> check(expected, context -> NumberFit.fit(NumberText.toDecimal(text).value(), type, context)));
-    Map.of(6.5, "6 []", 1e19, "10000000000000000000 []", 1e20, "18446744073709551615 [1690]", -2.0, "18446744073709551614 [1690]")
-        .forEach((value, expected) -> check(expected, context -> NumberText.of(NumberFit.toInteger(value, true, context), true)));
   }
 
   /** @param expected the value, and the codes of the warnings */
