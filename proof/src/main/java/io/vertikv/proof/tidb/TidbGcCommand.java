@@ -17,11 +17,12 @@ import picocli.CommandLine.Command;
 
 /** {@code vertikv trial tidb gc}. It mostly waits, because TiDB accepts no life time below ten minutes. */
 @Command(name = "gc", header = "Check that a dropped table's disk space returns, and that an open transaction keeps its snapshot.",
-    description = "Takes about 17 minutes.")
+    description = "Takes about 15 minutes.")
 final class TidbGcCommand extends TidbPart {
   /** Of 1 KiB that does not compress: 256 MiB. */
   private static final int ROWS = 1 << 18;
   private static final int BATCH_ROWS = 512;
+  private static final Duration LIFE_TIME = Duration.ofMinutes(10);
   private static final Duration PATIENCE = Duration.ofMinutes(20);
   private static final int POLL_MILLIS = 2_000;
   /** The node's own life time must not apply. The log is small, so that the folder shows the table. */
@@ -49,6 +50,10 @@ final class TidbGcCommand extends TidbPart {
       long startTs = Long.parseLong(reader.value("SELECT @@tidb_current_ts"));
       writer.execute("UPDATE kept SET v = v + 10", "DELETE FROM kept WHERE id = 1");
 
+      // A round that follows another closely only advances the safe point, and none runs while that is held back.
+      long openedNanos = System.nanoTime();
+      await(out, "TiDB's life time has passed", () -> System.nanoTime() - openedNanos > LIFE_TIME.toNanos());
+      writer.execute("SET GLOBAL tidb_gc_enable = ON");
       await(out, "the safe point has reached the open transaction", () -> safePoint(pd) >= startTs);
       await(out, "four fifths of the space have returned", () -> mebibytes(servers.data()) < fullMib / 5);
       await(out, "TiDB has marked the range as deleted", () -> writer.rows("SELECT 1 FROM mysql.gc_delete_range").isEmpty());
@@ -65,7 +70,7 @@ final class TidbGcCommand extends TidbPart {
 
   private static void fill(TidbSession sql) {
     // The variable tidb_gc_run_interval accepts no less than ten minutes, but its row does.
-    sql.execute("REPLACE INTO mysql.tidb VALUES ('tikv_gc_run_interval', '30s', '')",
+    sql.execute("SET GLOBAL tidb_gc_enable = OFF", "REPLACE INTO mysql.tidb VALUES ('tikv_gc_run_interval', '30s', '')",
         "CREATE TABLE kept (id INT PRIMARY KEY, v INT)", "INSERT INTO kept VALUES (1, 1), (2, 2)", "CREATE TABLE dropped (v BLOB)");
     String insert = "INSERT INTO dropped VALUES " + String.join(",", Collections.nCopies(BATCH_ROWS, "(RANDOM_BYTES(1024))"));
     for (int rows = 0; rows < ROWS; rows += BATCH_ROWS) sql.execute(insert);
