@@ -13,5 +13,11 @@ record GeneratedQuery(String form, String sql, String executor, List<GeneratedEx
   /** For a write its subquery, which TiDB runs while it plans. */
   String select() { return isWrite() ? sql.substring(sql.indexOf("(SELECT")) : sql; }
 
+  /** For the oracle: without hints, and reading no index. */
+  GeneratedQuery plain() {
+    String scanning = sql.replaceAll("/\\*\\+.*?\\*/", "").replaceAll(" FROM t\\b( USE INDEX \\(.*?\\))?", " FROM t USE INDEX ()");
+    return new GeneratedQuery(form, scanning, executor, uses);
+  }
+
   boolean isOrdered() { return sql.contains(" ORDER BY "); }
 }

@@ -74,7 +74,7 @@ final class QueryGenerator {
   GeneratedQuery write(GeneratedExpression expression) {
     return new GeneratedQuery("write", choose("{INSERT{| IGNORE} INTO sink SELECT v FROM sink|UPDATE{| IGNORE} sink SET v = 1"
         + "|DELETE{| IGNORE} FROM sink}") + " WHERE v = (" + HASHED + "LENGTH(@written := CONCAT('=', IFNULL(CONCAT(MAX(" + expression.sql()
-        + ")), 'NULL')))" + SCAN + " WHERE n = " + pick(rows) + ")", "Agg", List.of(expression));
+        + ")), 'NULL')))" + SCAN + " WHERE n = " + pick(rows) + " GROUP BY n)", "Agg", List.of(expression));
   }
 
   GeneratedQuery plan() {
@@ -106,9 +106,14 @@ final class QueryGenerator {
           + SCAN + " WHERE n = " + pick(rows));
       case 12 -> query("union", "Selection", "SELECT n FROM (" + numbers() + " UNION ALL " + numbers() + ") u WHERE IF(v "
           + choose("{<|=|>} {0|1|2.5}") + ", 1, 0)");
-      default -> query("pushed lookup", "LookUp", "SELECT /*+ INDEX_LOOKUP_PUSHDOWN(t, " + index.name() + ") */ "
-          + someColumns() + " FROM t" + maybe(range(index)));
+      // TiDB's planner fails on this hint for a primary key, which is the first index.
+      default -> pushedLookup(pick(table.indexes.subList(1, table.indexes.size())));
     };
+  }
+
+  private GeneratedQuery pushedLookup(GeneratedIndex index) {
+    return query("pushed lookup", "LookUp", "SELECT /*+ INDEX_LOOKUP_PUSHDOWN(t, " + index.name() + ") */ " + someColumns()
+        + " FROM t" + maybe(range(index)));
   }
 
   GeneratedQuery wholeTable() { return query("whole table", "Scan", "SELECT n, " + shown(table.columns) + SCAN); }

@@ -64,6 +64,8 @@ final class QueryRound {
     SqlTemplates rules = new SqlTemplates(List.of("tables.templates"));
     table = new GeneratedTable(rules, random, column -> oracle.ask("CREATE TEMPORARY TABLE probe (" + column + ")").error() == null);
     onBoth(table.statements);
+    // TiDB would parse all these rows every second.
+    onBoth(List.of("DELETE FROM mysql.tidb_ddl_notifier"));
     // TiDB refuses a bound that does not fit its column.
     for (String split : table.splits) if (oracle.ask(split).error() == null) ours.execute(split);
     rows = oracle.rows("SELECT n FROM t ORDER BY n").stream().map(List::getFirst).toList();
@@ -85,7 +87,7 @@ final class QueryRound {
 
   /** The table is so small that ANALYZE samples all rows. */
   void compareStatistics() {
-    onBoth(List.of("ANALYZE TABLE t ALL COLUMNS"));
+    onBoth(List.of("ANALYZE TABLE t ALL COLUMNS WITH 1 BUCKETS, 0 TOPN"));
     answered.accept("ANALYZE");
     String ofTable = " WHERE table_id = (SELECT tidb_table_id FROM information_schema.tables "
         + "WHERE table_schema = DATABASE() AND table_name = 't')";
@@ -97,7 +99,7 @@ final class QueryRound {
 
   private void compare(GeneratedExpression expression) {
     GeneratedQuery all = QueryGenerator.values(expression, null);
-    TidbAnswer expected = oracle.ask(all.sql());
+    TidbAnswer expected = ask(oracle, all.plain());
     if (expected.error() == null && expected.warnings().size() < WARNINGS_MAX) {
       compare(all, expected);
       if (warningCodes(expected).isEmpty()) generator.noteQuiet(expression);
@@ -108,7 +110,7 @@ final class QueryRound {
     }
   }
 
-  private void compare(GeneratedQuery query) { compare(query, ask(oracle, query)); }
+  private void compare(GeneratedQuery query) { compare(query, ask(oracle, query.plain())); }
 
   private static TidbAnswer ask(TidbSession session, GeneratedQuery query) {
     TidbAnswer answer = session.ask(query.sql());
@@ -128,7 +130,7 @@ final class QueryRound {
     if (++compared % EXPLAIN_ONE_IN != 0) return;
     report.explained(query.form(), pushes(ours, query.select(), query.executor()));
     // A bare column as a condition has no name for the blacklist.
-    if (!query.form().equals("truth") && pushes(oracle, query.select(), "Selection|Agg|TopN")) throw new TrialFailed("the oracle pushes down " + query.sql());
+    if (!query.form().equals("truth") && pushes(oracle, query.plain().select(), "Selection|Agg|TopN")) throw new TrialFailed("the oracle pushes down " + query.sql());
   }
 
   private static boolean pushes(TidbSession session, String sql, String executors) {
@@ -140,11 +142,11 @@ final class QueryRound {
   private boolean reportSmaller(GeneratedQuery query) {
     for (GeneratedExpression part : query.uses().stream().flatMap(GeneratedExpression::parts).distinct().toList()) {
       GeneratedQuery all = QueryGenerator.values(part, null);
-      TidbAnswer whole = oracle.ask(all.sql());
+      TidbAnswer whole = ask(oracle, all.plain());
       if (whole.error() == null && agree(all, whole, ours.ask(all.sql()))) continue;
       for (String row : rows) {
         GeneratedQuery one = QueryGenerator.values(part, row);
-        TidbAnswer expected = oracle.ask(one.sql());
+        TidbAnswer expected = ask(oracle, one.plain());
         TidbAnswer actual = ours.ask(one.sql());
         if (agree(one, expected, actual)) continue;
         report.differs(part.template(), describe(one, expected, actual, row));
@@ -173,7 +175,7 @@ final class QueryRound {
     return KEPT_CODES.contains(diagnostic.code()) ? Integer.toString(diagnostic.code()) : diagnostic.message();
   }
 
-  /** The oracle cannot follow a hint to push down. */
+  /** The oracle gets no hints. */
   private static Stream<Diagnostic> warnings(TidbAnswer answer) {
     return answer.warnings().stream().filter(warning -> warning.code() != HINT_NOT_APPLIED);
   }

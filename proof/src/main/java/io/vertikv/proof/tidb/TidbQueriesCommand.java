@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -18,6 +19,9 @@ final class TidbQueriesCommand extends TidbPart {
   /** With this lease, TiDB neither loads statistics nor runs ANALYZE in the background. */
   static final String CONFIG = TidbServer.NO_CACHE + "performance.stats-lease = '24h'\nsplit-table = false\n";
   private static final int QUERIES_PER_SEED = 500;
+  /** It takes as long as a hundred queries. */
+  private static final int ANALYZE_ONE_IN = 9;
+  private static final int WEIGHT_MAX = 3;
   private static final int PROGRESS_SEEDS = 20;
   private static final int JOBS_MAX = 16;
 
@@ -43,8 +47,10 @@ final class TidbQueriesCommand extends TidbPart {
     check(TEMPLATE_FILES.containsAll(files), "--templates: must be among " + TEMPLATE_FILES);
   }
 
+  /** One with choices occurs more often, since it stands for several signatures. */
   static List<SqlTemplates.SqlTemplate> templates(List<String> names) throws IOException {
-    return new SqlTemplates(names.stream().map(name -> name + ".expressions").toList()).all();
+    return new SqlTemplates(names.stream().map(name -> name + ".expressions").toList()).all().stream()
+        .flatMap(template -> Collections.nCopies(Math.min(template.text().split("\\|", -1).length, WEIGHT_MAX), template).stream()).toList();
   }
 
   @Override
@@ -71,7 +77,7 @@ final class TidbQueriesCommand extends TidbPart {
           QueryRound round = new QueryRound(ours, oracle, report, first + i, _ -> {});
           round.createTable();
           round.run(templates, QUERIES_PER_SEED);
-          round.compareStatistics();
+          if ((first + i) % ANALYZE_ONE_IN == 0) round.compareStatistics();
         } catch (TrialFailed failed) {
           report.differs("seed " + (first + i) + " did not reach its end", "  " + failed.getMessage());
           return;

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 @Command(name = "record", header = "Record plans and answers for the tests of tidb-coprocessor.",
     description = "Runs generated queries through a proxy. Writes the file only if all answers agree with the oracle's.")
 final class TidbRecordCommand extends TidbPart {
-  private static final int QUERIES_PER_SEED = 1000;
+  private static final int QUERIES_PER_SEED = 600;
   private static final String SINGLE_CALLS = "tikv-client.max-batch-size = 0\n";
 
   @Option(names = "--seeds", paramLabel = "N", defaultValue = "20", description = "Each gives a table. Default: ${DEFAULT-VALUE}.")

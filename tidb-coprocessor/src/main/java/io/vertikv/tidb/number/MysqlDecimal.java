@@ -133,8 +133,10 @@ public final class MysqlDecimal implements Comparable<MysqlDecimal> {
     int wanted = Math.max(padded(scale) + padded(divisor.scale), padded(scale + divisor.scale + increment));
     BigDecimal exact = value.divide(divisor.value, wanted, RoundingMode.DOWN);
     int digits = integerDigits(exact);
-    if (digits > DIGITS_MAX) throw overflow();
-    int kept = Math.min(wanted, scaleMax(digits));
+    // TiDB estimates the quotient's room from the leading words, and may reserve a digit too many.
+    int reserved = Math.max(digits, magnitude() - divisor.magnitude() + (leadingWord() >= divisor.leadingWord() ? 1 : 0));
+    if (reserved > DIGITS_MAX) throw overflow();
+    int kept = Math.min(wanted, scaleMax(reserved));
     MysqlDecimal quotient = new MysqlDecimal(cut(exact, kept), digits, kept, shown);
     if (kept < wanted) context.truncated(MysqlError.truncated("DECIMAL", quotient.shown().toString()));
     if (kept < wanted || kept >= scaleMin) return quotient;
@@ -200,6 +202,11 @@ public final class MysqlDecimal implements Comparable<MysqlDecimal> {
   static int padded(int digits) { return (digits + WORD_DIGITS - 1) / WORD_DIGITS * WORD_DIGITS; }
 
   static int scaleMax(int room) { return DIGITS_MAX - padded(room); }
+
+  /** The place of the first digit that is not zero: 1 for units, 0 for tenths. */
+  private int magnitude() { return value.precision() - value.scale(); }
+
+  private long leadingWord() { return firstWord(Math.ceilDiv(magnitude(), WORD_DIGITS) * WORD_DIGITS); }
 
   private long firstWord(int paddedRoom) { return value.abs().scaleByPowerOfTen(WORD_DIGITS - paddedRoom).setScale(0, RoundingMode.DOWN).longValue(); }
 

@@ -59,6 +59,13 @@ class MysqlDecimalTest {
   }
 
   @Test
+  void equalLeadingWordsCostAQuotientAWordAfterThePoint() {
+    MysqlDecimal divisor = decimal("0." + "9".repeat(30));
+    assertEquals(72, decimal("999999998." + "0".repeat(30)).divide(divisor, 0, context).scale());
+    assertEquals(63, decimal("999999999." + "0".repeat(30)).divide(divisor, 0, context).scale());
+  }
+
+  @Test
   void everyResultOfAChainOfOperationsCanBeSent() {
     List<BinaryOperator<MysqlDecimal>> operators = List.of(MysqlDecimal::add, MysqlDecimal::subtract, MysqlDecimal::multiply,
         MysqlDecimal::remainder, (a, b) -> a.divide(b, 4, context), (a, b) -> a.round(b.scale()));
