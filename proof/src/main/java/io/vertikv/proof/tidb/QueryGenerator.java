@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Queries over one table whose answers do not depend on the plan. A plan may skip rows and arguments, so only an expression that is
@@ -38,6 +39,8 @@ final class QueryGenerator {
   }
 
   void noteQuiet(GeneratedExpression expression) {
+    // TiDB computes all that contains these row by row, and that code gives other warnings than its usual code for batches.
+    if (Stream.of("JSON_VALID", "NOT {json}", "{vector}").anyMatch(expression.template()::contains)) return;
     if (expression.sql().length() <= NESTED_CHARS_MAX && !expression.arguments().isEmpty()) quiet.add(expression);
   }
 

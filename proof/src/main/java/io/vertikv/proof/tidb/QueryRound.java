@@ -89,7 +89,7 @@ final class QueryRound {
   void compareStatistics() {
     onBoth(List.of("ANALYZE TABLE t ALL COLUMNS WITH 1 BUCKETS, 0 TOPN"));
     answered.accept("ANALYZE");
-    String ofTable = " WHERE table_id = (SELECT tidb_table_id FROM information_schema.tables "
+    String ofTable = " WHERE stats_ver > 0 AND table_id = (SELECT tidb_table_id FROM information_schema.tables "
         + "WHERE table_schema = DATABASE() AND table_name = 't')";
     // The oracle's store counts nothing for a clustered key with a prefix.
     if (table.statements.stream().anyMatch(sql -> sql.matches(".*\\(2\\)[\\w, ]*\\) CLUSTERED.*"))) ofTable += " AND (is_index, hist_id) <> (1, 1)";

@@ -61,12 +61,8 @@ public final class MysqlDecimal implements Comparable<MysqlDecimal> {
   /** A datum without its flag: precision, scale, digits. Throws {@code MalformedBytes}. */
   public static MysqlDecimal read(ByteReader in) { return DecimalBytes.read(in); }
 
-  /** With its own precision, and at most 30 digits after the point. */
-  public void write(ByteWriter out) {
-    int written = Math.min(scale, RESULT_SCALE_MAX);
-    MysqlDecimal rounded = round(written);
-    rounded.write(out, Math.max(1, integerDigits(rounded.value) + rounded.scale), rounded.scale);
-  }
+  /** With its own precision and scale. */
+  public void write(ByteWriter out) { write(out, Math.max(1, integerDigits(value) + scale), scale); }
 
   /** Cuts further digits after the point. Throws if those before it do not fit. */
   public void write(ByteWriter out, int precision, int decimals) { DecimalBytes.write(out, value, precision, decimals); }

@@ -16,6 +16,7 @@ import io.vertikv.tidb.time.MysqlDuration;
 import io.vertikv.tidb.time.MysqlTime;
 import io.vertikv.tidb.type.EvalContext;
 import io.vertikv.tidb.type.FieldType;
+import io.vertikv.tidb.type.MysqlType;
 import io.vertikv.tidb.type.PlanRefused;
 import java.util.List;
 import java.util.function.Predicate;
@@ -55,7 +56,14 @@ final class ExprCompiler {
   /** With the values of another type. */
   TypedFunction typed(ProtoMessage expr, FieldType type) {
     stepsPerRow += STEPS_PER_NODE;
-    return new TypedFunction(as(term(expr, 0), ValueKind.of(type)), type);
+    return new TypedFunction(as(narrowed(term(expr, 0)), ValueKind.of(type)), type);
+  }
+
+  /** TiDB computes a FLOAT with 64 bits, and keeps 32 when it passes the value to an executor. */
+  private static Term narrowed(Term term) {
+    if (term.type.type() != MysqlType.FLOAT || !ValueKind.REAL.equals(term.kind)) return term;
+    return new Term(term.kind, term.type,
+        row -> term.function.eval(row) instanceof Double real ? Double.valueOf(real.floatValue()) : null, term.isConstant);
   }
 
   GroupKeys groupKeys(ProtoMessage executor, int field) {

@@ -80,7 +80,7 @@ class MysqlDecimalTest {
         assertTrue(e.code() == 1690 || e.code() == 1265);
         value = operand;
       }
-      assertEquals(value.round(Math.min(value.scale(), 30)), read(hex(value::write)));
+      assertEquals(value.toString(), read(hex(value::write)).toString());
       assertEquals(80, hex(value::writeChunk).length());
     }
   }
