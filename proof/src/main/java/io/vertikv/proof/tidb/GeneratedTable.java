@@ -63,6 +63,8 @@ final class GeneratedTable {
     statements.add("SET " + rules.draw("settings", random));
   }
 
+  boolean repliesInDatums() { return statements.getLast().contains("tidb_enable_chunk_rpc = OFF"); }
+
   private GeneratedColumn newColumn(String sort) {
     return new GeneratedColumn(sort.replace('-', '_') + "_" + columns.size(), sort, rules.draw(sort + "-type", random));
   }

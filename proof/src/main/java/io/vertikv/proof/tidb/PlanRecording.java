@@ -3,6 +3,8 @@ package io.vertikv.proof.tidb;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;
+import io.vertikv.tidb.expression.SignatureTable;
+import io.vertikv.tidb.function.PushedFunctions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -42,6 +44,7 @@ final class PlanRecording implements RecordingProxy.CallWitness {
   private final List<SeenCall> seen = new ArrayList<>();
   private final Map<String, Integer> examples = new HashMap<>();
   private final Set<String> traitsOfTable = new HashSet<>();
+  private final Set<Long> recordedSignatures = new HashSet<>();
   private ProtoWriter table = new ProtoWriter();
   private volatile long lastOtherTable = TABLE_ID_MAX;
   private int calls;
@@ -91,6 +94,7 @@ final class PlanRecording implements RecordingProxy.CallWitness {
     signatures.forEach(code -> call.item(5, code));
     executors.forEach(code -> call.item(6, code));
     table.message(3, call);
+    recordedSignatures.addAll(signatures);
     calls++;
   }
 
@@ -119,6 +123,13 @@ final class PlanRecording implements RecordingProxy.CallWitness {
   }
 
   private static Stream<ProtoMessage> all(ProtoMessage message, int field) { return message.messages(field, each -> each).stream(); }
+
+  /** The signatures that we compute and that no kept plan has. */
+  synchronized List<String> missing() {
+    SignatureTable known = PushedFunctions.table();
+    return known.all().stream().filter(each -> known.computes(each) && !recordedSignatures.contains(each.code()))
+        .map(SignatureTable.PushedSignature::name).toList();
+  }
 
   synchronized void endTable() {
     if (table.length() > 0)

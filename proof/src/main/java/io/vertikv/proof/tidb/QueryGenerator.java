@@ -41,6 +41,8 @@ final class QueryGenerator {
   void noteQuiet(GeneratedExpression expression) {
     // TiDB computes all that contains these row by row, and that code gives other warnings than its usual code for batches.
     if (Stream.of("JSON_VALID", "NOT {json}", "{vector}").anyMatch(expression.template()::contains)) return;
+    // TiDB rounds off the hidden digits of quotients and products when it reads datums, so their sums depend on the regions.
+    if (table.repliesInDatums() && expression.kind().equals("decimal") && expression.sql().matches(".* [/*] .*")) return;
     if (expression.sql().length() <= NESTED_CHARS_MAX && !expression.arguments().isEmpty()) quiet.add(expression);
   }
 
@@ -87,7 +89,7 @@ final class QueryGenerator {
     GeneratedExpression key = use(GeneratedExpression.of(index.columns().getFirst()));
     return switch (random.nextInt(14)) {
       case 0 -> query("filter", "Selection", "SELECT " + someColumns() + SCAN + filter());
-      case 1 -> query("truth", "Selection", "SELECT n" + SCAN + " WHERE "
+      case 1 -> query("truth", "Selection", "SELECT n" + SCAN + " WHERE " + maybe("NOT NOT ")
           + use(pick(ofKind(columns, pick(KINDS.subList(0, KINDS.indexOf("json")))))).sql());
       case 2 -> query("projection", "Projection", "SELECT n, " + choose("{JSON_TYPE(%s)|JSON_EXTRACT(%s, '$[0]')}")
           .replace("%s", operand("json").sql()) + SCAN + maybe(filter()));

@@ -16,9 +16,10 @@ import picocli.CommandLine.Option;
     description = "Runs generated queries through a proxy. Writes the file only if all answers agree with the oracle's.")
 final class TidbRecordCommand extends TidbPart {
   private static final int QUERIES_PER_SEED = 600;
+  private static final int FURTHER_SEEDS_MAX = 8;
   private static final String SINGLE_CALLS = "tikv-client.max-batch-size = 0\n";
 
-  @Option(names = "--seeds", paramLabel = "N", defaultValue = "20", description = "Each gives a table. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--seeds", paramLabel = "N", defaultValue = "10", description = "Tables. More follow while a signature has no plan. Default: ${DEFAULT-VALUE}.")
   private int seeds;
   @Option(names = "--file", paramLabel = "FILE", defaultValue = "tidb-coprocessor/src/test/resources/recorded-plans.gz",
       description = "Default: ${DEFAULT-VALUE}.")
@@ -45,13 +46,14 @@ final class TidbRecordCommand extends TidbPart {
     report.print();
     if (report.differences() > 0) return false;
     out.printf(Locale.ROOT, "%,d requests, %,d bytes in %s%n", recording.write(file), Files.size(file), file);
-    return true;
+    recording.missing().forEach(name -> out.println("no plan has " + name));
+    return recording.missing().isEmpty();
   }
 
   private void recordSeeds(TidbSession ours, TidbSession oracle, PlanRecording recording, QueryReport report) throws IOException {
     QueryRound.blacklistAll(oracle);
     recording.begin(ours);
-    for (int seed = 1; seed <= seeds; seed++) {
+    for (int seed = 1; seed <= seeds || (seed <= seeds + FURTHER_SEEDS_MAX && !recording.missing().isEmpty()); seed++) {
       QueryRound round = new QueryRound(ours, oracle, report, seed, recording::answered);
       round.createTable();
       round.run(TidbQueriesCommand.templates(TidbQueriesCommand.TEMPLATE_FILES), QUERIES_PER_SEED);
