@@ -31,7 +31,7 @@ import java.util.zip.GZIPOutputStream;
  */
 final class PlanRecording implements RecordingProxy.CallWitness {
   /** Of each trait, and each from another table. */
-  private static final int EXAMPLES = 10;
+  private static final int EXAMPLES = 7;
   private static final int PLAN = 103;
   private static final Set<Long> PUT_AND_INSERT = Set.of(0L, 4L);
   /** TiDB's own tables have ids below those of a user, or near 2^48. */

@@ -98,7 +98,7 @@ final class QueryGenerator {
       case 4 -> query("limit", "Limit", "SELECT COUNT(*) FROM (SELECT n" + SCAN + maybe(filter()) + limit() + ") s");
       case 5 -> query("total", "Agg", pick(List.of(HASHED, STREAMED)) + aggregates() + SCAN + maybe(filter()));
       case 6 -> query("groups", "Agg", HASHED + aggregates() + SCAN + maybe(filter()) + " GROUP BY "
-          + operand(pick(KINDS)).sql() + maybe(", n % 2"));
+          + groupKey() + maybe(", n % 2"));
       case 7 -> query("index groups", "Agg", pick(List.of(HASHED, STREAMED, STREAMED)) + canonical(key, key.sql())
           + ", COUNT(*), " + aggregate(use(GeneratedExpression.of(index.columns().getLast()))) + from
           + maybe(range(index)) + " GROUP BY " + key.sql());
@@ -142,6 +142,12 @@ final class QueryGenerator {
   }
 
   private String numbers() { return "SELECT n, " + use(pick(ofKind(columns, choose("{int|real|decimal}")))).sql() + " v" + SCAN; }
+
+  /** TiDB merges unequal groups if a computed decimal has more than 30 digits after the point. */
+  private String groupKey() {
+    String kind = pick(KINDS);
+    return (kind.equals("decimal") ? use(pick(ofKind(columns, kind))) : operand(kind)).sql();
+  }
 
   private String sortKey() { return operand(pick(KINDS)).sql() + maybe(" DESC"); }
 
