@@ -126,6 +126,7 @@ INSERT INTO mysql.expr_pushdown_blacklist (name, store_type, reason) VALUES
   ('from_days', 'tikv', 'VertiKV setup.sql'),
   ('ge.gevectorfloat32', 'tikv', 'VertiKV setup.sql'),
   ('gt.gtvectorfloat32', 'tikv', 'VertiKV setup.sql'),
+  ('ifnull.ifnulltime', 'tikv', 'VertiKV setup.sql'),
   ('json_array_append', 'tikv', 'VertiKV setup.sql'),
   ('json_insert', 'tikv', 'VertiKV setup.sql'),
   ('json_merge', 'tikv', 'VertiKV setup.sql'),

@@ -28,6 +28,7 @@ final class ChoiceFunctions {
     Map.of("Int", INT, "Real", REAL, "Decimal", DECIMAL, "String", STRING, "Json", JSON)
         .forEach((name, kind) -> add(table, name, kind, (value, _) -> value));
     // In TiDB's CoalesceTime a DATE stays one in a DATETIME column, which a reply of datums cannot express.
+    // IfNullTime never arrives, because TiDB wraps its arguments in CastTimeAsTime.
     addBranches(table, "Time", TIME);
     add(table, "Duration", DURATION, (duration, type) -> new MysqlDuration(duration.nanos(), type.decimals()));
   }
@@ -35,13 +36,13 @@ final class ChoiceFunctions {
   /** @param coalesced gives a result of COALESCE the decimals of its type */
   private static <T> void add(SignatureTable table, String name, ValueKind<T> kind, BiFunction<T, FieldType, T> coalesced) {
     addBranches(table, name, kind);
+    table.add("IfNull" + name, kind, call -> firstPresent(call.argumentsFrom(0, kind), value -> value));
     table.add("Coalesce" + name, kind, call -> firstPresent(call.argumentsFrom(0, kind), value -> coalesced.apply(value, call.type())));
   }
 
   private static <T> void addBranches(SignatureTable table, String name, ValueKind<T> kind) {
     table.add("If" + name, kind, call -> firstTrue(call, kind));
     table.add("CaseWhen" + name, kind, call -> firstTrue(call, kind));
-    table.add("IfNull" + name, kind, call -> firstPresent(call.argumentsFrom(0, kind), value -> value));
   }
 
   /** The arguments are pairs of a condition and a result, and perhaps a last result. */
