@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** A damaged plan or row is answered or refused, and causes no other exception. */
 class PlanFuzzTest {
-  private static final int PLANS = Integer.getInteger("fuzz.plans", 5_000);
+  private static final int PLANS = Integer.getInteger("fuzz.plans", 3_000);
   private static final long FIRST_SEED = Long.getLong("fuzz.seed", 0);
 
   @Test

@@ -66,7 +66,10 @@ final class GeneratedTable {
   boolean repliesInDatums() { return statements.getLast().contains("tidb_enable_chunk_rpc = OFF"); }
 
   private GeneratedColumn newColumn(String sort) {
-    return new GeneratedColumn(sort.replace('-', '_') + "_" + columns.size(), sort, rules.draw(sort + "-type", random));
+    // TiDB itself fails with "Invalid byteSize" on a choice between a BIT(64) and a shorter BIT.
+    String type = columns.stream().filter(other -> sort.equals("bit") && other.sort.equals(sort)).findFirst()
+        .map(GeneratedColumn::type).orElse(rules.draw(sort + "-type", random));
+    return new GeneratedColumn(sort.replace('-', '_') + "_" + columns.size(), sort, type);
   }
 
   private void create() {
