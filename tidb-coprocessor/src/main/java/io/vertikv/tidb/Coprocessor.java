@@ -42,7 +42,8 @@ public final class Coprocessor {
    * @throws PlanRefused    it needs what we lack
    * @throws MalformedBytes it or a row is damaged
    */
-  public AnsweredPage answer(ProtoMessage request, PairCursor.Snapshot snapshot, PlanBudget budget, RandomGenerator random) {
+  public AnsweredPage answer(ProtoMessage request, PairCursor.Snapshot snapshot, PlanBudget budget,
+      RandomGenerator random) {
     budget.keep((long) HEAP_PER_REQUEST_BYTE * request.length());
     if (request.has(15)) throw PlanRefused.ofOtherVersion("versioned_ranges");
     ProtoMessage body = request.message(3);

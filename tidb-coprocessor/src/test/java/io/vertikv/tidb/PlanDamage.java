@@ -14,7 +14,8 @@ record PlanDamage(RandomGenerator random) {
   private static final int FIXED_64 = 1;
   private static final int SIZED = 2;
   /** Extremes, and the codes of column types and collations. */
-  private static final List<Long> NUMBERS = List.of(-1L, -2L, 31L, 66L, 82L, 225L, 245L, 246L, 247L, 248L, 253L, 254L, -45L,
+  private static final List<Long> NUMBERS = List.of(-1L, -2L, 31L, 66L, 82L, 225L, 245L, 246L, 247L, 248L, 253L, 254L,
+      -45L,
       -63L, -224L, -255L, 1L << 20, (1L << 31) - 1, 1L << 31, Long.MAX_VALUE, Long.MIN_VALUE);
   private static final List<Long> SIGNATURES = RecordedPlan.ALL.stream()
       .flatMapToLong(plan -> Arrays.stream(plan.signatures())).distinct().boxed().toList();
@@ -33,7 +34,8 @@ record PlanDamage(RandomGenerator random) {
     switch (random.nextInt(3)) {
       case 0 -> changed[at] = (byte) (bytes[at] ^ (1 << random.nextInt(8)));
       case 1 -> changed[at] = (byte) random.nextInt();
-      default -> Arrays.fill(changed, at, Math.min(bytes.length, at + random.nextInt(1, 9)), (byte) random.nextInt(-1, 1));
+      default ->
+        Arrays.fill(changed, at, Math.min(bytes.length, at + random.nextInt(1, 9)), (byte) random.nextInt(-1, 1));
     }
     return changed;
   }
@@ -76,7 +78,8 @@ record PlanDamage(RandomGenerator random) {
         int type = (int) tag & 7;
         if (tag < 8 || type > SIZED) return null;
         byte[] bytes = type == SIZED ? in.sized() : in.raw(type == FIXED_64 ? Long.BYTES : 0);
-        fields.add(new WireField(tag, type == VARINT ? in.varint() : 0, bytes, type == SIZED ? parse(bytes, messages) : null));
+        fields.add(
+            new WireField(tag, type == VARINT ? in.varint() : 0, bytes, type == SIZED ? parse(bytes, messages) : null));
       }
     } catch (MalformedBytes notAMessage) {
       return null;

@@ -19,10 +19,14 @@ class PlanFuzzTest {
   private static final long FIRST_SEED = Long.getLong("fuzz.seed", 0);
 
   @Test
-  void damagedFieldsOfPlans() { fuzz((plan, damage) -> plan.answer(damage.ofFields(plan.request()), UnaryOperator.identity())); }
+  void damagedFieldsOfPlans() {
+    fuzz((plan, damage) -> plan.answer(damage.ofFields(plan.request()), UnaryOperator.identity()));
+  }
 
   @Test
-  void damagedBytesOfPlans() { fuzz((plan, damage) -> plan.answer(damage.ofBytes(plan.request()), UnaryOperator.identity())); }
+  void damagedBytesOfPlans() {
+    fuzz((plan, damage) -> plan.answer(damage.ofBytes(plan.request()), UnaryOperator.identity()));
+  }
 
   @Test
   void damagedKeysAndRows() { fuzz((plan, damage) -> plan.answer(plan.request(), damage::sometimes)); }

@@ -27,7 +27,8 @@ record RecordedPlan(ProtoMessage call, NavigableMap<byte[], byte[]> pairs) {
 
   private static List<RecordedPlan> read() {
     try (InputStream in = new GZIPInputStream(RecordedPlan.class.getResourceAsStream("/recorded-plans.gz"))) {
-      return ProtoMessage.ofOwn(in.readAllBytes()).messages(1, RecordedPlan::ofTable).stream().flatMap(List::stream).toList();
+      return ProtoMessage.ofOwn(in.readAllBytes()).messages(1, RecordedPlan::ofTable).stream().flatMap(List::stream)
+          .toList();
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

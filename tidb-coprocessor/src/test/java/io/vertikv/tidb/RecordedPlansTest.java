@@ -21,7 +21,8 @@ class RecordedPlansTest {
     for (RecordedPlan plan : RecordedPlan.ALL) {
       Coprocessor.AnsweredPage page = plan.answer(plan.request(), UnaryOperator.identity());
       assertArrayEquals(plan.data(), page.data().toByteArray(), plan::statement);
-      assertArrayEquals(plan.covered(), page.covered() == null ? new byte[0] : page.covered().toByteArray(), plan::statement);
+      assertArrayEquals(plan.covered(), page.covered() == null ? new byte[0] : page.covered().toByteArray(),
+          plan::statement);
     }
   }
 

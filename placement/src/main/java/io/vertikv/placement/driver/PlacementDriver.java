@@ -150,7 +150,9 @@ public final class PlacementDriver {
   }
 
   /** The orders that the next tick would send. */
-  public List<Order> dueOrders(long now) { return operators.tick(record.config(), now); }
+  public List<Order> dueOrders(long now) {
+    return operators.tick(record.config(), now);
+  }
 
   /** For questions; valid until the next call of anything else. */
   public PlacementQueries overview(long now) {
@@ -159,8 +161,10 @@ public final class PlacementDriver {
 
   /** Whether reports are missing that should come within seconds, as under a new leader or after a split. */
   public boolean awaitsReports(long now) {
-    if (regions.gaps() > 0 || collecting) return now - (regions.gaps() > 0 ? wholeMillis : beganMillis) < GAP_MILLIS_MAX;
-    return now - beganMillis < FIRST_HEARTBEAT_MILLIS_MAX && view.stores().stream().anyMatch(store -> store.report() == null);
+    if (regions.gaps() > 0 || collecting)
+      return now - (regions.gaps() > 0 ? wholeMillis : beganMillis) < GAP_MILLIS_MAX;
+    return now - beganMillis < FIRST_HEARTBEAT_MILLIS_MAX
+        && view.stores().stream().anyMatch(store -> store.report() == null);
   }
 
   private double leaderCost(long store) {

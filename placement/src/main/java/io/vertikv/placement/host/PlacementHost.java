@@ -197,10 +197,14 @@ public final class PlacementHost implements ClusterWatcher {
   }
 
   /** See {@link PlacementDriver#dueOrders}. */
-  public List<Order> dueOrders() { return driver == null ? List.of() : driver.dueOrders(nowMillis()); }
+  public List<Order> dueOrders() {
+    return driver == null ? List.of() : driver.dueOrders(nowMillis());
+  }
 
   /** See {@link PlacementDriver#awaitsReports}. */
-  public boolean awaitsReports() { return driver != null && driver.awaitsReports(nowMillis()); }
+  public boolean awaitsReports() {
+    return driver != null && driver.awaitsReports(nowMillis());
+  }
 
   /** @param send takes what is to be done to the stores that lead the regions */
   public void everySecond(Consumer<List<Order>> send) {

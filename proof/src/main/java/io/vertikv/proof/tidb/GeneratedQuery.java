@@ -11,11 +11,14 @@ record GeneratedQuery(String form, String sql, String executor, List<GeneratedEx
   boolean isWrite() { return !sql.startsWith("SELECT"); }
 
   /** For a write its subquery, which TiDB runs while it plans. */
-  String select() { return isWrite() ? sql.substring(sql.indexOf("(SELECT")) : sql; }
+  String select() {
+    return isWrite() ? sql.substring(sql.indexOf("(SELECT")) : sql;
+  }
 
   /** For the oracle: without hints, and reading no index. */
   GeneratedQuery plain() {
-    String scanning = sql.replaceAll("/\\*\\+.*?\\*/", "").replaceAll(" FROM t\\b( USE INDEX \\(.*?\\))?", " FROM t USE INDEX ()");
+    String scanning = sql.replaceAll("/\\*\\+.*?\\*/", "").replaceAll(" FROM t\\b( USE INDEX \\(.*?\\))?",
+        " FROM t USE INDEX ()");
     return new GeneratedQuery(form, scanning, executor, uses);
   }
 

@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 
 /** A small random table {@code t}. Its column {@code n} numbers the rows, but TiDB does not know that it is unique. */
 final class GeneratedTable {
-  private static final List<String> SORTS = List.of("int", "int", "int", "int", "bit", "year", "real", "real", "decimal",
+  private static final List<String> SORTS = List.of("int", "int", "int", "int", "bit", "year", "real", "real",
+      "decimal",
       "decimal", "decimal", "string", "string", "string", "text", "binary", "enum", "set", "time", "time", "time",
       "duration", "duration", "json", "typed-json", "vector");
   private static final List<String> ADDED_SORTS = List.of("int", "bit", "year", "real", "decimal", "string", "binary",
@@ -132,7 +133,8 @@ final class GeneratedTable {
 
   /** In a primary key, NULL would make a TIMESTAMP the present time. */
   private String value(GeneratedColumn column) {
-    boolean nullable = indexes.stream().noneMatch(index -> index.name.equals("`PRIMARY`") && index.columns.contains(column));
+    boolean nullable = indexes.stream()
+        .noneMatch(index -> index.name.equals("`PRIMARY`") && index.columns.contains(column));
     return nullable && random.nextInt(NULL_ONE_IN) == 0 ? "NULL" : rules.draw(column.sort + "-value", random);
   }
 }

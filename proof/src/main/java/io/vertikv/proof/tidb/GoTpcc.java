@@ -18,7 +18,9 @@ record GoTpcc(Path folder, int warehouses, int clients) {
   }
 
   /** Runs until it is closed, also after errors. */
-  LoadProgram start(TidbServer tidb) throws IOException { return new LoadProgram(folder, command(tidb, "run --ignore-error")); }
+  LoadProgram start(TidbServer tidb) throws IOException {
+    return new LoadProgram(folder, command(tidb, "run --ignore-error"));
+  }
 
   /** @throws TrialFailed a consistency condition does not hold, or an index differs from its table */
   void check(TidbServer tidb) throws IOException, InterruptedException {

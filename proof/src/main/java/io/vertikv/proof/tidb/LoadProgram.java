@@ -28,7 +28,8 @@ final class LoadProgram implements AutoCloseable {
   /** Returns what it has printed. */
   static String run(Path folder, String command, int seconds) throws IOException, InterruptedException {
     try (LoadProgram program = new LoadProgram(folder, command)) {
-      if (!program.process.waitFor(PATIENCE.toSeconds() + seconds, TimeUnit.SECONDS) || program.process.exitValue() != 0)
+      if (!program.process.waitFor(PATIENCE.toSeconds() + seconds, TimeUnit.SECONDS)
+          || program.process.exitValue() != 0)
         throw new TrialFailed(command + " has failed, see " + program.log);
       return Files.readString(program.log, StandardCharsets.ISO_8859_1);
     }

@@ -27,7 +27,9 @@ final class ParallelJobs {
     try (ExecutorService threads = Executors.newFixedThreadPool(count)) {
       for (Future<Integer> each : threads.invokeAll(jobs)) each.get();
     } catch (ExecutionException failed) {
-      throw failed.getCause() instanceof RuntimeException own ? own : new TrialFailed("a job has failed", failed.getCause());
+      throw failed.getCause() instanceof RuntimeException own
+          ? own
+          : new TrialFailed("a job has failed", failed.getCause());
     }
   }
 }

@@ -52,7 +52,8 @@ final class PlanRecording implements RecordingProxy.CallWitness {
   /** Records the tables that are created from now on. */
   void begin(TidbSession session) {
     lastOtherTable = Long.parseLong(
-        session.value("SELECT MAX(tidb_table_id) FROM information_schema.tables WHERE tidb_table_id < " + TABLE_ID_MAX));
+        session
+            .value("SELECT MAX(tidb_table_id) FROM information_schema.tables WHERE tidb_table_id < " + TABLE_ID_MAX));
   }
 
   @Override
@@ -89,7 +90,8 @@ final class PlanRecording implements RecordingProxy.CallWitness {
     nodes.forEach(node -> traits.add("node " + node.number(1) + " of type " + node.message(5).number(1)));
     traits.removeIf(trait -> !traitsOfTable.add(trait) || examples.merge(trait, 1, Integer::sum) > EXAMPLES);
     if (traits.isEmpty()) return;
-    ProtoWriter call = new ProtoWriter().text(1, statement).message(2, withoutContext(request)).bytes(3, response.bytes(1))
+    ProtoWriter call = new ProtoWriter().text(1, statement).message(2, withoutContext(request))
+        .bytes(3, response.bytes(1))
         .bytes(4, response.bytes(5));
     signatures.forEach(code -> call.item(5, code));
     executors.forEach(code -> call.item(6, code));
@@ -105,7 +107,8 @@ final class PlanRecording implements RecordingProxy.CallWitness {
 
   /** The type, the body, the ranges and the size of a page. */
   private static ProtoWriter withoutContext(ProtoMessage request) {
-    return new ProtoWriter().number(2, request.number(2)).bytes(3, request.bytes(3)).byteStrings(4, request.byteStrings(4))
+    return new ProtoWriter().number(2, request.number(2)).bytes(3, request.bytes(3))
+        .byteStrings(4, request.byteStrings(4))
         .number(10, request.number(10));
   }
 
@@ -114,15 +117,19 @@ final class PlanRecording implements RecordingProxy.CallWitness {
     ProtoMessage aggregation = executor.message(5);
     ProtoMessage topN = executor.message(6);
     ProtoMessage projection = executor.message(13);
-    return Stream.of(all(selection, 1), all(aggregation, 1), all(aggregation, 2), all(topN, 1).map(item -> item.message(1)),
-        all(projection, 1)).flatMap(some -> some);
+    return Stream
+        .of(all(selection, 1), all(aggregation, 1), all(aggregation, 2), all(topN, 1).map(item -> item.message(1)),
+            all(projection, 1))
+        .flatMap(some -> some);
   }
 
   private static Stream<ProtoMessage> nodes(ProtoMessage expression) {
     return Stream.concat(Stream.of(expression), all(expression, 3).flatMap(PlanRecording::nodes));
   }
 
-  private static Stream<ProtoMessage> all(ProtoMessage message, int field) { return message.messages(field, each -> each).stream(); }
+  private static Stream<ProtoMessage> all(ProtoMessage message, int field) {
+    return message.messages(field, each -> each).stream();
+  }
 
   /** The signatures that we compute and that no kept plan has. */
   synchronized List<String> missing() {

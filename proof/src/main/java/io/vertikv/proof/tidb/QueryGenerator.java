@@ -42,7 +42,8 @@ final class QueryGenerator {
     // TiDB computes all that contains these row by row, and that code gives other warnings than its usual code for batches.
     if (Stream.of("JSON_VALID", "NOT {json}", "{vector}").anyMatch(expression.template()::contains)) return;
     // TiDB rounds off the hidden digits of quotients and products when it reads datums, so their sums depend on the regions.
-    if (table.repliesInDatums() && expression.kind().equals("decimal") && expression.sql().matches(".* [/*] .*")) return;
+    if (table.repliesInDatums() && expression.kind().equals("decimal") && expression.sql().matches(".* [/*] .*"))
+      return;
     if (expression.sql().length() <= NESTED_CHARS_MAX && !expression.arguments().isEmpty()) quiet.add(expression);
   }
 
@@ -77,9 +78,12 @@ final class QueryGenerator {
 
   /** A write has other rules for warnings. This one changes no row, and leaves the value in {@code @written}. */
   GeneratedQuery write(GeneratedExpression expression) {
-    return new GeneratedQuery("write", choose("{INSERT{| IGNORE} INTO sink SELECT v FROM sink|UPDATE{| IGNORE} sink SET v = 1"
-        + "|DELETE{| IGNORE} FROM sink}") + " WHERE v = (" + HASHED + "LENGTH(@written := CONCAT('=', IFNULL(CONCAT(MAX(" + expression.sql()
-        + ")), 'NULL')))" + SCAN + " WHERE n = " + pick(rows) + " GROUP BY n)", "Agg", List.of(expression));
+    return new GeneratedQuery("write",
+        choose("{INSERT{| IGNORE} INTO sink SELECT v FROM sink|UPDATE{| IGNORE} sink SET v = 1"
+            + "|DELETE{| IGNORE} FROM sink}") + " WHERE v = (" + HASHED
+            + "LENGTH(@written := CONCAT('=', IFNULL(CONCAT(MAX(" + expression.sql()
+            + ")), 'NULL')))" + SCAN + " WHERE n = " + pick(rows) + " GROUP BY n)",
+        "Agg", List.of(expression));
   }
 
   GeneratedQuery plan() {
@@ -107,18 +111,21 @@ final class QueryGenerator {
       case 9 -> query("covering index", "Scan", "SELECT " + shown(index.columns())
           + maybe(", " + shown(table.indexes.getFirst().columns())) + from + maybe(range(index)));
       case 10 -> query("lookup", "Scan", "SELECT " + someColumns() + from + pick(List.of(range(index), filter())));
-      case 11 -> query("converting aggregate", "Agg", HASHED + choose("{SUM|AVG|BIT_OR}") + "(" + operand(pick(KINDS)).sql() + ")"
-          + SCAN + " WHERE n = " + pick(rows));
-      case 12 -> query("union", "Selection", "SELECT n FROM (" + numbers() + " UNION ALL " + numbers() + ") u WHERE IF(v "
-          + choose("{<|=|>} {0|1|2.5}") + ", 1, 0)");
+      case 11 -> query("converting aggregate", "Agg",
+          HASHED + choose("{SUM|AVG|BIT_OR}") + "(" + operand(pick(KINDS)).sql() + ")"
+              + SCAN + " WHERE n = " + pick(rows));
+      case 12 ->
+        query("union", "Selection", "SELECT n FROM (" + numbers() + " UNION ALL " + numbers() + ") u WHERE IF(v "
+            + choose("{<|=|>} {0|1|2.5}") + ", 1, 0)");
       // TiDB's planner fails on this hint for a primary key, which is the first index.
       default -> pushedLookup(pick(table.indexes.subList(1, table.indexes.size())));
     };
   }
 
   private GeneratedQuery pushedLookup(GeneratedIndex index) {
-    return query("pushed lookup", "LookUp", "SELECT /*+ INDEX_LOOKUP_PUSHDOWN(t, " + index.name() + ") */ " + someColumns()
-        + " FROM t" + maybe(range(index)));
+    return query("pushed lookup", "LookUp",
+        "SELECT /*+ INDEX_LOOKUP_PUSHDOWN(t, " + index.name() + ") */ " + someColumns()
+            + " FROM t" + maybe(range(index)));
   }
 
   GeneratedQuery wholeTable() { return query("whole table", "Scan", "SELECT n, " + shown(table.columns) + SCAN); }
@@ -137,11 +144,14 @@ final class QueryGenerator {
   /** TiDB replaces the subqueries by constants of the column's type before it plans. */
   private String range(GeneratedIndex index) {
     String column = index.columns().getFirst().name();
-    return " WHERE " + column + SqlTemplates.fill(" {IS NULL|IS NOT NULL|{=|<|<=|>|>=|<>} {stored}|IN ({stored}, {stored})}",
-        random, _ -> "(SELECT " + column + SCAN + " WHERE n = " + pick(rows) + ")");
+    return " WHERE " + column
+        + SqlTemplates.fill(" {IS NULL|IS NOT NULL|{=|<|<=|>|>=|<>} {stored}|IN ({stored}, {stored})}",
+            random, _ -> "(SELECT " + column + SCAN + " WHERE n = " + pick(rows) + ")");
   }
 
-  private String numbers() { return "SELECT n, " + use(pick(ofKind(columns, choose("{int|real|decimal}")))).sql() + " v" + SCAN; }
+  private String numbers() {
+    return "SELECT n, " + use(pick(ofKind(columns, choose("{int|real|decimal}")))).sql() + " v" + SCAN;
+  }
 
   /** TiDB merges unequal groups if a computed decimal has more than 30 digits after the point. */
   private String groupKey() {

@@ -13,7 +13,8 @@ final class QueryReport {
   /** @param example the shortest */
   private record DifferenceGroup(int count, String example) {
     DifferenceGroup plus(DifferenceGroup other) {
-      return new DifferenceGroup(count + other.count, example.length() <= other.example.length() ? example : other.example);
+      return new DifferenceGroup(count + other.count,
+          example.length() <= other.example.length() ? example : other.example);
     }
   }
 
@@ -46,14 +47,16 @@ final class QueryReport {
   synchronized int differences() { return byTemplate.values().stream().mapToInt(DifferenceGroup::count).sum(); }
 
   synchronized String totals() {
-    return String.format(Locale.ROOT, "%,d queries, %,d with an error and %,d with warnings: %,d differ", queries, errors,
+    return String.format(Locale.ROOT, "%,d queries, %,d with an error and %,d with warnings: %,d differ", queries,
+        errors,
         warned, differences());
   }
 
   synchronized void print() {
     byTemplate.forEach((template, group) -> out.printf("%s times: %.100s%n%s%n", group.count, template, group.example));
     out.println("pushed down, by EXPLAIN of a sample: " + pushedPercent.entrySet().stream()
-        .map(each -> each.getKey() + " " + Math.round(each.getValue().getAverage()) + "%").collect(Collectors.joining(", ")));
+        .map(each -> each.getKey() + " " + Math.round(each.getValue().getAverage()) + "%")
+        .collect(Collectors.joining(", ")));
     out.println(totals());
   }
 }

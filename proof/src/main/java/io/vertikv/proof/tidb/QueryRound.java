@@ -25,7 +25,8 @@ final class QueryRound {
   private static final int SINGLE_ROWS = 3;
   private static final int EXPLAIN_ONE_IN = 50;
   /** SHOW BUILTINS lacks them. */
-  private static final List<String> UNLISTED = List.of("cast", "istrue_with_null", "from_binary", "to_binary", "count", "sum",
+  private static final List<String> UNLISTED = List.of("cast", "istrue_with_null", "from_binary", "to_binary", "count",
+      "sum",
       "avg", "min", "max", "firstrow", "bit_and", "bit_or", "bit_xor");
 
   private final TidbSession ours;
@@ -53,16 +54,19 @@ final class QueryRound {
   static void blacklistAll(TidbSession oracle) {
     String names = Stream.concat(UNLISTED.stream(), oracle.rows("SHOW BUILTINS").stream().map(List::getFirst))
         .map(name -> "('" + name + "')").collect(Collectors.joining(", "));
-    oracle.execute("INSERT INTO mysql.expr_pushdown_blacklist (name) VALUES " + names, "ADMIN RELOAD expr_pushdown_blacklist",
+    oracle.execute("INSERT INTO mysql.expr_pushdown_blacklist (name) VALUES " + names,
+        "ADMIN RELOAD expr_pushdown_blacklist",
         "INSERT INTO mysql.opt_rule_blacklist VALUES ('topn_push_down')", "ADMIN RELOAD opt_rule_blacklist");
   }
 
   void createTable() throws IOException {
     String database = "seed" + seed;
     onBoth(List.of("DROP DATABASE IF EXISTS " + database, "CREATE DATABASE " + database, "USE " + database,
-        "CREATE TEMPORARY TABLE sink (v INT)", "SET GLOBAL tidb_enable_stmt_summary = OFF", "SET time_zone = 'UTC', tidb_opt_fix_control = '44262:ON', tidb_executor_concurrency = 1"));
+        "CREATE TEMPORARY TABLE sink (v INT)", "SET GLOBAL tidb_enable_stmt_summary = OFF",
+        "SET time_zone = 'UTC', tidb_opt_fix_control = '44262:ON', tidb_executor_concurrency = 1"));
     SqlTemplates rules = new SqlTemplates(List.of("tables.templates"));
-    table = new GeneratedTable(rules, random, column -> oracle.ask("CREATE TEMPORARY TABLE probe (" + column + ")").error() == null);
+    table = new GeneratedTable(rules, random,
+        column -> oracle.ask("CREATE TEMPORARY TABLE probe (" + column + ")").error() == null);
     onBoth(table.statements);
     // TiDB would parse all these rows every second.
     onBoth(List.of("DELETE FROM mysql.tidb_ddl_notifier"));
@@ -92,7 +96,8 @@ final class QueryRound {
     String ofTable = " WHERE stats_ver > 0 AND table_id = (SELECT tidb_table_id FROM information_schema.tables "
         + "WHERE table_schema = DATABASE() AND table_name = 't')";
     // The oracle's store counts nothing for a clustered key with a prefix.
-    if (table.statements.stream().anyMatch(sql -> sql.matches(".*\\(2\\)[\\w, ]*\\) CLUSTERED.*"))) ofTable += " AND (is_index, hist_id) <> (1, 1)";
+    if (table.statements.stream().anyMatch(sql -> sql.matches(".*\\(2\\)[\\w, ]*\\) CLUSTERED.*")))
+      ofTable += " AND (is_index, hist_id) <> (1, 1)";
     compare(new GeneratedQuery("statistics", "SELECT is_index, hist_id, distinct_count, null_count "
         + "FROM mysql.stats_histograms" + ofTable, "Scan", List.of()));
   }
@@ -130,7 +135,8 @@ final class QueryRound {
     if (++compared % EXPLAIN_ONE_IN != 0) return;
     report.explained(query.form(), pushes(ours, query.select(), query.executor()));
     // A bare column as a condition has no name for the blacklist.
-    if (!query.form().equals("truth") && pushes(oracle, query.plain().select(), "Selection|Agg|TopN")) throw new TrialFailed("the oracle pushes down " + query.sql());
+    if (!query.form().equals("truth") && pushes(oracle, query.plain().select(), "Selection|Agg|TopN"))
+      throw new TrialFailed("the oracle pushes down " + query.sql());
   }
 
   private static boolean pushes(TidbSession session, String sql, String executors) {
@@ -158,9 +164,11 @@ final class QueryRound {
 
   static boolean agree(GeneratedQuery query, TidbAnswer expected, TidbAnswer actual) {
     if (expected.error() != null || actual.error() != null)
-      return expected.error() != null && actual.error() != null && identity(expected.error()).equals(identity(actual.error()));
+      return expected.error() != null && actual.error() != null
+          && identity(expected.error()).equals(identity(actual.error()));
     return warningCodes(expected).equals(warningCodes(actual)) && (query.isOrdered()
-        ? expected.rows().equals(actual.rows()) : counted(expected).equals(counted(actual)));
+        ? expected.rows().equals(actual.rows())
+        : counted(expected).equals(counted(actual)));
   }
 
   private static Map<List<String>, Long> counted(TidbAnswer answer) {
@@ -183,7 +191,8 @@ final class QueryRound {
   /** @param row null: the query reads several */
   private String describe(GeneratedQuery query, TidbAnswer expected, TidbAnswer actual, String row) {
     String columns = table.columns.stream().filter(column -> query.sql().contains(column.name()))
-        .map(column -> column.name() + " " + column.type() + (row == null ? ""
+        .map(column -> column.name() + " " + column.type() + (row == null
+            ? ""
             : " = " + readable(oracle.value("SELECT CONCAT(" + column.name() + ") FROM t WHERE n = " + row))))
         .collect(Collectors.joining(", "));
     return "  seed %s: %s%n    with   %.400s%n    oracle %s%n    ours   %s".formatted(seed,
@@ -195,12 +204,14 @@ final class QueryRound {
     if (answer.error() != null) return "error %s %.300s".formatted(answer.error().code(), answer.error().message());
     List<List<String>> own = new ArrayList<>(answer.rows());
     other.rows().forEach(own::remove);
-    return "%s rows, %.300s %.200s".formatted(answer.rows().size(), readable((own.isEmpty() ? answer.rows() : own).toString()),
+    return "%s rows, %.300s %.200s".formatted(answer.rows().size(),
+        readable((own.isEmpty() ? answer.rows() : own).toString()),
         warnings(answer).map(each -> each.code() + " " + each.message()).distinct().collect(Collectors.joining("; ")));
   }
 
   private static String readable(String bytes) {
-    return String.valueOf(bytes).chars().mapToObj(each -> each >= ' ' && each <= '~' ? Character.toString(each) : "\\x%02x".formatted(each))
+    return String.valueOf(bytes).chars()
+        .mapToObj(each -> each >= ' ' && each <= '~' ? Character.toString(each) : "\\x%02x".formatted(each))
         .collect(Collectors.joining());
   }
 }

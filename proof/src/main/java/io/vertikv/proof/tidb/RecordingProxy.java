@@ -80,7 +80,9 @@ final class RecordingProxy implements AutoCloseable {
         .getBytes(StandardCharsets.ISO_8859_1));
   }
 
-  private static ProtoMessage message(Buffer framed) { return ProtoMessage.of(framed.getBytes(PREFIX_BYTES, framed.length())); }
+  private static ProtoMessage message(Buffer framed) {
+    return ProtoMessage.of(framed.getBytes(PREFIX_BYTES, framed.length()));
+  }
 
   @Override
   public void close() { vertx.close().await(); }

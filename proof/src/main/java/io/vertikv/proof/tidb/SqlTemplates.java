@@ -62,7 +62,8 @@ final class SqlTemplates {
       }
       if (next == '{') depth++;
       if (next == '}' && --depth == 0)
-        return text.substring(0, open) + fillBraces(choices, random, holes) + fill(text.substring(start), random, holes);
+        return text.substring(0, open) + fillBraces(choices, random, holes)
+            + fill(text.substring(start), random, holes);
     }
     return text.substring(0, open + 1) + fill(text.substring(open + 1), random, holes);
   }

@@ -62,7 +62,8 @@ final class SuiteJob implements AutoCloseable {
     long beganNanos = System.nanoTime();
     String broken = runTester(name);
     String results = "r/" + name + (Path.of(name).getFileName().toString().startsWith("collation") ? "_enabled." : ".");
-    List<SuiteDifference> differences = !broken.isEmpty() ? List.of()
+    List<SuiteDifference> differences = !broken.isEmpty()
+        ? List.of()
         : script.compare(read(suite.resolve(results + "result")), read(folder.resolve(results + RECORDED)));
     SuiteResult result = new SuiteResult(differences, broken, Duration.ofNanos(System.nanoTime() - beganNanos));
     // The file may have left a setting, a user or a running DDL job.
@@ -109,7 +110,9 @@ final class SuiteJob implements AutoCloseable {
     }
   }
 
-  private static String read(Path file) throws IOException { return Files.readString(file, StandardCharsets.ISO_8859_1); }
+  private static String read(Path file) throws IOException {
+    return Files.readString(file, StandardCharsets.ISO_8859_1);
+  }
 
   /** Ends the servers, and keeps their logs. A further file gets new ones. */
   @Override

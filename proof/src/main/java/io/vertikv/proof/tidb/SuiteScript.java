@@ -25,7 +25,8 @@ final class SuiteScript {
   record SuiteDifference(int line, String expected, String actual) {
     DifferenceCause cause() {
       if (REFUSED.matcher(actual).find()) return DifferenceCause.REFUSAL;
-      return EXPLAIN.matcher(expected).matches() && EXPLAIN.matcher(actual).matches() ? DifferenceCause.PLAN
+      return EXPLAIN.matcher(expected).matches() && EXPLAIN.matcher(actual).matches()
+          ? DifferenceCause.PLAN
           : DifferenceCause.OTHER;
     }
   }

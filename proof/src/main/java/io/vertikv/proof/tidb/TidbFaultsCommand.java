@@ -19,7 +19,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv trial tidb faults}. */
-@Command(name = "faults", header = "Run TPC-C on two TiDB servers and three nodes, with splits, kills, new indexes and a backup.",
+@Command(name = "faults",
+    header = "Run TPC-C on two TiDB servers and three nodes, with splits, kills, new indexes and a backup.",
     description = "Needs go-tpc. Fails unless TPC-C's consistency checks and ADMIN CHECK TABLE pass, on the cluster and on its "
         + "backup in a new one.")
 final class TidbFaultsCommand extends TidbPart {
@@ -28,7 +29,8 @@ final class TidbFaultsCommand extends TidbPart {
   private int seconds;
   @Option(names = "--warehouses", paramLabel = "N", defaultValue = "1", description = "Default: ${DEFAULT-VALUE}.")
   private int warehouses;
-  @Option(names = "--clients", paramLabel = "N", defaultValue = "2", description = "Of each TiDB. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--clients", paramLabel = "N", defaultValue = "2",
+      description = "Of each TiDB. Default: ${DEFAULT-VALUE}.")
   private int clients;
   @Mixin
   private ShapeOption shape;
@@ -53,7 +55,8 @@ final class TidbFaultsCommand extends TidbPart {
       try (TidbServer tidb = startTidb(cluster, folder.resolve("restored/tidb"))) {
         tpcc.check(tidb);
         long orders = GoTpcc.orders(tidb);
-        out.printf(Locale.ROOT, "the restored cluster passes the checks, with %,d orders (%,d to %,d during the backup)%n",
+        out.printf(Locale.ROOT,
+            "the restored cluster passes the checks, with %,d orders (%,d to %,d during the backup)%n",
             orders, expected.least, expected.most);
         return orders >= expected.least && orders <= expected.most;
       }
@@ -87,8 +90,10 @@ final class TidbFaultsCommand extends TidbPart {
   /** In a process of its own, because the tools take a password only from the environment. Returns what it has printed. */
   private String tool(TikvCluster cluster, Path folder, String... words) throws IOException, InterruptedException {
     List<String> arguments = new ArrayList<>(List.of(words));
-    arguments.addAll(List.of(folder.resolve("backup").toString(), "--nodes", TidbServer.HOST + ":" + cluster.node(0).redisPort()));
-    List<String> command = new ArrayList<>(List.of("env", "VERTIKV_CTL_PASSWORD=" + shape.shape().defaultLogin().password()));
+    arguments.addAll(
+        List.of(folder.resolve("backup").toString(), "--nodes", TidbServer.HOST + ":" + cluster.node(0).redisPort()));
+    List<String> command = new ArrayList<>(
+        List.of("env", "VERTIKV_CTL_PASSWORD=" + shape.shape().defaultLogin().password()));
     command.addAll(Program.own(Main.class).command(List.of(), arguments));
     return Executables.output(command, printed -> new TrialFailed(words[0] + " has failed: " + printed));
   }

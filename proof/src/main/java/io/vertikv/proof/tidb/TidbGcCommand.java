@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
 /** {@code vertikv trial tidb gc}. It mostly waits, because TiDB accepts no life time below ten minutes. */
-@Command(name = "gc", header = "Check that a dropped table's disk space returns, and that an open transaction keeps its snapshot.",
+@Command(name = "gc",
+    header = "Check that a dropped table's disk space returns, and that an open transaction keeps its snapshot.",
     description = "Takes about 15 minutes.")
 final class TidbGcCommand extends TidbPart {
   /** Of 1 KiB that does not compress: 256 MiB. */
@@ -56,7 +57,8 @@ final class TidbGcCommand extends TidbPart {
       writer.execute("SET GLOBAL tidb_gc_enable = ON");
       await(out, "the safe point has reached the open transaction", () -> safePoint(pd) >= startTs);
       await(out, "four fifths of the space have returned", () -> mebibytes(servers.data()) < fullMib / 5);
-      await(out, "TiDB has marked the range as deleted", () -> writer.rows("SELECT 1 FROM mysql.gc_delete_range").isEmpty());
+      await(out, "TiDB has marked the range as deleted",
+          () -> writer.rows("SELECT 1 FROM mysql.gc_delete_range").isEmpty());
       String sum = reader.value(READ);
       long beyond = safePoint(pd) - startTs;
       out.printf("the folder has %d MiB; the transaction reads %s (3 at its start); the safe point is %d beyond it%n",
@@ -71,12 +73,15 @@ final class TidbGcCommand extends TidbPart {
   private static void fill(TidbSession sql) {
     // The variable tidb_gc_run_interval accepts no less than ten minutes, but its row does.
     sql.execute("SET GLOBAL tidb_gc_enable = OFF", "REPLACE INTO mysql.tidb VALUES ('tikv_gc_run_interval', '30s', '')",
-        "CREATE TABLE kept (id INT PRIMARY KEY, v INT)", "INSERT INTO kept VALUES (1, 1), (2, 2)", "CREATE TABLE dropped (v BLOB)");
-    String insert = "INSERT INTO dropped VALUES " + String.join(",", Collections.nCopies(BATCH_ROWS, "(RANDOM_BYTES(1024))"));
+        "CREATE TABLE kept (id INT PRIMARY KEY, v INT)", "INSERT INTO kept VALUES (1, 1), (2, 2)",
+        "CREATE TABLE dropped (v BLOB)");
+    String insert = "INSERT INTO dropped VALUES "
+        + String.join(",", Collections.nCopies(BATCH_ROWS, "(RANDOM_BYTES(1024))"));
     for (int rows = 0; rows < ROWS; rows += BATCH_ROWS) sql.execute(insert);
   }
 
-  private void await(PrintWriter out, String event, Poll.Condition<IOException> condition) throws IOException, InterruptedException {
+  private void await(PrintWriter out, String event, Poll.Condition<IOException> condition)
+      throws IOException, InterruptedException {
     out.flush();
     if (!Poll.until(PATIENCE, POLL_MILLIS, condition)) throw new TrialFailed("waited in vain until " + event);
     out.printf("after %d s %s%n", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos), event);

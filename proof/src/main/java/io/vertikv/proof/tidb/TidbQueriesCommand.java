@@ -32,7 +32,8 @@ final class TidbQueriesCommand extends TidbPart {
   private Long seed;
   @Option(names = "--templates", paramLabel = "NAME", split = ",", description = "Default: ${DEFAULT-VALUE}.")
   private List<String> files = new ArrayList<>(TEMPLATE_FILES);
-  @Option(names = "--jobs", paramLabel = "N", defaultValue = "2", description = "Seeds at a time. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--jobs", paramLabel = "N", defaultValue = "2",
+      description = "Seeds at a time. Default: ${DEFAULT-VALUE}.")
   private int jobs;
   @Option(names = "--attach", paramLabel = "PORT", arity = "2",
       description = "Use two running TiDB servers on this machine: one on VertiKV, and the oracle. "
@@ -50,7 +51,9 @@ final class TidbQueriesCommand extends TidbPart {
   /** One with choices occurs more often, since it stands for several signatures. */
   static List<SqlTemplates.SqlTemplate> templates(List<String> names) throws IOException {
     return new SqlTemplates(names.stream().map(name -> name + ".expressions").toList()).all().stream()
-        .flatMap(template -> Collections.nCopies(Math.min(template.text().split("\\|", -1).length, WEIGHT_MAX), template).stream()).toList();
+        .flatMap(template -> Collections
+            .nCopies(Math.min(template.text().split("\\|", -1).length, WEIGHT_MAX), template).stream())
+        .toList();
   }
 
   @Override

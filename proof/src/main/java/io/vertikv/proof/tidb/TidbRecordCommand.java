@@ -19,7 +19,8 @@ final class TidbRecordCommand extends TidbPart {
   private static final int FURTHER_SEEDS_MAX = 8;
   private static final String SINGLE_CALLS = "tikv-client.max-batch-size = 0\n";
 
-  @Option(names = "--seeds", paramLabel = "N", defaultValue = "10", description = "Tables. More follow while a signature has no plan. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--seeds", paramLabel = "N", defaultValue = "10",
+      description = "Tables. More follow while a signature has no plan. Default: ${DEFAULT-VALUE}.")
   private int seeds;
   @Option(names = "--file", paramLabel = "FILE", defaultValue = "tidb-coprocessor/src/test/resources/recorded-plans.gz",
       description = "Default: ${DEFAULT-VALUE}.")
@@ -35,7 +36,8 @@ final class TidbRecordCommand extends TidbPart {
     int port = ChaosPorts.free(1).getFirst().admin();
     NodeProcess node = TidbOnNode.startNode(folder, port, TidbOnNode.HEAP_MEGABYTES, List.of());
     try (RecordingProxy proxy = new RecordingProxy(port, recording);
-        TidbServer ours = TidbServer.on(proxy.address(), folder.resolve("tidb"), TidbQueriesCommand.CONFIG + SINGLE_CALLS);
+        TidbServer ours = TidbServer.on(proxy.address(), folder.resolve("tidb"),
+            TidbQueriesCommand.CONFIG + SINGLE_CALLS);
         TidbServer oracle = TidbServer.onUnistore(folder.resolve("oracle"), TidbQueriesCommand.CONFIG);
         TidbSession ourSession = ours.connect();
         TidbSession oracleSession = oracle.connect()) {
@@ -50,7 +52,8 @@ final class TidbRecordCommand extends TidbPart {
     return recording.missing().isEmpty();
   }
 
-  private void recordSeeds(TidbSession ours, TidbSession oracle, PlanRecording recording, QueryReport report) throws IOException {
+  private void recordSeeds(TidbSession ours, TidbSession oracle, PlanRecording recording, QueryReport report)
+      throws IOException {
     QueryRound.blacklistAll(oracle);
     recording.begin(ours);
     for (int seed = 1; seed <= seeds || (seed <= seeds + FURTHER_SEEDS_MAX && !recording.missing().isEmpty()); seed++) {

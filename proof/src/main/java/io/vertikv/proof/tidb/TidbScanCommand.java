@@ -21,7 +21,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv trial tidb scan}. */
-@Command(name = "scan", header = "Aggregate a table that is larger than the node's memory, beside a client that sends GET.",
+@Command(name = "scan",
+    header = "Aggregate a table that is larger than the node's memory, beside a client that sends GET.",
     description = "The node has 1.5 GB. Turns without and with scans alternate. "
         + "Fails if an aggregate is wrong, or if the median of the turns' p99 of GET more than triples.")
 final class TidbScanCommand extends TidbPart {
@@ -39,9 +40,11 @@ final class TidbScanCommand extends TidbPart {
   /** Without a rest, the client would take one of the node's processors. */
   private static final long REST_NANOS = 500_000;
 
-  @Option(names = "--megabytes", paramLabel = "N", defaultValue = "2000", description = "Of the table. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--megabytes", paramLabel = "N", defaultValue = "2000",
+      description = "Of the table. Default: ${DEFAULT-VALUE}.")
   private int megabytes;
-  @Option(names = "--seconds", paramLabel = "N", defaultValue = "10", description = "Of a turn. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--seconds", paramLabel = "N", defaultValue = "10",
+      description = "Of a turn. Default: ${DEFAULT-VALUE}.")
   private int seconds;
   @Option(names = "--turns", paramLabel = "N", defaultValue = "3", description = "Default: ${DEFAULT-VALUE}.")
   private int turns;
@@ -60,9 +63,11 @@ final class TidbScanCommand extends TidbPart {
     try (TidbOnNode servers = TidbOnNode.start(folder, TidbServer.NO_CACHE, HEAP_MEGABYTES, List.of());
         TidbSession session = servers.tidb().connect();
         RespWire wire = RespWire.connect(servers.node().awaitPort())) {
-      session.execute("SET GLOBAL tidb_enable_auto_analyze = OFF", "CREATE TABLE wide (id BIGINT PRIMARY KEY, body BLOB)");
+      session.execute("SET GLOBAL tidb_enable_auto_analyze = OFF",
+          "CREATE TABLE wide (id BIGINT PRIMARY KEY, body BLOB)");
       NumberedRows.insert(servers.tidb(), "INSERT INTO wide SELECT id, CONCAT("
-          + String.join(", ", Collections.nCopies(PIECES, "RANDOM_BYTES(" + PIECE_BYTES + ")")) + ") FROM batch", rows(), BATCH_ROWS);
+          + String.join(", ", Collections.nCopies(PIECES, "RANDOM_BYTES(" + PIECE_BYTES + ")")) + ") FROM batch",
+          rows(), BATCH_ROWS);
       out.printf(Locale.ROOT, "%,d rows of %,d bytes%n", rows(), ROW_BYTES);
       aggregate(session);
       wire.ask("SET", "key", "value");
@@ -71,7 +76,8 @@ final class TidbScanCommand extends TidbPart {
     }
   }
 
-  private boolean measure(TidbSession session, RespWire wire, PrintWriter out) throws IOException, InterruptedException {
+  private boolean measure(TidbSession session, RespWire wire, PrintWriter out)
+      throws IOException, InterruptedException {
     double[] alone = new double[turns];
     double[] beside = new double[turns];
     for (int turn = 0; turn < turns; turn++) {
@@ -83,7 +89,8 @@ final class TidbScanCommand extends TidbPart {
       for (; !reads.isDone(); scans++) aggregate(session);
       if (reads.state() == Future.State.FAILED) throw new TrialFailed("GET has failed", reads.exceptionNow());
       beside[turn] = reads.resultNow();
-      out.printf(Locale.ROOT, "p99 of GET: %.3f ms alone, %.3f ms beside scans of %.2f s each%n", alone[turn], beside[turn],
+      out.printf(Locale.ROOT, "p99 of GET: %.3f ms alone, %.3f ms beside scans of %.2f s each%n", alone[turn],
+          beside[turn],
           (System.nanoTime() - beganNanos) / 1e9 / scans);
     }
     double slowdown = Median.of(Arrays.stream(beside)) / Median.of(Arrays.stream(alone));

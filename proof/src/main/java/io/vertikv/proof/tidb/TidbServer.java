@@ -43,7 +43,8 @@ final class TidbServer implements AutoCloseable {
 
   /** Starts one with the setup file. @param nodes their addresses, separated by commas @param config in TOML */
   static TidbServer on(String nodes, Path folder, String config) throws IOException, InterruptedException {
-    TidbServer server = new TidbServer(folder, config, "-store=tikv", "-path=" + nodes, "-initialize-sql-file=" + SETUP);
+    TidbServer server = new TidbServer(folder, config, "-store=tikv", "-path=" + nodes,
+        "-initialize-sql-file=" + SETUP);
     server.start();
     return server;
   }

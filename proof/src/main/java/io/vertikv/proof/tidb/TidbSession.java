@@ -56,7 +56,8 @@ final class TidbSession implements AutoCloseable {
   TidbAnswer ask(String sql) {
     try (Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
-      List<List<String>> rows = statement.execute(sql) ? read(statement.getResultSet())
+      List<List<String>> rows = statement.execute(sql)
+          ? read(statement.getResultSet())
           : List.of(List.of(Integer.toString(statement.getUpdateCount())));
       List<Diagnostic> warnings = new ArrayList<>();
       for (SQLWarning each = statement.getWarnings(); each != null; each = each.getNextWarning())
@@ -64,7 +65,8 @@ final class TidbSession implements AutoCloseable {
       return new TidbAnswer(rows, warnings, null);
     } catch (SQLException failed) {
       if (failed.getErrorCode() <= 0) throw new TrialFailed("no answer to %.2000s".formatted(sql), failed);
-      return new TidbAnswer(List.of(), List.of(), new Diagnostic(failed.getErrorCode(), failed.getMessage().replaceFirst("^\\(conn=-?\\d+\\) ", "")));
+      return new TidbAnswer(List.of(), List.of(),
+          new Diagnostic(failed.getErrorCode(), failed.getMessage().replaceFirst("^\\(conn=-?\\d+\\) ", "")));
     }
   }
 

@@ -41,13 +41,15 @@ final class TidbSpeedCommand extends TidbPart {
     double rate(TidbServer tidb, int seconds) throws IOException, InterruptedException;
   }
 
-  @Option(names = "--loads", paramLabel = "NAME", split = ",", defaultValue = "oltp_point_select,oltp_read_write,tpcc,tpch",
+  @Option(names = "--loads", paramLabel = "NAME", split = ",",
+      defaultValue = "oltp_point_select,oltp_read_write,tpcc,tpch",
       description = "Default: ${DEFAULT-VALUE}.")
   private List<SpeedLoad> loads;
   @Option(names = "--nodes", paramLabel = "WORD", split = ",", defaultValue = "one,three",
       description = "One node without fsync, three with fsync, or both. Default: ${DEFAULT-VALUE}.")
   private List<NodeCount> nodes;
-  @Option(names = "--seconds", paramLabel = "N", defaultValue = "10", description = "Of a turn. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--seconds", paramLabel = "N", defaultValue = "10",
+      description = "Of a turn. Default: ${DEFAULT-VALUE}.")
   private int seconds;
   @Option(names = "--warm-up", paramLabel = "SECONDS", defaultValue = "30",
       description = "Of each load on VertiKV. The test store needs no JIT, and gets one turn. Default: ${DEFAULT-VALUE}.")
@@ -57,11 +59,13 @@ final class TidbSpeedCommand extends TidbPart {
   @Option(names = "--clients", paramLabel = "N", defaultValue = "16",
       description = "Of sysbench and TPC-C. Default: ${DEFAULT-VALUE}.")
   private int clients;
-  @Option(names = "--rows", paramLabel = "N", defaultValue = "100000", description = "Of sysbench. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--rows", paramLabel = "N", defaultValue = "100000",
+      description = "Of sysbench. Default: ${DEFAULT-VALUE}.")
   private int rows;
   @Option(names = "--warehouses", paramLabel = "N", defaultValue = "1", description = "Default: ${DEFAULT-VALUE}.")
   private int warehouses;
-  @Option(names = "--line-items", paramLabel = "N", defaultValue = "1000000", description = "Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--line-items", paramLabel = "N", defaultValue = "1000000",
+      description = "Default: ${DEFAULT-VALUE}.")
   private int lineItems;
 
   /** The first is on the test store. Then those of {@link #nodes}. */
@@ -71,7 +75,8 @@ final class TidbSpeedCommand extends TidbPart {
   @Override
   void checkOptions() {
     Map.of("--seconds", seconds, "--warm-up", warmUpSeconds, "--turns", turns, "--clients", clients, "--rows", rows,
-        "--warehouses", warehouses, "--line-items", lineItems).forEach((option, value) -> checkAtLeast(option, value, 1));
+        "--warehouses", warehouses, "--line-items", lineItems)
+        .forEach((option, value) -> checkAtLeast(option, value, 1));
     if (!sysbenchLoads().isEmpty()) checkInstalled("sysbench");
     if (loads.contains(SpeedLoad.tpcc)) checkInstalled(GoTpcc.PROGRAM);
   }
@@ -83,10 +88,14 @@ final class TidbSpeedCommand extends TidbPart {
   @Override
   boolean runIn(Path folder, PrintWriter out) throws IOException, InterruptedException {
     try (TidbServer unistore = TidbServer.onUnistore(folder.resolve("unistore"), TidbServer.NO_CACHE);
-        TidbOnNode one = nodes.contains(NodeCount.one) ? TidbOnNode.start(folder.resolve("one"), TidbServer.NO_CACHE) : null;
-        TikvCluster cluster = !nodes.contains(NodeCount.three) ? null
+        TidbOnNode one = nodes.contains(NodeCount.one)
+            ? TidbOnNode.start(folder.resolve("one"), TidbServer.NO_CACHE)
+            : null;
+        TikvCluster cluster = !nodes.contains(NodeCount.three)
+            ? null
             : TikvCluster.start(Shape.PRODUCTION.withoutLease(), folder.resolve("three"), List.of("--sync", "always"));
-        TidbServer three = cluster == null ? null
+        TidbServer three = cluster == null
+            ? null
             : TidbServer.on(cluster.addresses(TikvApi.TXN), folder.resolve("three/tidb"), TidbServer.NO_CACHE)) {
       servers.add(unistore);
       for (NodeCount count : nodes) servers.add(count == NodeCount.one ? one.tidb() : three);
@@ -113,10 +122,12 @@ final class TidbSpeedCommand extends TidbPart {
           .figure(sysbench(folder, tidb, load + " run", time), "transactions: +\\d+ +\\(([\\d.]+) per sec"));
   }
 
-  private String sysbench(Path folder, TidbServer tidb, String action, int time) throws IOException, InterruptedException {
+  private String sysbench(Path folder, TidbServer tidb, String action, int time)
+      throws IOException, InterruptedException {
     return LoadProgram.run(folder, "sysbench --db-driver=mysql --mysql-user=root --mysql-db=test --rand-type=uniform "
         + "--auto-inc=off --mysql-host=%s --mysql-port=%s --table-size=%s --threads=%s --time=%s %s"
-            .formatted(TidbServer.HOST, tidb.port(), rows, clients, time, action), time);
+            .formatted(TidbServer.HOST, tidb.port(), rows, clients, time, action),
+        time);
   }
 
   private void measureTpcc(GoTpcc tpcc, PrintWriter out) throws IOException, InterruptedException {
@@ -145,7 +156,8 @@ final class TidbSpeedCommand extends TidbPart {
     });
   }
 
-  private void measure(String title, double floor, PrintWriter out, TimedTurn load) throws IOException, InterruptedException {
+  private void measure(String title, double floor, PrintWriter out, TimedTurn load)
+      throws IOException, InterruptedException {
     double[][] rates = new double[servers.size()][turns];
     for (int i = 0; i < servers.size(); i++) load.rate(servers.get(i), i == 0 ? seconds : warmUpSeconds);
     for (int turn = 0; turn < turns; turn++)

@@ -23,7 +23,8 @@ import picocli.CommandLine.Parameters;
 
 /** {@code vertikv trial tidb suite}. */
 @Command(name = "suite", header = "Run TiDB's integration tests, and keep every difference.",
-    description = "Needs mysql-tester. Passes if all named files do, or " + TidbSuiteCommand.FLOOR + " of the whole suite.")
+    description = "Needs mysql-tester. Passes if all named files do, or " + TidbSuiteCommand.FLOOR
+        + " of the whole suite.")
 final class TidbSuiteCommand extends TidbPart {
   static final int FLOOR = 200;
   private static final String NAMES_OTHER_HOSTS = "executor/import_into";
@@ -49,7 +50,8 @@ final class TidbSuiteCommand extends TidbPart {
     checkAtLeast("--seconds", seconds, 1);
     check(Files.isDirectory(suite.resolve("t")), suite + " is not TiDB's tests/integrationtest");
     for (String name : named) {
-      check(!Path.of(name).normalize().endsWith(NAMES_OTHER_HOSTS), name + " is left out, because it names other hosts");
+      check(!Path.of(name).normalize().endsWith(NAMES_OTHER_HOSTS),
+          name + " is left out, because it names other hosts");
       check(Files.exists(suite.resolve("t/" + name + ".test")), "the suite has no file " + name);
     }
     checkInstalled(SuiteJob.TESTER);
@@ -95,7 +97,8 @@ final class TidbSuiteCommand extends TidbPart {
     Path file = report.resolve(name.replace('/', '.') + ".txt");
     StringBuilder text = new StringBuilder(result.broken());
     for (SuiteDifference each : result.differences())
-      text.append("=== %s, line %s%n%s--- but was%n%s".formatted(each.cause(), each.line(), each.expected(), each.actual()));
+      text.append(
+          "=== %s, line %s%n%s--- but was%n%s".formatted(each.cause(), each.line(), each.expected(), each.actual()));
     if (result.passed()) Files.deleteIfExists(file);
     else Files.write(file, text.toString().getBytes(StandardCharsets.ISO_8859_1));
   }

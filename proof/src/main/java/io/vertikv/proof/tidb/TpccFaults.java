@@ -25,7 +25,8 @@ final class TpccFaults implements AutoCloseable {
   private static final int ORDERS_BETWEEN_FAULTS = 50;
   private static final int VICTIMS = 1 + TikvCluster.NODES;
   /** TPC-C changes these columns. */
-  private static final List<String> INDEXED = List.of("stock (s_quantity)", "customer (c_balance)", "orders (o_carrier_id)");
+  private static final List<String> INDEXED = List.of("stock (s_quantity)", "customer (c_balance)",
+      "orders (o_carrier_id)");
   /** Each one slows the load, and TiDB allows 64 on a table. */
   private static final int INDEXES_MAX = 30;
   private static final int ITEMS = 100_000;
@@ -67,7 +68,8 @@ final class TpccFaults implements AutoCloseable {
     String customer = "(%s, %s, %s)".formatted(warehouse, 1 + random.nextInt(DISTRICTS), random.nextInt(CUSTOMERS));
     try (TidbSession session = servers.getFirst().connect()) {
       int made = Stream.of("stock BY (" + warehouse + ", " + random.nextInt(ITEMS) + ")", "customer BY " + customer,
-          "orders BY " + customer).mapToInt(where -> Integer.parseInt(session.value("SPLIT TABLE tpcc." + where))).sum();
+          "orders BY " + customer).mapToInt(where -> Integer.parseInt(session.value("SPLIT TABLE tpcc." + where)))
+          .sum();
       if (made == 0) throw new TrialFailed("no region was split");
     }
   }
@@ -137,7 +139,8 @@ final class TpccFaults implements AutoCloseable {
     await("new orders", () -> readOrders(tidb) >= goal);
     report(orders + " orders");
     for (int node = 0; node < TikvCluster.NODES; node++)
-      if (cluster.node(node).hasEndedByItself()) throw new TrialFailed(cluster.node(node).name() + " has ended by itself");
+      if (cluster.node(node).hasEndedByItself())
+        throw new TrialFailed(cluster.node(node).name() + " has ended by itself");
   }
 
   private long readOrders(TidbServer tidb) {
@@ -148,7 +151,8 @@ final class TpccFaults implements AutoCloseable {
   }
 
   private static void await(String what, Poll.Condition<RuntimeException> goal) throws InterruptedException {
-    if (!Poll.until(PATIENCE, POLL_MILLIS, goal)) throw new TrialFailed("not reached in " + PATIENCE.toSeconds() + " s: " + what);
+    if (!Poll.until(PATIENCE, POLL_MILLIS, goal))
+      throw new TrialFailed("not reached in " + PATIENCE.toSeconds() + " s: " + what);
   }
 
   private void report(String what) {

@@ -45,7 +45,9 @@ class QueryRoundTest {
     SqlTemplates rules = new SqlTemplates(List.of("tables.templates"));
     GeneratedTable table = new GeneratedTable(rules, random, _ -> true);
     QueryGenerator generator = new QueryGenerator(rules, table, List.of("1"), random);
-    return Stream.concat(table.statements.stream(), TidbQueriesCommand.templates(TidbQueriesCommand.TEMPLATE_FILES).stream()
-        .map(template -> generator.expression(template).sql() + generator.plan().sql())).toList();
+    return Stream
+        .concat(table.statements.stream(), TidbQueriesCommand.templates(TidbQueriesCommand.TEMPLATE_FILES).stream()
+            .map(template -> generator.expression(template).sql() + generator.plan().sql()))
+        .toList();
   }
 }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** Java sources or pages of the project as text. */
 final class Sources {
   private static final List<String> MODULES = List.of("client", "sql-layer", "lua", "raft", "store", "placement",
-      "region", "txn-layer", "redis-data", "resp-frontend", "tidb-coprocessor", "tikv-frontend", 
+      "region", "txn-layer", "redis-data", "resp-frontend", "tidb-coprocessor", "tikv-frontend",
       "transfer", "server", "embedded", "tools",
       "simulator",
       "proof");

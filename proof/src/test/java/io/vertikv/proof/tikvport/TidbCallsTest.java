@@ -68,7 +68,8 @@ class TidbCallsTest {
   @Test
   void theGlobalConfigIsInEtcd() {
     pd("StoreGlobalConfig", new ProtoWriter().message(1, new ProtoWriter().text(1, "source_id").text(2, "7")));
-    assertEquals("7", wire.call("etcdserverpb.KV/Range", new ProtoWriter().text(1, "/global/config/source_id")).message(2).text(5));
+    assertEquals("7",
+        wire.call("etcdserverpb.KV/Range", new ProtoWriter().text(1, "/global/config/source_id")).message(2).text(5));
   }
 
   @Test
@@ -83,9 +84,11 @@ class TidbCallsTest {
   @Tag("slow")
   void manyTablesSplitAtOnceAndTheirEmptyRegionsMergeAgain() throws Exception {
     List<GrpcWire.OpenCall> calls = IntStream.range(100, 130)
-        .mapToObj(table -> wire.open("tikvpb.Tikv/SplitRegion").send(new ProtoWriter().text(3, "t" + table)).end()).toList();
+        .mapToObj(table -> wire.open("tikvpb.Tikv/SplitRegion").send(new ProtoWriter().text(3, "t" + table)).end())
+        .toList();
     assertEquals(30, calls.stream().map(call -> call.next().message(3).number(1)).distinct().count());
     admin.change("config?merge-after-millis=0");
-    assertTrue(Poll.until(Duration.ofSeconds(90), 100, () -> pd("ScanRegions", new ProtoWriter()).byteStrings(2).size() == 1));
+    assertTrue(
+        Poll.until(Duration.ofSeconds(90), 100, () -> pd("ScanRegions", new ProtoWriter()).byteStrings(2).size() == 1));
   }
 }

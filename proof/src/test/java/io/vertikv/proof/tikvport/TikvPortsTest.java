@@ -214,21 +214,23 @@ class TikvPortsTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock = """
-      POST  | placement-rule?partial=true | [{"rules":null},{"rules":[]}] | 200
-      POST  | placement-rule              | [{"rules":[]},{"rules":[{}]}] | 400 "VertiKV does not support placement policies
-      POST  | placement-rule              | [{                            | 400 "the body is not JSON
-      POST  | rules/batch                 | [{"action":"del"}]            | 200
-      POST  | rules/batch                 | [{"action":"add"}]            | 400 "VertiKV does not support TiFlash
-      PATCH | region-label/rules          | {"sets":[],"deletes":["a"]}   | 200
-      PATCH | region-label/rules          | {"sets":[{}]}                 | 400 "VertiKV does not support region labels
-      GET   | region-label/rules/ids      | ["a"]                         | 200 []
-      POST  | schedule                    | {}                            | 400 "VertiKV does not support POST
-      """)
+  @CsvSource(delimiter = '|',
+      textBlock = """
+          POST  | placement-rule?partial=true | [{"rules":null},{"rules":[]}] | 200
+          POST  | placement-rule              | [{"rules":[]},{"rules":[{}]}] | 400 "VertiKV does not support placement policies
+          POST  | placement-rule              | [{                            | 400 "the body is not JSON
+          POST  | rules/batch                 | [{"action":"del"}]            | 200
+          POST  | rules/batch                 | [{"action":"add"}]            | 400 "VertiKV does not support TiFlash
+          PATCH | region-label/rules          | {"sets":[],"deletes":["a"]}   | 200
+          PATCH | region-label/rules          | {"sets":[{}]}                 | 400 "VertiKV does not support region labels
+          GET   | region-label/rules/ids      | ["a"]                         | 200 []
+          POST  | schedule                    | {}                            | 400 "VertiKV does not support POST
+          """)
   void onlyAChangeThatAddsNoRuleSucceeds(String method, String page, String body, String expected) throws Exception {
     try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-      HttpResponse<String> answer = http.send(HttpRequest.newBuilder(URI.create("http://" + node.tikvAddress() + "/pd/api/v1/config/" + page))
-          .method(method, HttpRequest.BodyPublishers.ofString(body)).build(), HttpResponse.BodyHandlers.ofString());
+      HttpResponse<String> answer = http
+          .send(HttpRequest.newBuilder(URI.create("http://" + node.tikvAddress() + "/pd/api/v1/config/" + page))
+              .method(method, HttpRequest.BodyPublishers.ofString(body)).build(), HttpResponse.BodyHandlers.ofString());
       assertTrue((answer.statusCode() + " " + answer.body()).startsWith(expected), answer.body());
     }
   }
@@ -236,7 +238,8 @@ class TikvPortsTest {
   @Test
   void aPartOfABodyCountsUntilItsConnectionEnds() throws Exception {
     try (Socket socket = new Socket("127.0.0.1", URI.create("http://" + node.tikvAddress()).getPort())) {
-      socket.getOutputStream().write("POST /a HTTP/1.1\r\nContent-Length: 999999\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+      socket.getOutputStream()
+          .write("POST /a HTTP/1.1\r\nContent-Length: 999999\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
       socket.getOutputStream().write(LARGE);
       await(() -> held() >= LARGE.length);
     }

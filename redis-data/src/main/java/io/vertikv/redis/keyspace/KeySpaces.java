@@ -77,7 +77,9 @@ public final class KeySpaces {
   private static final class Units implements KeyUnits {
     private static UnitLayout at(byte[] key) { return of(key).units(); }
 
-    private static boolean isOfEtcd(byte[] key) { return key.length > 0 && key[0] == ETCD.start()[0] && ETCD.contains(key); }
+    private static boolean isOfEtcd(byte[] key) {
+      return key.length > 0 && key[0] == ETCD.start()[0] && ETCD.contains(key);
+    }
 
     @Override
     public KeyRange walkable() { return RedisKeys.databases(); }

@@ -133,7 +133,9 @@ public final class StorePlacement {
   public PlacementClient client() { return client; }
 
   /** Sends new orders without waiting for the next second. */
-  public void sendOrders() { client.order(host.dueOrders(), ORDER_MILLIS); }
+  public void sendOrders() {
+    client.order(host.dueOrders(), ORDER_MILLIS);
+  }
 
   public PlacementHost host() { return host; }
 

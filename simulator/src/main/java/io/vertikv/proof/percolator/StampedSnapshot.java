@@ -97,7 +97,8 @@ public final class StampedSnapshot {
           .message(4, new ProtoWriter().text(1, keys.getFirst()).text(2, last + '\0'));
     }, part -> {
       String end = part.response.message(COVERED_RANGE).text(2);
-      List<String> covered = keys.stream().filter(key -> part.region.contains(key) && (end.isEmpty() || key.compareTo(end) < 0)).toList();
+      List<String> covered = keys.stream()
+          .filter(key -> part.region.contains(key) && (end.isEmpty() || key.compareTo(end) < 0)).toList();
       new StampedSnapshot(client, ts, found -> {
         if (found.size() == covered.size()) compare(part.response.bytes(2), found);
         reads.addAll(found);
@@ -109,7 +110,8 @@ public final class StampedSnapshot {
   private void compare(byte[] checksum, List<StampedRead> found) {
     PairChecksum expected = new PairChecksum();
     for (StampedRead read : found)
-      if (read.value() != null) expected.add(Bytes.utf8(read.key()).array(), Span.whole(Bytes.utf8(read.value()).array()));
+      if (read.value() != null)
+        expected.add(Bytes.utf8(read.key()).array(), Span.whole(Bytes.utf8(read.value()).array()));
     client.note("checks a page of the coprocessor");
     if (!Arrays.equals(checksum, expected.toResponse(1).toByteArray()))
       client.world().violation().accept("the coprocessor's checksum is not that of " + found);

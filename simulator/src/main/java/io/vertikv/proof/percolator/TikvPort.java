@@ -25,7 +25,9 @@ public interface TikvPort {
   void call(long store, KvRpc method, byte[] request, Consumer<ProtoMessage> done);
 
   /** True if {@link KvRpc#COPROCESSOR} may be called. It is answered in the form that nodes send each other. */
-  default boolean runsPlans() { return false; }
+  default boolean runsPlans() {
+    return false;
+  }
 
   void timestamp(LongConsumer done);
 

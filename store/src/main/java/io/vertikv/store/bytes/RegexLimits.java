@@ -22,7 +22,9 @@ public final class RegexLimits {
   public static boolean ignoresCase(String regex) { return IGNORES_CASE.matcher(regex).find(); }
 
   /** True if the compiler might never return. */
-  public static boolean cannotFold(String regex) { return ignoresCase(regex) && NOT_FOLDABLE.matcher(regex).find(); }
+  public static boolean cannotFold(String regex) {
+    return ignoresCase(regex) && NOT_FOLDABLE.matcher(regex).find();
+  }
 
   public static long stepsForClasses(String regex) {
     return STEPS_PER_LARGE_CLASS * LARGE_CLASS.matcher(regex).results().count();

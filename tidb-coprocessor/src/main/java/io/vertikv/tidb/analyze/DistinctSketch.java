@@ -21,7 +21,9 @@ final class DistinctSketch {
   }
 
   /** TiDB stores sketches and merges them later, so this must never change. */
-  static long hash(byte[] value) { return Hashing.murmur3_128().hashBytesToLong(value); }
+  static long hash(byte[] value) {
+    return Hashing.murmur3_128().hashBytesToLong(value);
+  }
 
   void add(long hash) {
     if ((hash & mask) != 0 || !hashes.add(hash)) return;

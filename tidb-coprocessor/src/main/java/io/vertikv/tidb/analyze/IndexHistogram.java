@@ -101,7 +101,8 @@ public final class IndexHistogram {
   private void halve() {
     List<KeyBucket> before = List.copyOf(buckets);
     buckets.clear();
-    for (int i = 0; i < before.size(); i++) buckets.add(i % 2 == 0 ? before.get(i) : join(buckets.removeLast(), before.get(i)));
+    for (int i = 0; i < before.size(); i++)
+      buckets.add(i % 2 == 0 ? before.get(i) : join(buckets.removeLast(), before.get(i)));
     depth *= 2;
   }
 

@@ -73,7 +73,8 @@ public final class RowSampling {
     }
     ProtoWriter collector = new ProtoWriter().number(3, rows);
     for (SampledRow each : sample) collector.message(1, each.datums.number(2, each.weight));
-    for (ColumnTotals each : totals) collector.item(2, each.nulls).message(4, each.sketch.encoded()).item(5, each.bytes);
+    for (ColumnTotals each : totals)
+      collector.item(2, each.nulls).message(4, each.sketch.encoded()).item(5, each.bytes);
     return new ProtoWriter().message(3, collector);
   }
 

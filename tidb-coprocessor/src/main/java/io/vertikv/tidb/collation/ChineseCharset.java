@@ -36,8 +36,9 @@ public enum ChineseCharset {
       int point = Utf8Text.decode(text, at);
       int end = at + Utf8Text.width(point);
       byte[] code = charset.code(point);
-      if (code == null) throw new MysqlError(1300,
-          "Invalid gbk character string: '" + HexFormat.of().withUpperCase().formatHex(text, at, end) + "'");
+      if (code == null)
+        throw new MysqlError(1300,
+            "Invalid gbk character string: '" + HexFormat.of().withUpperCase().formatHex(text, at, end) + "'");
       out.raw(code);
       at = end;
     }
@@ -71,7 +72,7 @@ public enum ChineseCharset {
   /** Null if there is none. */
   private byte[] code(int point) {
     if (point == Utf8Text.INVALID) throw PlanRefused.unsupported("invalid text in " + this, "Use a binary string");
-    byte[] code = point < 0x80 ? new byte[] {(byte) point} : Character.toString(point).getBytes(ENCODING);
+    byte[] code = point < 0x80 ? new byte[]{(byte) point} : Character.toString(point).getBytes(ENCODING);
     return this == GBK && (code.length > 2 || NOT_IN_GBK.contains(point)) ? null : code;
   }
 }

@@ -44,7 +44,9 @@ public enum Collation {
   public boolean isBinary() { return this == BINARY; }
 
   /** True if a string is its own key, except for trailing spaces. */
-  public boolean isBin() { return this == PADDED_BIN || this == BINARY || this == UNPADDED_BIN; }
+  public boolean isBin() {
+    return this == PADDED_BIN || this == BINARY || this == UNPADDED_BIN;
+  }
 
   /**
    * -1, 0 or 1. Like TiDB's, this order is not transitive: most collations find two strings equal once they reach bytes
@@ -53,10 +55,14 @@ public enum Collation {
   public int compare(byte[] left, byte[] right) { return compare(left, right, true); }
 
   /** False if {@link #key} refuses some strings. */
-  public boolean hasAllKeys() { return this != GBK_CHINESE_CI && this != GB18030_CHINESE_CI; }
+  public boolean hasAllKeys() {
+    return this != GBK_CHINESE_CI && this != GB18030_CHINESE_CI;
+  }
 
   /** Refuses fewer strings than {@link #compare}. */
-  public boolean equal(byte[] left, byte[] right) { return compare(left, right, false) == 0; }
+  public boolean equal(byte[] left, byte[] right) {
+    return compare(left, right, false) == 0;
+  }
 
   private int compare(byte[] left, byte[] right, boolean needsOrder) {
     if (isBin()) return Integer.signum(Arrays.compareUnsigned(left, 0, end(left), right, 0, end(right)));

@@ -55,8 +55,9 @@ public final class RegexpMatcher {
     if (pattern.length == 0) throw error("Empty pattern is invalid");
     String regex = flags(options) + decode(pattern);
     int valid = Utf8Text.validLength(pattern);
-    if (valid < pattern.length) throw error(
-        "error parsing regexp: invalid UTF-8: `" + decode(Arrays.copyOfRange(pattern, valid, pattern.length)) + "`");
+    if (valid < pattern.length)
+      throw error(
+          "error parsing regexp: invalid UTF-8: `" + decode(Arrays.copyOfRange(pattern, valid, pattern.length)) + "`");
     compile(regex);
     lastPattern = pattern;
     lastOptions = options;
@@ -70,7 +71,8 @@ public final class RegexpMatcher {
       if (ignoresCase) checkFoldable(text);
     }
     long steps = (long) text.length() * compiled.programSize();
-    if (steps > MATCH_STEPS_MAX) throw refused(compiled.programSize() + " instructions on " + text.length() + " characters");
+    if (steps > MATCH_STEPS_MAX)
+      throw refused(compiled.programSize() + " instructions on " + text.length() + " characters");
     context.budget().spend(steps);
     return compiled.matcher(text).find();
   }

@@ -40,7 +40,9 @@ public final class StringFit {
   }
 
   /** Not by the collation: in a plan a cast has that of the connection. */
-  private static boolean isBinary(FieldType type) { return type.charset().equals("binary"); }
+  private static boolean isBinary(FieldType type) {
+    return type.charset().equals("binary");
+  }
 
   private static byte[] cut(byte[] text, FieldType type, EvalContext context) {
     context.budget().spend(text.length);

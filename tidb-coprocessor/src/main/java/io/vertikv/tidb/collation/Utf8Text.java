@@ -28,7 +28,9 @@ public final class Utf8Text {
   }
 
   /** In bytes, of what {@link #decode} returned. */
-  static int width(int point) { return point < 0x80 ? 1 : point < 0x800 ? 2 : point < 0x10000 ? 3 : 4; }
+  static int width(int point) {
+    return point < 0x80 ? 1 : point < 0x800 ? 2 : point < 0x10000 ? 3 : 4;
+  }
 
   static int orReplacement(int point) { return point == INVALID ? REPLACEMENT : point; }
 

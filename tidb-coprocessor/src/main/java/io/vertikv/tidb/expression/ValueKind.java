@@ -13,11 +13,13 @@ public record ValueKind<T>(Class<T> type, String name, MysqlType widest) {
   /** Unsigned if its field type says so. */
   public static final ValueKind<Long> INT = new ValueKind<>(Long.class, "Int", MysqlType.LONGLONG);
   public static final ValueKind<Double> REAL = new ValueKind<>(Double.class, "Real", MysqlType.DOUBLE);
-  public static final ValueKind<MysqlDecimal> DECIMAL = new ValueKind<>(MysqlDecimal.class, "Decimal", MysqlType.DECIMAL);
+  public static final ValueKind<MysqlDecimal> DECIMAL = new ValueKind<>(MysqlDecimal.class, "Decimal",
+      MysqlType.DECIMAL);
   /** The array is never changed. */
   public static final ValueKind<byte[]> STRING = new ValueKind<>(byte[].class, "String", MysqlType.VAR_STRING);
   public static final ValueKind<MysqlTime> TIME = new ValueKind<>(MysqlTime.class, "Time", MysqlType.DATETIME);
-  public static final ValueKind<MysqlDuration> DURATION = new ValueKind<>(MysqlDuration.class, "Duration", MysqlType.DURATION);
+  public static final ValueKind<MysqlDuration> DURATION = new ValueKind<>(MysqlDuration.class, "Duration",
+      MysqlType.DURATION);
   public static final ValueKind<BinaryJson> JSON = new ValueKind<>(BinaryJson.class, "Json", MysqlType.JSON);
   public static final ValueKind<float[]> VECTOR = new ValueKind<>(float[].class, "VectorFloat32", MysqlType.VECTOR);
   private static final List<ValueKind<?>> ALL = List.of(INT, STRING, REAL, DECIMAL, TIME, DURATION, JSON, VECTOR);

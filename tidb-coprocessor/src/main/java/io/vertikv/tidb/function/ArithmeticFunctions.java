@@ -25,7 +25,8 @@ import java.util.function.Predicate;
  */
 final class ArithmeticFunctions {
   /** @param safeBits {@code small} cannot overflow with operands of so many bits and a sign */
-  private record IntegerOperator(String separator, int safeBits, LongBinaryOperator small, BinaryOperator<BigInteger> large) {
+  private record IntegerOperator(String separator, int safeBits, LongBinaryOperator small,
+      BinaryOperator<BigInteger> large) {
     BinaryOperator<Long> on(ScalarCall call, boolean unsigned) {
       return on(call.argumentType(0).isUnsigned(), call.argumentType(1).isUnsigned(), unsigned);
     }
@@ -44,7 +45,9 @@ final class ArithmeticFunctions {
       };
     }
 
-    private boolean isSafe(long value, boolean unsigned) { return ((unsigned ? value : Math.abs(value)) >>> safeBits) == 0; }
+    private boolean isSafe(long value, boolean unsigned) {
+      return ((unsigned ? value : Math.abs(value)) >>> safeBits) == 0;
+    }
   }
 
   private static final IntegerOperator PLUS = new IntegerOperator(" + ", 62, Long::sum, BigInteger::add);
@@ -62,7 +65,8 @@ final class ArithmeticFunctions {
     table.add("MultiplyIntUnsigned", INT, call -> call.binary(INT, INT, TIMES.on(true, true, true)));
     table.add("IntDivideInt", INT, call -> dividing(call, INT, b -> b == 0, DIV.on(call, hasUnsigned(call))));
     for (String signs : List.of("SignedSigned", "SignedUnsigned", "UnsignedSigned", "UnsignedUnsigned")) {
-      BinaryOperator<Long> mod = MOD.on(signs.startsWith("Unsigned"), signs.endsWith("Unsigned"), signs.startsWith("Unsigned"));
+      BinaryOperator<Long> mod = MOD.on(signs.startsWith("Unsigned"), signs.endsWith("Unsigned"),
+          signs.startsWith("Unsigned"));
       table.add("ModInt" + signs, INT, call -> dividing(call, INT, b -> b == 0, mod));
     }
 
@@ -94,12 +98,14 @@ final class ArithmeticFunctions {
     BinaryOperator<MysqlDecimal> divide = named(" DIV ", (a, b) -> a.divide(b, 0, call.context()));
     return dividing(call, DECIMAL, b -> b.signum() == 0, (a, b) -> {
       BigInteger whole = divide.apply(a, b).value().toBigInteger();
-      if (!NumberFit.fits(whole, unsigned)) throw overflow(NumberFit.integerType(unsigned), a.shown(), " DIV ", b.shown());
+      if (!NumberFit.fits(whole, unsigned))
+        throw overflow(NumberFit.integerType(unsigned), a.shown(), " DIV ", b.shown());
       return whole.longValue();
     });
   }
 
-  private static <T, R> RowFunction<R> dividing(ScalarCall call, ValueKind<T> kind, Predicate<T> isZero, BiFunction<T, T, R> body) {
+  private static <T, R> RowFunction<R> dividing(ScalarCall call, ValueKind<T> kind, Predicate<T> isZero,
+      BiFunction<T, T, R> body) {
     return call.binary(kind, kind, (a, b) -> {
       if (!isZero.test(b)) return body.apply(a, b);
       call.context().dividedByZero();
@@ -123,7 +129,9 @@ final class ArithmeticFunctions {
     throw overflow("DOUBLE", NumberText.general(left), separator, NumberText.general(right));
   }
 
-  private static boolean hasUnsigned(ScalarCall call) { return call.argumentType(0).isUnsigned() || call.argumentType(1).isUnsigned(); }
+  private static boolean hasUnsigned(ScalarCall call) {
+    return call.argumentType(0).isUnsigned() || call.argumentType(1).isUnsigned();
+  }
 
   private static MysqlError overflow(String type, Object left, String separator, Object right) {
     return MysqlError.outOfRange(type, "(" + left + separator + right + ")");

@@ -34,10 +34,12 @@ final class ChoiceFunctions {
   }
 
   /** @param coalesced gives a result of COALESCE the decimals of its type */
-  private static <T> void add(SignatureTable table, String name, ValueKind<T> kind, BiFunction<T, FieldType, T> coalesced) {
+  private static <T> void add(SignatureTable table, String name, ValueKind<T> kind,
+      BiFunction<T, FieldType, T> coalesced) {
     addBranches(table, name, kind);
     table.add("IfNull" + name, kind, call -> firstPresent(call.argumentsFrom(0, kind), value -> value));
-    table.add("Coalesce" + name, kind, call -> firstPresent(call.argumentsFrom(0, kind), value -> coalesced.apply(value, call.type())));
+    table.add("Coalesce" + name, kind,
+        call -> firstPresent(call.argumentsFrom(0, kind), value -> coalesced.apply(value, call.type())));
   }
 
   private static <T> void addBranches(SignatureTable table, String name, ValueKind<T> kind) {
@@ -48,8 +50,10 @@ final class ChoiceFunctions {
   /** The arguments are pairs of a condition and a result, and perhaps a last result. */
   private static <T> RowFunction<T> firstTrue(ScalarCall call, ValueKind<T> kind) {
     int count = call.argumentCount();
-    List<RowFunction<Long>> conditions = IntStream.range(0, count / 2).mapToObj(pair -> call.argument(2 * pair, INT)).toList();
-    List<RowFunction<T>> results = IntStream.range(0, count / 2).mapToObj(pair -> call.argument(2 * pair + 1, kind)).toList();
+    List<RowFunction<Long>> conditions = IntStream.range(0, count / 2).mapToObj(pair -> call.argument(2 * pair, INT))
+        .toList();
+    List<RowFunction<T>> results = IntStream.range(0, count / 2).mapToObj(pair -> call.argument(2 * pair + 1, kind))
+        .toList();
     RowFunction<T> otherwise = count % 2 == 0 ? _ -> null : call.argument(count - 1, kind);
     return row -> {
       for (int i = 0; i < conditions.size(); i++) {

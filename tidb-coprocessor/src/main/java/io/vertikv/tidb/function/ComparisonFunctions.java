@@ -49,7 +49,8 @@ final class ComparisonFunctions {
     // Adding zero removes the sign of a zero.
     add(table, "Real", REAL, (_, _, _) -> (a, b) -> Double.compare(a + 0.0, b + 0.0), _ -> value -> value + 0.0);
     add(table, "Decimal", DECIMAL, (_, _, _) -> MysqlDecimal::compareTo, _ -> ComparisonFunctions::decimalKey);
-    add(table, "String", STRING, (call, _, onlyEquality) -> stringOrder(call, onlyEquality), ComparisonFunctions::stringKeys);
+    add(table, "String", STRING, (call, _, onlyEquality) -> stringOrder(call, onlyEquality),
+        ComparisonFunctions::stringKeys);
     add(table, "Time", TIME, (_, _, _) -> MysqlTime::compareTo, _ -> MysqlTime::packed);
     add(table, "Duration", DURATION, (_, _, _) -> MysqlDuration::compareTo, _ -> MysqlDuration::nanos);
     // Numbers in JSON are equal if they are close, so they have no key.
@@ -75,7 +76,8 @@ final class ComparisonFunctions {
   }
 
   /** @param key equal for equal values; null if the kind has none */
-  private static <T> RowFunction<Long> in(ScalarCall call, ValueKind<T> kind, ArgumentOrder<T> orders, Function<T, Object> key) {
+  private static <T> RowFunction<Long> in(ScalarCall call, ValueKind<T> kind, ArgumentOrder<T> orders,
+      Function<T, Object> key) {
     RowFunction<T> sought = call.argument(0, kind);
     Set<Object> constants = new HashSet<>();
     List<ListedValue<T>> others = new ArrayList<>();

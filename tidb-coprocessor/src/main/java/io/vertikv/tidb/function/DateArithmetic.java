@@ -28,7 +28,8 @@ final class DateArithmetic {
   private DateArithmetic() {}
 
   static void addTo(SignatureTable table) {
-    table.add("DateDiff", INT, call -> difference(call, 0, (left, right) -> MysqlCalendar.dayNumber(left) - MysqlCalendar.dayNumber(right)));
+    table.add("DateDiff", INT,
+        call -> difference(call, 0, (left, right) -> MysqlCalendar.dayNumber(left) - MysqlCalendar.dayNumber(right)));
     table.add("TimestampDiff", INT, call -> difference(call, 1, unit(call, 0)::between));
     table.add("AddDateDatetimeInt", TIME, call -> shift(call, 1));
     table.add("SubDateDatetimeInt", TIME, call -> shift(call, -1));
@@ -40,7 +41,8 @@ final class DateArithmetic {
     return IntervalUnit.of(new String(name, StandardCharsets.ISO_8859_1));
   }
 
-  private static RowFunction<Long> difference(ScalarCall call, int firstIndex, BiFunction<MysqlTime, MysqlTime, Long> body) {
+  private static RowFunction<Long> difference(ScalarCall call, int firstIndex,
+      BiFunction<MysqlTime, MysqlTime, Long> body) {
     RowFunction<MysqlTime> first = call.argument(firstIndex, TIME);
     RowFunction<MysqlTime> second = call.argument(firstIndex + 1, TIME);
     EvalContext context = call.context();
@@ -92,6 +94,7 @@ final class DateArithmetic {
   /** For a zone that moved across the date line. The text is Go's. */
   private static MysqlError skippedDay(ZonedDateTime time) {
     String clock = DateTimeFormatter.ISO_LOCAL_TIME.format(time);
-    return MysqlTime.incorrect("time", time.toLocalDate() + " " + clock + DateTimeFormatter.ofPattern(" xx x", Locale.ROOT).format(time));
+    return MysqlTime.incorrect("time",
+        time.toLocalDate() + " " + clock + DateTimeFormatter.ofPattern(" xx x", Locale.ROOT).format(time));
   }
 }

@@ -25,7 +25,8 @@ final class DigestFunctions {
     table.add("MD5", STRING, call -> call.unary(STRING, bytes -> digest(Digest.MD5, bytes, call.context())));
     table.add("SHA1", STRING, call -> call.unary(STRING, bytes -> digest(Digest.SHA_1, bytes, call.context())));
     table.add("SHA2", STRING, call -> call.binary(STRING, INT,
-        (bytes, bits) -> SHA2_BY_BITS.containsKey(bits) ? digest(SHA2_BY_BITS.get(bits), bytes, call.context()) : null));
+        (bytes,
+            bits) -> SHA2_BY_BITS.containsKey(bits) ? digest(SHA2_BY_BITS.get(bits), bytes, call.context()) : null));
     table.add("HexIntArg", STRING,
         call -> call.unary(INT, number -> ascii(Long.toHexString(number).toUpperCase(Locale.ROOT))));
     table.add("HexStrArg", STRING, call -> call.unary(STRING, bytes -> {

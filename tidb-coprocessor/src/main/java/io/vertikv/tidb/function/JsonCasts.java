@@ -44,7 +44,8 @@ final class JsonCasts {
     table.add("CastJsonAsJson", JSON, call -> call.argument(0, JSON));
     table.add("CastJsonAsReal", REAL, call -> call.unary(JSON, value -> toReal(value, call.context())));
     table.add("CastJsonAsDecimal", DECIMAL,
-        call -> call.unary(JSON, value -> NumberFit.fit(toDecimal(value, call.context()), call.type(), call.context())));
+        call -> call.unary(JSON,
+            value -> NumberFit.fit(toDecimal(value, call.context()), call.type(), call.context())));
     table.add("CastJsonAsString", STRING, call -> call.unary(JSON, value -> {
       byte[] text = value.toText(call.context());
       // Unlike the other casts, this one does not pad to BINARY(n).
@@ -54,7 +55,8 @@ final class JsonCasts {
 
   private static RowFunction<BinaryJson> ofInteger(ScalarCall call) {
     FieldType from = call.argumentType(0);
-    if (from.has(FieldType.IS_BOOLEAN)) return call.unary(INT, value -> value != 0 ? BinaryJson.TRUE : BinaryJson.FALSE);
+    if (from.has(FieldType.IS_BOOLEAN))
+      return call.unary(INT, value -> value != 0 ? BinaryJson.TRUE : BinaryJson.FALSE);
     return call.unary(INT, value -> BinaryJson.of(value, from.isUnsigned() || from.type() == MysqlType.YEAR));
   }
 
@@ -62,12 +64,14 @@ final class JsonCasts {
     FieldType from = call.argumentType(0);
     EvalContext context = call.context();
     // Not by the collation: in a plan a function has the one by which it compares.
-    if (from.charset().equals("binary") && JsonOrder.isStringType(from.type().code())) return call.unary(STRING, value -> {
-      int length = from.type() == MysqlType.STRING && from.length() > 0 ? from.length() : value.length;
-      context.allocate(2L * length);
-      return BinaryJson.ofOpaque(from.type(), Arrays.copyOf(value, length));
-    });
-    if (call.type().has(FieldType.PARSE_TO_JSON)) return call.unary(STRING, JsonSignatures.parser(call, 0, JsonTextReader::parse));
+    if (from.charset().equals("binary") && JsonOrder.isStringType(from.type().code()))
+      return call.unary(STRING, value -> {
+        int length = from.type() == MysqlType.STRING && from.length() > 0 ? from.length() : value.length;
+        context.allocate(2L * length);
+        return BinaryJson.ofOpaque(from.type(), Arrays.copyOf(value, length));
+      });
+    if (call.type().has(FieldType.PARSE_TO_JSON))
+      return call.unary(STRING, JsonSignatures.parser(call, 0, JsonTextReader::parse));
     return call.unary(STRING, text -> {
       context.allocate(text.length);
       return BinaryJson.ofString(text);

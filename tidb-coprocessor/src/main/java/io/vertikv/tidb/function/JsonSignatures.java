@@ -33,17 +33,21 @@ final class JsonSignatures {
   static void addTo(SignatureTable table) {
     table.add("JsonExtractSig", JSON, JsonSignatures::extract);
     table.add("JsonUnquoteSig", STRING, call -> call.unary(STRING, text -> JsonStrings.unquote(text, call.context())));
-    table.add("JsonTypeSig", STRING, call -> call.unary(JSON, value -> value.typeName().getBytes(StandardCharsets.US_ASCII)));
+    table.add("JsonTypeSig", STRING,
+        call -> call.unary(JSON, value -> value.typeName().getBytes(StandardCharsets.US_ASCII)));
     table.add("JsonValidJsonSig", INT, call -> call.unary(JSON, value -> 1L));
-    table.add("JsonValidStringSig", INT, call -> call.unary(STRING, text -> JsonTextReader.isValid(text, call.context()) ? 1L : 0L));
+    table.add("JsonValidStringSig", INT,
+        call -> call.unary(STRING, text -> JsonTextReader.isValid(text, call.context()) ? 1L : 0L));
     table.add("JsonValidOthersSig", INT, call -> call.unary(ValueKind.of(call.argumentType(0)), value -> 0L));
     table.add("JsonArraySig", JSON, call -> {
       List<RowFunction<BinaryJson>> values = call.argumentsFrom(0, JSON);
-      return row -> JsonContainers.array(values.stream().map(value -> orNull(value.eval(row))).toList(), call.context());
+      return row -> JsonContainers.array(values.stream().map(value -> orNull(value.eval(row))).toList(),
+          call.context());
     });
     table.add("JsonObjectSig", JSON, JsonSignatures::object);
     table.add("JsonMemberOfSig", INT,
-        call -> call.binary(JSON, JSON, (value, array) -> JsonOrder.isMember(value, array, call.context().budget()) ? 1L : 0L));
+        call -> call.binary(JSON, JSON,
+            (value, array) -> JsonOrder.isMember(value, array, call.context().budget()) ? 1L : 0L));
     table.add("JsonContainsSig", INT, JsonSignatures::contains);
     table.add("JsonLengthSig", INT, JsonSignatures::length);
   }

@@ -29,7 +29,8 @@ final class LogicFunctions {
     addTruthTests(table, "Real", REAL, value -> value != 0);
     addTruthTests(table, "Decimal", DECIMAL, value -> value.signum() != 0);
     table.add("UnaryNotJSON", INT, call -> call.unary(JSON, value -> truth(value.isZero())));
-    Map.of("Int", INT, "Real", REAL, "Decimal", DECIMAL, "String", STRING, "Time", TIME, "Duration", DURATION, "VectorFloat32", VECTOR)
+    Map.of("Int", INT, "Real", REAL, "Decimal", DECIMAL, "String", STRING, "Time", TIME, "Duration", DURATION,
+        "VectorFloat32", VECTOR)
         .forEach((name, kind) -> table.add(name + "IsNull", INT, call -> test(call, kind, Objects::isNull)));
     table.add("BitAndSig", INT, call -> call.binary(INT, INT, (a, b) -> a & b));
     table.add("BitOrSig", INT, call -> call.binary(INT, INT, (a, b) -> a | b));

@@ -26,7 +26,8 @@ final class MathFunctions {
     }));
     table.add("AbsUInt", INT, call -> call.argument(0, INT));
     table.add("AbsReal", REAL, call -> call.unary(REAL, Math::abs));
-    table.add("AbsDecimal", DECIMAL, call -> call.unary(DECIMAL, value -> value.signum() < 0 ? MysqlDecimal.ZERO.subtract(value) : value));
+    table.add("AbsDecimal", DECIMAL,
+        call -> call.unary(DECIMAL, value -> value.signum() < 0 ? MysqlDecimal.ZERO.subtract(value) : value));
     table.add("RoundInt", INT, call -> call.argument(0, INT));
     table.add("RoundReal", REAL, call -> call.unary(REAL, Math::rint));
     table.add("RoundDec", DECIMAL, call -> call.unary(DECIMAL, value -> value.round(0)));

@@ -43,14 +43,19 @@ final class NumberCasts {
 
   static void addTo(SignatureTable table) {
     add(table, "CastIntAsInt", INT, INT, (cast, value) -> cast.clamps ? Math.max(value, 0) : value);
-    add(table, "CastIntAsReal", INT, REAL, (cast, value) -> NumberFit.toReal(cast.clampInteger(value), cast.hasUnsigned()));
-    add(table, "CastIntAsDecimal", INT, DECIMAL, (cast, value) -> cast.fit(MysqlDecimal.of(cast.clampInteger(value), cast.hasUnsigned())));
-    add(table, "CastIntAsString", INT, STRING, (cast, value) -> cast.fit(value == 0 && cast.source.type() == MysqlType.YEAR ? "0000"
-        : NumberText.of(value, cast.source.isUnsigned())));
+    add(table, "CastIntAsReal", INT, REAL,
+        (cast, value) -> NumberFit.toReal(cast.clampInteger(value), cast.hasUnsigned()));
+    add(table, "CastIntAsDecimal", INT, DECIMAL,
+        (cast, value) -> cast.fit(MysqlDecimal.of(cast.clampInteger(value), cast.hasUnsigned())));
+    add(table, "CastIntAsString", INT, STRING,
+        (cast, value) -> cast.fit(value == 0 && cast.source.type() == MysqlType.YEAR
+            ? "0000"
+            : NumberText.of(value, cast.source.isUnsigned())));
     // CastRealAsInt is left to TiDB: a negative number as UNSIGNED differs between UPDATE and DELETE, which a plan does not tell apart.
     add(table, "CastRealAsReal", REAL, REAL, NumberCasts::clamp);
     add(table, "CastRealAsDecimal", REAL, DECIMAL, NumberCasts::realAsDecimal);
-    add(table, "CastRealAsString", REAL, STRING, (cast, value) -> cast.fit(NumberText.plain(value, cast.source.type() == MysqlType.FLOAT)));
+    add(table, "CastRealAsString", REAL, STRING,
+        (cast, value) -> cast.fit(NumberText.plain(value, cast.source.type() == MysqlType.FLOAT)));
     add(table, "CastDecimalAsInt", DECIMAL, INT, NumberCasts::decimalAsInteger);
     add(table, "CastDecimalAsReal", DECIMAL, REAL, (cast, value) -> cast.clamp(value).toDouble());
     add(table, "CastDecimalAsDecimal", DECIMAL, DECIMAL, (cast, value) -> cast.fit(cast.clamp(value)));
@@ -60,7 +65,8 @@ final class NumberCasts {
     add(table, "CastStringAsDecimal", STRING, DECIMAL, NumberCasts::stringAsDecimal);
   }
 
-  private static <A, R> void add(SignatureTable table, String name, ValueKind<A> from, ValueKind<R> to, BiFunction<NumberCasts, A, R> body) {
+  private static <A, R> void add(SignatureTable table, String name, ValueKind<A> from, ValueKind<R> to,
+      BiFunction<NumberCasts, A, R> body) {
     table.add(name, to, call -> {
       NumberCasts cast = new NumberCasts(call);
       return call.unary(from, value -> body.apply(cast, value));
@@ -70,7 +76,8 @@ final class NumberCasts {
   private MysqlDecimal realAsDecimal(double value) {
     // Here TiDB does not ask whether the UNION's column is unsigned.
     ParsedDecimal parsed = NumberText.toDecimal(inUnion && value < 0 ? 0 : value);
-    if (parsed.problem() != null && MysqlDecimal.isOverflow(parsed.problem())) overflowed(parsed.problem(), "DECIMAL", NumberText.general(value));
+    if (parsed.problem() != null && MysqlDecimal.isOverflow(parsed.problem()))
+      overflowed(parsed.problem(), "DECIMAL", NumberText.general(value));
     return fit(parsed.value());
   }
 
@@ -99,7 +106,8 @@ final class NumberCasts {
     if (negative && target.isUnsigned())
       context.warn(new MysqlError(8031, "Cast to unsigned converted negative integer to it's positive complement"));
     if (!negative && !target.isUnsigned() && value < 0)
-      context.warn(new MysqlError(8030, "Cast to signed converted positive out-of-range integer to its negative complement"));
+      context.warn(
+          new MysqlError(8030, "Cast to signed converted positive out-of-range integer to its negative complement"));
     return value;
   }
 

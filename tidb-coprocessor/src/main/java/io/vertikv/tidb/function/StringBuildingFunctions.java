@@ -138,7 +138,9 @@ final class StringBuildingFunctions {
     List<RowFunction<byte[]>> choices = call.argumentsFrom(1, STRING);
     return row -> {
       Long number = first.eval(row);
-      return number == null || number < 1 || number > choices.size() ? null : choices.get(number.intValue() - 1).eval(row);
+      return number == null || number < 1 || number > choices.size()
+          ? null
+          : choices.get(number.intValue() - 1).eval(row);
     };
   }
 

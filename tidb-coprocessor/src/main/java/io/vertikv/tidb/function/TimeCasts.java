@@ -31,15 +31,19 @@ final class TimeCasts {
   private TimeCasts() {}
 
   static void addTo(SignatureTable table) {
-    table.add("CastTimeAsInt", INT, call -> call.unary(TIME, time -> time.roundToSeconds(call.context().zone()).toNumber().longValue()));
+    table.add("CastTimeAsInt", INT,
+        call -> call.unary(TIME, time -> time.roundToSeconds(call.context().zone()).toNumber().longValue()));
     table.add("CastTimeAsReal", REAL, call -> call.unary(TIME, time -> time.toNumber().doubleValue()));
     table.add("CastTimeAsDecimal", DECIMAL, call -> call.unary(TIME, time -> decimal(call, time.toNumber())));
     table.add("CastTimeAsString", STRING, call -> call.unary(TIME, time -> string(call, time.toString())));
-    table.add("CastTimeAsDuration", DURATION, call -> call.unary(TIME, time -> time.clock().round(call.type().decimals())));
+    table.add("CastTimeAsDuration", DURATION,
+        call -> call.unary(TIME, time -> time.clock().round(call.type().decimals())));
     table.add("CastDurationAsReal", REAL, call -> ofDuration(call, duration -> duration.toNumber().doubleValue()));
-    table.add("CastDurationAsDecimal", DECIMAL, call -> ofDuration(call, duration -> decimal(call, duration.toNumber())));
+    table.add("CastDurationAsDecimal", DECIMAL,
+        call -> ofDuration(call, duration -> decimal(call, duration.toNumber())));
     table.add("CastDurationAsString", STRING, call -> ofDuration(call, duration -> string(call, duration.toString())));
-    table.add("CastDurationAsDuration", DURATION, call -> call.unary(DURATION, duration -> duration.round(call.type().decimals())));
+    table.add("CastDurationAsDuration", DURATION,
+        call -> call.unary(DURATION, duration -> duration.round(call.type().decimals())));
     table.add("CastIntAsDuration", DURATION, call -> call.unary(INT, number -> duration(call, number)));
   }
 
@@ -69,7 +73,8 @@ final class TimeCasts {
       return new MysqlDuration(seconds * MysqlDuration.SECOND_NANOS, call.type().decimals());
     }
     String digits = Long.toString(number);
-    call.context().truncated(inRange ? MysqlError.truncated("time", digits) : MysqlError.outOfRange("Duration", digits));
+    call.context()
+        .truncated(inRange ? MysqlError.truncated("time", digits) : MysqlError.outOfRange("Duration", digits));
     return null;
   }
 
@@ -78,6 +83,7 @@ final class TimeCasts {
     int year = (int) (number / YEAR_PLACE);
     int month = (int) (number / 100_000_000 % 100);
     int day = (int) (number / 1_000_000 % 100);
-    return year >= 1 && year <= 9999 && month >= 1 && month <= 12 && day >= 1 && day <= LocalDate.of(year, month, 1).lengthOfMonth();
+    return year >= 1 && year <= 9999 && month >= 1 && month <= 12 && day >= 1
+        && day <= LocalDate.of(year, month, 1).lengthOfMonth();
   }
 }

@@ -27,14 +27,18 @@ final class TimeParts {
     table.add("Year", INT, call -> call.unary(TIME, time -> (long) time.year()));
     table.add("Month", INT, call -> call.unary(TIME, time -> (long) time.month()));
     table.add("DayOfMonth", INT, call -> call.unary(TIME, time -> (long) time.day()));
-    table.add("DayOfWeek", INT, call -> call.unary(TIME, time -> checkDate(time, call.context()) ? MysqlCalendar.weekday(time) + 1 : null));
-    table.add("DayOfYear", INT, call -> call.unary(TIME, time -> checkDate(time, call.context()) ? MysqlCalendar.dayOfYear(time) : null));
+    table.add("DayOfWeek", INT,
+        call -> call.unary(TIME, time -> checkDate(time, call.context()) ? MysqlCalendar.weekday(time) + 1 : null));
+    table.add("DayOfYear", INT,
+        call -> call.unary(TIME, time -> checkDate(time, call.context()) ? MysqlCalendar.dayOfYear(time) : null));
     table.add("Hour", INT, call -> nullOnError(call.unary(DURATION, MysqlDuration::hour)));
     table.add("Minute", INT, call -> nullOnError(call.unary(DURATION, MysqlDuration::minute)));
     table.add("Second", INT, call -> nullOnError(call.unary(DURATION, MysqlDuration::second)));
     table.add("MicroSecond", INT, call -> nullOnError(call.unary(DURATION, duration -> (long) duration.micros())));
-    table.add("TimeToSec", INT, call -> call.unary(DURATION, duration -> duration.nanos() / MysqlDuration.SECOND_NANOS));
-    table.add("DateFormatSig", STRING, call -> call.binary(TIME, STRING, (time, pattern) -> dateFormat(time, pattern, call.context())));
+    table.add("TimeToSec", INT,
+        call -> call.unary(DURATION, duration -> duration.nanos() / MysqlDuration.SECOND_NANOS));
+    table.add("DateFormatSig", STRING,
+        call -> call.binary(TIME, STRING, (time, pattern) -> dateFormat(time, pattern, call.context())));
   }
 
   /** False, after a warning, if the month or the day is 0. Throws if the statement asks for that. */

@@ -29,7 +29,8 @@ final class UnixTimes {
 
   static void addTo(SignatureTable table) {
     table.add("UnixTimestampInt", INT, UnixTimes::wholeSeconds);
-    table.add("UnixTimestampDec", DECIMAL, call -> TimeParts.nullOnError(call.unary(TIME, time -> seconds(call, time))));
+    table.add("UnixTimestampDec", DECIMAL,
+        call -> TimeParts.nullOnError(call.unary(TIME, time -> seconds(call, time))));
     table.add("FromUnixTime1Arg", TIME, call -> call.unary(DECIMAL, seconds -> time(call, seconds.value())));
     table.add("FromUnixTime2Arg", STRING, call -> call.binary(DECIMAL, STRING, (seconds, pattern) -> {
       MysqlTime time = time(call, seconds.value());
@@ -59,7 +60,9 @@ final class UnixTimes {
     return MysqlDecimal.of(seconds.setScale(decimals(call), RoundingMode.DOWN));
   }
 
-  private static boolean inRange(Instant instant) { return instant.getEpochSecond() > 0 && instant.getEpochSecond() < SECONDS_END; }
+  private static boolean inRange(Instant instant) {
+    return instant.getEpochSecond() > 0 && instant.getEpochSecond() < SECONDS_END;
+  }
 
   private static MysqlTime time(ScalarCall call, BigDecimal seconds) {
     if (seconds.signum() < 0 || seconds.compareTo(BigDecimal.valueOf(SECONDS_END)) >= 0) return null;

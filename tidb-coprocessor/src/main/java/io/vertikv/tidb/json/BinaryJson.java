@@ -64,7 +64,8 @@ public final class BinaryJson implements Comparable<BinaryJson> {
 
   public static BinaryJson of(MysqlDuration duration) {
     return new BinaryJson(JsonTypeCode.DURATION,
-        new ByteWriter(12).u64(Long.reverseBytes(duration.nanos())).u32(Integer.reverseBytes(TIME_DECIMALS)).finish(), 0);
+        new ByteWriter(12).u64(Long.reverseBytes(duration.nanos())).u32(Integer.reverseBytes(TIME_DECIMALS)).finish(),
+        0);
   }
 
   public static BinaryJson ofString(byte[] text) {
@@ -72,7 +73,8 @@ public final class BinaryJson implements Comparable<BinaryJson> {
   }
 
   public static BinaryJson ofOpaque(MysqlType type, byte[] value) {
-    return new BinaryJson(JsonTypeCode.OPAQUE, new ByteWriter(8).u8(type.code()).varint(value.length).followedBy(value), 0);
+    return new BinaryJson(JsonTypeCode.OPAQUE, new ByteWriter(8).u8(type.code()).varint(value.length).followedBy(value),
+        0);
   }
 
   private static BinaryJson ofBits(JsonTypeCode type, long bits) {
@@ -132,7 +134,9 @@ public final class BinaryJson implements Comparable<BinaryJson> {
   }
 
   /** The type code, then the value. */
-  public void write(ByteWriter out) { out.u8(type.code).raw(bytes, offset, size()); }
+  public void write(ByteWriter out) {
+    out.u8(type.code).raw(bytes, offset, size());
+  }
 
   void putValue(ByteBuffer out) { out.put(bytes, offset, size()); }
 
@@ -179,12 +183,16 @@ public final class BinaryJson implements Comparable<BinaryJson> {
   public boolean isTrue() { return type == JsonTypeCode.LITERAL && bytes[offset] == 1; }
 
   /** True if it counts as false in a condition, which only the number zero does. */
-  public boolean isZero() { return compareTo(of(0, true)) == 0; }
+  public boolean isZero() {
+    return compareTo(of(0, true)) == 0;
+  }
 
   boolean isNegativeInteger() { return type == JsonTypeCode.SIGNED && bits() < 0; }
 
   /** An integer, the nanoseconds of a duration, or the fields of a time as in a chunk. */
-  public long bits() { return unsigned(0, 8); }
+  public long bits() {
+    return unsigned(0, 8);
+  }
 
   /** Of a number. */
   public double toDouble() {
@@ -205,7 +213,9 @@ public final class BinaryJson implements Comparable<BinaryJson> {
   int position() { return offset; }
 
   /** The number of children, which is 0 for a scalar. */
-  public int count() { return isContainer() ? (int) unsigned(0, 4) : 0; }
+  public int count() {
+    return isContainer() ? (int) unsigned(0, 4) : 0;
+  }
 
   BinaryJson child(int index) {
     int entry = valueEntry(index);
@@ -250,7 +260,9 @@ public final class BinaryJson implements Comparable<BinaryJson> {
   public int compareTo(BinaryJson other) { return JsonOrder.compare(this, other); }
 
   /** As TiDB prints it, in UTF-8. */
-  public byte[] toText(EvalContext context) { return JsonTextWriter.write(this, context::allocate); }
+  public byte[] toText(EvalContext context) {
+    return JsonTextWriter.write(this, context::allocate);
+  }
 
   /** Outside of any budget. */
   @Override

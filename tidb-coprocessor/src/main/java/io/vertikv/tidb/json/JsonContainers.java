@@ -59,7 +59,8 @@ public final class JsonContainers {
   }
 
   /** @param announce is told the size before it is allocated */
-  static BinaryJson build(JsonTypeCode type, Collection<byte[]> sortedKeys, Collection<BinaryJson> values, LongConsumer announce) {
+  static BinaryJson build(JsonTypeCode type, Collection<byte[]> sortedKeys, Collection<BinaryJson> values,
+      LongConsumer announce) {
     long entriesEnd = BinaryJson.HEADER_BYTES + (long) sortedKeys.size() * BinaryJson.KEY_ENTRY_BYTES
         + (long) values.size() * BinaryJson.VALUE_ENTRY_BYTES;
     long size = entriesEnd;

@@ -10,7 +10,9 @@ public final class JsonOrder {
   private static final double TOLERANCE = 1e-8;
 
   /** Ascending. */
-  enum TypeRank { NULL, NUMBER, STRING, OBJECT, ARRAY, BOOLEAN, DATE, TIME, DATETIME, OPAQUE, BIT, BLOB }
+  enum TypeRank {
+    NULL, NUMBER, STRING, OBJECT, ARRAY, BOOLEAN, DATE, TIME, DATETIME, OPAQUE, BIT, BLOB
+  }
 
   private JsonOrder() {}
 

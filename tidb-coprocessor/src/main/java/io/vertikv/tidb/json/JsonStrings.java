@@ -40,7 +40,8 @@ public final class JsonStrings {
 
   static byte[] encode(String text) {
     StringBuilder valid = new StringBuilder(text.length());
-    text.codePoints().forEach(c -> valid.appendCodePoint(Character.getType(c) == Character.SURROGATE ? REPLACEMENT : c));
+    text.codePoints()
+        .forEach(c -> valid.appendCodePoint(Character.getType(c) == Character.SURROGATE ? REPLACEMENT : c));
     return valid.toString().getBytes(StandardCharsets.UTF_8);
   }
 

@@ -28,7 +28,8 @@ public final class JsonTextReader {
   private static final long COPIES = 8;
   private static final JsonFactory JACKSON = JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
       .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(SYNTAX_DEPTH_MAX)
-          .maxNumberLength(Integer.MAX_VALUE).maxStringLength(Integer.MAX_VALUE).maxNameLength(Integer.MAX_VALUE).build())
+          .maxNumberLength(Integer.MAX_VALUE).maxStringLength(Integer.MAX_VALUE).maxNameLength(Integer.MAX_VALUE)
+          .build())
       .build();
 
   /**
@@ -75,9 +76,12 @@ public final class JsonTextReader {
       } else if (token == JsonToken.FIELD_NAME) {
         open.element().keys().add(JsonStrings.encode(parser.getText()));
       } else {
-        ParsedJson parsed = token.isStructEnd() ? close(open.pop(), token == JsonToken.END_OBJECT, context.budget()) : scalar(token, parser.getText());
+        ParsedJson parsed = token.isStructEnd()
+            ? close(open.pop(), token == JsonToken.END_OBJECT, context.budget())
+            : scalar(token, parser.getText());
         if (open.isEmpty()) return parsed;
-        open.element().children().add(open.size() > JsonContainers.DEPTH_MAX ? new ParsedJson(null, parsed.error()) : parsed);
+        open.element().children()
+            .add(open.size() > JsonContainers.DEPTH_MAX ? new ParsedJson(null, parsed.error()) : parsed);
       }
     }
     throw badSyntax();
@@ -111,7 +115,8 @@ public final class JsonTextReader {
     if (isInteger && text.length() <= UNSIGNED_DIGITS_MAX) {
       BigInteger integer = new BigInteger(text);
       boolean unsigned = integer.signum() > 0 && integer.bitLength() == Long.SIZE;
-      if (unsigned || integer.bitLength() < Long.SIZE) return new ParsedJson(BinaryJson.of(integer.longValue(), unsigned), null);
+      if (unsigned || integer.bitLength() < Long.SIZE)
+        return new ParsedJson(BinaryJson.of(integer.longValue(), unsigned), null);
     }
     double real = Double.parseDouble(text);
     if (Double.isFinite(real)) return new ParsedJson(BinaryJson.of(real), null);
@@ -119,7 +124,9 @@ public final class JsonTextReader {
   }
 
   /** TiDB has this one message for all errors of syntax. */
-  static MysqlError badSyntax() { return invalid("The document root must not be followed by other values."); }
+  static MysqlError badSyntax() {
+    return invalid("The document root must not be followed by other values.");
+  }
 
   private static MysqlError invalid(String reason) { return new MysqlError(3140, "Invalid JSON text: " + reason); }
 }

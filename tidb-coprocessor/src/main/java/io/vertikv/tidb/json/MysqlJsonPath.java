@@ -29,7 +29,9 @@ public final class MysqlJsonPath {
   }
 
   /** Throws {@link MysqlError}. */
-  public static MysqlJsonPath parse(byte[] text, EvalContext context) { return new MysqlJsonPathReader(text, context).read(); }
+  public static MysqlJsonPath parse(byte[] text, EvalContext context) {
+    return new MysqlJsonPathReader(text, context).read();
+  }
 
   /** JSON_EXTRACT. Null if nothing matches. */
   public static BinaryJson extract(BinaryJson document, List<MysqlJsonPath> paths, EvalContext context) {
@@ -42,8 +44,9 @@ public final class MysqlJsonPath {
 
   /** Null if nothing matches. Throws {@link MysqlError} if the path has a wildcard or a range. */
   public BinaryJson extractOne(BinaryJson document, EvalContext context) {
-    if (selectsMany) throw new MysqlError(3149,
-        "In this situation, path expressions may not contain the * and ** tokens or an array range.");
+    if (selectsMany)
+      throw new MysqlError(3149,
+          "In this situation, path expressions may not contain the * and ** tokens or an array range.");
     return extract(document, List.of(this), context);
   }
 
@@ -70,7 +73,8 @@ public final class MysqlJsonPath {
       case RangeLeg(long first, long last, boolean matchesNonArray) -> {
         if (value.type() == JsonTypeCode.ARRAY) {
           long end = last < 0 ? count + last : Math.min(last, count - 1L);
-          for (long i = first < 0 ? count + first : first; i >= 0 && i <= end; i++) add(value.child((int) i), found, context);
+          for (long i = first < 0 ? count + first : first; i >= 0 && i <= end; i++)
+            add(value.child((int) i), found, context);
         } else if (matchesNonArray) {
           add(value, found, context);
         }

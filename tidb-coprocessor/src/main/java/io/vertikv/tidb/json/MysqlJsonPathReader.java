@@ -39,7 +39,9 @@ final class MysqlJsonPathReader {
     this.context = context;
   }
 
-  private static Pattern pattern(String regex) { return Pattern.compile(regex, Pattern.DOTALL | Pattern.UNICODE_CHARACTER_CLASS); }
+  private static Pattern pattern(String regex) {
+    return Pattern.compile(regex, Pattern.DOTALL | Pattern.UNICODE_CHARACTER_CLASS);
+  }
 
   MysqlJsonPath read() {
     take(SPACE);
@@ -141,9 +143,12 @@ final class MysqlJsonPathReader {
   }
 
   /** A backslash at the end leaves the position one behind the text. */
-  private MysqlError error() { return errorAt((text + " ").codePointCount(0, at)); }
+  private MysqlError error() {
+    return errorAt((text + " ").codePointCount(0, at));
+  }
 
   private static MysqlError errorAt(int position) {
-    return new MysqlError(3143, "Invalid JSON path expression. The error is around character position " + position + ".");
+    return new MysqlError(3143,
+        "Invalid JSON path expression. The error is around character position " + position + ".");
   }
 }

@@ -36,13 +36,15 @@ final class DecimalBytes {
       int group = 0;
       for (int i = groupBytes(digits); i > 0; i--, mask = inverted) group = (group << 8) | (in.u8() ^ mask);
       if (group < 0 || group >= TENS[digits]) throw new MalformedBytes("a group of a decimal has too many digits");
-      if (large == null && small >= (long) TENS[WORD_DIGITS] * TENS[WORD_DIGITS - digits]) large = BigInteger.valueOf(small);
+      if (large == null && small >= (long) TENS[WORD_DIGITS] * TENS[WORD_DIGITS - digits])
+        large = BigInteger.valueOf(small);
       if (large == null) small = small * TENS[digits] + group;
       else large = large.multiply(BigInteger.valueOf(TENS[digits])).add(BigInteger.valueOf(group));
       left -= digits;
     }
     BigDecimal size = large == null ? BigDecimal.valueOf(small, scale) : new BigDecimal(large, scale);
-    return MysqlDecimal.of(inverted == 0 ? size : size.negate(), Math.min(precision - scale, padded(MysqlDecimal.integerDigits(size))));
+    return MysqlDecimal.of(inverted == 0 ? size : size.negate(),
+        Math.min(precision - scale, padded(MysqlDecimal.integerDigits(size))));
   }
 
   static void write(ByteWriter out, BigDecimal value, int precision, int scale) {
@@ -71,16 +73,20 @@ final class DecimalBytes {
       words[--word] = rest.subtract(high.movePointRight(WORD_DIGITS)).intValue();
       rest = high;
     }
-    for (long small = rest.longValue(); small > 0; small /= TENS[WORD_DIGITS]) words[--word] = (int) (small % TENS[WORD_DIGITS]);
+    for (long small = rest.longValue(); small > 0; small /= TENS[WORD_DIGITS])
+      words[--word] = (int) (small % TENS[WORD_DIGITS]);
     return words;
   }
 
-  private static int groupDigits(int left, int scale) { return left > scale ? (left - scale - 1) % WORD_DIGITS + 1 : Math.min(left, WORD_DIGITS); }
+  private static int groupDigits(int left, int scale) {
+    return left > scale ? (left - scale - 1) % WORD_DIGITS + 1 : Math.min(left, WORD_DIGITS);
+  }
 
   private static int groupBytes(int digits) { return Math.min(Integer.BYTES, (digits + 1) / 2); }
 
   private static void check(int precision, int scale) {
-    if (precision < 1 || precision > DIGITS_MAX || scale < 0 || scale > precision || scale > MysqlDecimal.scaleMax(precision - scale))
+    if (precision < 1 || precision > DIGITS_MAX || scale < 0 || scale > precision
+        || scale > MysqlDecimal.scaleMax(precision - scale))
       throw new MalformedBytes("a decimal has the precision " + precision + " and the scale " + scale);
   }
 }

@@ -38,7 +38,9 @@ public final class MysqlDecimal implements Comparable<MysqlDecimal> {
     this.resultScale = resultScale;
   }
 
-  static MysqlDecimal of(BigDecimal value, int room) { return new MysqlDecimal(value, room, value.scale(), value.scale()); }
+  static MysqlDecimal of(BigDecimal value, int room) {
+    return new MysqlDecimal(value, room, value.scale(), value.scale());
+  }
 
   /** Cuts the digits after the point that do not fit. */
   public static MysqlDecimal of(BigDecimal value) {
@@ -48,7 +50,9 @@ public final class MysqlDecimal implements Comparable<MysqlDecimal> {
   }
 
   public static MysqlDecimal of(long number, boolean unsigned) {
-    BigDecimal value = unsigned && number < 0 ? new BigDecimal(NumberFit.exact(number, true)) : BigDecimal.valueOf(number);
+    BigDecimal value = unsigned && number < 0
+        ? new BigDecimal(NumberFit.exact(number, true))
+        : BigDecimal.valueOf(number);
     return of(value, padded(value.precision()));
   }
 
@@ -59,13 +63,19 @@ public final class MysqlDecimal implements Comparable<MysqlDecimal> {
   }
 
   /** A datum without its flag: precision, scale, digits. Throws {@code MalformedBytes}. */
-  public static MysqlDecimal read(ByteReader in) { return DecimalBytes.read(in); }
+  public static MysqlDecimal read(ByteReader in) {
+    return DecimalBytes.read(in);
+  }
 
   /** With its own precision and scale. */
-  public void write(ByteWriter out) { write(out, Math.max(1, integerDigits(value) + scale), scale); }
+  public void write(ByteWriter out) {
+    write(out, Math.max(1, integerDigits(value) + scale), scale);
+  }
 
   /** Cuts further digits after the point. Throws if those before it do not fit. */
-  public void write(ByteWriter out, int precision, int decimals) { DecimalBytes.write(out, value, precision, decimals); }
+  public void write(ByteWriter out, int precision, int decimals) {
+    DecimalBytes.write(out, value, precision, decimals);
+  }
 
   /** The 40 bytes of a chunk's column. */
   public void writeChunk(ByteWriter out) {
@@ -90,7 +100,8 @@ public final class MysqlDecimal implements Comparable<MysqlDecimal> {
     int sumRoom;
     if ((signum() < 0) == (other.signum() < 0)) {
       sumRoom = padded(Math.max(room, other.room));
-      if (integerDigits(sum) >= sumRoom && firstWord(sumRoom) + other.firstWord(sumRoom) >= WORD_MAX) sumRoom += WORD_DIGITS;
+      if (integerDigits(sum) >= sumRoom && firstWord(sumRoom) + other.firstWord(sumRoom) >= WORD_MAX)
+        sumRoom += WORD_DIGITS;
     } else {
       if (sum.signum() == 0) return zero(shown);
       sumRoom = padded(Math.max(integerDigits(value), integerDigits(other.value)));
@@ -107,7 +118,8 @@ public final class MysqlDecimal implements Comparable<MysqlDecimal> {
     if (available < 0) throw overflow();
     int excess = Math.max(0, padded(scale) + padded(other.scale) - available);
     int ownLoss = excess / WORD_DIGITS / 2 * WORD_DIGITS;
-    BigDecimal product = cut(value, padded(scale) - ownLoss).multiply(cut(other.value, padded(other.scale) - (excess - ownLoss)));
+    BigDecimal product = cut(value, padded(scale) - ownLoss)
+        .multiply(cut(other.value, padded(other.scale) - (excess - ownLoss)));
     int shown = Math.min(resultScale + other.resultScale, RESULT_SCALE_MAX);
     if (product.signum() == 0 && (signum() < 0) != (other.signum() < 0)) return zero(shown);
     int productScale = Math.min(Math.min(scale + other.scale, PRODUCT_SCALE_MAX), available);
@@ -130,7 +142,8 @@ public final class MysqlDecimal implements Comparable<MysqlDecimal> {
     BigDecimal exact = value.divide(divisor.value, wanted, RoundingMode.DOWN);
     int digits = integerDigits(exact);
     // TiDB estimates the quotient's room from the leading words, and may reserve a digit too many.
-    int reserved = Math.max(digits, magnitude() - divisor.magnitude() + (leadingWord() >= divisor.leadingWord() ? 1 : 0));
+    int reserved = Math.max(digits,
+        magnitude() - divisor.magnitude() + (leadingWord() >= divisor.leadingWord() ? 1 : 0));
     if (reserved > DIGITS_MAX) throw overflow();
     int kept = Math.min(wanted, scaleMax(reserved));
     MysqlDecimal quotient = new MysqlDecimal(cut(exact, kept), digits, kept, shown);
@@ -149,7 +162,9 @@ public final class MysqlDecimal implements Comparable<MysqlDecimal> {
   }
 
   /** Halves away from zero, to as many of these digits after the point as fit. */
-  public MysqlDecimal round(int decimals) { return round(decimals, RoundingMode.HALF_UP); }
+  public MysqlDecimal round(int decimals) {
+    return round(decimals, RoundingMode.HALF_UP);
+  }
 
   public MysqlDecimal round(int decimals, RoundingMode mode) {
     if (decimals == value.scale() && decimals == scale && decimals == resultScale) return this;
@@ -161,7 +176,8 @@ public final class MysqlDecimal implements Comparable<MysqlDecimal> {
   public MysqlDecimal shown() { return round(resultScale); }
 
   public double toDouble() {
-    if (scale != WORD_DIGITS || resultScale >= scale || room + scale > SHORT_DIGITS_MAX) return shown().value.doubleValue();
+    if (scale != WORD_DIGITS || resultScale >= scale || room + scale > SHORT_DIGITS_MAX)
+      return shown().value.doubleValue();
     // A small quotient, whose halves TiDB rounds in binary.
     long billionths = value.abs().movePointRight(WORD_DIGITS).longValue();
     long whole = billionths / (WORD_MAX + 1);
@@ -183,30 +199,44 @@ public final class MysqlDecimal implements Comparable<MysqlDecimal> {
   public String toString() { return cut(value, scale).toPlainString(); }
 
   /** TiDB leaves the blanks of this message unfilled. */
-  public static MysqlError overflow() { return MysqlError.outOfRange("%s", "%s"); }
+  public static MysqlError overflow() {
+    return MysqlError.outOfRange("%s", "%s");
+  }
 
   /** TiDB leaves the blanks of this message unfilled. */
-  public static MysqlError digitsLost() { return new MysqlError(1265, "Data truncated for column '%s' at row %d"); }
+  public static MysqlError digitsLost() {
+    return new MysqlError(1265, "Data truncated for column '%s' at row %d");
+  }
 
   public static MysqlError badNumber() { return new MysqlError(8029, "Bad Number"); }
 
   public static boolean isOverflow(MysqlError error) { return error.code() == 1690; }
 
-  static int integerDigits(BigDecimal number) { return number.signum() == 0 ? 0 : Math.max(0, number.precision() - number.scale()); }
+  static int integerDigits(BigDecimal number) {
+    return number.signum() == 0 ? 0 : Math.max(0, number.precision() - number.scale());
+  }
 
   /** Rounded up to whole words. */
-  static int padded(int digits) { return (digits + WORD_DIGITS - 1) / WORD_DIGITS * WORD_DIGITS; }
+  static int padded(int digits) {
+    return (digits + WORD_DIGITS - 1) / WORD_DIGITS * WORD_DIGITS;
+  }
 
   static int scaleMax(int room) { return DIGITS_MAX - padded(room); }
 
   /** The place of the first digit that is not zero: 1 for units, 0 for tenths. */
-  private int magnitude() { return value.precision() - value.scale(); }
+  private int magnitude() {
+    return value.precision() - value.scale();
+  }
 
   private long leadingWord() { return firstWord(Math.ceilDiv(magnitude(), WORD_DIGITS) * WORD_DIGITS); }
 
-  private long firstWord(int paddedRoom) { return value.abs().scaleByPowerOfTen(WORD_DIGITS - paddedRoom).setScale(0, RoundingMode.DOWN).longValue(); }
+  private long firstWord(int paddedRoom) {
+    return value.abs().scaleByPowerOfTen(WORD_DIGITS - paddedRoom).setScale(0, RoundingMode.DOWN).longValue();
+  }
 
   private static MysqlDecimal zero(int scale) { return of(BigDecimal.valueOf(0, scale), 0); }
 
-  private static BigDecimal cut(BigDecimal number, int scale) { return number.scale() > scale ? number.setScale(scale, RoundingMode.DOWN) : number; }
+  private static BigDecimal cut(BigDecimal number, int scale) {
+    return number.scale() > scale ? number.setScale(scale, RoundingMode.DOWN) : number;
+  }
 }

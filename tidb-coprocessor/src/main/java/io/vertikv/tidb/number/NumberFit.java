@@ -15,7 +15,8 @@ public final class NumberFit {
     MysqlDecimal fitted = value;
     if (type.length() >= 0 && type.decimals() >= 0) {
       int room = type.length() - type.decimals();
-      if (room < 0) throw new MysqlError(1427, "For float(M,D), double(M,D) or decimal(M,D), M must be >= D (column '').");
+      if (room < 0)
+        throw new MysqlError(1427, "For float(M,D), double(M,D) or decimal(M,D), M must be >= D (column '').");
       if (value.scale() != type.decimals()) fitted = value.round(type.decimals());
       if (MysqlDecimal.integerDigits(fitted.value()) > room) {
         context.truncated(MysqlError.outOfRange("DECIMAL", "(" + type.length() + ", " + type.decimals() + ")"));
@@ -37,7 +38,8 @@ public final class NumberFit {
       if (Double.isFinite(value * unit)) fitted = Math.rint(value * unit) / unit;
       limit = powerOfTen(type.length() - type.decimals()) - 1 / unit;
     }
-    if (type.isUnsigned() && fitted < 0) throw overflows(NumberText.general(Math.max(fitted, -limit)), single ? "float" : "double");
+    if (type.isUnsigned() && fitted < 0)
+      throw overflows(NumberText.general(Math.max(fitted, -limit)), single ? "float" : "double");
     if (Math.abs(fitted) > limit) throw MysqlError.outOfRange("DOUBLE", "");
     if (single && Math.abs(fitted) > Float.MAX_VALUE) throw overflows(NumberText.general(fitted), "float");
     return fitted;
@@ -49,19 +51,27 @@ public final class NumberFit {
   }
 
   public static BigInteger exact(long value, boolean unsigned) {
-    return unsigned && value < 0 ? BigInteger.valueOf(value & Long.MAX_VALUE).setBit(Long.SIZE - 1) : BigInteger.valueOf(value);
+    return unsigned && value < 0
+        ? BigInteger.valueOf(value & Long.MAX_VALUE).setBit(Long.SIZE - 1)
+        : BigInteger.valueOf(value);
   }
 
   /** For messages. */
-  public static String integerType(boolean unsigned) { return unsigned ? "BIGINT UNSIGNED" : "BIGINT"; }
+  public static String integerType(boolean unsigned) {
+    return unsigned ? "BIGINT UNSIGNED" : "BIGINT";
+  }
 
   /** True if it is a BIGINT, or a BIGINT UNSIGNED. */
   public static boolean fits(BigInteger value, boolean unsigned) {
     return unsigned ? value.signum() >= 0 && value.bitLength() <= Long.SIZE : value.bitLength() < Long.SIZE;
   }
 
-  public static MysqlError overflows(String value, String type) { return new MysqlError(1690, "constant " + value + " overflows " + type); }
+  public static MysqlError overflows(String value, String type) {
+    return new MysqlError(1690, "constant " + value + " overflows " + type);
+  }
 
   /** Go multiplies two rounded powers, which may differ from the nearest double. */
-  private static double powerOfTen(int exponent) { return Double.parseDouble("1e" + (exponent / 32 * 32)) * Double.parseDouble("1e" + (exponent % 32)); }
+  private static double powerOfTen(int exponent) {
+    return Double.parseDouble("1e" + (exponent / 32 * 32)) * Double.parseDouble("1e" + (exponent % 32));
+  }
 }

@@ -34,7 +34,8 @@ public final class NumberText {
     public static LeadingInteger of(String text) {
       Matcher number = INTEGER.matcher(text);
       if (!number.lookingAt()) return new LeadingInteger(BigInteger.ZERO, 0);
-      BigInteger size = new BigInteger("0" + text.substring(number.start(1), Math.min(number.end(), number.start(1) + INTEGER_DIGITS_MAX)));
+      BigInteger size = new BigInteger(
+          "0" + text.substring(number.start(1), Math.min(number.end(), number.start(1) + INTEGER_DIGITS_MAX)));
       return new LeadingInteger(text.startsWith("-") ? size.negate() : size, number.end());
     }
 
@@ -52,11 +53,14 @@ public final class NumberText {
 
   private NumberText() {}
 
-  public static String of(long value, boolean unsigned) { return unsigned ? Long.toUnsignedString(value) : Long.toString(value); }
+  public static String of(long value, boolean unsigned) {
+    return unsigned ? Long.toUnsignedString(value) : Long.toString(value);
+  }
 
   /** The fewest digits that identify a finite DOUBLE, or a FLOAT if {@code single}. */
   public static BigDecimal shortest(double value, boolean single) {
-    BigDecimal digits = new BigDecimal(single ? Float.toString((float) value) : Double.toString(value)).stripTrailingZeros();
+    BigDecimal digits = new BigDecimal(single ? Float.toString((float) value) : Double.toString(value))
+        .stripTrailingZeros();
     if (digits.precision() != 2) return digits;
     // Java prints two digits even if one is enough.
     BigDecimal one = digits.round(new MathContext(1));
@@ -73,10 +77,12 @@ public final class NumberText {
 
   /** As in TiDB's messages: {@code 0.5}, {@code 1e+06}. */
   public static String general(double value) {
-    if (!Double.isFinite(value) || value == 0 || (Math.abs(value) >= 1e-4 && Math.abs(value) < 1e6)) return plain(value, false);
+    if (!Double.isFinite(value) || value == 0 || (Math.abs(value) >= 1e-4 && Math.abs(value) < 1e6))
+      return plain(value, false);
     BigDecimal digits = shortest(value, false);
     int exponent = digits.precision() - digits.scale() - 1;
-    return digits.scaleByPowerOfTen(-exponent).toPlainString() + (exponent < 0 ? "e-" : "e+") + (Math.abs(exponent) < 10 ? "0" : "") + Math.abs(exponent);
+    return digits.scaleByPowerOfTen(-exponent).toPlainString() + (exponent < 0 ? "e-" : "e+")
+        + (Math.abs(exponent) < 10 ? "0" : "") + Math.abs(exponent);
   }
 
   /** UTF-8 without Unicode's white space at its ends. */
@@ -122,12 +128,15 @@ public final class NumberText {
   public static ParsedDecimal toDecimal(String text) {
     Matcher number = DECIMAL.matcher(text);
     if (!number.lookingAt() || (number.start(2) == number.end(2) && number.start(3) == number.end(3)))
-      return new ParsedDecimal(MysqlDecimal.ZERO, MysqlError.truncated("DECIMAL", number.start(1) == text.length() ? text : text.substring(number.end(1))));
+      return new ParsedDecimal(MysqlDecimal.ZERO,
+          MysqlError.truncated("DECIMAL", number.start(1) == text.length() ? text : text.substring(number.end(1))));
     // Of too many digits TiDB keeps those next to the point.
     int room = Math.min(number.end(2) - number.start(2), DIGITS_MAX);
     int scale = Math.min(number.end(3) - number.start(3), MysqlDecimal.scaleMax(room));
-    MysqlDecimal value = MysqlDecimal.of(new BigDecimal(number.group(1) + text.substring(number.end(2) - room, number.start(3) + scale)), room);
-    MysqlError problem = number.start(2) + room < number.end(2) ? MysqlDecimal.overflow()
+    MysqlDecimal value = MysqlDecimal
+        .of(new BigDecimal(number.group(1) + text.substring(number.end(2) - room, number.start(3) + scale)), room);
+    MysqlError problem = number.start(2) + room < number.end(2)
+        ? MysqlDecimal.overflow()
         : number.start(3) + scale < number.end(3) ? MysqlDecimal.digitsLost() : null;
     String rest = text.substring(number.end());
     if (rest.startsWith("e") || rest.startsWith("E")) return withExponent(value, trimmed(rest.substring(1)), problem);
@@ -136,19 +145,25 @@ public final class NumberText {
 
   private static ParsedDecimal withExponent(MysqlDecimal mantissa, String text, MysqlError earlier) {
     LeadingInteger written = LeadingInteger.of(text);
-    if (written.value().abs().bitLength() > Long.SIZE) return new ParsedDecimal(MysqlDecimal.ZERO, MysqlDecimal.badNumber());
+    if (written.value().abs().bitLength() > Long.SIZE)
+      return new ParsedDecimal(MysqlDecimal.ZERO, MysqlDecimal.badNumber());
     double exponent = written.value().doubleValue();
     if (exponent > EXPONENT_MAX) return tooLarge(mantissa.signum() < 0 && written.value().bitLength() < Long.SIZE);
     MysqlError problem = written.isAllOf(text) ? earlier : MysqlDecimal.digitsLost();
-    if (exponent == 0 || (problem != null && MysqlDecimal.isOverflow(problem))) return new ParsedDecimal(mantissa, problem);
+    if (exponent == 0 || (problem != null && MysqlDecimal.isOverflow(problem)))
+      return new ParsedDecimal(mantissa, problem);
     if (exponent < -EXPONENT_MAX - 1) return new ParsedDecimal(MysqlDecimal.ZERO, MysqlDecimal.digitsLost());
     BigDecimal value = mantissa.value().scaleByPowerOfTen((int) exponent).stripTrailingZeros();
     int available = MysqlDecimal.scaleMax(MysqlDecimal.integerDigits(value));
     if (available < 0) return tooLarge(value.signum() < 0);
     if (value.scale() <= available) return new ParsedDecimal(MysqlDecimal.of(value), problem);
     boolean vanishes = value.scale() - value.precision() >= available;
-    return new ParsedDecimal(vanishes ? MysqlDecimal.ZERO : MysqlDecimal.of(value.setScale(available, RoundingMode.HALF_UP)), MysqlDecimal.digitsLost());
+    return new ParsedDecimal(
+        vanishes ? MysqlDecimal.ZERO : MysqlDecimal.of(value.setScale(available, RoundingMode.HALF_UP)),
+        MysqlDecimal.digitsLost());
   }
 
-  private static ParsedDecimal tooLarge(boolean negative) { return new ParsedDecimal(MysqlDecimal.extreme(negative, DIGITS_MAX, 0), MysqlDecimal.overflow()); }
+  private static ParsedDecimal tooLarge(boolean negative) {
+    return new ParsedDecimal(MysqlDecimal.extreme(negative, DIGITS_MAX, 0), MysqlDecimal.overflow());
+  }
 }

@@ -16,8 +16,10 @@ import java.util.function.Predicate;
 /** A scan and the executors on top of it, built from {@code tipb.Executor} messages. */
 final class ExecutorChain {
   /** By their {@code tipb.ExecType}. */
-  private static final List<String> NAMES = List.of("TableScan", "IndexScan", "Selection", "Aggregation", "TopN", "Limit",
-      "StreamAgg", "Join", "Kill", "ExchangeSender", "ExchangeReceiver", "Projection", "PartitionTableScan", "Sort", "Window",
+  private static final List<String> NAMES = List.of("TableScan", "IndexScan", "Selection", "Aggregation", "TopN",
+      "Limit",
+      "StreamAgg", "Join", "Kill", "ExchangeSender", "ExchangeReceiver", "Projection", "PartitionTableScan", "Sort",
+      "Window",
       "Expand", "Expand2", "BroadcastQuery", "CTESink", "CTESource", "IndexLookUp");
 
   private final SignatureTable signatures;

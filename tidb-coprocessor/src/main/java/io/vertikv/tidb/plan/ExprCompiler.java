@@ -63,7 +63,8 @@ final class ExprCompiler {
   private static Term narrowed(Term term) {
     if (term.type.type() != MysqlType.FLOAT || !ValueKind.REAL.equals(term.kind)) return term;
     return new Term(term.kind, term.type,
-        row -> term.function.eval(row) instanceof Double real ? Double.valueOf(real.floatValue()) : null, term.isConstant);
+        row -> term.function.eval(row) instanceof Double real ? Double.valueOf(real.floatValue()) : null,
+        term.isConstant);
   }
 
   GroupKeys groupKeys(ProtoMessage executor, int field) {
@@ -126,17 +127,21 @@ final class ExprCompiler {
   @SuppressWarnings("unchecked") // the kinds are compared
   private <T> RowFunction<T> as(Term term, ValueKind<T> wanted) {
     if (term.kind == null || term.kind.equals(wanted)) return (RowFunction<T>) term.function;
-    ScalarCall cast = new CompiledCall(this, FieldType.plain(wanted.widest(), 0), ProtoMessage.of(new byte[0]), List.of(term));
+    ScalarCall cast = new CompiledCall(this, FieldType.plain(wanted.widest(), 0), ProtoMessage.of(new byte[0]),
+        List.of(term));
     if (term.type.isHybrid() && term.kind.equals(ValueKind.INT) && wanted.equals(ValueKind.STRING))
       return cast.unary(ValueKind.INT, number -> (T) Hybrids.text(number, term.type));
     if (term.type.isHybrid() && term.kind.equals(ValueKind.STRING))
-      return as(new Term(ValueKind.INT, term.type, cast.unary(ValueKind.STRING, text -> Hybrids.number(text, term.type)),
-          term.isConstant), wanted);
+      return as(
+          new Term(ValueKind.INT, term.type, cast.unary(ValueKind.STRING, text -> Hybrids.number(text, term.type)),
+              term.isConstant),
+          wanted);
     return (RowFunction<T>) signatures.cast(term.kind, wanted).compiler().apply(cast);
   }
 
   private record CompiledCall(ExprCompiler compiler, FieldType type, ProtoMessage metadata, List<Term> arguments)
-      implements ScalarCall {
+      implements
+        ScalarCall {
     @Override
     public EvalContext context() { return compiler.context; }
 

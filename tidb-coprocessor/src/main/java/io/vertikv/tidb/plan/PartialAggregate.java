@@ -64,7 +64,8 @@ record PartialAggregate(TypedFunction argument, BinaryOperator<Object> merge) {
 
   private static PartialAggregate bits(TypedFunction argument, Long neutral, BinaryOperator<Object> merge) {
     return new PartialAggregate(
-        new TypedFunction(row -> Objects.requireNonNullElse(argument.eval(row), neutral), integer(argument.type())), merge);
+        new TypedFunction(row -> Objects.requireNonNullElse(argument.eval(row), neutral), integer(argument.type())),
+        merge);
   }
 
   private static BinaryOperator<Object> addition(FieldType type) {
@@ -77,7 +78,8 @@ record PartialAggregate(TypedFunction argument, BinaryOperator<Object> merge) {
   private static long exactSum(long a, long b, boolean unsigned) {
     long sum = a + b;
     if (unsigned && Long.compareUnsigned(sum, a) < 0)
-      throw MysqlError.outOfRange("BIGINT UNSIGNED", "(" + Long.toUnsignedString(a) + ", " + Long.toUnsignedString(b) + ")");
+      throw MysqlError.outOfRange("BIGINT UNSIGNED",
+          "(" + Long.toUnsignedString(a) + ", " + Long.toUnsignedString(b) + ")");
     if (!unsigned && ((a ^ sum) & (b ^ sum)) < 0) throw MysqlError.outOfRange("BIGINT", "(" + a + ", " + b + ")");
     return sum;
   }

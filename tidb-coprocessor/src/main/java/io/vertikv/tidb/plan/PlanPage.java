@@ -76,7 +76,9 @@ public final class PlanPage implements PlanBudget, AutoCloseable {
   }
 
   /** For a result that is a selection of a fixed size, since each page repeats it. */
-  public void enlarge() { resultBytesMax = LARGE_RESULT_BYTES; }
+  public void enlarge() {
+    resultBytesMax = LARGE_RESULT_BYTES;
+  }
 
   /** At the next key that has a value; null: the page has ended. */
   public PairCursor next() {
@@ -112,7 +114,8 @@ public final class PlanPage implements PlanBudget, AutoCloseable {
   private boolean isFull() {
     long spent = steps - stepsBeforeScan;
     // A lock would discard the work that was done.
-    return spent >= PAGE_STEPS || resultBytes >= resultBytesMax || rows >= rowsMax || keys >= keysMax || bytes >= bytesMax
+    return spent >= PAGE_STEPS || resultBytes >= resultBytesMax || rows >= rowsMax || keys >= keysMax
+        || bytes >= bytesMax
         || (spent >= STEPS_PER_REPORT && cursor.isLocked());
   }
 
@@ -147,10 +150,14 @@ public final class PlanPage implements PlanBudget, AutoCloseable {
   public void keep(long more) { budget.keep(more); }
 
   /** A {@code coprocessor.KeyRange}; null: nothing is left to ask for. */
-  public ProtoWriter covered() { return covered; }
+  public ProtoWriter covered() {
+    return covered;
+  }
 
   /** A {@code kvrpcpb.ScanDetailV2}. */
-  public ProtoWriter details() { return new ProtoWriter().number(1, keys).number(2, seenKeys).number(8, bytes); }
+  public ProtoWriter details() {
+    return new ProtoWriter().number(1, keys).number(2, seenKeys).number(8, bytes);
+  }
 
   @Override
   public void close() {

@@ -45,12 +45,14 @@ public final class TidbSetupFile {
   /** Sorted. A function's name if none of its signatures is computed, and otherwise {@code function.signature}. */
   public static Set<String> blacklist(SignatureTable table) {
     Set<String> bySignature = new HashSet<>(Set.of(AMBIGUOUS_NAME));
-    for (PushedSignature signature : table.all()) if (table.computes(signature)) bySignature.addAll(signature.functions());
+    for (PushedSignature signature : table.all())
+      if (table.computes(signature)) bySignature.addAll(signature.functions());
     Set<String> names = new TreeSet<>();
     for (PushedSignature signature : table.all()) {
       if (table.computes(signature)) continue;
       for (String function : signature.functions())
-        names.add(bySignature.contains(function) ? function + "." + signature.name().toLowerCase(Locale.ROOT) : function);
+        names.add(
+            bySignature.contains(function) ? function + "." + signature.name().toLowerCase(Locale.ROOT) : function);
     }
     return names;
   }

@@ -6,7 +6,8 @@ import java.time.LocalDateTime;
 /** The unit of an INTERVAL whose amount is an integer. In a unit of several parts, such as DAY_HOUR, it counts the last part. */
 public enum IntervalUnit {
   MICROSECOND, SECOND, MINUTE, HOUR, DAY, WEEK, MONTH, QUARTER, YEAR, SECOND_MICROSECOND, MINUTE_MICROSECOND,
-  HOUR_MICROSECOND, DAY_MICROSECOND, MINUTE_SECOND, HOUR_SECOND, DAY_SECOND, HOUR_MINUTE, DAY_MINUTE, DAY_HOUR, YEAR_MONTH;
+  HOUR_MICROSECOND, DAY_MICROSECOND, MINUTE_SECOND, HOUR_SECOND, DAY_SECOND, HOUR_MINUTE, DAY_MINUTE, DAY_HOUR,
+  YEAR_MONTH;
 
   /** So many days or months lead out of the years 0 to 9999, but not out of java.time's. */
   private static final int STEPS_MAX = 10_000_000;
@@ -17,7 +18,9 @@ public enum IntervalUnit {
     throw new MalformedBytes("an unknown unit of time");
   }
 
-  public boolean keepsDate() { return this == DAY || this == WEEK || this == MONTH || this == QUARTER || this == YEAR || this == YEAR_MONTH; }
+  public boolean keepsDate() {
+    return this == DAY || this == WEEK || this == MONTH || this == QUARTER || this == YEAR || this == YEAR_MONTH;
+  }
 
   /**
    * The products wrap around where TiDB's do. A result outside the years 0 to 9999 is not exact.
@@ -37,7 +40,8 @@ public enum IntervalUnit {
       case DAY_HOUR -> SECOND.add(time, amount * 3600, sign);
       case HOUR_MINUTE, DAY_MINUTE -> SECOND.add(time, amount * 60, sign);
       case MINUTE_SECOND, HOUR_SECOND, DAY_SECOND -> SECOND.add(time, amount, sign);
-      case SECOND_MICROSECOND, MINUTE_MICROSECOND, HOUR_MICROSECOND, DAY_MICROSECOND -> time.plusNanos(fractionMicros(amount) * 1000 * sign);
+      case SECOND_MICROSECOND, MINUTE_MICROSECOND, HOUR_MICROSECOND, DAY_MICROSECOND ->
+        time.plusNanos(fractionMicros(amount) * 1000 * sign);
     };
   }
 

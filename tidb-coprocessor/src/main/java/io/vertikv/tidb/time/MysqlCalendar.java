@@ -11,12 +11,16 @@ public final class MysqlCalendar {
   private MysqlCalendar() {}
 
   /** As TO_DAYS. */
-  public static long dayNumber(MysqlTime time) { return firstDay(time.year(), time.month()) + time.day() - 1; }
+  public static long dayNumber(MysqlTime time) {
+    return firstDay(time.year(), time.month()) + time.day() - 1;
+  }
 
   public static long dayOfYear(MysqlTime time) { return dayNumber(time) - firstDay(time.year(), 1) + 1; }
 
   /** Sunday is 0. Here TiDB does count the leap day of the year 0. */
-  public static long weekday(MysqlTime time) { return time.toLocal().getDayOfWeek().getValue() % 7; }
+  public static long weekday(MysqlTime time) {
+    return time.toLocal().getDayOfWeek().getValue() % 7;
+  }
 
   private static long firstDay(int year, int month) {
     long number = LocalDate.of(year, month, 1).toEpochDay() + EPOCH_DAY_NUMBER;

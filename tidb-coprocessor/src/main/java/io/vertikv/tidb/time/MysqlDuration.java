@@ -37,6 +37,7 @@ public record MysqlDuration(long nanos, int decimals) implements Comparable<Mysq
 
   @Override
   public String toString() {
-    return (nanos < 0 ? "-" : "") + TimeDigits.clock(hour(), minute(), second()) + TimeDigits.fraction(micros(), decimals);
+    return (nanos < 0 ? "-" : "") + TimeDigits.clock(hour(), minute(), second())
+        + TimeDigits.fraction(micros(), decimals);
   }
 }

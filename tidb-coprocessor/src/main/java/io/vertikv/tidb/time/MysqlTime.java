@@ -51,12 +51,15 @@ public record MysqlTime(long packed, MysqlType type, int decimals) implements Co
   }
 
   /** Throws {@link MysqlError} for a TIMESTAMP that does not occur in the zone. */
-  public long toStored(ZoneId zone) { return moved(zone, ZoneOffset.UTC).packed; }
+  public long toStored(ZoneId zone) {
+    return moved(zone, ZoneOffset.UTC).packed;
+  }
 
   /** TiDB's form in memory. */
   public long toChunk() {
     int kind = type == MysqlType.DATE ? CHUNK_DATE : (decimals << 1) | (type == MysqlType.TIMESTAMP ? 1 : 0);
-    return ((long) year() << 50) | ((long) month() << 46) | (packed & DAY_TO_SECOND_MASK) | ((long) micros() << 4) | kind;
+    return ((long) year() << 50) | ((long) month() << 46) | (packed & DAY_TO_SECOND_MASK) | ((long) micros() << 4)
+        | kind;
   }
 
   private MysqlTime moved(ZoneId from, ZoneId to) {
@@ -87,7 +90,8 @@ public record MysqlTime(long packed, MysqlType type, int decimals) implements Co
 
   /** Parts out of range carry over: February 30 is in March, and day 0 is in the month before. */
   public LocalDateTime toLocal() {
-    return LocalDate.of(year(), 1, 1).plusMonths(month() - 1L).plusDays(day() - 1L).atStartOfDay().plusNanos(microsOfDay() * 1000);
+    return LocalDate.of(year(), 1, 1).plusMonths(month() - 1L).plusDays(day() - 1L).atStartOfDay()
+        .plusNanos(microsOfDay() * 1000);
   }
 
   public Instant toInstant(ZoneId zone) { return TimeZones.instant(toLocal(), zone); }
@@ -126,7 +130,8 @@ public record MysqlTime(long packed, MysqlType type, int decimals) implements Co
   }
 
   public MysqlError notInCalendar() {
-    return incorrect("time", "{%s %s %s %s %s %s %s}".formatted(year(), month(), day(), hour(), minute(), second(), micros()));
+    return incorrect("time",
+        "{%s %s %s %s %s %s %s}".formatted(year(), month(), day(), hour(), minute(), second(), micros()));
   }
 
   public static MysqlError incorrect(String kind, Object value) {
@@ -138,7 +143,8 @@ public record MysqlTime(long packed, MysqlType type, int decimals) implements Co
 
   @Override
   public String toString() {
-    String date = TimeDigits.padded(year(), 4) + "-" + TimeDigits.padded(month(), 2) + "-" + TimeDigits.padded(day(), 2);
+    String date = TimeDigits.padded(year(), 4) + "-" + TimeDigits.padded(month(), 2) + "-"
+        + TimeDigits.padded(day(), 2);
     if (type == MysqlType.DATE) return date;
     return date + " " + TimeDigits.clock(hour(), minute(), second()) + TimeDigits.fraction(micros(), decimals);
   }

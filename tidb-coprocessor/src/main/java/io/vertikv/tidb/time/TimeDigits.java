@@ -21,7 +21,8 @@ final class TimeDigits {
   }
 
   static BigDecimal number(long whole, int micros, int decimals) {
-    return BigDecimal.valueOf(micros, DECIMALS_MAX).setScale(decimals, RoundingMode.DOWN).add(BigDecimal.valueOf(whole));
+    return BigDecimal.valueOf(micros, DECIMALS_MAX).setScale(decimals, RoundingMode.DOWN)
+        .add(BigDecimal.valueOf(whole));
   }
 
   /** Cut, not rounded. */

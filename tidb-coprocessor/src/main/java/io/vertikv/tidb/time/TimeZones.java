@@ -30,7 +30,9 @@ public final class TimeZones {
   /** A change of the clocks nearby, or null. */
   static Instant changeNear(Instant instant, ZoneId zone) {
     ZoneOffsetTransition change = zone.getRules().nextTransition(instant.minus(CHANGE_DISTANCE_MAX).minusNanos(1));
-    return change == null || change.getInstant().isAfter(instant.plus(CHANGE_DISTANCE_MAX)) ? null : change.getInstant();
+    return change == null || change.getInstant().isAfter(instant.plus(CHANGE_DISTANCE_MAX))
+        ? null
+        : change.getInstant();
   }
 
   /**

@@ -47,7 +47,9 @@ public final class EvalContext {
   }
 
   /** The values of the row before are garbage, or have been {@linkplain PlanBudget#keep kept}. */
-  public void beginRow() { rowBytes = 0; }
+  public void beginRow() {
+    rowBytes = 0;
+  }
 
   public void warn(MysqlError warning) {
     if (warningCount++ >= WARNINGS_MAX) return;

@@ -43,5 +43,7 @@ public record FieldType(MysqlType type, long flags, int length, int decimals, in
   public boolean isUnsigned() { return has(UNSIGNED); }
 
   /** True if a value is both a number and a string. */
-  public boolean isHybrid() { return type == MysqlType.ENUM || type == MysqlType.SET || type == MysqlType.BIT; }
+  public boolean isHybrid() {
+    return type == MysqlType.ENUM || type == MysqlType.SET || type == MysqlType.BIT;
+  }
 }

@@ -24,7 +24,8 @@ public final class PlanRefused extends RuntimeException {
 
   /** For what TiDB computes itself once it has run the setup file. */
   public static PlanRefused blacklisted(String what) {
-    return new PlanRefused("VertiKV does not compute " + what + ". Run deploy/tidb/setup.sql on each TiDB server", true);
+    return new PlanRefused("VertiKV does not compute " + what + ". Run deploy/tidb/setup.sql on each TiDB server",
+        true);
   }
 
   public boolean needsSetup() { return needsSetup; }

@@ -68,7 +68,7 @@ class CollationTest {
   void eachInvalidByteIsACharacterAndEndsAComparison(String hex) {
     byte[] text = HexFormat.of().parseHex("6b" + hex);
     assertEquals(text.length, Utf8Text.characterCount(text));
-    assertArrayEquals(new byte[] {0, 'K'}, Collation.GENERAL_CI.key(text));
+    assertArrayEquals(new byte[]{0, 'K'}, Collation.GENERAL_CI.key(text));
     assertEquals(0, Collation.GENERAL_CI.compare(text, bytes("key")));
     assertEquals(1, Collation.GENERAL_CI.compare(text, bytes("k")));
     assertEquals(0, Collation.UNICODE_CI.compare(text, bytes("k")));

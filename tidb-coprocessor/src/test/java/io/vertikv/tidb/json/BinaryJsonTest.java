@@ -39,7 +39,8 @@ class BinaryJsonTest {
 
   @Test
   void aDocumentHasTidbsBytes() {
-    String stored = "01" + "0200000023000000" + "1e0000000100" + "1f0000000100" + "0c20000000" + "0401000000" + "6162" + "026869";
+    String stored = "01" + "0200000023000000" + "1e0000000100" + "1f0000000100" + "0c20000000" + "0401000000" + "6162"
+        + "026869";
     assertEquals(stored, hex(parse("{'b': true, 'a': 'hi'}")::write));
     BinaryJson read = BinaryJson.read(new ByteReader(HexFormat.of().parseHex(stored + "ff")));
     assertEquals("{'a': 'hi', 'b': true}", shown(read));
@@ -59,7 +60,8 @@ class BinaryJsonTest {
 
   @Test
   void badTextHasTidbsErrors() {
-    for (String text : List.of("", " ", "1 2", "01", "1.", "[1,]", "[", "{'a'}", "'a", "'\t'", "['\\x']", "nul", "NaN")) {
+    for (String text : List.of("", " ", "1 2", "01", "1.", "[1,]", "[", "{'a'}", "'a", "'\t'", "['\\x']", "nul",
+        "NaN")) {
       assertFalse(JsonTextReader.isValid(utf8(text), context), text);
       assertEquals(3140, errorOf(text), text);
     }
@@ -73,7 +75,8 @@ class BinaryJsonTest {
 
   @Test
   void valuesAreOrderedByTypeAndThenByValue() {
-    BinaryJson all = parse("[null,-3,0.5,7,18446744073709551615,1e30,'z','é',{'z':1},{'a':1,'b':1},[],[1,9],[2],false,true]");
+    BinaryJson all = parse(
+        "[null,-3,0.5,7,18446744073709551615,1e30,'z','é',{'z':1},{'a':1,'b':1},[],[1,9],[2],false,true]");
     for (int i = 0; i < all.count(); i++)
       for (int j = 0; j < all.count(); j++)
         assertEquals(Integer.compare(i, j), Integer.signum(all.child(i).compareTo(all.child(j))), i + " and " + j);
@@ -89,10 +92,13 @@ class BinaryJsonTest {
   @Test
   void pathsSelectValuesOrNameThePositionOfTheirError() {
     BinaryJson document = parse("{'a':[4,5,{'a':6}],'b c':7}");
-    Map.of("$.a[last - 1]", "5", " $ .'b c'[0]", "7", "$.'b c'[*]", "null", "$.a[0 to 0]", "[4]", "$.a[last-9 to 1]", "null",
-        "$**.a", "[[4, 5, {'a': 6}], 6]", "$.*[0]", "[4, 7]").forEach((path, found) -> assertEquals(found, shown(extract(document, path)), path));
-    Map.of("a", 1, "$.", 2, "$.1a", 4, "$[12", 2, "$[2 to 1]", 8, "$**", 3, "$.'😀\\", 6).forEach((path, at) -> assertTrue(
-        assertThrows(MysqlError.class, () -> extract(document, path)).getMessage().endsWith(" " + at + "."), path));
+    Map.of("$.a[last - 1]", "5", " $ .'b c'[0]", "7", "$.'b c'[*]", "null", "$.a[0 to 0]", "[4]", "$.a[last-9 to 1]",
+        "null",
+        "$**.a", "[[4, 5, {'a': 6}], 6]", "$.*[0]", "[4, 7]")
+        .forEach((path, found) -> assertEquals(found, shown(extract(document, path)), path));
+    Map.of("a", 1, "$.", 2, "$.1a", 4, "$[12", 2, "$[2 to 1]", 8, "$**", 3, "$.'😀\\", 6)
+        .forEach((path, at) -> assertTrue(
+            assertThrows(MysqlError.class, () -> extract(document, path)).getMessage().endsWith(" " + at + "."), path));
   }
 
   @Test

@@ -25,7 +25,8 @@ class MysqlDecimalTest {
 
   @Test
   void theStoredBytesArePinned() {
-    Map.of("0", "010080", "258.03", "0502810203", "-258.03", "05027efdfc", "7000000001.0000000025", "140a87000000010000000205")
+    Map.of("0", "010080", "258.03", "0502810203", "-258.03", "05027efdfc", "7000000001.0000000025",
+        "140a87000000010000000205")
         .forEach((text, hex) -> {
           assertEquals(hex, hex(decimal(text)::write));
           assertEquals(text, read(hex).toString());
@@ -67,12 +68,15 @@ class MysqlDecimalTest {
 
   @Test
   void everyResultOfAChainOfOperationsCanBeSent() {
-    List<BinaryOperator<MysqlDecimal>> operators = List.of(MysqlDecimal::add, MysqlDecimal::subtract, MysqlDecimal::multiply,
+    List<BinaryOperator<MysqlDecimal>> operators = List.of(MysqlDecimal::add, MysqlDecimal::subtract,
+        MysqlDecimal::multiply,
         MysqlDecimal::remainder, (a, b) -> a.divide(b, 4, context), (a, b) -> a.round(b.scale()));
     Random random = new Random(1);
     MysqlDecimal value = MysqlDecimal.ZERO;
     for (int i = 0; i < 5_000; i++) {
-      String digits = random.nextBoolean() ? "9".repeat(random.nextInt(1, 82)) : new BigInteger(random.nextInt(220), random) + "1";
+      String digits = random.nextBoolean()
+          ? "9".repeat(random.nextInt(1, 82))
+          : new BigInteger(random.nextInt(220), random) + "1";
       MysqlDecimal operand = decimal(digits + "e-" + random.nextInt(40));
       try {
         value = operators.get(random.nextInt(operators.size())).apply(value, operand);
@@ -87,7 +91,9 @@ class MysqlDecimalTest {
 
   private static MysqlDecimal decimal(String text) { return MysqlDecimal.of(new BigDecimal(text)); }
 
-  private static MysqlDecimal read(String hex) { return MysqlDecimal.read(new ByteReader(HexFormat.of().parseHex(hex))); }
+  private static MysqlDecimal read(String hex) {
+    return MysqlDecimal.read(new ByteReader(HexFormat.of().parseHex(hex)));
+  }
 
   private static String hex(Consumer<ByteWriter> codec) {
     ByteWriter out = new ByteWriter();

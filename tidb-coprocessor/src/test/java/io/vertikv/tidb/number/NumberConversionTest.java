@@ -23,7 +23,8 @@ class NumberConversionTest {
 
   @Test
   void aTextCountsAsTheNumberAtItsStart() {
-    Map.of("-.5e1", "-5.0 []", "7.e", "7.0 []", "7e+", "7.0 [1292]", "7\0x", "7.0 []", "NaN", "0.0 [1292]", "7e999", Double.MAX_VALUE + " [1292]")
+    Map.of("-.5e1", "-5.0 []", "7.e", "7.0 []", "7e+", "7.0 [1292]", "7\0x", "7.0 []", "NaN", "0.0 [1292]", "7e999",
+        Double.MAX_VALUE + " [1292]")
         .forEach((text, expected) -> check(expected, context -> NumberText.toReal(text, context)));
     Map.of("+07.50", "7.50 []", "7.50e1", "75 []", "7.", "7 []", "7 kg", "7 [1265]", "-.", "0 [1292]", "7e00", "7 []",
         "7e-999999999", "0 [1265]", "-7e999999999", "-" + "9".repeat(81) + " [1690]", "7e" + "7".repeat(30), "0 [8029]")
@@ -34,7 +35,8 @@ class NumberConversionTest {
   void aNumberIsBroughtIntoTheRangeOfItsType() {
     FieldType type = new FieldType(MysqlType.DECIMAL, 0, 3, 1, 0, "", List.of());
     Map.of("4", "4.0 []", "4.25", "4.3 [1292]", "-99.95", "-99.9 [1690]")
-        .forEach((text, expected) -> check(expected, context -> NumberFit.fit(NumberText.toDecimal(text).value(), type, context)));
+        .forEach((text, expected) -> check(expected,
+            context -> NumberFit.fit(NumberText.toDecimal(text).value(), type, context)));
   }
 
   /** @param expected the value, and the codes of the warnings */
@@ -46,6 +48,7 @@ class NumberConversionTest {
       @Override
       public void keep(long bytes) {}
     });
-    assertEquals(expected, conversion.apply(context) + " " + context.warnings().stream().map(MysqlError::code).toList());
+    assertEquals(expected,
+        conversion.apply(context) + " " + context.warnings().stream().map(MysqlError::code).toList());
   }
 }

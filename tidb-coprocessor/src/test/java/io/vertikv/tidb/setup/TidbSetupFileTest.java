@@ -41,7 +41,8 @@ class TidbSetupFileTest {
   void everySignatureHasNamesThatFitTheColumn() {
     for (PushedSignature signature : new SignatureTable().all())
       for (String function : signature.functions())
-        assertTrue(function.matches("[a-z0-9_]+") && (function + "." + signature.name()).length() <= 100, signature.name());
+        assertTrue(function.matches("[a-z0-9_]+") && (function + "." + signature.name()).length() <= 100,
+            signature.name());
   }
 
   private static List<String> rows(SignatureTable table, String prefix) {

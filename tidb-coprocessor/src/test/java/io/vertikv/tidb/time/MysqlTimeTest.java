@@ -38,7 +38,8 @@ class MysqlTimeTest {
   @Test
   void repeatedAndSkippedTimesResolveAsInGo() {
     assertEquals(Instant.parse("2021-10-31T01:30:00Z"), time("2021-10-31T02:30").nearestInstant(BERLIN));
-    assertEquals(Instant.parse("2021-11-07T05:30:00Z"), time("2021-11-07T01:30").nearestInstant(ZoneId.of("America/New_York")));
+    assertEquals(Instant.parse("2021-11-07T05:30:00Z"),
+        time("2021-11-07T01:30").nearestInstant(ZoneId.of("America/New_York")));
     assertEquals(Instant.parse("2021-03-28T01:00:00Z"), time("2021-03-28T02:30").nearestInstant(BERLIN));
     assertNull(time("2011-12-30T12:00").nearestInstant(ZoneId.of("Pacific/Apia")));
   }
@@ -70,8 +71,10 @@ class MysqlTimeTest {
     WeekFields sunday = WeekFields.of(WeekFields.SUNDAY_START.getFirstDayOfWeek(), 7);
     Map.of("%u %v %x", WeekFields.ISO, "%U %V %X", sunday).forEach((pattern, rule) -> {
       for (LocalDate day = LocalDate.of(2000, 1, 1); day.getYear() < 2029; day = day.plusDays(1))
-        assertEquals(String.format(Locale.ROOT, "%02d %02d %d", day.get(rule.weekOfYear()), day.get(rule.weekOfWeekBasedYear()),
-            day.get(rule.weekBasedYear())), DatePattern.format(time(day + "T00:00"), pattern));
+        assertEquals(
+            String.format(Locale.ROOT, "%02d %02d %d", day.get(rule.weekOfYear()), day.get(rule.weekOfWeekBasedYear()),
+                day.get(rule.weekBasedYear())),
+            DatePattern.format(time(day + "T00:00"), pattern));
     });
   }
 

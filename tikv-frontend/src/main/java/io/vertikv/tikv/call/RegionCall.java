@@ -23,7 +23,9 @@ public interface RegionCall {
   }
 
   /** True if it must not take the workers that read the disk for other clients. */
-  default boolean mayRunLong() { return false; }
+  default boolean mayRunLong() {
+    return false;
+  }
 
   /** Its place, if it {@linkplain RegionSender#await waits} for a write; else null. */
   default Waiter waiter() {

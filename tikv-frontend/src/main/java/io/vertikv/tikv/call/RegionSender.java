@@ -45,10 +45,14 @@ public final class RegionSender {
   public Environment environment() { return environment; }
 
   /** Call it before the first call. */
-  public void onMissingSetup(Consumer<String> listener) { missingSetup = listener; }
+  public void onMissingSetup(Consumer<String> listener) {
+    missingSetup = listener;
+  }
 
   /** Tells the operator of a refusal that TiDB's setup file would have prevented. */
-  public void reportMissingSetup(String refusal) { missingSetup.accept(refusal); }
+  public void reportMissingSetup(String refusal) {
+    missingSetup.accept(refusal);
+  }
 
   /** @param done told once, perhaps within this call */
   public void send(AddressedCall call, Consumer<CallResult> done) {

@@ -26,7 +26,9 @@ record EtcdLease(long id, long ttlSeconds, long renewal, long renewedMillis) {
     return new EtcdLease(lease.number(1), lease.number(2), lease.number(3), lease.number(4));
   }
 
-  ProtoWriter message() { return new ProtoWriter().number(1, id).number(2, ttlSeconds).number(3, renewal).number(4, renewedMillis); }
+  ProtoWriter message() {
+    return new ProtoWriter().number(1, id).number(2, ttlSeconds).number(3, renewal).number(4, renewedMillis);
+  }
 
   /** Null: there is none. */
   static EtcdLease find(EtcdStore store, long id) {
@@ -57,11 +59,14 @@ record EtcdLease(long id, long ttlSeconds, long renewal, long renewedMillis) {
   /** The TTL of a lease that has ended is 0. */
   static EtcdRequest keepAlive(ProtoMessage request) {
     long id = request.number(1);
-    return store -> find(store, id) instanceof EtcdLease lease ? renew(store, id, lease.ttlSeconds) : new ProtoWriter().number(ID, id);
+    return store -> find(store, id) instanceof EtcdLease lease
+        ? renew(store, id, lease.ttlSeconds)
+        : new ProtoWriter().number(ID, id);
   }
 
   private static ProtoWriter renew(EtcdStore store, long id, long ttlSeconds) {
-    store.rows.put(EtcdRows.lease(id), new EtcdLease(id, ttlSeconds, store.tx.uniqueId(), store.tx.nowMillis()).message());
+    store.rows.put(EtcdRows.lease(id),
+        new EtcdLease(id, ttlSeconds, store.tx.uniqueId(), store.tx.nowMillis()).message());
     return new ProtoWriter().number(ID, id).number(TTL, ttlSeconds);
   }
 
@@ -94,7 +99,8 @@ record EtcdLease(long id, long ttlSeconds, long renewal, long renewedMillis) {
       EtcdLease lease = find(store, id);
       if (lease == null) return response.number(TTL, -1);
       long ageSeconds = Math.ceilDiv(store.tx.nowMillis() - lease.renewedMillis, 1000);
-      response.number(TTL, Math.clamp(lease.ttlSeconds - ageSeconds, 0, lease.ttlSeconds)).number(GRANTED_TTL, lease.ttlSeconds);
+      response.number(TTL, Math.clamp(lease.ttlSeconds - ageSeconds, 0, lease.ttlSeconds)).number(GRANTED_TTL,
+          lease.ttlSeconds);
       return withKeys ? response.byteStrings(KEYS, store.keysOf(id).stream().map(Bytes::array).toList()) : response;
     };
   }

@@ -40,11 +40,13 @@ public final class EtcdMethods {
   public static final TikvMethod LEASES = method("LeaseLeases", 59, Mode.READ, _ -> EtcdLease::list);
   static final TikvMethod EXPIRE = method("ExpireLease", 60, Mode.WRITE, EtcdLease::expire);
   static final TikvMethod HISTORY = method("ReadHistory", 61, Mode.READ, HistoryPage::reader);
-  static final TikvMethod AWAIT = TikvMethod.step("AwaitRevision", 62, request -> new NextRevision(request.number(REVISION)));
+  static final TikvMethod AWAIT = TikvMethod.step("AwaitRevision", 62,
+      request -> new NextRevision(request.number(REVISION)));
 
   public static final List<TikvMethod> OF_KEYS = List.of(RANGE, PUT, DELETE, TXN, COMPACT);
   public static final List<TikvMethod> OF_LEASES = List.of(GRANT, REVOKE, KEEP_ALIVE, TIME_TO_LIVE, LEASES);
-  public static final List<TikvMethod> STEPS = Stream.of(OF_KEYS, OF_LEASES, List.of(EXPIRE, HISTORY, AWAIT)).flatMap(List::stream).toList();
+  public static final List<TikvMethod> STEPS = Stream.of(OF_KEYS, OF_LEASES, List.of(EXPIRE, HISTORY, AWAIT))
+      .flatMap(List::stream).toList();
 
   private EtcdMethods() {}
 

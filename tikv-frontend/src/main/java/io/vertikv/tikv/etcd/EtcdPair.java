@@ -20,7 +20,9 @@ record EtcdPair(Bytes key, long createRevision, long modRevision, long version, 
         Bytes.of(pair.bytes(5)), pair.number(6));
   }
 
-  static EtcdPair absent(Bytes key, long sinceRevision) { return new EtcdPair(key, 0, sinceRevision, 0, Bytes.EMPTY, 0); }
+  static EtcdPair absent(Bytes key, long sinceRevision) {
+    return new EtcdPair(key, 0, sinceRevision, 0, Bytes.EMPTY, 0);
+  }
 
   /** The keys that a request names. Without an end that is one key, and an end of one zero byte is behind all keys. */
   static KeyRange range(byte[] key, byte[] end) {
@@ -31,7 +33,9 @@ record EtcdPair(Bytes key, long createRevision, long modRevision, long version, 
   boolean exists() { return version != 0; }
 
   /** Its part of the quota. */
-  long bytes() { return exists() ? (long) OVERHEAD_BYTES + key.length() + value.length() : 0; }
+  long bytes() {
+    return exists() ? (long) OVERHEAD_BYTES + key.length() + value.length() : 0;
+  }
 
   EtcdPair withoutValue() { return new EtcdPair(key, createRevision, modRevision, version, Bytes.EMPTY, lease); }
 

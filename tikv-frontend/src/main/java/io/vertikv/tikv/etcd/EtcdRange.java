@@ -45,7 +45,9 @@ final class EtcdRange implements EtcdRequest {
         : List.of();
   }
 
-  private static LongPredicate between(long min, long max) { return value -> value >= min && (max == 0 || value <= max); }
+  private static LongPredicate between(long min, long max) {
+    return value -> value >= min && (max == 0 || value <= max);
+  }
 
   /** As in etcd, the count includes the keys that the filters leave out. */
   @Override
@@ -56,7 +58,8 @@ final class EtcdRange implements EtcdRequest {
         .filter(pair -> !countOnly && modified.test(pair.modRevision()) && created.test(pair.createRevision()))
         .sorted(order).toList();
     ProtoWriter response = new ProtoWriter();
-    found.stream().limit(limit).forEach(pair -> CallLimits.add(store.tx, response, PAIRS, (keysOnly ? pair.withoutValue() : pair).message()));
+    found.stream().limit(limit)
+        .forEach(pair -> CallLimits.add(store.tx, response, PAIRS, (keysOnly ? pair.withoutValue() : pair).message()));
     return response.flag(MORE, found.size() > limit).number(COUNT, all.size());
   }
 }

@@ -14,7 +14,9 @@ interface EtcdRequest {
   ProtoWriter run(EtcdStore store);
 
   /** What is left to run once all comparisons are made. Those of a nested Txn also see the keys as they were before the call. */
-  default EtcdRequest decide(EtcdStore store) { return this; }
+  default EtcdRequest decide(EtcdStore store) {
+    return this;
+  }
 
   /** What it may write, in any branch. */
   default List<WrittenKeys> targets() { return List.of(); }
@@ -35,7 +37,8 @@ interface EtcdRequest {
   }
 
   record PutKey(Bytes key, Bytes value, long lease, boolean withBefore, boolean keepsValue, boolean keepsLease)
-      implements EtcdRequest {
+      implements
+        EtcdRequest {
     private static final int BEFORE = 2;
 
     static PutKey of(ProtoMessage request) {
@@ -49,7 +52,9 @@ interface EtcdRequest {
     }
 
     @Override
-    public List<WrittenKeys> targets() { return List.of(new WrittenKeys(EtcdPair.range(key.array(), new byte[0]), true)); }
+    public List<WrittenKeys> targets() {
+      return List.of(new WrittenKeys(EtcdPair.range(key.array(), new byte[0]), true));
+    }
 
     @Override
     public ProtoWriter run(EtcdStore store) {

@@ -41,7 +41,9 @@ public final class EtcdSender {
   }
 
   /** False until the cluster's version allows the calls. */
-  public boolean isOn() { return sender.environment().version().supports(Feature.TIDB); }
+  public boolean isOn() {
+    return sender.environment().version().supports(Feature.TIDB);
+  }
 
   /** True if a request of Range names {@link #SAFE_POINT}. */
   public static boolean coversSafePoint(ProtoMessage request) {
@@ -59,10 +61,14 @@ public final class EtcdSender {
   }
 
   /** A new stream of Watch. */
-  public PushSource watch(PushSource.Outlet outlet) { return new WatchStream(this, sender, outlet); }
+  public PushSource watch(PushSource.Outlet outlet) {
+    return new WatchStream(this, sender, outlet);
+  }
 
   /** A response with only its header. */
-  public ProtoWriter response(long revision) { return response(cluster, member, revision); }
+  public ProtoWriter response(long revision) {
+    return response(cluster, member, revision);
+  }
 
   static ProtoWriter response(long cluster, long member, long revision) {
     return new ProtoWriter().message(1, new ProtoWriter().number(1, cluster).number(2, member).number(3, revision));
@@ -71,7 +77,9 @@ public final class EtcdSender {
   /** @param done gets no region error */
   void send(TikvMethod method, ProtoMessage request, int room, Consumer<CallResult> done) {
     if (isOn()) attempt(EtcdMethods.address(method, request, room), loop.nanoTime(), done);
-    else done.accept(new CallResult.Refused("etcd's API needs cluster version " + Feature.TIDB.since() + ": upgrade all nodes"));
+    else
+      done.accept(
+          new CallResult.Refused("etcd's API needs cluster version " + Feature.TIDB.since() + ": upgrade all nodes"));
   }
 
   private void attempt(AddressedCall call, long beganNanos, Consumer<CallResult> done) {

@@ -128,8 +128,10 @@ final class EtcdStore {
   /** Ends the operation. */
   void save() {
     if (!changes.isEmpty()) appendRevision();
-    if (headChanged) rows.put(EtcdRows.head(),
-        new ProtoWriter().number(1, storedRevision).number(2, compacted).number(3, usedBytes).number(4, historyBytes));
+    if (headChanged)
+      rows.put(EtcdRows.head(),
+          new ProtoWriter().number(1, storedRevision).number(2, compacted).number(3, usedBytes).number(4,
+              historyBytes));
   }
 
   private void appendRevision() {

@@ -48,7 +48,8 @@ final class EtcdTxn implements EtcdRequest {
 
   private static int sizeOf(List<Step> steps) { return steps.stream().mapToInt(Step::size).sum(); }
 
-  private static <T> List<T> items(ProtoMessage request, int field, Function<ProtoMessage, T> decoder, ToIntFunction<T> size) {
+  private static <T> List<T> items(ProtoMessage request, int field, Function<ProtoMessage, T> decoder,
+      ToIntFunction<T> size) {
     AtomicInteger total = new AtomicInteger();
     return request.messages(field, message -> {
       T item = decoder.apply(message);
@@ -60,11 +61,13 @@ final class EtcdTxn implements EtcdRequest {
   /** A revision changes a key at most once. */
   private static List<Step> branch(ProtoMessage request, int field, int depth) {
     List<Step> steps = items(request, field, step -> new Step(step.lastField(), EtcdRequest
-        .choose(DECODERS, step.lastField() - 1L, "operation").apply(step.message(step.lastField()), depth + 1)), Step::size);
+        .choose(DECODERS, step.lastField() - 1L, "operation").apply(step.message(step.lastField()), depth + 1)),
+        Step::size);
     List<WrittenKeys> earlier = new ArrayList<>();
     for (Step step : steps) {
       List<WrittenKeys> own = step.request.targets();
-      for (WrittenKeys target : own) if (earlier.stream().anyMatch(target::collidesWith)) throw EtcdError.DUPLICATE_KEY.refusal();
+      for (WrittenKeys target : own)
+        if (earlier.stream().anyMatch(target::collidesWith)) throw EtcdError.DUPLICATE_KEY.refusal();
       earlier.addAll(own);
     }
     return steps;
@@ -81,7 +84,8 @@ final class EtcdTxn implements EtcdRequest {
   @Override
   public EtcdRequest decide(EtcdStore store) {
     boolean holds = conditions.stream().allMatch(condition -> condition.holds(store));
-    List<Step> steps = (holds ? success : failure).stream().map(step -> new Step(step.field, step.request.decide(store))).toList();
+    List<Step> steps = (holds ? success : failure).stream()
+        .map(step -> new Step(step.field, step.request.decide(store))).toList();
     return _ -> {
       ProtoWriter response = new ProtoWriter().flag(SUCCEEDED, holds);
       for (Step step : steps) {
@@ -94,8 +98,10 @@ final class EtcdTxn implements EtcdRequest {
   }
 
   /** @param operand has the compared value in the component that the order looks at */
-  private record Condition(KeyRange keys, IntPredicate relation, Comparator<EtcdPair> order, EtcdPair operand, boolean isOfValue) {
-    private static final List<IntPredicate> RELATIONS = List.of(sign -> sign == 0, sign -> sign > 0, sign -> sign < 0, sign -> sign != 0);
+  private record Condition(KeyRange keys, IntPredicate relation, Comparator<EtcdPair> order, EtcdPair operand,
+      boolean isOfValue) {
+    private static final List<IntPredicate> RELATIONS = List.of(sign -> sign == 0, sign -> sign > 0, sign -> sign < 0,
+        sign -> sign != 0);
     private static final int VALUE = 3;
     private static final int RANGE_END = 64;
 
@@ -104,14 +110,17 @@ final class EtcdTxn implements EtcdRequest {
       return new Condition(EtcdRequest.keys(compare.bytes(3), compare.bytes(RANGE_END)),
           EtcdRequest.choose(RELATIONS, compare.number(1), "comparison"),
           EtcdRequest.choose(EtcdRange.ORDERS.subList(1, EtcdRange.ORDERS.size()), target, "comparison target"),
-          new EtcdPair(Bytes.EMPTY, compare.number(5), compare.number(6), compare.number(4), Bytes.of(compare.bytes(7)), compare.number(8)),
+          new EtcdPair(Bytes.EMPTY, compare.number(5), compare.number(6), compare.number(4), Bytes.of(compare.bytes(7)),
+              compare.number(8)),
           target == VALUE);
     }
 
     /** An absent key has zero for each number, and no value that could be compared. */
     boolean holds(EtcdStore store) {
       List<EtcdPair> pairs = store.range(keys);
-      return pairs.isEmpty() ? !isOfValue && holdsFor(EtcdPair.absent(Bytes.EMPTY, 0)) : pairs.stream().allMatch(this::holdsFor);
+      return pairs.isEmpty()
+          ? !isOfValue && holdsFor(EtcdPair.absent(Bytes.EMPTY, 0))
+          : pairs.stream().allMatch(this::holdsFor);
     }
 
     private boolean holdsFor(EtcdPair pair) { return relation.test(order.compare(pair, operand)); }

@@ -61,7 +61,8 @@ final class LeaseTimer {
     send(EtcdMethods.LEASES, new ProtoWriter(), response -> {
       List<EtcdLease> leases = response.message(EtcdMethods.BODY).messages(EtcdLease.LEASES, EtcdLease::of);
       age(leases);
-      expire(leases.stream().filter(lease -> agesNanos.get(lease) >= TimeUnit.SECONDS.toNanos(lease.ttlSeconds())).iterator());
+      expire(leases.stream().filter(lease -> agesNanos.get(lease) >= TimeUnit.SECONDS.toNanos(lease.ttlSeconds()))
+          .iterator());
     });
   }
 
@@ -75,7 +76,8 @@ final class LeaseTimer {
     leaderStore = leader;
     answeredNanos = nowNanos;
     agesNanos = new HashMap<>();
-    for (EtcdLease lease : leases) agesNanos.put(lease, before.containsKey(lease) ? before.get(lease) + passedNanos : 0);
+    for (EtcdLease lease : leases)
+      agesNanos.put(lease, before.containsKey(lease) ? before.get(lease) + passedNanos : 0);
   }
 
   private void expire(Iterator<EtcdLease> due) {
@@ -84,10 +86,11 @@ final class LeaseTimer {
   }
 
   private void send(TikvMethod method, ProtoWriter request, Consumer<ProtoMessage> then) {
-    sender.send(EtcdMethods.address(method, request.toMessage(), CallLimits.RESPONSE_BYTES_MAX), CallResult.then(failure -> {
-      LOG.debug("etcd's leases are left to the next round: {}", failure.reason());
-      woken = true;
-      proceed();
-    }, then));
+    sender.send(EtcdMethods.address(method, request.toMessage(), CallLimits.RESPONSE_BYTES_MAX),
+        CallResult.then(failure -> {
+          LOG.debug("etcd's leases are left to the next round: {}", failure.reason());
+          woken = true;
+          proceed();
+        }, then));
   }
 }

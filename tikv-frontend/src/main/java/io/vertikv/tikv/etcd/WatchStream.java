@@ -94,15 +94,20 @@ final class WatchStream implements PushSource {
     int arrived = requests.size();
     // A client gives its watches up after a refusal, although a lack of memory or disk space passes.
     Consumer<CallResult> failed = result -> done.accept(
-        result instanceof CallResult.Refused(String reason) && calls.isOn() ? new CallResult.Undetermined(reason) : result);
-    calls.send(EtcdMethods.HISTORY, HistoryPage.request(leastNext(), room / 2), room, CallResult.then(failed, response -> {
-      ProtoWriter out = new ProtoWriter();
-      if (!closed) respond(HistoryPage.of(response), arrived, out, room / 2);
-      done.accept(CallResult.of(out));
-    }));
+        result instanceof CallResult.Refused(String reason) && calls.isOn()
+            ? new CallResult.Undetermined(reason)
+            : result);
+    calls.send(EtcdMethods.HISTORY, HistoryPage.request(leastNext(), room / 2), room,
+        CallResult.then(failed, response -> {
+          ProtoWriter out = new ProtoWriter();
+          if (!closed) respond(HistoryPage.of(response), arrived, out, room / 2);
+          done.accept(CallResult.of(out));
+        }));
   }
 
-  private long leastNext() { return watches.values().stream().mapToLong(watch -> watch.next).min().orElse(Long.MAX_VALUE); }
+  private long leastNext() {
+    return watches.values().stream().mapToLong(watch -> watch.next).min().orElse(Long.MAX_VALUE);
+  }
 
   private void respond(HistoryPage page, int arrived, ProtoWriter out, int bytesMax) {
     revision = page.revision();
@@ -175,11 +180,13 @@ final class WatchStream implements PushSource {
     long known = revision;
     awaitedRevision = known;
     timer = loop.schedule(WAIT_MILLIS_MAX, outlet::wake);
-    waiting = sender.await(AddressedCall.within(KeySpaces.ETCD, EtcdMethods.AWAIT, new ProtoWriter().number(EtcdMethods.REVISION, known)), () -> {
-      if (closed || known != awaitedRevision) return;
-      waiting = null;
-      outlet.wake();
-    });
+    waiting = sender.await(
+        AddressedCall.within(KeySpaces.ETCD, EtcdMethods.AWAIT, new ProtoWriter().number(EtcdMethods.REVISION, known)),
+        () -> {
+          if (closed || known != awaitedRevision) return;
+          waiting = null;
+          outlet.wake();
+        });
   }
 
   @Override

@@ -74,7 +74,9 @@ public final class SafePointMethods {
 
   /** A request of AdvanceTxnSafePoint that stops at the start of TiDB's oldest transaction; {@link Long#MAX_VALUE}: there is none. */
   public static ProtoMessage notBeyond(long startTs, ProtoMessage request) {
-    return startTs == Long.MAX_VALUE ? request : new ProtoWriter().fieldsOf(request).item(OLDEST_START, startTs).toMessage();
+    return startTs == Long.MAX_VALUE
+        ? request
+        : new ProtoWriter().fieldsOf(request).item(OLDEST_START, startTs).toMessage();
   }
 
   /** @param targetField has a timestamp that must not lie in the future; 0: none has */

@@ -26,7 +26,8 @@ public record TidbKeys(RegionSender sender, Consumer<CallResult> failed) {
 
   /** @param kind 's' for one value, 'h' for the prefix of a hash's fields */
   public static byte[] meta(String name, char kind) {
-    return new ByteWriter().u8('m').raw(TikvApi.TXN.encodeBound(name.getBytes(StandardCharsets.US_ASCII))).u64(kind).toByteArray();
+    return new ByteWriter().u8('m').raw(TikvApi.TXN.encodeBound(name.getBytes(StandardCharsets.US_ASCII))).u64(kind)
+        .toByteArray();
   }
 
   /** The prefix of a table's rows. */
@@ -40,7 +41,8 @@ public record TidbKeys(RegionSender sender, Consumer<CallResult> failed) {
     int version = 3;
     int notFound = 4;
     byte[] key = meta(name, 's');
-    sender.send(AddressedCall.at(TxnRows.KEYS.place(key), GET, new ProtoWriter().bytes(keyField, key).number(version, NEWEST)),
+    sender.send(
+        AddressedCall.at(TxnRows.KEYS.place(key), GET, new ProtoWriter().bytes(keyField, key).number(version, NEWEST)),
         CallResult.then(failed, response -> then.accept(!response.flag(notFound))));
   }
 

@@ -23,7 +23,7 @@ final class MethodStream extends GrpcStream {
   void answer(long id, int field, CallResult result) {
     switch (result) {
       case CallResult.Answered(byte[] response) -> send(response, 1);
-      case CallResult.Refused _, CallResult.NeedsRoom _ -> 
+      case CallResult.Refused _, CallResult.NeedsRoom _ ->
         fail(rpc.body().statusOfRefusal(result.reason()), result.reason());
       case CallResult.Undetermined(String reason) -> fail(GrpcStatus.UNAVAILABLE, reason);
     }

@@ -53,7 +53,8 @@ final class PageExchange {
 
   private void read(Buffer chunk) {
     if (deadline == null) return;
-    if (body.length() + chunk.length() > BODY_BYTES_MAX) giveUp(REFUSED, "the body exceeds " + BODY_BYTES_MAX + " bytes");
+    if (body.length() + chunk.length() > BODY_BYTES_MAX)
+      giveUp(REFUSED, "the body exceeds " + BODY_BYTES_MAX + " bytes");
     else if (connection.requests.take(chunk.length())) body.appendBuffer(chunk);
     else giveUp(UNAVAILABLE, GrpcDeframer.NO_MEMORY);
   }
@@ -84,8 +85,9 @@ final class PageExchange {
     if (page == null)
       reply(http.method().equals(HttpMethod.GET) ? ABSENT : REFUSED,
           "VertiKV does not support " + http.method() + " " + http.path());
-    else page.onComplete(value -> connection.loop().execute(() -> reply(OK, value)),
-        failure -> connection.loop().execute(() -> fail(failure)));
+    else
+      page.onComplete(value -> connection.loop().execute(() -> reply(OK, value)),
+          failure -> connection.loop().execute(() -> fail(failure)));
   }
 
   private void fail(Throwable failure) {

@@ -63,7 +63,8 @@ final class PushStream extends GrpcStream implements PushSource.Outlet {
   @Override
   void answer(long id, int field, CallResult result) {
     if (!(result instanceof CallResult.Answered(byte[] all))) {
-      fail(result instanceof CallResult.Refused ? GrpcStatus.INVALID_ARGUMENT : GrpcStatus.UNAVAILABLE, result.reason());
+      fail(result instanceof CallResult.Refused ? GrpcStatus.INVALID_ARGUMENT : GrpcStatus.UNAVAILABLE,
+          result.reason());
       return;
     }
     for (byte[] response : ProtoMessage.ofOwn(all).byteStrings(PushSource.RESPONSES)) send(response, 0);

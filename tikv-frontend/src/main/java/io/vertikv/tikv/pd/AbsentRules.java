@@ -58,5 +58,7 @@ final class AbsentRules {
   }
 
   /** Go writes an empty list as null too. */
-  private static boolean isEmpty(Object list) { return list == null || (list instanceof JsonArray items && items.isEmpty()); }
+  private static boolean isEmpty(Object list) {
+    return list == null || (list instanceof JsonArray items && items.isEmpty());
+  }
 }

@@ -68,8 +68,9 @@ record EtcdService(TikvApi api, PdCluster cluster, RegionSender sender, EtcdSend
     boolean isOneKey = request.bytes(2).length == 0;
     if (api == TikvApi.RAW || !calls.isOn() || (covers && isOneKey)) rangeOfSafePoint(request, done);
     else if (!covers) calls.call(EtcdMethods.RANGE, request, room, done);
-    else safePoint(true, done, pair -> calls.call(EtcdMethods.RANGE,
-        new ProtoWriter().fieldsOf(request).message(EtcdSender.UNSTORED_PAIR, pair).toMessage(), room, done));
+    else
+      safePoint(true, done, pair -> calls.call(EtcdMethods.RANGE,
+          new ProtoWriter().fieldsOf(request).message(EtcdSender.UNSTORED_PAIR, pair).toMessage(), room, done));
   }
 
   /** As if there were no other key. */
@@ -78,8 +79,9 @@ record EtcdService(TikvApi api, PdCluster cluster, RegionSender sender, EtcdSend
     boolean keysOnly = request.flag(8);
     boolean countOnly = request.flag(9);
     if (!EtcdSender.coversSafePoint(request)) done.accept(CallResult.of(response()));
-    else safePoint(!keysOnly, done, pair -> done
-        .accept(CallResult.of((countOnly ? response() : response().message(KEY_VALUES, pair)).number(COUNT, 1))));
+    else
+      safePoint(!keysOnly, done, pair -> done
+          .accept(CallResult.of((countOnly ? response() : response().message(KEY_VALUES, pair)).number(COUNT, 1))));
   }
 
   private void safePoint(boolean withValue, Consumer<CallResult> failed, Consumer<ProtoWriter> then) {

@@ -48,8 +48,9 @@ record PdKeys(PdHeaders headers, RegionSender sender, EtcdSender etcd) {
     // The character after the slash.
     String end = OLDEST_STARTS.replaceFirst("/$", "0");
     if (!etcd.isOn()) then.accept(Long.MAX_VALUE);
-    else numbers(new ProtoWriter().text(KEY, OLDEST_STARTS).text(RANGE_END, end), failed,
-        found -> then.accept(found.min().orElse(Long.MAX_VALUE)));
+    else
+      numbers(new ProtoWriter().text(KEY, OLDEST_STARTS).text(RANGE_END, end), failed,
+          found -> then.accept(found.min().orElse(Long.MAX_VALUE)));
   }
 
   private void numbers(ProtoWriter range, Consumer<CallResult> failed, Consumer<LongStream> then) {
@@ -80,7 +81,8 @@ record PdKeys(PdHeaders headers, RegionSender sender, EtcdSender etcd) {
     boolean deletes = item.flag(4);
     byte[] payload = item.bytes(5);
     ProtoWriter key = new ProtoWriter().text(KEY, GLOBAL_CONFIG + item.text(1));
-    return deletes ? new ProtoWriter().message(STEP_DELETE, key)
+    return deletes
+        ? new ProtoWriter().message(STEP_DELETE, key)
         : new ProtoWriter().message(STEP_PUT, key.bytes(PUT_VALUE, value.length > 0 ? value : payload));
   }
 
@@ -97,8 +99,10 @@ record PdKeys(PdHeaders headers, RegionSender sender, EtcdSender etcd) {
     int succeeded = 2;
     // Of equal length, because etcd compares bytes.
     String digits = String.format(Locale.ROOT, "%019d", ts);
-    ProtoWriter isGreater = new ProtoWriter().number(1, greater).number(2, ofValue).text(3, EXTERNAL_TIMESTAMP).text(7, digits);
-    ProtoWriter put = new ProtoWriter().message(STEP_PUT, new ProtoWriter().text(KEY, EXTERNAL_TIMESTAMP).text(PUT_VALUE, digits));
+    ProtoWriter isGreater = new ProtoWriter().number(1, greater).number(2, ofValue).text(3, EXTERNAL_TIMESTAMP).text(7,
+        digits);
+    ProtoWriter put = new ProtoWriter().message(STEP_PUT,
+        new ProtoWriter().text(KEY, EXTERNAL_TIMESTAMP).text(PUT_VALUE, digits));
     call(EtcdMethods.TXN, new ProtoWriter().message(TXN_IF, isGreater).message(TXN_ELSE, put), done,
         response -> done.accept(CallResult.of(response.flag(succeeded)
             ? headers.error(PdHeaders.UNKNOWN, "the external timestamp cannot decrease")

@@ -41,7 +41,8 @@ record PdPages(PdCluster.View view, PdRegions regions, ResolvedTimestamp resolve
       case API + "leader" -> member(view.leader());
       case API + "health" -> array(view.members(), store -> member(store).put("health", store.serves()));
       // BR and the statement BACKUP begin with it.
-      case API + "config/cluster-version" -> throw CallEnded.unsupported("PD's cluster version, or BR: use `vertikv backup`");
+      case API + "config/cluster-version" ->
+        throw CallEnded.unsupported("PD's cluster version, or BR: use `vertikv backup`");
       case API + "config" -> JsonObject.of("replication", JsonObject.of("enable-placement-rules", "false"));
       case API + "min-resolved-ts" -> resolvedAt(resolved.poll());
       // TiDB warns every minute unless it finds the interval, even without a log backup.

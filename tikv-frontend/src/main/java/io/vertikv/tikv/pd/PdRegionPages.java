@@ -51,8 +51,9 @@ record PdRegionPages(PdRegions regions, ApiRegions now) {
   }
 
   private List<RegionRoute> scan(PageRequest request, String start, int limit) {
-    List<RegionRoute> found = now.scan(List.of(new KeyRange(request.parameter(start).getBytes(StandardCharsets.ISO_8859_1),
-        request.parameter("end_key").getBytes(StandardCharsets.ISO_8859_1))), limit);
+    List<RegionRoute> found = now
+        .scan(List.of(new KeyRange(request.parameter(start).getBytes(StandardCharsets.ISO_8859_1),
+            request.parameter("end_key").getBytes(StandardCharsets.ISO_8859_1))), limit);
     if (found == null) throw new CallEnded(new CallResult.Undetermined(PdRegions.MISSING));
     return found;
   }
@@ -65,7 +66,8 @@ record PdRegionPages(PdRegions regions, ApiRegions now) {
   private Future<JsonObject> list(List<RegionRoute> neighbours, Predicate<RegionRoute> wanted) {
     List<RegionRoute> listed = neighbours.stream().filter(wanted).toList();
     return figures(neighbours).map(
-        figures -> JsonObject.of("count", listed.size(), "regions", PdPages.array(listed, route -> region(route, figures))));
+        figures -> JsonObject.of("count", listed.size(), "regions",
+            PdPages.array(listed, route -> region(route, figures))));
   }
 
   private JsonObject region(RegionRoute route, Map<Long, RegionFigures> figures) {

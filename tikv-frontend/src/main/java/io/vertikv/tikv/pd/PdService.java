@@ -110,7 +110,9 @@ public final class PdService {
     });
     if (regions.api() == TikvApi.RAW) reply.accept(TikvRpcs.wrongPort(name, TikvApi.TXN));
     else if (!name.equals("AdvanceTxnSafePoint")) SafePointMethods.call(sender, name, request, reply);
-    else pdKeys.oldestStart(reply, ts -> SafePointMethods.call(sender, name, SafePointMethods.notBeyond(ts, request), reply));
+    else
+      pdKeys.oldestStart(reply,
+          ts -> SafePointMethods.call(sender, name, SafePointMethods.notBeyond(ts, request), reply));
   }
 
   /** Gives a JSON value on any thread, or fails with {@link CallEnded}; null: there is no such page. */

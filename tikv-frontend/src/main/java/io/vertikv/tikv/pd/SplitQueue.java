@@ -48,8 +48,9 @@ final class SplitQueue {
     }
     if (waiting.isEmpty()) running = false;
     else if (asked.isEmpty()) answered(asked, null);
-    else regions.cluster().split(asked.stream().flatMap(split -> split.missing().stream()).toList(),
-        refusal -> loop.execute(() -> answered(asked, refusal)));
+    else
+      regions.cluster().split(asked.stream().flatMap(split -> split.missing().stream()).toList(),
+          refusal -> loop.execute(() -> answered(asked, refusal)));
   }
 
   private void answered(List<ClientSplit> asked, String refusal) {

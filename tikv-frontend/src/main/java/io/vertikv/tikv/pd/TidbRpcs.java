@@ -27,7 +27,8 @@ record TidbRpcs(PdHeaders headers, RegionSender sender, ResolvedTimestamp resolv
     for (String name : List.of("MultiIngest", "Ingest", "Write"))
       all.add(Rpc.atOnce("import_sstpb.ImportSST", name, _ -> {
         sender.reportMissingSetup("an import of SST files, with which TiDB builds indexes");
-        throw CallEnded.unsupported("imports of SST files (" + name + "). For indexes, run deploy/tidb/setup.sql in TiDB");
+        throw CallEnded
+            .unsupported("imports of SST files (" + name + "). For indexes, run deploy/tidb/setup.sql in TiDB");
       }));
     return all;
   }

@@ -67,15 +67,17 @@ public final class TidbSetupWatch {
     if (stopped) return;
     if (refusalLooksLeft > 0) refusalLooksLeft--;
     if (blacklist != 0) read(blacklist);
-    else keys.has("BootstrapKey", bootstrapped -> {
-      if (bootstrapped) find("DBs", "mysql", db -> find("DB:" + db, "expr_pushdown_blacklist", this::read));
-      else counted(false);
-    });
+    else
+      keys.has("BootstrapKey", bootstrapped -> {
+        if (bootstrapped) find("DBs", "mysql", db -> find("DB:" + db, "expr_pushdown_blacklist", this::read));
+        else counted(false);
+      });
   }
 
   private void find(String hash, String name, LongConsumer then) {
     keys.values(TidbKeys.meta(hash, 'h'), NAMES_MAX,
-        all -> all.stream().map(NAMED::matcher).filter(each -> each.lookingAt() && each.group(2).equals(name)).findFirst()
+        all -> all.stream().map(NAMED::matcher).filter(each -> each.lookingAt() && each.group(2).equals(name))
+            .findFirst()
             .ifPresentOrElse(found -> then.accept(Long.parseLong(found.group(1))), this::start));
   }
 
@@ -94,7 +96,9 @@ public final class TidbSetupWatch {
   }
 
   private void report() {
-    String sign = refusalLooksLeft > 0 ? "it has sent what VertiKV refuses (" + refusal + ")" : "its blacklist of functions is empty";
+    String sign = refusalLooksLeft > 0
+        ? "it has sent what VertiKV refuses (" + refusal + ")"
+        : "its blacklist of functions is empty";
     conditions.set(StoreCondition.TIDB_SETUP_MISSING, refusalLooksLeft > 0 || emptyLooks >= EMPTY_LOOKS
         ? Optional.of("TiDB needs deploy/tidb/setup.sql, because " + sign)
         : Optional.empty());

@@ -32,7 +32,8 @@ public final class CoprocessorMethod {
   private CoprocessorMethod() {}
 
   public static TikvMethod of(LongSupplier nanoTime) {
-    return new TikvMethod("Coprocessor", CODE, ERROR, request -> new PlanCall(request, nanoTime), CoprocessorMethod::begin);
+    return new TikvMethod("Coprocessor", CODE, ERROR, request -> new PlanCall(request, nanoTime),
+        CoprocessorMethod::begin);
   }
 
   private static void begin(RegionSender sender, AddressedCall call, Consumer<CallResult> done) {

@@ -76,12 +76,15 @@ final class PlanCall implements RegionCall {
   private ProtoWriter response(Tx tx, Coprocessor.AnsweredPage page, long begunNanos) {
     // We leave the tasks for other regions to TiDB, which then sends each alone. But it would forget the rest of this one.
     if (page.covered() != null && request.has(OTHER_TASKS))
-      throw new CallEnded(RegionMessages.notFound(request.message(CONTEXT).number(1), "a task of several pages must be sent alone"));
+      throw new CallEnded(
+          RegionMessages.notFound(request.message(CONTEXT).number(1), "a task of several pages must be sent alone"));
     ProtoWriter response = new ProtoWriter();
     CallLimits.add(tx, response, CoprocessorMethod.DATA, page.data());
     if (page.covered() != null) CallLimits.add(tx, response, COVERED, page.covered());
-    ProtoWriter times = new ProtoWriter().number(1, begunNanos - arrivedNanos).number(2, nanoTime.getAsLong() - begunNanos);
-    return response.message(DETAILS, new ProtoWriter().message(SCAN_DETAILS, page.details()).message(TIME_DETAILS, times));
+    ProtoWriter times = new ProtoWriter().number(1, begunNanos - arrivedNanos).number(2,
+        nanoTime.getAsLong() - begunNanos);
+    return response.message(DETAILS,
+        new ProtoWriter().message(SCAN_DETAILS, page.details()).message(TIME_DETAILS, times));
   }
 
   private PlanBudget budget(Tx tx) {

@@ -87,7 +87,7 @@ final class RawRanges {
       PairChecksum sum = new PairChecksum();
       for (KeyRange each : named)
         visit(tx, OrderedKeys.RAW.range(each.start(), each.end()).intersect(bounds), Direction.FORWARD, Long.MAX_VALUE,
-            
+
             (key, value) -> sum.add(key, new Span().of(value.array(), value.offset(), value.length())));
       return sum.toResponse(3);
     });

@@ -32,11 +32,11 @@ public final class TikvMethods {
   /** @param nanoTime monotonic; workers read it */
   public TikvMethods(LongSupplier nanoTime) {
     transactional = Stream.concat(TxnMethods.TABLE.stream(),
-      Stream.of(waits.lockMethod(), RangeDeletion.METHOD, CoprocessorMethod.of(nanoTime))).toList();
+        Stream.of(waits.lockMethod(), RangeDeletion.METHOD, CoprocessorMethod.of(nanoTime))).toList();
     byCode = Stream
-      .of(RawMethods.TABLE, transactional, LockScan.STEPS, waits.steps(), SafePointMethods.STEPS, GarbageSteps.STEPS,
-          EtcdMethods.STEPS)
-      .flatMap(List::stream).collect(Collectors.toUnmodifiableMap(TikvMethod::code, method -> method));
+        .of(RawMethods.TABLE, transactional, LockScan.STEPS, waits.steps(), SafePointMethods.STEPS, GarbageSteps.STEPS,
+            EtcdMethods.STEPS)
+        .flatMap(List::stream).collect(Collectors.toUnmodifiableMap(TikvMethod::code, method -> method));
   }
 
   /** Those that clients of the API may call. */

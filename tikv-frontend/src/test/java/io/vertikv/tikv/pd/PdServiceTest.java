@@ -263,7 +263,9 @@ class PdServiceTest implements PdCluster {
     assertEquals(List.of(new CallResult.Refused("no")), refused);
   }
 
-  private Future<?> page(String uri) { return service.page(new PageRequest("GET", PdPages.API + uri, Buffer.buffer())); }
+  private Future<?> page(String uri) {
+    return service.page(new PageRequest("GET", PdPages.API + uri, Buffer.buffer()));
+  }
 
   private void assertPageHas(String uri, String part) {
     String page = page(uri).result().toString().replace('"', '\'');
@@ -276,7 +278,8 @@ class PdServiceTest implements PdCluster {
     assertThrows(CallEnded.class, () -> page("stats/region"));
     know(13);
     String p = HexFormat.of().withPrefix("%").formatHex(bound("p"));
-    assertPageHas("stats/region?start_key=&end_key=" + p, "'count':2,'empty_count':0,'storage_size':4,'storage_keys':57");
+    assertPageHas("stats/region?start_key=&end_key=" + p,
+        "'count':2,'empty_count':0,'storage_size':4,'storage_keys':57");
     assertPageHas("regions/key?limit=-1&key=" + p, "'count':1,'regions':[{'id':13");
     assertPageHas("regions/key?limit=2", "'count':2");
     assertPageHas("regions/store/4", "'count':1");
@@ -289,9 +292,12 @@ class PdServiceTest implements PdCluster {
   @Test
   void onlyTheDefaultResourceGroupExistsAndItCannotBeChanged() {
     ProtoMessage group = ProtoMessage.of(call("GetResourceGroup", new ProtoWriter().text(1, "default"))).message(2);
-    assertEquals(0, call("ModifyResourceGroup", new ProtoWriter().message(1, new ProtoWriter().fieldsOf(group))).length);
-    for (ProtoWriter change : List.of(new ProtoWriter().text(1, "other"), new ProtoWriter().text(3, ""), new ProtoWriter().number(5, 1))) {
-      ProtoWriter request = new ProtoWriter().message(1, new ProtoWriter().fieldsOf(group).fieldsOf(change.toMessage()));
+    assertEquals(0,
+        call("ModifyResourceGroup", new ProtoWriter().message(1, new ProtoWriter().fieldsOf(group))).length);
+    for (ProtoWriter change : List.of(new ProtoWriter().text(1, "other"), new ProtoWriter().text(3, ""),
+        new ProtoWriter().number(5, 1))) {
+      ProtoWriter request = new ProtoWriter().message(1,
+          new ProtoWriter().fieldsOf(group).fieldsOf(change.toMessage()));
       assertTrue(ProtoMessage.of(call("AddResourceGroup", request)).message(1).text(1).contains("resource groups"));
     }
   }

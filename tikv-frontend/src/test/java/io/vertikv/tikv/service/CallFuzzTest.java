@@ -52,14 +52,16 @@ class CallFuzzTest {
       MemoryEtcd.Watches watches = etcd.new Watches();
       for (int i = 0; i < CALLS_PER_REGION; i++) {
         int method = random.nextInt(methods.size());
-        if (etcd.result(methods.get(method), drawOfEtcd("RPDTNNNNNN".charAt(method), 0)) instanceof CallResult.Answered) answered++;
+        if (etcd.result(methods.get(method), drawOfEtcd("RPDTNNNNNN".charAt(method), 0)) instanceof CallResult.Answered)
+          answered++;
         if (i % 10 == 0) watch(watches);
         etcd.region.loop.elapse(20);
       }
       for (long lease : etcd.call(EtcdMethods.LEASES, new ProtoWriter()).messages(2, each -> each.number(1)))
         etcd.call(EtcdMethods.REVOKE, MemoryEtcd.number(lease));
       etcd.put("a1");
-      etcd.call(EtcdMethods.COMPACT, MemoryEtcd.number(etcd.call(EtcdMethods.DELETE, MemoryEtcd.allKeys()).message(1).number(3)));
+      etcd.call(EtcdMethods.COMPACT,
+          MemoryEtcd.number(etcd.call(EtcdMethods.DELETE, MemoryEtcd.allKeys()).message(1).number(3)));
       assertEquals(2, etcd.region.tx.data().size(), "the head and the last revision");
     }
     assertTrue(answered > CALLS / 4 && damaged > 0, answered + " answered, " + damaged + " damaged");
@@ -77,12 +79,14 @@ class CallFuzzTest {
 
   /** A message has a letter for each field: b for bytes, n for a number, or the capital of another message. Some fields get a wrong type. */
   private ProtoWriter drawOfEtcd(char type, int depth) {
-    String fields = Map.of('R', "bbnnnnnnnnnnn", 'P', "bbnnnn", 'D', "bbn", 'T', "COO", 'C', "nnbnnnbn", 'O', "RPDT", 'W', "bbnnnnnn", 'N', "nn").get(type);
+    String fields = Map.of('R', "bbnnnnnnnnnnn", 'P', "bbnnnn", 'D', "bbn", 'T', "COO", 'C', "nnbnnnbn", 'O', "RPDT",
+        'W', "bbnnnnnn", 'N', "nn").get(type);
     ProtoWriter message = new ProtoWriter();
     for (int field = 1; field <= fields.length() && depth < 6; field++) {
       char kind = random.nextInt(50) == 0 ? "bnT".charAt(random.nextInt(3)) : fields.charAt(field - 1);
       if (kind == 'b') message.text(field, "ba\0c\0".substring(random.nextInt(6)));
-      else if (kind == 'n') message.number(field, field < 3 || random.nextInt(4) == 0 ? number() >> random.nextInt(3) : 0);
+      else if (kind == 'n')
+        message.number(field, field < 3 || random.nextInt(4) == 0 ? number() >> random.nextInt(3) : 0);
       else while (random.nextInt(5) < 2) message.message(field, drawOfEtcd(kind, depth + 1));
     }
     return message;

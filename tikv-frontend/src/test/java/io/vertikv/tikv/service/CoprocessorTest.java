@@ -129,15 +129,17 @@ class CoprocessorTest {
       pages++;
       all.addAll(handles(page));
       if (!page.hasRange()) return all;
-      rest = descending ? new KeyRange(rest.start(), page.getRange().getStart().toByteArray())
+      rest = descending
+          ? new KeyRange(rest.start(), page.getRange().getStart().toByteArray())
           : new KeyRange(page.getRange().getEnd().toByteArray(), rest.end());
     }
   }
 
   private void write(String op, int from, int to, long ts) {
     for (int handle = from; handle < to; handle++) {
-      assertEquals("", region.call("KvPrewrite", "mutations { op: %s key: '%s' value: '\\000' } primary_lock: '%s' start_version: %d"
-          .formatted(op, text(handle), text(handle), ts)));
+      assertEquals("",
+          region.call("KvPrewrite", "mutations { op: %s key: '%s' value: '\\000' } primary_lock: '%s' start_version: %d"
+              .formatted(op, text(handle), text(handle), ts)));
       assertEquals("", region.commit(text(handle), ts, ts + 1));
     }
   }

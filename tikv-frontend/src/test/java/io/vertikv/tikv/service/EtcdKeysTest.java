@@ -62,7 +62,8 @@ class EtcdKeysTest {
   @Test
   void earlierRevisionsCanBeReadUntilTheyAreCompacted() {
     etcd.put("a1", "b2");
-    assertEquals(List.of("a=1 2/2/1", "b=2 3/3/1"), etcd.call(DELETE, allKeys().flag(3, true)).messages(3, MemoryEtcd::shown));
+    assertEquals(List.of("a=1 2/2/1", "b=2 3/3/1"),
+        etcd.call(DELETE, allKeys().flag(3, true)).messages(3, MemoryEtcd::shown));
     assertEquals(4, etcd.call(DELETE, allKeys()).message(1).number(3));
     etcd.put("a3");
     etcd.call(COMPACT, number(3));
@@ -88,7 +89,8 @@ class EtcdKeysTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"a,'',0,0,2,true", "a,c,0,0,2,false", "a,c,1,1,1,true", "a,'',2,2,4,false", "a,'',2,2,5,true", "a,'',3,0,9,true",
+  @CsvSource({"a,'',0,0,2,true", "a,c,0,0,2,false", "a,c,1,1,1,true", "a,'',2,2,4,false", "a,'',2,2,5,true",
+      "a,'',3,0,9,true",
       "a,'',4,3,0,false", "z,'',1,0,0,true", "z,'',3,3,9,false"})
   void aComparisonMustHoldForEachKey(String key, String end, int target, int relation, int operand, boolean holds) {
     etcd.put("a1", "b1", "a9");
@@ -101,8 +103,10 @@ class EtcdKeysTest {
   void aTxnIsOneRevisionWhoseReadsSeeItsWritesAndWhoseComparisonsDoNot() {
     ProtoWriter ifAbsent = then(new ProtoWriter().message(1, new ProtoWriter().text(3, "a")), 2, pair("b", "2"));
     ProtoWriter txn = then(then(then(new ProtoWriter(), 2, pair("a", "1")), 4, ifAbsent), 1, allKeys());
-    assertEquals(List.of("a=1 2/2/1", "b=2 2/2/1"), etcd.call(TXN, txn).message(3).message(1).messages(2, MemoryEtcd::shown));
-    assertEquals("a=1 2/2/1", shown(etcd.call(TXN, then(txn, 1, key("a").number(4, 2))).message(3).message(1).message(2)));
+    assertEquals(List.of("a=1 2/2/1", "b=2 2/2/1"),
+        etcd.call(TXN, txn).message(3).message(1).messages(2, MemoryEtcd::shown));
+    assertEquals("a=1 2/2/1",
+        shown(etcd.call(TXN, then(txn, 1, key("a").number(4, 2))).message(3).message(1).message(2)));
     etcd.refuses(EtcdError.LEASE_NOT_FOUND, TXN, then(txn, 2, key("c").number(3, 7)));
     assertEquals("a=1 2/3/2", etcd.range(key("a")));
     etcd.refuses(EtcdError.DUPLICATE_KEY, TXN, then(txn, 3, pair("aa", "bb")));
@@ -138,7 +142,8 @@ class EtcdKeysTest {
   @Test
   void onlyACallThatWasCertainlyNotDoneIsRepeated() {
     CallResult timedOut = new CallResult.Undetermined("etcdserver: request timed out");
-    etcd.region.failures = new ArrayDeque<RegionFailure>(List.of(new RegionFailure.Unknown("lost"), new RegionFailure.NotLeader(0)))::poll;
+    etcd.region.failures = new ArrayDeque<RegionFailure>(
+        List.of(new RegionFailure.Unknown("lost"), new RegionFailure.NotLeader(0)))::poll;
     assertEquals(timedOut, etcd.result(PUT, pair("a", "1")));
     etcd.put("a2");
     assertEquals("a=2 2/2/1", etcd.range(allKeys()));

@@ -56,7 +56,9 @@ final class MemoryEtcd {
     for (String each : pairs) call(EtcdMethods.PUT, pair(each.substring(0, 1), each.substring(1)));
   }
 
-  String range(ProtoWriter request) { return String.join(", ", call(EtcdMethods.RANGE, request).messages(2, MemoryEtcd::shown)); }
+  String range(ProtoWriter request) {
+    return String.join(", ", call(EtcdMethods.RANGE, request).messages(2, MemoryEtcd::shown));
+  }
 
   /** A stream of Watch, which takes responses only when it is read. */
   final class Watches implements PushSource.Outlet {
@@ -83,15 +85,17 @@ final class MemoryEtcd {
       List<String> all = new ArrayList<>();
       while (woken) {
         woken = false;
-        source.take(Rpc.USUAL_ROOM, result -> all.addAll(result.message().messages(PushSource.RESPONSES, Watches::describe)));
+        source.take(Rpc.USUAL_ROOM,
+            result -> all.addAll(result.message().messages(PushSource.RESPONSES, Watches::describe)));
         region.loop.elapse(0);
       }
       return all;
     }
 
     private static String describe(ProtoMessage response) {
-      List<String> events = response.messages(11, event -> (event.flag(1) ? " delete " : " put ") + shown(event.message(2))
-          + (event.has(3) ? " was " + event.message(3).text(5) : ""));
+      List<String> events = response.messages(11,
+          event -> (event.flag(1) ? " delete " : " put ") + shown(event.message(2))
+              + (event.has(3) ? " was " + event.message(3).text(5) : ""));
       return response.number(2) + "@" + response.message(1).number(3) + (response.flag(3) ? " created" : "")
           + (response.flag(4) ? " canceled " + response.number(5) : "") + String.join("", events);
     }

@@ -20,7 +20,8 @@ class TidbSetupWatchTest {
   private void put(byte[] prefix, String rest, String value) {
     String key = HexFormat.of().withPrefix("\\x").formatHex(prefix) + rest;
     assertHas("one_pc_commit_ts", region.call("KvPrewrite",
-        "mutations { key: '%s' value: '%s' } primary_lock: '%s' start_version: %d try_one_pc: true".formatted(key, value, key, region.now())));
+        "mutations { key: '%s' value: '%s' } primary_lock: '%s' start_version: %d try_one_pc: true".formatted(key,
+            value, key, region.now())));
   }
 
   private String after(long millis) {

@@ -35,12 +35,13 @@ final class ElectionSession {
 
   void begin() {
     long sentNanos = clients.nowNanos();
-    clients.call(EtcdMethods.GRANT, new ProtoWriter().number(1, 1 + clients.random.nextLong(TTL_SECONDS_MAX)), over, granted -> {
-      lease = granted.number(ID);
-      SimViolation.check(clients.sessions.put(key(), this) == null, "etcd: lease %s was granted twice", lease);
-      renewed(sentNanos, granted);
-      clients.swap(key(), 0, "absent", lease, this::proceed, _ -> proceed());
-    });
+    clients.call(EtcdMethods.GRANT, new ProtoWriter().number(1, 1 + clients.random.nextLong(TTL_SECONDS_MAX)), over,
+        granted -> {
+          lease = granted.number(ID);
+          SimViolation.check(clients.sessions.put(key(), this) == null, "etcd: lease %s was granted twice", lease);
+          renewed(sentNanos, granted);
+          clients.swap(key(), 0, "absent", lease, this::proceed, _ -> proceed());
+        });
   }
 
   private String key() { return PREFIX + Long.toHexString(lease); }
@@ -94,8 +95,10 @@ final class ElectionSession {
   }
 
   private void check() {
-    SimViolation.check(seenEndedNanos >= safeUntilNanos, "etcd: the lease of %s ended %s ns early", key(), safeUntilNanos - seenEndedNanos);
-    List<String> owners = clients.sessions.values().stream().filter(each -> each.owns && clients.nowNanos() < each.safeUntilNanos)
+    SimViolation.check(seenEndedNanos >= safeUntilNanos, "etcd: the lease of %s ended %s ns early", key(),
+        safeUntilNanos - seenEndedNanos);
+    List<String> owners = clients.sessions.values().stream()
+        .filter(each -> each.owns && clients.nowNanos() < each.safeUntilNanos)
         .map(ElectionSession::key).toList();
     SimViolation.check(owners.size() <= 1, "etcd: %s own the election together", owners);
   }

@@ -42,7 +42,9 @@ final class EtcdClients {
 
   void note(String what) { cluster.trace().note(0, "etcd client " + what, 0, 0); }
 
-  void later(Runnable task) { cluster.time().handOverAfter(random.nextLong(REST_MILLIS_MAX * SimScheduler.MILLI), task); }
+  void later(Runnable task) {
+    cluster.time().handOverAfter(random.nextLong(REST_MILLIS_MAX * SimScheduler.MILLI), task);
+  }
 
   static long revisionOf(ProtoMessage response) { return response.message(1).number(3); }
 
@@ -51,20 +53,23 @@ final class EtcdClients {
     send(method, request, _ -> later(failed), answered);
   }
 
-  private void send(TikvMethod method, ProtoWriter request, Consumer<CallResult> failed, Consumer<ProtoMessage> answered) {
+  private void send(TikvMethod method, ProtoWriter request, Consumer<CallResult> failed,
+      Consumer<ProtoMessage> answered) {
     long seen = order.newest();
     ProtoMessage sent = TikvSabotage.etcdRequest(cluster.mutation(), method, request.toMessage());
-    cluster.tikv().askEtcd((node, reply) -> node.etcd().call(method, sent, CallLimits.RESPONSE_BYTES_MAX, reply), result -> {
-      if (result instanceof CallResult.Answered(byte[] bytes)) {
-        ProtoMessage response = ProtoMessage.of(bytes);
-        SimViolation.check(revisionOf(response) >= seen, "etcd: %s got revision %s after %s was seen", method.name(), revisionOf(response), seen);
-        order.saw(revisionOf(response));
-        answered.accept(response);
-      } else {
-        requireExpected(result);
-        failed.accept(result);
-      }
-    });
+    cluster.tikv().askEtcd((node, reply) -> node.etcd().call(method, sent, CallLimits.RESPONSE_BYTES_MAX, reply),
+        result -> {
+          if (result instanceof CallResult.Answered(byte[] bytes)) {
+            ProtoMessage response = ProtoMessage.of(bytes);
+            SimViolation.check(revisionOf(response) >= seen, "etcd: %s got revision %s after %s was seen",
+                method.name(), revisionOf(response), seen);
+            order.saw(revisionOf(response));
+            answered.accept(response);
+          } else {
+            requireExpected(result);
+            failed.accept(result);
+          }
+        });
   }
 
   static void requireExpected(CallResult failure) {
@@ -77,7 +82,8 @@ final class EtcdClients {
   void swap(String key, long ifModified, String deleted, long lease, Runnable failed, LongConsumer answeredAt) {
     RevisionOrder.Swap swap = new RevisionOrder.Swap(key, "v" + ++values, ifModified, deleted);
     ProtoWriter comparison = new ProtoWriter().number(2, MOD_REVISION).text(3, key).item(6, ifModified);
-    ProtoWriter put = new ProtoWriter().message(2, new ProtoWriter().text(1, key).text(2, swap.value()).number(3, lease));
+    ProtoWriter put = new ProtoWriter().message(2,
+        new ProtoWriter().text(1, key).text(2, swap.value()).number(3, lease));
     ProtoWriter delete = new ProtoWriter().message(3, new ProtoWriter().text(1, deleted));
     ProtoWriter txn = new ProtoWriter().message(2, put).message(2, delete);
     order.begin(swap);

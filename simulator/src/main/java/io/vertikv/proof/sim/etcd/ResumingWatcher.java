@@ -65,14 +65,17 @@ final class ResumingWatcher {
     List<SeenPair> events = response.messages(EVENTS, event -> SeenPair.of(event.message(2)));
     clients.order.saw(EtcdClients.revisionOf(response));
     if (watch == SOME) ofPrefix.addAll(events);
-    else events.stream().collect(Collectors.groupingBy(SeenPair::modified, LinkedHashMap::new, Collectors.toList())).forEach(this::advance);
+    else
+      events.stream().collect(Collectors.groupingBy(SeenPair::modified, LinkedHashMap::new, Collectors.toList()))
+          .forEach(this::advance);
   }
 
   private void advance(long next, List<SeenPair> events) {
     SimViolation.check(next == revision + 1, "etcd: a watch got revision %s after %s", next, revision);
     revision = next;
     clients.order.delivered(next, events);
-    for (SeenPair pair : events) if (pair.version() == 0 && clients.sessions.containsKey(pair.key())) clients.sessions.get(pair.key()).ended();
+    for (SeenPair pair : events)
+      if (pair.version() == 0 && clients.sessions.containsKey(pair.key())) clients.sessions.get(pair.key()).ended();
   }
 
   /** Stands in for the stream of gRPC, on the store's loop. */

@@ -83,20 +83,24 @@ final class RevisionOrder {
     for (long revision = 1; revision <= lastRevision; revision++) {
       if (revision > 1) {
         List<SeenPair> expected = replay(state, events.get(revision).getFirst(), revision);
-        SimViolation.check(expected.equals(events.get(revision)), "etcd: watches got %s instead of %s", events.get(revision), expected);
+        SimViolation.check(expected.equals(events.get(revision)), "etcd: watches got %s instead of %s",
+            events.get(revision), expected);
       }
       for (Claim claim : claims.getOrDefault(revision, List.of()))
-        SimViolation.check(claim.holds.test(state), "etcd: %s at revision %s, which has %s", claim.what, revision, state);
+        SimViolation.check(claim.holds.test(state), "etcd: %s at revision %s, which has %s", claim.what, revision,
+            state);
     }
   }
 
   /** @param first the event that tells which write the revision was */
   private List<SeenPair> replay(Map<String, SeenPair> state, SeenPair first, long revision) {
-    if (first.version() == 0 && first.key().charAt(0) == ElectionSession.PREFIX) return delete(state, first.key(), revision);
+    if (first.version() == 0 && first.key().charAt(0) == ElectionSession.PREFIX)
+      return delete(state, first.key(), revision);
     Begun begun = swaps.remove(first.value());
     SimViolation.check(begun != null, "etcd: %s was written twice, or by a call that failed", first);
     Swap swap = begun.swap;
-    SimViolation.check(revision > begun.afterRevision && swap.holds(state), "etcd: %s was done at revision %s, after %s", begun, revision, state);
+    SimViolation.check(revision > begun.afterRevision && swap.holds(state),
+        "etcd: %s was done at revision %s, after %s", begun, revision, state);
     SeenPair before = state.getOrDefault(swap.key, new SeenPair(swap.key, revision, 0, 0, ""));
     state.put(swap.key, new SeenPair(swap.key, before.created(), revision, before.version() + 1, swap.value));
     return Stream.concat(Stream.of(state.get(swap.key)), delete(state, swap.deleted, revision).stream()).toList();

@@ -8,7 +8,9 @@ public record FastLoop(Loop loop, int speed) implements Loop {
   public void execute(Runnable task) { loop.execute(task); }
 
   @Override
-  public Loop.Cancellable schedule(long delayMillis, Runnable task) { return loop.schedule(Math.ceilDiv(delayMillis, speed), task); }
+  public Loop.Cancellable schedule(long delayMillis, Runnable task) {
+    return loop.schedule(Math.ceilDiv(delayMillis, speed), task);
+  }
 
   @Override
   public long nanoTime() { return loop.nanoTime() * speed; }

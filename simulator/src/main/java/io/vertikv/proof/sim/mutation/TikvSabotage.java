@@ -29,7 +29,8 @@ import java.util.stream.Stream;
 public final class TikvSabotage {
   /** How an operation describes itself, before the code of its method. Routers have wrapped it, so its class says nothing. */
   private static final String CALL = "TiKV call ";
-  private static final Map<String, String> METHODS = Stream.of(TxnMethods.TABLE, LockScan.STEPS, SafePointMethods.STEPS, EtcdMethods.STEPS)
+  private static final Map<String, String> METHODS = Stream
+      .of(TxnMethods.TABLE, LockScan.STEPS, SafePointMethods.STEPS, EtcdMethods.STEPS)
       .flatMap(List::stream).collect(Collectors.toUnmodifiableMap(method -> CALL + method.code(), TikvMethod::name));
   private static final int SKIP_CONSTRAINT_CHECK = 6;
   private static final int ASSERTION_LEVEL = 15;
