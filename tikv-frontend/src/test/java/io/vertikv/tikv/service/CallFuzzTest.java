@@ -3,7 +3,6 @@ package io.vertikv.tikv.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.session.client.Watches;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;

@@ -9,7 +9,6 @@ import static io.vertikv.tikv.service.MemoryEtcd.pair;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.vertikv.resp.session.client.Watches;
 import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.grpc.Rpc;
