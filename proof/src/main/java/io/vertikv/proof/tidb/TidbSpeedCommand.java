@@ -22,8 +22,9 @@ import picocli.CommandLine.Option;
 
 /** {@code vertikv trial tidb speed}. */
 @Command(name = "speed", header = "Measure sysbench, TPC-C and TPC-H's queries 1 and 6, beside TiDB's own test store.",
-    description = "Needs sysbench and go-tpc. After a warm-up the stores take turns, and the medians are printed. Fails if the answers "
-        + "to TPC-H differ, or if one node is below 0.3 of the test store (for TPC-H, below 1).")
+    description = "Needs sysbench and go-tpc. After a warm-up the stores take turns, and the medians are printed. "
+        + "Fails if the answers to TPC-H differ, "
+        + "or if one node is below 0.3 of the test store (for TPC-H, below 1).")
 final class TidbSpeedCommand extends TidbPart {
   private static final double TRANSACTIONS_FLOOR = 0.3;
   private static final double SCANS_FLOOR = 1;

@@ -204,6 +204,7 @@ public final class MysqlDecimal implements Comparable<MysqlDecimal> {
   }
 
   /** TiDB leaves the blanks of this message unfilled. */
+  @SuppressWarnings("OrphanedFormatString")
   public static MysqlError digitsLost() {
     return new MysqlError(1265, "Data truncated for column '%s' at row %d");
   }
