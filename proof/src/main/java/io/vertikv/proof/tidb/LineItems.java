@@ -1,6 +1,5 @@
 package io.vertikv.proof.tidb;
 
-
 /** TPC-H's table {@code lineitem} and its queries 1 and 6. The rows have the standard's distributions, but are not those of its dbgen. */
 final class LineItems {
   static final String QUERY_1 = """

@@ -25,12 +25,14 @@ import io.vertikv.tools.Main;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
@@ -255,10 +257,25 @@ class SqlGuardsTest {
       for (int i = 0; i < 200; i++) {
         byte[] damaged = exchange.clone();
         damaged[random.nextInt(64)] = (byte) random.nextInt();
-        assertNotEquals("XX000", firstError(node, login, damaged, new byte[1 << 16]), "damage " + i);
+        byte[] padded = Arrays.copyOf(damaged, damaged.length + (1 << 16));
+        try {
+          assertNotEquals("XX000", firstError(node, login, padded), "damage " + i);
+        } catch (SocketTimeoutException waiting) {
+          // A long message is refused before the login has ended, and awaited after it.
+          assertTrue(endsWithinAllowedMessage(padded), "no answer to damage " + i);
+        }
       }
       assertEquals("1", ask(node.connect(), "select 1"));
     }
+  }
+
+  private static boolean endsWithinAllowedMessage(byte[] messages) {
+    for (int at = 1; at + Integer.BYTES <= messages.length;) {
+      int length = ByteBuffer.wrap(messages).getInt(at);
+      if (length < Integer.BYTES || length > 16 << 20) return false;
+      at += length + 1;
+    }
+    return true;
   }
 
   /** @param type 0: none */
@@ -268,7 +285,7 @@ class SqlGuardsTest {
     return bytes.putInt(Integer.BYTES + body.length()).put(body.getBytes(ISO_8859_1)).array();
   }
 
-  /** Its SQLSTATE; empty if the server waits for the rest of a message. */
+  /** Its SQLSTATE. */
   private static String firstError(SqlNode node, byte[]... messages) throws IOException {
     try (Socket socket = new Socket("127.0.0.1", node.port())) {
       socket.setSoTimeout(10_000);
