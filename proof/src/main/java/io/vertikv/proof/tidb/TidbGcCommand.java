@@ -83,7 +83,7 @@ final class TidbGcCommand extends TidbPart {
   private void await(PrintWriter out, String event, Poll.Condition<IOException> condition)
       throws IOException, InterruptedException {
     out.flush();
-    if (!Poll.until(PATIENCE, POLL_MILLIS, condition)) throw new TrialFailed("waited in vain until " + event);
+    if (!Poll.until(PATIENCE, POLL_MILLIS, condition)) throw new TrialFailed("timed out waiting until " + event);
     out.printf("after %d s %s%n", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos), event);
   }
 

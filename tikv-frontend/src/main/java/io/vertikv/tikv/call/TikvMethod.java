@@ -4,6 +4,7 @@ import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * One row of a table of methods.
@@ -11,9 +12,11 @@ import java.util.function.Function;
  * @param name    in the service {@code tikvpb.Tikv}
  * @param code    its field in a request and a response of BatchCommands, or from {@link #UNBATCHED} on. Nodes send it to each other, so it never changes
  * @param decoder throws {@link CallEnded} or {@link io.vertikv.store.bytes.MalformedBytes}
+ * @param returnsMany its response is usually large, so more room is reserved for the first attempt
+ * @param encoding turns a result into what the client gets
  */
 public record TikvMethod(String name, int code, ErrorField error, Function<ProtoMessage, RegionCall> decoder,
-    Flow flow) {
+    Flow flow, boolean returnsMany, UnaryOperator<CallResult> encoding) {
   public static final int UNBATCHED = 2000;
   private static final int STEPS = 3000;
 
@@ -54,10 +57,20 @@ public record TikvMethod(String name, int code, ErrorField error, Function<Proto
     this(name, code, error, decoder, RegionSender::send);
   }
 
+  public TikvMethod(String name, int code, ErrorField error, Function<ProtoMessage, RegionCall> decoder, Flow flow) {
+    this(name, code, error, decoder, flow, false, UnaryOperator.identity());
+  }
+
   /** A method that only nodes send. @param number different for each, from 0 on */
   public static TikvMethod step(String name, int number, Function<ProtoMessage, RegionCall> decoder) {
     return new TikvMethod(name, STEPS + number, ErrorField.NONE, decoder);
   }
 
-  public TikvMethod with(Flow other) { return new TikvMethod(name, code, error, decoder, other); }
+  public TikvMethod with(Flow other) { return new TikvMethod(name, code, error, decoder, other, returnsMany, encoding); }
+
+  public TikvMethod returningMany() { return new TikvMethod(name, code, error, decoder, flow, true, encoding); }
+
+  public TikvMethod encodedBy(UnaryOperator<CallResult> other) {
+    return new TikvMethod(name, code, error, decoder, flow, returnsMany, other);
+  }
 }

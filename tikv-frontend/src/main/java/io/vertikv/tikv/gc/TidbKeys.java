@@ -1,6 +1,7 @@
 package io.vertikv.tikv.gc;
 
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.AddressedCall;
 import io.vertikv.tikv.call.CallResult;
@@ -52,8 +53,7 @@ public record TidbKeys(RegionSender sender, Consumer<CallResult> failed) {
     int version = 4;
     int pairs = 2;
     int value = 3;
-    byte[] end = prefix.clone();
-    end[end.length - 1]++;
+    byte[] end = KeyRange.successorOfPrefix(prefix);
     List<String> found = new ArrayList<>();
     RegionVisits.walk(sender, TxnRows.KEYS.range(prefix, end), (part, visited) -> sender.send(
         AddressedCall.within(part, SCAN, new ProtoWriter().number(limit, count - found.size()).number(version, NEWEST)),

@@ -7,7 +7,6 @@ import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.call.TikvMethod;
 import io.vertikv.tikv.call.TikvMethod.ErrorField;
-import io.vertikv.tikv.pushdown.CoprocessorMethod;
 import io.vertikv.tikv.service.TikvCalls;
 import java.util.HashMap;
 import java.util.List;
@@ -34,13 +33,9 @@ public final class TikvRpcs {
     TikvApi other = api == TikvApi.RAW ? TikvApi.TXN : TikvApi.RAW;
     for (TikvMethod method : calls.methods(other))
       refuse(method.name(), method.code(), method.error(), wrongPort(method.name(), other).reason());
-    for (TikvMethod method : calls.methods(api)) {
-      boolean isPlan = method.code() == CoprocessorMethod.CODE;
-      boolean many = isPlan || method.name().contains("Scan") || method.name().endsWith("BatchGet");
-      add(method.code(), new Rpc(SERVICE, method.name(), many ? RANGE_ROOM : Rpc.USUAL_ROOM,
-          (request, room, done) -> calls.call(api, method, request, room, done),
-          isPlan ? CoprocessorMethod::forClient : result -> result));
-    }
+    for (TikvMethod method : calls.methods(api))
+      add(method.code(), new Rpc(SERVICE, method.name(), method.returnsMany() ? RANGE_ROOM : Rpc.USUAL_ROOM,
+          (request, room, done) -> calls.call(api, method, request, room, done), method.encoding()));
     add(GET_HEALTH_FEEDBACK,
         Rpc.atOnce(SERVICE, "GetHealthFeedback", _ -> new ProtoWriter().message(2, healthFeedback())));
     add(TikvMethod.UNBATCHED,

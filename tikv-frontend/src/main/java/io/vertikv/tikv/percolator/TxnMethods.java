@@ -20,14 +20,14 @@ public final class TxnMethods {
   public static final List<TikvMethod> TABLE = List.of(CHECK_STATUS, CHECK_SECONDARIES, RESOLVE, PESSIMISTIC_ROLLBACK,
       new TikvMethod("KvGet", 1, ERROR, SnapshotReads::get, ClientTimestamps.checking(SnapshotReads.GET_VERSION)),
       new TikvMethod("KvBatchGet", 7, new TikvMethod.ErrorField(SnapshotReads.BATCH_GET_ERROR, true, true),
-          SnapshotReads::batchGet, ClientTimestamps.checking(SnapshotReads.GET_VERSION)),
+          SnapshotReads::batchGet, ClientTimestamps.checking(SnapshotReads.GET_VERSION)).returningMany(),
       new TikvMethod("KvScan", 2, new TikvMethod.ErrorField(SnapshotReads.SCAN_ERROR, true, true), SnapshotReads::scan,
-          ClientTimestamps.checking(SnapshotReads.SCAN_VERSION)),
+          ClientTimestamps.checking(SnapshotReads.SCAN_VERSION)).returningMany(),
       new TikvMethod("KvPrewrite", 3, ERROR, PrewriteCall::new, ClientTimestamps.checking(PrewriteCall.START_VERSION)),
       new TikvMethod("KvCommit", 4, ERROR, LockRelease::commit, ReleaseFlows::commit),
       new TikvMethod("KvCleanup", 6, ERROR, PrimaryCalls::cleanup, PrimaryCalls::cleanUpAsync),
       new TikvMethod("KvBatchRollback", 8, ERROR, LockRelease::rollback, ReleaseFlows::inParts),
-      new TikvMethod("KvScanLock", 9, ERROR, LockScan::ofClient),
+      new TikvMethod("KvScanLock", 9, ERROR, LockScan::ofClient).returningMany(),
       new TikvMethod("KvTxnHeartBeat", 26, ERROR, PrimaryCalls::heartbeat),
       new TikvMethod("MvccGetByKey", TikvMethod.UNBATCHED + 20, TikvMethod.ErrorField.TEXT, VersionListing::of));
 

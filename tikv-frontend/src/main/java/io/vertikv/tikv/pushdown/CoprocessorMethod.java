@@ -33,7 +33,7 @@ public final class CoprocessorMethod {
 
   public static TikvMethod of(LongSupplier nanoTime) {
     return new TikvMethod("Coprocessor", CODE, ERROR, request -> new PlanCall(request, nanoTime),
-        CoprocessorMethod::begin);
+        CoprocessorMethod::begin).returningMany().encodedBy(CoprocessorMethod::forClient);
   }
 
   private static void begin(RegionSender sender, AddressedCall call, Consumer<CallResult> done) {
