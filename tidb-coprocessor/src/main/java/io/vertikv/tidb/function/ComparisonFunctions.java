@@ -111,7 +111,7 @@ final class ComparisonFunctions {
     return (a, b) -> a < 0 || b < 0 ? unsignedIsGreater : Long.compare(a, b);
   }
 
-  private static Comparator<byte[]> stringOrder(ScalarCall call, boolean onlyEquality) {
+  static Comparator<byte[]> stringOrder(ScalarCall call, boolean onlyEquality) {
     Collation collation = Collation.of(call.type());
     PlanBudget budget = call.context().budget();
     return (a, b) -> {

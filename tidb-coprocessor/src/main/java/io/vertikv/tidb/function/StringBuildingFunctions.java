@@ -6,7 +6,6 @@ import static io.vertikv.tidb.expression.ValueKind.STRING;
 
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.tidb.collation.ChineseCharset;
-import io.vertikv.tidb.collation.Collation;
 import io.vertikv.tidb.collation.LetterCase;
 import io.vertikv.tidb.collation.StringFit;
 import io.vertikv.tidb.expression.ColumnValues;
@@ -18,8 +17,8 @@ import io.vertikv.tidb.type.EvalContext;
 import io.vertikv.tidb.type.FieldType;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 
 /**
@@ -49,11 +48,17 @@ final class StringBuildingFunctions {
     table.add("Space", STRING, call -> call.unary(INT, count -> spaces(Math.max(count, 0), call.context())));
     table.add("Replace", STRING,
         call -> call.ternary(STRING, STRING, STRING, (text, from, to) -> replace(text, from, to, call.context())));
-    table.add("Strcmp", INT, call -> call.binary(STRING, STRING, order(call)));
+    table.add("Strcmp", INT, call -> {
+      Comparator<byte[]> order = ComparisonFunctions.stringOrder(call, false);
+      return call.binary(STRING, STRING, (a, b) -> (long) order.compare(a, b));
+    });
     table.add("Elt", STRING, StringBuildingFunctions::element);
     table.add("FieldInt", INT, call -> field(call, INT, Long::equals));
     table.add("FieldReal", INT, call -> field(call, REAL, (a, b) -> a.doubleValue() == b.doubleValue()));
-    table.add("FieldString", INT, call -> field(call, STRING, order(call).andThen(sign -> sign == 0)::apply));
+    table.add("FieldString", INT, call -> {
+      Comparator<byte[]> equality = ComparisonFunctions.stringOrder(call, true);
+      return field(call, STRING, (a, b) -> equality.compare(a, b) == 0);
+    });
   }
 
   private static RowFunction<byte[]> changeCase(ScalarCall call, LetterCase letterCase) {
@@ -123,14 +128,6 @@ final class StringBuildingFunctions {
       }
     }
     return out.finish();
-  }
-
-  private static BiFunction<byte[], byte[], Long> order(ScalarCall call) {
-    Collation collation = Collation.of(call.type());
-    return (left, right) -> {
-      call.context().budget().spend((long) left.length + right.length);
-      return (long) collation.compare(left, right);
-    };
   }
 
   private static RowFunction<byte[]> element(ScalarCall call) {

@@ -25,12 +25,12 @@ import java.util.function.Predicate;
 final class ExprCompiler {
   static final int DEPTH_MAX = 400;
   static final int KIND = 1;
-  private static final int VALUE = 2;
+  static final int VALUE = 2;
   static final int CHILDREN = 3;
-  private static final int SIGNATURE = 4;
+  static final int SIGNATURE = 4;
   static final int TYPE = 5;
   private static final int COLUMN = 201;
-  private static final int CALL = 10_000;
+  static final int CALL = 10_000;
   private static final int NODE_BYTES = 256;
   private static final int STEPS_PER_NODE = 4;
 

@@ -9,6 +9,8 @@ public final class EvalContext {
   public static final int IGNORE_TRUNCATE = 1;
   public static final int TRUNCATE_AS_WARNING = 1 << 1;
   public static final int DIVIDED_BY_ZERO_AS_WARNING = 1 << 8;
+  private static final int IN_INSERT = 1 << 3;
+  private static final int IN_UPDATE_OR_DELETE = 1 << 4;
   /** As in TiKV. More are only counted. */
   private static final int WARNINGS_MAX = 64;
 
@@ -64,11 +66,15 @@ public final class EvalContext {
     warn(error);
   }
 
-  /** Warns or throws, as the statement asks. */
+  /**
+   * Warns or throws, as the statement asks. TiDB has one flag for a warning and for silence. In a strict write it means
+   * silence, because that would fail if {@code sql_mode} had ERROR_FOR_DIVISION_BY_ZERO.
+   */
   public void dividedByZero() {
     MysqlError error = new MysqlError(1365, "Division by 0");
     if (!has(DIVIDED_BY_ZERO_AS_WARNING)) throw error;
-    warn(error);
+    boolean strictWrite = has(IN_INSERT | IN_UPDATE_OR_DELETE) && !has(IGNORE_TRUNCATE | TRUNCATE_AS_WARNING);
+    if (!strictWrite) warn(error);
   }
 
   public List<MysqlError> warnings() { return warnings; }
