@@ -9,6 +9,8 @@ record GeneratedExpression(String kind, String sql, String template, List<Genera
     return new GeneratedExpression(column.kind(), column.name(), "a column: " + column.sort(), List.of());
   }
 
+  GeneratedExpression asNumber() { return new GeneratedExpression(kind, "(" + sql + " + 0)", template, arguments); }
+
   /** Its arguments other than constants, at any depth, and then itself. */
   Stream<GeneratedExpression> parts() {
     return Stream.concat(arguments.stream().flatMap(GeneratedExpression::parts), Stream.of(this));

@@ -66,11 +66,13 @@ final class GeneratedTable {
 
   boolean repliesInDatums() { return statements.getLast().contains("tidb_enable_chunk_rpc = OFF"); }
 
+  /** In writes. */
+  boolean ignoresDivisionByZero() { return !statements.getLast().matches(".*(DEFAULT|DIVISION_BY_ZERO).*"); }
+
+  boolean isStrict() { return statements.getLast().matches(".*(DEFAULT|STRICT_ALL_TABLES).*"); }
+
   private GeneratedColumn newColumn(String sort) {
-    // TiDB itself fails with "Invalid byteSize" on a choice between a BIT(64) and a shorter BIT.
-    String type = columns.stream().filter(other -> sort.equals("bit") && other.sort.equals(sort)).findFirst()
-        .map(GeneratedColumn::type).orElse(rules.draw(sort + "-type", random));
-    return new GeneratedColumn(sort.replace('-', '_') + "_" + columns.size(), sort, type);
+    return new GeneratedColumn(sort.replace('-', '_') + "_" + columns.size(), sort, rules.draw(sort + "-type", random));
   }
 
   private void create() {

@@ -4,18 +4,23 @@ import io.vertikv.proof.tidb.GeneratedTable.GeneratedColumn;
 import io.vertikv.proof.tidb.GeneratedTable.GeneratedIndex;
 import io.vertikv.proof.tidb.SqlTemplates.SqlTemplate;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Queries over one table whose answers do not depend on the plan. A plan may skip rows and arguments, so only an expression that is
- * <i>quiet</i> (no row makes it warn or fail) is nested, or used in filters, orders and groups. Every order ends with the row's number.
+ * Queries over one table whose answers do not depend on the plan. A plan may skip rows and arguments, so an expression that fails on
+ * any row is not used again, and one that warns is not nested. Every order ends with the row's number.
  */
 final class QueryGenerator {
   private static final List<String> KINDS = List.of("int", "real", "decimal", "string", "time", "duration", "json");
   private static final int NESTED_CHARS_MAX = 160;
+  /** TiDB computes all that contains these row by row, and that code skips arguments that its code for batches computes. */
+  private static final List<String> ROW_BY_ROW = List.of("JSON_VALID", "NOT {json}", "{vector}");
   private static final String SCAN = " FROM t USE INDEX ()";
   private static final String HASHED = "SELECT /*+ AGG_TO_COP(), HASH_AGG() */ ";
   private static final String STREAMED = "SELECT /*+ AGG_TO_COP(), STREAM_AGG() */ ";
@@ -25,12 +30,21 @@ final class QueryGenerator {
   private final List<String> rows;
   private final RandomGenerator random;
   private final List<GeneratedExpression> columns;
-  private final List<GeneratedExpression> quiet = new ArrayList<>();
+  private final Predicate<String> isQuiet;
+  /** For filters, orders, groups and aggregates. */
+  private final List<GeneratedExpression> reusable = new ArrayList<>();
+  private final List<GeneratedExpression> nestable = new ArrayList<>();
+  private final Set<GeneratedExpression> warning = new HashSet<>();
   /** By the query or expression that is being made. */
   private final List<GeneratedExpression> used = new ArrayList<>();
 
-  /** @param rows their numbers */
-  QueryGenerator(SqlTemplates rules, GeneratedTable table, List<String> rows, RandomGenerator random) {
+  /**
+   * @param rows their numbers
+   * @param isQuiet says whether the oracle answers a query without a warning
+   */
+  QueryGenerator(SqlTemplates rules, GeneratedTable table, List<String> rows, RandomGenerator random,
+      Predicate<String> isQuiet) {
+    this.isQuiet = isQuiet;
     this.rules = rules;
     this.table = table;
     this.rows = rows;
@@ -38,13 +52,12 @@ final class QueryGenerator {
     columns = table.columns.stream().map(GeneratedExpression::of).toList();
   }
 
-  void noteQuiet(GeneratedExpression expression) {
-    // TiDB computes all that contains these row by row, and that code gives other warnings than its usual code for batches.
-    if (Stream.of("JSON_VALID", "NOT {json}", "{vector}").anyMatch(expression.template()::contains)) return;
-    // TiDB rounds off the hidden digits of quotients and products when it reads datums, so their sums depend on the regions.
-    if (table.repliesInDatums() && expression.kind().equals("decimal") && expression.sql().matches(".* [/*] .*"))
-      return;
-    if (expression.sql().length() <= NESTED_CHARS_MAX && !expression.arguments().isEmpty()) quiet.add(expression);
+  /** @param expression no row makes it fail */
+  void reuse(GeneratedExpression expression, boolean warns) {
+    if (expression.sql().length() > NESTED_CHARS_MAX || expression.arguments().isEmpty()) return;
+    reusable.add(expression);
+    if (warns) warning.add(expression);
+    else if (ROW_BY_ROW.stream().noneMatch(expression.template()::contains)) nestable.add(expression);
   }
 
   GeneratedExpression expression(SqlTemplate template) {
@@ -56,15 +69,20 @@ final class QueryGenerator {
   }
 
   private String argument(String hole, boolean mayBeConstant) {
+    if (hole.equals("time-column")) return column("time").sql();
     String kind = hole.equals("any") ? pick(KINDS) : hole;
-    if (!mayBeConstant || random.nextInt(4) > 0) return operand(kind).sql();
+    if (!mayBeConstant || random.nextInt(4) > 0) return operand(kind, nestable).sql();
     return random.nextInt(20) == 0 ? "NULL" : "(" + rules.draw(kind + "-constant", random) + ")";
   }
 
-  private GeneratedExpression operand(String kind) {
-    List<GeneratedExpression> nested = random.nextInt(4) == 0 ? ofKind(quiet, kind) : List.of();
-    return use(pick(nested.isEmpty() ? ofKind(columns, kind) : nested));
+  private GeneratedExpression operand(String kind) { return operand(kind, reusable); }
+
+  private GeneratedExpression operand(String kind, List<GeneratedExpression> computed) {
+    List<GeneratedExpression> nested = random.nextInt(4) == 0 ? ofKind(computed, kind) : List.of();
+    return nested.isEmpty() ? column(kind) : use(pick(nested));
   }
+
+  private GeneratedExpression column(String kind) { return use(pick(ofKind(columns, kind))); }
 
   private static List<GeneratedExpression> ofKind(List<GeneratedExpression> all, String kind) {
     return all.stream().filter(each -> each.kind().equals(kind)).toList();
@@ -76,14 +94,17 @@ final class QueryGenerator {
         + (row == null ? "" : " WHERE n = " + row) + " GROUP BY n", "Agg", List.of(expression));
   }
 
-  /** A write has other rules for warnings. This one changes no row, and leaves the value in {@code @written}. */
-  GeneratedQuery write(GeneratedExpression expression) {
-    return new GeneratedQuery("write",
-        choose("{INSERT{| IGNORE} INTO sink SELECT v FROM sink|UPDATE{| IGNORE} sink SET v = 1"
-            + "|DELETE{| IGNORE} FROM sink}") + " WHERE v = (" + HASHED
-            + "LENGTH(@written := CONCAT('=', IFNULL(CONCAT(MAX(" + expression.sql()
-            + ")), 'NULL')))" + SCAN + " WHERE n = " + pick(rows) + " GROUP BY n)",
-        "Agg", List.of(expression));
+  /** A write has other rules for warnings, and so has SET. This one changes no row, and leaves the value in {@code @written}. */
+  Optional<GeneratedQuery> write(GeneratedExpression expression, boolean dividesByZero) {
+    // Only the plan of a strict write shows that a division by zero gives no warning.
+    boolean onlyStrict = dividesByZero && table.ignoresDivisionByZero();
+    if (onlyStrict && !table.isStrict()) return Optional.empty();
+    String start = choose("{{INSERT%s INTO sink SELECT v FROM sink|UPDATE%s sink SET v = 1} WHERE v"
+        + "|{DELETE%s FROM sink WHERE v|SET @length}}")
+        .replace("%s", onlyStrict ? "" : maybe(" IGNORE"));
+    String sql = start + " = (" + HASHED + "LENGTH(@written := CONCAT('=', IFNULL(CONCAT(MAX("
+        + expression.sql() + ")), 'NULL')))" + SCAN + " WHERE n = " + pick(rows) + " GROUP BY n)";
+    return Optional.of(new GeneratedQuery("write", sql, "Agg", List.of(expression)));
   }
 
   GeneratedQuery plan() {
@@ -94,7 +115,7 @@ final class QueryGenerator {
     return switch (random.nextInt(14)) {
       case 0 -> query("filter", "Selection", "SELECT " + someColumns() + SCAN + filter());
       case 1 -> query("truth", "Selection", "SELECT n" + SCAN + " WHERE " + maybe("NOT NOT ")
-          + use(pick(ofKind(columns, pick(KINDS.subList(0, KINDS.indexOf("json")))))).sql());
+          + column(pick(KINDS)).sql());
       case 2 -> query("projection", "Projection", "SELECT n, " + choose("{JSON_TYPE(%s)|JSON_EXTRACT(%s, '$[0]')}")
           .replace("%s", operand("json").sql()) + SCAN + maybe(filter()));
       case 3 -> query("top-N", "TopN", "SELECT /*+ LIMIT_TO_COP() */ " + someColumns() + SCAN + maybe(filter())
@@ -112,7 +133,7 @@ final class QueryGenerator {
           + maybe(", " + shown(table.indexes.getFirst().columns())) + from + maybe(range(index)));
       case 10 -> query("lookup", "Scan", "SELECT " + someColumns() + from + pick(List.of(range(index), filter())));
       case 11 -> query("converting aggregate", "Agg",
-          HASHED + choose("{SUM|AVG|BIT_OR}") + "(" + operand(pick(KINDS)).sql() + ")"
+          HASHED + choose("{SUM|AVG|BIT_OR}") + "(" + unrounded(operand(pick(KINDS))).sql() + ")"
               + SCAN + " WHERE n = " + pick(rows));
       case 12 ->
         query("union", "Selection", "SELECT n FROM (" + numbers() + " UNION ALL " + numbers() + ") u WHERE IF(v "
@@ -131,12 +152,12 @@ final class QueryGenerator {
   GeneratedQuery wholeTable() { return query("whole table", "Scan", "SELECT n, " + shown(table.columns) + SCAN); }
 
   private GeneratedQuery query(String form, String executor, String sql) {
-    return new GeneratedQuery(form, sql, executor, List.copyOf(used));
+    return new GeneratedQuery(form, sql, executor, List.copyOf(used), used.stream().noneMatch(warning::contains));
   }
 
   /** The IF keeps TiDB from making ranges of it, which the oracle would not do. */
   private String filter() {
-    List<GeneratedExpression> conditions = ofKind(quiet, "int");
+    List<GeneratedExpression> conditions = ofKind(reusable, "int");
     return " WHERE " + (conditions.isEmpty() ? "n % 3" : "IF(" + use(pick(conditions)).sql() + ", 1, 0)")
         + maybe(" AND n <> " + pick(rows));
   }
@@ -150,13 +171,21 @@ final class QueryGenerator {
   }
 
   private String numbers() {
-    return "SELECT n, " + use(pick(ofKind(columns, choose("{int|real|decimal}")))).sql() + " v" + SCAN;
+    return "SELECT n, " + column(choose("{int|real|decimal}")).sql() + " v" + SCAN;
   }
 
-  /** TiDB merges unequal groups if a computed decimal has more than 30 digits after the point. */
+  /** If a decimal has more than 30 digits after the point, TiDB's hash aggregation warns and merges unequal groups. */
   private String groupKey() {
-    String kind = pick(KINDS);
-    return (kind.equals("decimal") ? use(pick(ofKind(columns, kind))) : operand(kind)).sql();
+    GeneratedExpression key = unrounded(operand(pick(KINDS)));
+    boolean tooLong = key.kind().equals("decimal") && !key.arguments().isEmpty()
+        && !isQuiet.test("SELECT /*+ HASH_AGG() */ COUNT(*)" + SCAN + " GROUP BY " + key.sql());
+    return (tooLong ? column("decimal") : key).sql();
+  }
+
+  /** When TiDB reads partial sums and keys as datums, it rounds off the hidden digits of quotients and products. */
+  private GeneratedExpression unrounded(GeneratedExpression wanted) {
+    boolean rounded = table.repliesInDatums() && wanted.kind().equals("decimal") && wanted.sql().matches(".* [/*] .*");
+    return rounded ? column("decimal") : wanted;
   }
 
   private String sortKey() { return operand(pick(KINDS)).sql() + maybe(" DESC"); }
@@ -174,7 +203,7 @@ final class QueryGenerator {
     if (random.nextBoolean()) return canonical(argument, choose("{MIN|MAX}") + of);
     return switch (argument.kind()) {
       case "int" -> choose("{SUM|AVG|BIT_AND|BIT_OR|BIT_XOR}") + of;
-      case "decimal" -> choose("{SUM|AVG}") + of;
+      case "decimal" -> choose("{SUM|AVG}") + "(" + unrounded(argument).sql() + ")";
       case "real" -> choose("{SUM|AVG}") + "(IF(" + of + " > 0, n * 0.25e0, NULL))";
       default -> "COUNT" + of;
     };

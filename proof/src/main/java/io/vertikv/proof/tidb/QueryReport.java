@@ -10,6 +10,10 @@ import java.util.stream.Collectors;
 
 /** What the generated queries have shown. For any thread. */
 final class QueryReport {
+  /** The others have a SET or a function of the blacklist. */
+  private static final int PUSHED_PERCENT_MIN = 75;
+  private static final String ALL_FORMS = "all";
+
   /** @param example the shortest */
   private record DifferenceGroup(int count, String example) {
     DifferenceGroup plus(DifferenceGroup other) {
@@ -34,17 +38,23 @@ final class QueryReport {
   }
 
   synchronized void explained(String form, boolean pushed) {
-    for (String name : List.of("all", form))
+    for (String name : List.of(ALL_FORMS, form))
       pushedPercent.computeIfAbsent(name, _ -> new IntSummaryStatistics()).accept(pushed ? 100 : 0);
   }
 
-  /** Prints the first of each template at once. */
+  /** Prints it at once. */
   synchronized void differs(String template, String example) {
-    if (!byTemplate.containsKey(template)) out.println(example);
+    out.println(example);
     byTemplate.merge(template, new DifferenceGroup(1, example), DifferenceGroup::plus);
   }
 
-  synchronized int differences() { return byTemplate.values().stream().mapToInt(DifferenceGroup::count).sum(); }
+  synchronized boolean passed() { return differences() == 0 && pushesEnough(); }
+
+  private boolean pushesEnough() {
+    return pushedPercent.containsKey(ALL_FORMS) && pushedPercent.get(ALL_FORMS).getAverage() >= PUSHED_PERCENT_MIN;
+  }
+
+  private int differences() { return byTemplate.values().stream().mapToInt(DifferenceGroup::count).sum(); }
 
   synchronized String totals() {
     return String.format(Locale.ROOT, "%,d queries, %,d with an error and %,d with warnings: %,d differ", queries,
@@ -57,6 +67,7 @@ final class QueryReport {
     out.println("pushed down, by EXPLAIN of a sample: " + pushedPercent.entrySet().stream()
         .map(each -> each.getKey() + " " + Math.round(each.getValue().getAverage()) + "%")
         .collect(Collectors.joining(", ")));
+    if (!pushesEnough()) out.println("less than " + PUSHED_PERCENT_MIN + "% were pushed down");
     out.println(totals());
   }
 }

@@ -22,8 +22,12 @@ final class QueryRound {
   private static final int HINT_NOT_APPLIED = 1815;
   /** TiDB shows any other code that a store sends as 1105, so then the texts are compared. */
   private static final Set<Integer> KEPT_CODES = Set.of(1292, 1365, 1690);
+  private static final String DIVISION_BY_ZERO = "1365";
+  /** TiDB's panic when it stores the result of a choice with a BIT(64), which it takes for a longer BIT. */
+  private static final String BIT_TOO_LONG = "Invalid byteSize";
+  private static final int QUIET_WRITE_ONE_IN = 20;
   private static final int SINGLE_ROWS = 3;
-  private static final int EXPLAIN_ONE_IN = 50;
+  private static final int EXPLAIN_ONE_IN = 20;
   /** SHOW BUILTINS lacks them. */
   private static final List<String> UNLISTED = List.of("cast", "istrue_with_null", "from_binary", "to_binary", "count",
       "sum",
@@ -73,7 +77,7 @@ final class QueryRound {
     // TiDB refuses a bound that does not fit its column.
     for (String split : table.splits) if (oracle.ask(split).error() == null) ours.execute(split);
     rows = oracle.rows("SELECT n FROM t ORDER BY n").stream().map(List::getFirst).toList();
-    generator = new QueryGenerator(rules, table, rows, random);
+    generator = new QueryGenerator(rules, table, rows, random, sql -> oracle.ask(sql).warnings().isEmpty());
   }
 
   private void onBoth(List<String> statements) {
@@ -107,8 +111,12 @@ final class QueryRound {
     TidbAnswer expected = ask(oracle, all.plain());
     if (expected.error() == null && expected.warnings().size() < WARNINGS_MAX) {
       compare(all, expected);
-      if (warningCodes(expected).isEmpty()) generator.noteQuiet(expression);
-      else compare(generator.write(expression));
+      Set<String> warned = warningCodes(expected);
+      generator.reuse(expression, !warned.isEmpty());
+      if (!warned.isEmpty() || random.nextInt(QUIET_WRITE_ONE_IN) == 0)
+        generator.write(expression, warned.contains(DIVISION_BY_ZERO)).ifPresent(this::compare);
+    } else if (expected.error() != null && expected.error().message().equals(BIT_TOO_LONG)) {
+      compare(QueryGenerator.values(expression.asNumber(), null));
     } else if (oracle.ask("EXPLAIN " + all.sql()).error() == null) {
       // Which row fails first depends on the plan.
       for (int i = 0; i < SINGLE_ROWS; i++) compare(QueryGenerator.values(expression, SqlTemplates.pick(rows, random)));
@@ -133,14 +141,17 @@ final class QueryRound {
           describe(query, expected, actual, null));
     }
     if (++compared % EXPLAIN_ONE_IN != 0) return;
-    report.explained(query.form(), pushes(ours, query.select(), query.executor()));
+    TidbAnswer oraclePlan = oracle.ask("EXPLAIN " + query.plain().select());
+    report.explained(query.form(),
+        oraclePlan.error() == null && pushes(ours.ask("EXPLAIN " + query.select()), query.executor()));
     // A bare column as a condition has no name for the blacklist.
-    if (!query.form().equals("truth") && pushes(oracle, query.plain().select(), "Selection|Agg|TopN"))
+    if (!query.form().equals("truth") && pushes(oraclePlan, "Selection|Agg|TopN"))
       throw new TrialFailed("the oracle pushes down " + query.sql());
   }
 
-  private static boolean pushes(TidbSession session, String sql, String executors) {
-    return session.ask("EXPLAIN " + sql).rows().stream()
+  /** False for an EXPLAIN that has failed. */
+  static boolean pushes(TidbAnswer plan, String executors) {
+    return plan.rows().stream()
         .anyMatch(step -> step.contains("cop[tikv]") && step.getFirst().matches("(?s).*(" + executors + ").*"));
   }
 
@@ -166,9 +177,8 @@ final class QueryRound {
     if (expected.error() != null || actual.error() != null)
       return expected.error() != null && actual.error() != null
           && identity(expected.error()).equals(identity(actual.error()));
-    return warningCodes(expected).equals(warningCodes(actual)) && (query.isOrdered()
-        ? expected.rows().equals(actual.rows())
-        : counted(expected).equals(counted(actual)));
+    if (query.fixedWarnings() && !warningCodes(expected).equals(warningCodes(actual))) return false;
+    return query.isOrdered() ? expected.rows().equals(actual.rows()) : counted(expected).equals(counted(actual));
   }
 
   private static Map<List<String>, Long> counted(TidbAnswer answer) {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 /** {@code vertikv trial tidb queries}. */
 @Command(name = "queries", header = "Compare generated queries with and without push-down.",
     description = "The oracle is a second TiDB on its own test store, with all functions on its blacklist. "
-        + "Fails if rows, errors or warnings differ.")
+        + "Fails if rows, errors or warnings differ, or if too few queries are pushed down.")
 final class TidbQueriesCommand extends TidbPart {
   static final List<String> TEMPLATE_FILES = List.of("numbers", "text", "time", "json");
   /** With this lease, TiDB neither loads statistics nor runs ANALYZE in the background. */
@@ -83,12 +83,11 @@ final class TidbQueriesCommand extends TidbPart {
           if ((first + i) % ANALYZE_ONE_IN == 0) round.compareStatistics();
         } catch (TrialFailed failed) {
           report.differs("seed " + (first + i) + " did not reach its end", "  " + failed.getMessage());
-          return;
         }
         if ((i + 1) % PROGRESS_SEEDS == 0) out.println(report.totals());
       }
     });
     report.print();
-    return report.differences() == 0;
+    return report.passed();
   }
 }

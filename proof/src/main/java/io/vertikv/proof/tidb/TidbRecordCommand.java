@@ -46,7 +46,7 @@ final class TidbRecordCommand extends TidbPart {
       node.kill();
     }
     report.print();
-    if (report.differences() > 0) return false;
+    if (!report.passed()) return false;
     out.printf(Locale.ROOT, "%,d requests, %,d bytes in %s%n", recording.write(file), Files.size(file), file);
     recording.missing().forEach(name -> out.println("no plan has " + name));
     return recording.missing().isEmpty();

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.proof.tidb.TidbSession.Diagnostic;
 import io.vertikv.proof.tidb.TidbSession.TidbAnswer;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -35,6 +37,25 @@ class QueryRoundTest {
   }
 
   @Test
+  void rowsAndErrorsAreComparedEvenIfWarningsDependOnThePlan() {
+    GeneratedQuery query = new GeneratedQuery("", "", "", List.of(), false);
+    assertTrue(QueryRound.agree(query, rows(), new TidbAnswer(List.of(), List.of(new Diagnostic(1292, "")), null)));
+    assertFalse(QueryRound.agree(query, rows("a"), rows("b")));
+    assertFalse(QueryRound.agree(query, rows(), error(1292)));
+  }
+
+  @Test
+  void theTrialFailsUnlessMostQueriesArePushedDown() {
+    QueryReport report = new QueryReport(new PrintWriter(new StringWriter()));
+    assertFalse(report.passed());
+    TidbAnswer plan = new TidbAnswer(List.of(List.of("HashAgg_5", "cop[tikv]")), List.of(), null);
+    report.explained("values", QueryRound.pushes(plan, "Agg"));
+    assertTrue(report.passed());
+    report.explained("values", QueryRound.pushes(error(1105), "Agg"));
+    assertFalse(report.passed());
+  }
+
+  @Test
   void aSeedFillsEveryTemplateInTheSameWayAgain() throws IOException {
     assertEquals(statements(1), statements(1));
     assertNotEquals(statements(1), statements(2));
@@ -44,7 +65,7 @@ class QueryRoundTest {
     SplittableRandom random = new SplittableRandom(seed);
     SqlTemplates rules = new SqlTemplates(List.of("tables.templates"));
     GeneratedTable table = new GeneratedTable(rules, random, _ -> true);
-    QueryGenerator generator = new QueryGenerator(rules, table, List.of("1"), random);
+    QueryGenerator generator = new QueryGenerator(rules, table, List.of("1"), random, _ -> true);
     return Stream
         .concat(table.statements.stream(), TidbQueriesCommand.templates(TidbQueriesCommand.TEMPLATE_FILES).stream()
             .map(template -> generator.expression(template).sql() + generator.plan().sql()))
