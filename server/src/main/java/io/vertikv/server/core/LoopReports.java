@@ -49,6 +49,7 @@ final class LoopReports implements RegionReporter.Regions {
   /** The regions that have changed, and those whose turn it is. */
   private final Set<RegionHost.Hosted> due = new LinkedHashSet<>();
   private volatile Counts counts;
+  private boolean countsStale;
   private long term;
 
   /** @param searching shared by the store's loops; see {@link SplitRunner} */
@@ -73,11 +74,12 @@ final class LoopReports implements RegionReporter.Regions {
   /** These differ from what placement was told. */
   void changed(Collection<RegionHost.Hosted> some) {
     due.addAll(some);
+    countsStale = true;
   }
 
   /** @param some the regions whose turn it is, changed or not */
   void everySecond(Collection<RegionHost.Hosted> some, long placementTerm) {
-    if (!due.isEmpty()) count();
+    if (countsStale || !due.isEmpty()) count();
     due.addAll(some);
     term = placementTerm;
     reporter.everySecond(term);
@@ -93,6 +95,7 @@ final class LoopReports implements RegionReporter.Regions {
   void obey(List<Order> orders) { reporter.obey(orders); }
 
   private void count() {
+    countsStale = false;
     int held = 0;
     int led = 0;
     for (RegionHost.Hosted each : owner.regions()) {
@@ -137,11 +140,14 @@ final class LoopReports implements RegionReporter.Regions {
     if (order.by() == SplitBy.HAND && order.keys().stream().anyMatch(key -> TikvApi.TXN.rows().contains(key.array()))) {
       Set<Long> ids = new HashSet<>(Set.of(hosted.id()));
       order.parts().forEach(part -> ids.add(part.region()));
-      for (int millis : EARLY_REPORT_MILLIS)
-        loop.schedule(millis,
-            () -> everySecond(owner.regions().stream().filter(each -> ids.contains(each.id())).toList(), term));
+      for (int millis : EARLY_REPORT_MILLIS) loop.schedule(millis, () -> reportEarly(ids));
     }
     return splits.of(hosted).split(order, parents);
+  }
+
+  private void reportEarly(Set<Long> ids) {
+    changed(owner.held(ids));
+    reporter.everySecond(term);
   }
 
   /** An older placement leader refuses a report that has a busy time. */

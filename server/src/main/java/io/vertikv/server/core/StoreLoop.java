@@ -253,6 +253,11 @@ public final class StoreLoop {
         .toList();
   }
 
+  /** Those of the regions that this loop has. */
+  List<RegionHost.Hosted> held(Collection<Long> ids) {
+    return ids.stream().map(regions::get).filter(Objects::nonNull).toList();
+  }
+
   boolean holds(long region) { return regions.containsKey(region); }
 
   RequestDispatcher dispatcher() { return dispatcher; }

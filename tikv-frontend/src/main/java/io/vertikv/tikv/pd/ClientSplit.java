@@ -13,6 +13,7 @@ import io.vertikv.txn.region.RegionRoute;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +36,8 @@ final class ClientSplit {
   private final Consumer<CallResult> done;
   private final SortedSet<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
   private final List<byte[]> missing = new ArrayList<>();
+  /** The keys at which no region began when the call came. TiDB shows the number of regions in the answer as new ones. */
+  private final SortedSet<byte[]> awaited = new TreeSet<>(Arrays::compareUnsigned);
   private final long startNanos;
 
   ClientSplit(PdRegions regions, Loop loop, ProtoMessage request, Consumer<CallResult> done) {
@@ -50,38 +53,45 @@ final class ClientSplit {
       if (key.length > 0) keys.add(CallLimits.key(key));
     }
     if (keys.isEmpty()) throw CallEnded.refused("a split needs a key that is not empty");
+    ApiRegions now = regions.now();
+    for (byte[] key : keys) if (regionFrom(key, now) == null) awaited.add(key);
   }
 
   /** The stored rows at which no region began at the last look. */
   List<byte[]> missing() { return missing; }
 
-  /** Answers the call if the split is done or overdue. */
-  boolean tryToEnd(ApiRegions now) {
+  /** Empty until the split is done or overdue. */
+  Optional<CallResult> outcome(ApiRegions now) {
+    if (loop.nanoTime() - startNanos > DEADLINE_NANOS)
+      return Optional.of(new CallResult.Undetermined("the split has not finished in time"));
     List<RegionRoute> parts = new ArrayList<>();
     missing.clear();
     for (byte[] key : keys) {
-      byte[] bound = regions.api().encodeBound(key);
-      RegionRoute route = now.at(bound);
-      if (route != null) regions.cluster().verify(route);
-      if (route != null && Arrays.equals(now.bounds(route).start(), bound)) parts.add(route);
-      else missing.add(regions.api().keys().place(key));
+      RegionRoute route = regionFrom(key, now);
+      if (route == null) missing.add(regions.api().keys().place(key));
+      else if (awaited.contains(key)) parts.add(route);
     }
-    RegionRoute first = now.before(regions.api().encodeBound(keys.first()));
-    if (missing.isEmpty() && first != null) answer(first, parts);
-    else if (loop.nanoTime() - startNanos > DEADLINE_NANOS)
-      done.accept(new CallResult.Undetermined("the split has not finished in time"));
-    else return false;
-    return true;
+    RegionRoute first = now.before(regions.api().encodeBound((awaited.isEmpty() ? keys : awaited).first()));
+    return missing.isEmpty() && first != null ? Optional.of(answer(first, parts)) : Optional.empty();
   }
 
-  void refuse(String reason) { done.accept(new CallResult.Refused(reason)); }
+  /** Null unless a region is known to begin at the key. */
+  private RegionRoute regionFrom(byte[] key, ApiRegions now) {
+    byte[] bound = regions.api().encodeBound(key);
+    RegionRoute route = now.at(bound);
+    if (route == null) return null;
+    regions.cluster().verify(route);
+    return Arrays.equals(now.bounds(route).start(), bound) ? route : null;
+  }
 
-  private void answer(RegionRoute first, List<RegionRoute> parts) {
+  void end(CallResult result) { done.accept(result); }
+
+  private CallResult answer(RegionRoute first, List<RegionRoute> parts) {
     ProtoWriter left = RegionMessages.region(regions.api(), first);
     ProtoWriter response = new ProtoWriter().message(REGIONS, left);
     for (RegionRoute part : parts) response.message(REGIONS, RegionMessages.region(regions.api(), part));
     if (parts.size() == 1)
       response.message(LEFT, left).message(RIGHT, RegionMessages.region(regions.api(), parts.getFirst()));
-    done.accept(CallResult.of(response));
+    return CallResult.of(response);
   }
 }

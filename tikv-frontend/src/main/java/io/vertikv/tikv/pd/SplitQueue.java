@@ -19,6 +19,10 @@ final class SplitQueue {
   private final PdRegions regions;
   private final Loop loop;
   private final Set<ClientSplit> waiting = new LinkedHashSet<>();
+  /** The calls about which placement has not answered yet. */
+  private List<ClientSplit> asked = List.of();
+  /** Asks for only one call, to find out which one is refused. */
+  private boolean alone;
   private boolean running;
 
   SplitQueue(PdRegions regions, Loop loop) {
@@ -29,35 +33,40 @@ final class SplitQueue {
   /** @throws CallEnded if the request is refused */
   void add(ProtoMessage request, Consumer<CallResult> done) {
     waiting.add(new ClientSplit(regions, loop, request, done));
-    if (!running) proceed(false);
+    if (!running) proceed();
   }
 
-  /** @param alone asks for only one call, to find out which one is refused */
-  private void proceed(boolean alone) {
-    running = true;
+  /** Schedules the next round first, so that neither an exception nor a lost answer stops the queue. */
+  private void proceed() {
+    running = !waiting.isEmpty();
+    if (!running) return;
+    loop.schedule(PAUSE_MILLIS, this::proceed);
     ApiRegions now = regions.now();
-    List<ClientSplit> asked = new ArrayList<>();
-    long bytes = 0;
-    for (ClientSplit split : List.copyOf(waiting)) {
-      if (split.tryToEnd(now)) {
-        waiting.remove(split);
-      } else if (!split.missing().isEmpty()) {
-        for (byte[] row : split.missing()) bytes += row.length;
-        if (asked.isEmpty() || (!alone && bytes <= ClientSplit.KEY_BYTES_IN_ALL_MAX)) asked.add(split);
-      }
-    }
-    if (waiting.isEmpty()) running = false;
-    else if (asked.isEmpty()) answered(asked, null);
-    else
-      regions.cluster().split(asked.stream().flatMap(split -> split.missing().stream()).toList(),
-          refusal -> loop.execute(() -> answered(asked, refusal)));
+    for (ClientSplit split : List.copyOf(waiting)) split.outcome(now).ifPresent(result -> end(split, result));
+    if (asked.stream().noneMatch(waiting::contains)) ask();
   }
 
-  private void answered(List<ClientSplit> asked, String refusal) {
-    if (refusal != null && asked.size() == 1) {
-      waiting.remove(asked.getFirst());
-      asked.getFirst().refuse(refusal);
+  private void ask() {
+    List<ClientSplit> batch = new ArrayList<>();
+    long bytes = 0;
+    for (ClientSplit split : waiting) {
+      if (split.missing().isEmpty()) continue;
+      for (byte[] row : split.missing()) bytes += row.length;
+      if (batch.isEmpty() || (!alone && bytes <= ClientSplit.KEY_BYTES_IN_ALL_MAX)) batch.add(split);
     }
-    loop.schedule(PAUSE_MILLIS, () -> proceed(refusal != null));
+    if (batch.isEmpty()) return;
+    regions.cluster().split(batch.stream().flatMap(split -> split.missing().stream()).toList(),
+        refusal -> loop.execute(() -> answered(batch, refusal)));
+    asked = batch;
+  }
+
+  private void answered(List<ClientSplit> batch, String refusal) {
+    if (asked.equals(batch)) asked = List.of();
+    alone = refusal != null;
+    if (alone && batch.size() == 1) end(batch.getFirst(), new CallResult.Refused(refusal));
+  }
+
+  private void end(ClientSplit split, CallResult result) {
+    if (waiting.remove(split)) split.end(result);
   }
 }

@@ -70,6 +70,8 @@ class PdServiceTest implements PdCluster {
   @Override
   public void split(List<byte[]> rows, Consumer<String> refusal) {
     splitSizes.add(rows.size());
+    if (cutOff) throw new IllegalStateException("placement cannot be asked");
+    if (Arrays.equals(rows.getFirst(), row("unanswered"))) return;
     refusal.accept(rows.stream().anyMatch(each -> Arrays.equals(each, row("refused"))) ? "no" : null);
   }
 
@@ -246,6 +248,30 @@ class PdServiceTest implements PdCluster {
     List<CallResult> split = begin("SplitRegion", new ProtoWriter().text(3, "k"));
     loop.elapse(30_000);
     assertEquals(List.of(new CallResult.Undetermined("the split has not finished in time")), split);
+  }
+
+  @Test
+  void aSplitDoesNotCountARegionThatBeganAtItsKeyBefore() {
+    know(11, 12);
+    assertEquals(1, ProtoMessage.of(call("SplitRegion", new ProtoWriter().text(3, "g"))).byteStrings(4).size());
+    List<CallResult> split = begin("SplitRegion", new ProtoWriter().text(3, "g").text(3, "p"));
+    loop.elapse(100);
+    know(13);
+    loop.elapse(100);
+    assertEquals(List.of(12L, 13L), ProtoMessage.of(response(split)).messages(4, region -> region.number(1)));
+  }
+
+  @Test
+  void splitsGoOnAfterAnExceptionAndAfterALostAnswer() {
+    know(11, 12, 13);
+    cutOff = true;
+    assertThrows(IllegalStateException.class, () -> begin("SplitRegion", new ProtoWriter().text(3, "unanswered")));
+    cutOff = false;
+    loop.elapse(15_000);
+    assertEquals(List.of(1, 1), splitSizes);
+    List<CallResult> later = begin("SplitRegion", new ProtoWriter().text(3, "refused"));
+    loop.elapse(15_000);
+    assertEquals(List.of(new CallResult.Refused("no")), later);
   }
 
   @Test
