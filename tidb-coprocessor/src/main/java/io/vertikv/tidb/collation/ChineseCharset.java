@@ -53,6 +53,8 @@ public enum ChineseCharset {
     return index == code.length && MOVED.contains(point) ? 0 : Collation.NO_WEIGHT;
   }
 
+  static boolean isCommonIdeograph(int point) { return point >= FIRST_IDEOGRAPH && point <= LAST_IDEOGRAPH; }
+
   static PlanRefused unknownOrder() {
     return PlanRefused.unsupported("the order of gbk_chinese_ci and gb18030_chinese_ci beyond ASCII",
         "Use gbk_bin, gb18030_bin or a collation of utf8mb4");
@@ -63,7 +65,7 @@ public enum ChineseCharset {
    * common ideographs equals only itself, and follows ASCII. For these two purposes its code point serves as its weight.
    */
   int caselessWeight(int point, int index) {
-    if (point < 0 || (point >= 0x80 && point < FIRST_IDEOGRAPH) || point > LAST_IDEOGRAPH) throw unknownOrder();
+    if (point < 0 || (point >= 0x80 && !isCommonIdeograph(point))) throw unknownOrder();
     if (index > 0) return Collation.NO_WEIGHT;
     int irregular = this == GBK ? "[]~".indexOf(point) : -1;
     return irregular < 0 ? Character.toUpperCase(point) : "\\[Y".charAt(irregular);

@@ -100,6 +100,7 @@ public enum Collation {
   boolean matches(int a, int b) {
     if (a == b) return true;
     if (!ignoresCase()) return false;
+    if (isChinese() && (ChineseCharset.isCommonIdeograph(a) || ChineseCharset.isCommonIdeograph(b))) return false;
     if (this == UNICODE_CI && (Math.max(a, b) > Character.MAX_VALUE || weight(a, 4) != NO_WEIGHT)) return false;
     for (int index = 0;; index++) {
       int weight = weight(a, index);
