@@ -6,6 +6,9 @@
 SET GLOBAL tidb_enable_dist_task = OFF;
 SET GLOBAL tidb_ddl_enable_fast_reorg = OFF;
 
+-- VertiKV has no resource groups. TiDB would repeat a refused CREATE RESOURCE GROUP for minutes.
+SET GLOBAL tidb_enable_resource_control = OFF;
+
 -- TiDB computes these functions itself. Rows with another reason are kept.
 BEGIN;
 DELETE FROM mysql.expr_pushdown_blacklist WHERE reason = 'VertiKV setup.sql';

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -19,6 +20,11 @@ import java.util.stream.Stream;
 final class SuiteJob implements AutoCloseable {
   static final String TESTER = "mysql-tester";
   private static final String RECORDED = "recorded";
+  /** By file: a statement that would undo the setup file for the later ones, and what runs in its place. */
+  private static final Map<String, Map.Entry<String, String>> REPLACED = Map.of(
+      "ddl/index_modify", Map.entry("tidb_ddl_enable_fast_reorg=true;", "tidb_ddl_enable_fast_reorg=false;"),
+      "expression/issues", Map.entry("delete from mysql.expr_pushdown_blacklist;",
+          "delete from mysql.expr_pushdown_blacklist where reason = '';"));
 
   private final Path suite;
   private final Path folder;
@@ -56,22 +62,28 @@ final class SuiteJob implements AutoCloseable {
 
   /** @param name such as {@code executor/insert} */
   SuiteResult run(String name) throws IOException, InterruptedException {
-    prepareServers();
-    SuiteScript script = new SuiteScript(read(suite.resolve("t/" + name + ".test")));
+    SuiteScript script = new SuiteScript(adapted(name, "t/" + name + ".test"));
+    prepareServers(script);
     Files.writeString(folder.resolve("t/" + name + ".test"), script.marked(), StandardCharsets.ISO_8859_1);
     long beganNanos = System.nanoTime();
     String broken = runTester(name);
     String results = "r/" + name + (Path.of(name).getFileName().toString().startsWith("collation") ? "_enabled." : ".");
     List<SuiteDifference> differences = !broken.isEmpty()
         ? List.of()
-        : script.compare(read(suite.resolve(results + "result")), read(folder.resolve(results + RECORDED)));
+        : script.compare(adapted(name, results + "result"), read(folder.resolve(results + RECORDED)));
     SuiteResult result = new SuiteResult(differences, broken, Duration.ofNanos(System.nanoTime() - beganNanos));
     // The file may have left a setting, a user or a running DDL job.
     if (!broken.isEmpty() || result.count(DifferenceCause.PLAN) < differences.size()) close();
     return result;
   }
 
-  private void prepareServers() throws IOException, InterruptedException {
+  private String adapted(String name, String path) throws IOException {
+    String text = read(suite.resolve(path));
+    Map.Entry<String, String> change = REPLACED.get(name);
+    return change == null ? text : text.replace(change.getKey(), change.getValue());
+  }
+
+  private void prepareServers(SuiteScript script) throws IOException, InterruptedException {
     if (servers == null) {
       // A schema lease of 0 is only for a store in TiDB's process.
       String config = read(suite.resolve("config.toml")).replaceFirst("(?m)^lease = .*", "");
@@ -82,8 +94,9 @@ final class SuiteJob implements AutoCloseable {
       session.execute(Files.readString(TidbServer.SETUP));
       // With the suite's configuration TiDB never removes these rows, and parses them all every second.
       session.execute("DELETE FROM mysql.tidb_ddl_notifier");
-      // TiDB would repeat each refused CREATE RESOURCE GROUP for minutes.
-      session.execute("SET GLOBAL tidb_enable_resource_control = OFF");
+      // TiDB repeats a refused CREATE RESOURCE GROUP once a second, by default 512 times.
+      boolean enablesGroups = script.marked().contains("tidb_enable_resource_control");
+      session.execute("SET GLOBAL tidb_ddl_error_count_limit = " + (enablesGroups ? "2" : "DEFAULT"));
     }
   }
 

@@ -17,6 +17,7 @@ final class TidbServer implements AutoCloseable {
   static final String PROGRAM = "tidb-server";
   static final String HOST = "127.0.0.1";
   static final Path SETUP = Path.of("deploy/tidb/setup.sql").toAbsolutePath();
+  private static final Path CONFIG = SETUP.resolveSibling("tidb.toml");
   /** A configuration under which every plan reaches the store. */
   static final String NO_CACHE = "tikv-client.copr-cache.capacity-mb = 0.0\n";
   /** TiDB's suite was recorded in this zone. */
@@ -31,7 +32,8 @@ final class TidbServer implements AutoCloseable {
 
   private TidbServer(Path folder, String config, String... store) throws IOException {
     log = Files.createDirectories(folder).resolve("tidb.log");
-    Files.writeString(folder.resolve("tidb.toml"), "tmp-storage-path = '" + folder.resolve("spill") + "'\n" + config);
+    Files.writeString(folder.resolve("tidb.toml"),
+        Files.readString(CONFIG) + "tmp-storage-path = '" + folder.resolve("spill") + "'\n" + config);
     List<String> command = new ArrayList<>(List.of(PROGRAM, "-config=tidb.toml", "-L=warn", "-host=" + HOST,
         "-status-host=" + HOST, "-advertise-address=" + HOST, "-P=" + port(), "-status=" + statusPort(), "-socket=",
         "-temp-dir=" + folder.resolve("temp")));

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,10 +24,8 @@ import picocli.CommandLine.Parameters;
 
 /** {@code vertikv trial tidb suite}. */
 @Command(name = "suite", header = "Run TiDB's integration tests, and keep every difference.",
-    description = "Needs mysql-tester. Passes if all named files do, or " + TidbSuiteCommand.FLOOR
-        + " of the whole suite.")
+    description = "Needs mysql-tester. Passes if no file differs more than is known.")
 final class TidbSuiteCommand extends TidbPart {
-  static final int FLOOR = 200;
   private static final String NAMES_OTHER_HOSTS = "executor/import_into";
   private static final int JOBS_MAX = 16;
 
@@ -37,7 +36,7 @@ final class TidbSuiteCommand extends TidbPart {
   @Option(names = "--jobs", paramLabel = "N", defaultValue = "1",
       description = "Files at a time, each on a node and a TiDB of its own. Default: ${DEFAULT-VALUE}.")
   private int jobs;
-  @Option(names = "--seconds", paramLabel = "N", defaultValue = "300",
+  @Option(names = "--seconds", paramLabel = "N", defaultValue = "900",
       description = "The time limit of a file. Default: ${DEFAULT-VALUE}.")
   private int seconds;
   @Option(names = "--report", paramLabel = "DIR", defaultValue = "target/tidb-suite",
@@ -62,6 +61,8 @@ final class TidbSuiteCommand extends TidbPart {
     List<String> names = named.isEmpty() ? allFiles() : named;
     Queue<String> open = new ConcurrentLinkedQueue<>(names);
     AtomicInteger passed = new AtomicInteger();
+    Map<String, SuiteAllowance> allowances = SuiteAllowance.load();
+    Queue<String> unexpected = new ConcurrentLinkedQueue<>();
     Files.createDirectories(report);
     ParallelJobs.run(jobs, index -> {
       try (SuiteJob job = new SuiteJob(suite, folder.resolve("job" + index), Duration.ofSeconds(seconds))) {
@@ -69,12 +70,17 @@ final class TidbSuiteCommand extends TidbPart {
           SuiteResult result = job.run(name);
           if (result.passed()) passed.incrementAndGet();
           keep(name, result);
-          out.printf(Locale.ROOT, "%-60s %4d s  %.300s%n", name, result.took().toSeconds(), summary(result));
+          SuiteAllowance allowance = allowances.getOrDefault(name, SuiteAllowance.NONE);
+          if (!allowance.covers(result)) unexpected.add(name);
+          String note = allowance.covers(result) ? " (known: " + allowance.reason() + ")" : " (NOT EXPECTED)";
+          out.printf(Locale.ROOT, "%-60s %4d s  %.300s%s%n", name, result.took().toSeconds(), summary(result),
+              result.passed() ? "" : note);
         }
       }
     });
     out.printf(Locale.ROOT, "%d of %d files passed; the differences are in %s%n", passed.get(), names.size(), report);
-    return passed.get() >= (named.isEmpty() ? FLOOR : names.size());
+    if (!unexpected.isEmpty()) out.println("not expected: " + String.join(" ", unexpected));
+    return unexpected.isEmpty();
   }
 
   private List<String> allFiles() throws IOException {

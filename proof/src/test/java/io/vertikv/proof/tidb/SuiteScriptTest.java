@@ -1,7 +1,13 @@
 package io.vertikv.proof.tidb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.tidb.SuiteJob.SuiteResult;
+import io.vertikv.proof.tidb.SuiteScript.SuiteDifference;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +31,22 @@ class SuiteScriptTest {
     String recorded = Stream.of(outputs).map(output -> "@@statement@@\n" + output).collect(Collectors.joining());
     return script.compare(PLAN + ROWS + DROP + "Got one of the listed errors\n", recorded).stream()
         .map(each -> each.line() + " " + each.cause()).toList();
+  }
+
+  @Test
+  void aFileMayDifferOnlyInTheKnownWayAndMustReachItsEnd() throws IOException {
+    SuiteAllowance oneRefusal = SuiteAllowance.load().get("partition");
+    SuiteDifference refusal = new SuiteDifference(1, DROP, DROP + "Error 1105 (HY000): VertiKV does not\n");
+    assertTrue(oneRefusal.covers(result("", refusal)));
+    assertFalse(SuiteAllowance.NONE.covers(result("", refusal)));
+    assertFalse(oneRefusal.covers(result("", refusal, refusal)));
+    assertFalse(oneRefusal.covers(result("", new SuiteDifference(1, ROWS, ROWS + "2\n"))));
+    assertFalse(oneRefusal.covers(result("", new SuiteDifference(1, PLAN, PLAN + "Selection\troot\t\n"))));
+    assertFalse(oneRefusal.covers(result("timed out")));
+  }
+
+  private static SuiteResult result(String broken, SuiteDifference... differences) {
+    return new SuiteResult(List.of(differences), broken, Duration.ZERO);
   }
 
   @Test

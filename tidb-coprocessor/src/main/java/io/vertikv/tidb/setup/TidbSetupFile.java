@@ -2,6 +2,7 @@ package io.vertikv.tidb.setup;
 
 import io.vertikv.tidb.expression.SignatureTable;
 import io.vertikv.tidb.expression.SignatureTable.PushedSignature;
+import io.vertikv.txn.region.Rows;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
@@ -24,6 +25,9 @@ public final class TidbSetupFile {
       -- Build indexes by transactions, because VertiKV does not ingest TiKV's files.
       SET GLOBAL tidb_enable_dist_task = OFF;
       SET GLOBAL tidb_ddl_enable_fast_reorg = OFF;
+
+      -- VertiKV has no resource groups. TiDB would repeat a refused CREATE RESOURCE GROUP for minutes.
+      SET GLOBAL tidb_enable_resource_control = OFF;
 
       -- TiDB computes these functions itself. Rows with another reason are kept.
       BEGIN;
