@@ -101,6 +101,8 @@ class JsonSyntaxTest {
         $.p[?(@.n =~ $.re)].n                   => ["pen"]
         $.p[?(@.n =~ "(?i)^p[a-z]{2}")].n       => ["pen","Pad7"]
         $.p[?(@.n =~ "\\\\d")].n                => ["Pad7"]
+        $.p[?(@.n =~ "[pP]x|P")].n              => ["Pad7"]
+        $.p[?(@.n =~ "p|?")].n                  => []
         $.p[?(@.n =~ "(")].n                    => []
         """, path -> store.text("JSON.GET", "k", path));
     for (String path : List.of("", "$.", "$..", "$[", "$[1", "$['a", "$['\\n']", "$[::0]", "$[01]", "$[?(@ =)]",

@@ -1,5 +1,7 @@
 package io.vertikv.store.bytes;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -8,7 +10,6 @@ public final class RegexLimits {
   /** Characters, with repetitions written out. RE2/J has no limit of its own. */
   public static final int SIZE_MAX = 2_000;
   public static final int COMPILED_BYTES_PER_CHAR = 256;
-  private static final Pattern REPETITION = Pattern.compile("(\\)|\\\\E)?\\{(?:\\d+,)?(\\d{1,4}),?}");
   private static final Pattern IGNORES_CASE = Pattern.compile("\\(\\?[a-zA-Z]*i");
   /** RE2/J 1.8 loops forever when it folds the case of U+1C80 to U+1C88. These are the ways to name one of them. */
   private static final Pattern NOT_FOLDABLE = Pattern.compile(
@@ -30,17 +31,22 @@ public final class RegexLimits {
     return STEPS_PER_LARGE_CLASS * LARGE_CLASS.matcher(regex).results().count();
   }
 
-  /** An upper bound, counted until it exceeds the limit: a repeated group counts from the pattern's start. */
+  /** Counted until it exceeds the limit. Each further copy of a single character or class counts as one. */
   public static long size(String regex) {
     if (regex.length() > SIZE_MAX) return regex.length();
+    Deque<Long> groupStarts = new ArrayDeque<>();
     long size = 0;
-    int counted = 0;
-    for (Matcher found = REPETITION.matcher(regex); size <= SIZE_MAX && found.find();) {
-      int count = Math.max(1, Integer.parseInt(found.group(2)));
-      size += found.start() - counted;
-      size = found.group(1) == null ? size + count : (size + 1) * count;
-      counted = found.end();
+    // The size of what a repetition in this place would copy.
+    long operand = 0;
+    for (Matcher token = RegexTokens.of(regex); size <= SIZE_MAX && token.find();) {
+      String text = token.group();
+      String count = token.group("count");
+      long added = count == null ? text.length() : 1 + (operand * Math.max(0, Integer.parseInt(count) - 1));
+      if (text.equals("(")) groupStarts.push(size);
+      size += added;
+      if (count != null || token.group("modifier") != null) operand += added;
+      else operand = text.equals(")") && !groupStarts.isEmpty() ? size - groupStarts.pop() : 1;
     }
-    return size + regex.length() - counted;
+    return size;
   }
 }

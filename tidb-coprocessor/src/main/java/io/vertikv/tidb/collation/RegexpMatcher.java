@@ -1,9 +1,9 @@
 package io.vertikv.tidb.collation;
 
-import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.vertikv.store.bytes.RegexLimits;
+import io.vertikv.store.bytes.RegexTokens;
 import io.vertikv.tidb.type.EvalContext;
 import io.vertikv.tidb.type.FieldType;
 import io.vertikv.tidb.type.MysqlError;
@@ -18,14 +18,10 @@ import java.util.Locale;
  */
 public final class RegexpMatcher {
   private static final int ERROR_CHARACTERS_MAX = 64;
-  private static final int PRIVATE_USE = 0xE000;
   /** Characters times instructions. One match cannot be interrupted, and this many take some seconds at worst. */
   private static final long MATCH_STEPS_MAX = 1L << 28;
   private static final CodePointRanges FOLDED_DIFFERENTLY = new CodePointRanges(
       "1C80-1C88 104B0-104FB 10570-105BC 10C80-10CF2 118A0-118DF 16E40-16E7F 1E900-1E943");
-  /** A bar, or what may have one that is no operator: quoted text, an escape, a class. */
-  private static final Pattern BAR_OR_LITERAL = Pattern.compile(
-      "(?s)\\||\\\\Q.*?(?:\\\\E|$)|\\\\.|\\[\\^?]?(?:\\[:\\^?[a-z]+:]|\\\\.|[^]])*]");
   private static final Pattern ESCAPE_BEYOND_ASCII = Pattern.compile("(?:^|[^\\\\])(?:\\\\\\\\)*\\\\[^\\x00-\\x7F]");
 
   private final Collation collation;
@@ -90,25 +86,10 @@ public final class RegexpMatcher {
     sizeKept = Math.max(size, sizeKept);
     context.budget().spend((RegexLimits.COMPILED_BYTES_PER_CHAR * size) + RegexLimits.stepsForClasses(regex));
     try {
-      compiled = Pattern.compile(regex);
-      if (regex.contains("|")) compiled = Pattern.compile(withDistinctAlternatives(regex));
+      compiled = RegexTokens.compile(regex, Pattern::compile);
     } catch (PatternSyntaxException e) {
       throw syntaxError(e, regex);
     }
-  }
-
-  /**
-   * RE2/J 1.8 merges the beginnings of alternatives even if only one ignores case, so {@code [aA]b|A} finds "a". To
-   * prevent that, each alternative here begins with a character of its own, repeated zero times.
-   */
-  private static String withDistinctAlternatives(String regex) {
-    StringBuilder out = new StringBuilder();
-    int copied = 0;
-    for (Matcher token = BAR_OR_LITERAL.matcher(regex); token.find(); copied = token.end()) {
-      out.append(regex, copied, token.end());
-      if (token.group().equals("|")) out.appendCodePoint(PRIVATE_USE + token.start()).append("{0}");
-    }
-    return out.append(regex, copied, regex.length()).toString();
   }
 
   /** In Go's words. Go has more classes, and accepts a repeated brace and two groups of one name. */

@@ -6,6 +6,7 @@ import io.vertikv.redis.json.value.JsonValue;
 import io.vertikv.redis.json.value.JsonWork;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.store.bytes.RegexLimits;
+import io.vertikv.store.bytes.RegexTokens;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -45,7 +46,7 @@ final class PathRegex {
     if (RegexLimits.cannotFold(regex)) throw CANNOT_FOLD;
     work.step(RegexLimits.stepsForClasses(regex));
     try {
-      return Optional.of(Pattern.compile(regex));
+      return Optional.of(RegexTokens.compile(regex, Pattern::compile));
     } catch (PatternSyntaxException _) {
       return Optional.empty();
     }
