@@ -27,6 +27,7 @@ final class ElectionSession {
   private long safeUntilNanos;
   private long seenEndedNanos = Long.MAX_VALUE;
   private boolean owns;
+  private boolean resigned;
 
   ElectionSession(EtcdClients clients, Runnable over) {
     this.clients = clients;
@@ -44,7 +45,9 @@ final class ElectionSession {
         });
   }
 
-  private String key() { return PREFIX + Long.toHexString(lease); }
+  static String keyOf(long lease) { return PREFIX + Long.toHexString(lease); }
+
+  private String key() { return keyOf(lease); }
 
   private void proceed() {
     if (!clients.stopped && clients.random.nextInt(MEAN_RENEWALS) > 0) renew();
@@ -56,7 +59,7 @@ final class ElectionSession {
     long sentNanos = clients.nowNanos();
     clients.call(EtcdMethods.KEEP_ALIVE, new ProtoWriter().number(1, lease), this::proceed, response -> {
       if (response.number(TTL) == 0) {
-        ended();
+        notFound();
         over.run();
       } else {
         renewed(sentNanos, response);
@@ -83,13 +86,20 @@ final class ElectionSession {
   }
 
   private void resign() {
-    safeUntilNanos = 0;
-    clients.call(EtcdMethods.REVOKE, new ProtoWriter().number(1, lease), over, _ -> over.run());
+    resigned = true;
+    owns = false;
+    clients.send(EtcdMethods.REVOKE, new ProtoWriter().number(1, lease), lease, _ -> clients.later(over),
+        _ -> over.run());
   }
 
-  /** Some client has seen that its lease is gone. */
+  /** Some client has seen that its key is gone. */
   void ended() {
-    if (safeUntilNanos != 0 && seenEndedNanos == Long.MAX_VALUE) clients.note("sees a lease expire");
+    if (!resigned) notFound();
+  }
+
+  /** Its lease must have expired. That holds for the answer to its resignation too, which is sent only once. */
+  void notFound() {
+    if (seenEndedNanos == Long.MAX_VALUE) clients.note("sees a lease expire");
     seenEndedNanos = Math.min(seenEndedNanos, clients.nowNanos());
     check();
   }

@@ -23,6 +23,9 @@ import java.util.random.RandomGenerator;
 final class EtcdClients {
   private static final int REST_MILLIS_MAX = 30;
   private static final int MOD_REVISION = 2;
+  private static final List<TikvMethod> READS = List.of(EtcdMethods.RANGE, EtcdMethods.LEASES);
+  private static final CallResult NO_LEASE = new CallResult.Refused(EtcdError.LEASE_NOT_FOUND.text());
+  private static final CallResult LOG_FULL = new CallResult.Refused("the disk is full: no space left on device");
 
   final SimCluster cluster;
   final RandomGenerator random;
@@ -50,10 +53,11 @@ final class EtcdClients {
 
   /** @param failed runs after a pause, if the call is refused or its outcome is unknown */
   void call(TikvMethod method, ProtoWriter request, Runnable failed, Consumer<ProtoMessage> answered) {
-    send(method, request, _ -> later(failed), answered);
+    send(method, request, 0, _ -> later(failed), answered);
   }
 
-  private void send(TikvMethod method, ProtoWriter request, Consumer<CallResult> failed,
+  /** @param lease the one that the call needs; 0: none */
+  void send(TikvMethod method, ProtoWriter request, long lease, Consumer<CallResult> failed,
       Consumer<ProtoMessage> answered) {
     long seen = order.newest();
     ProtoMessage sent = TikvSabotage.etcdRequest(cluster.mutation(), method, request.toMessage());
@@ -66,16 +70,21 @@ final class EtcdClients {
             order.saw(revisionOf(response));
             answered.accept(response);
           } else {
-            requireExpected(result);
+            if (lease != 0 && NO_LEASE.equals(result)) sessions.get(ElectionSession.keyOf(lease)).notFound();
+            else if (!LOG_FULL.equals(result) || !mayLackRoom(method)) requireExpected(result);
             failed.accept(result);
           }
         });
   }
 
+  /** A disk that is only nearly full refuses no call of etcd. A log learns of new room late, so no end is checked. */
+  private boolean mayLackRoom(TikvMethod method) {
+    return !READS.contains(method) && cluster.profile().swarm().acted().contains(SimFeature.FULL_LOGS);
+  }
+
   static void requireExpected(CallResult failure) {
     if (failure instanceof CallResult.Refused(String reason))
-      SimViolation.check(reason.equals(EtcdError.LEASE_NOT_FOUND.text()) || reason.endsWith("upgrade all nodes")
-          || reason.startsWith("the disk is full"), "etcd refused a call: %s", reason);
+      SimViolation.check(reason.endsWith("upgrade all nodes"), "etcd refused a call: %s", reason);
   }
 
   /** See {@link RevisionOrder.Swap}. @param lease 0: none */
@@ -87,7 +96,7 @@ final class EtcdClients {
     ProtoWriter delete = new ProtoWriter().message(3, new ProtoWriter().text(1, deleted));
     ProtoWriter txn = new ProtoWriter().message(2, put).message(2, delete);
     order.begin(swap);
-    send(EtcdMethods.TXN, ifModified < 0 ? txn : txn.message(1, comparison), failure -> {
+    send(EtcdMethods.TXN, ifModified < 0 ? txn : txn.message(1, comparison), lease, failure -> {
       if (failure instanceof CallResult.Refused) order.notDone(swap);
       later(failed);
     }, response -> {

@@ -523,6 +523,12 @@ public enum Mutation {
   ETCD_EXPIRY_KEEPS_KEYS(SimFeature.ETCD),
   /** Watches find some revisions empty. */
   ETCD_WATCHES_SKIP_REVISIONS(SimFeature.ETCD),
+  /** A Txn finds no lease. */
+  ETCD_PUTS_MISS_LEASES(SimFeature.ETCD),
+  /** LeaseRevoke finds no lease. */
+  ETCD_REVOKES_MISS_LEASES(SimFeature.ETCD),
+  /** LeaseGrant is refused as on a full disk. */
+  ETCD_DISK_SEEMS_FULL(SimFeature.ETCD),
   /** Every Txn succeeds. */
   ETCD_COMPARISONS_IGNORED(SimFeature.ETCD),
   /** Range gives the newest key when it is asked for the oldest. */

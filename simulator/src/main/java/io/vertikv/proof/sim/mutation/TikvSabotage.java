@@ -6,6 +6,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;
+import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionMessages;
 import io.vertikv.tikv.call.TikvMethod;
@@ -59,6 +60,9 @@ public final class TikvSabotage {
       case TIKV_SAFE_POINT_FORGOTTEN -> InterceptedTx.of(tx, "safePoint", _ -> 0L);
       case ETCD_RENEWALS_LOST -> method.equals("LeaseKeepAlive") ? losing(tx, (_, _) -> true) : tx;
       case ETCD_EXPIRY_KEEPS_KEYS -> method.equals("ExpireLease") ? withoutScannedRows(tx) : tx;
+      case ETCD_PUTS_MISS_LEASES -> method.equals("Txn") ? withoutLeases(tx) : tx;
+      case ETCD_REVOKES_MISS_LEASES -> method.equals("LeaseRevoke") ? withoutLeases(tx) : tx;
+      case ETCD_DISK_SEEMS_FULL -> method.equals("LeaseGrant") ? withoutRoom(tx) : tx;
       case ETCD_WATCHES_SKIP_REVISIONS -> method.equals("ReadHistory") ? withEmptyRevisions(tx) : tx;
       default -> tx;
     };
@@ -68,6 +72,17 @@ public final class TikvSabotage {
 
   private static Tx withoutLocks(Tx tx) {
     return InterceptedTx.of(tx, "get", row -> is((byte[]) row[0], TxnRows.LOCK) ? null : tx.get((byte[]) row[0]));
+  }
+
+  private static Tx withoutLeases(Tx tx) {
+    KeyRange leases = KeyRange.prefix(new ByteWriter().raw(KeySpaces.ETCD.start()).u8(3).finish());
+    return InterceptedTx.of(tx, "get", row -> leases.contains((byte[]) row[0]) ? null : tx.get((byte[]) row[0]));
+  }
+
+  private static Tx withoutRoom(Tx tx) {
+    return InterceptedTx.of(tx, "put", _ -> {
+      throw CallEnded.refused("the disk is full: no space left on device");
+    });
   }
 
   private static Tx withoutScannedRows(Tx tx) {
