@@ -127,6 +127,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} serves a TiDB that runs without its setup file, so some statements fail."
           action: Run deploy/tidb/setup.sql at each TiDB server.
+      - alert: VertikvTikvSafePointOld
+        expr: time() - max by (vertikv_cluster, namespace) (vertikv_tikv_safe_point_timestamp_seconds > 0) > 6 * 3600
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.vertikv_cluster }} keeps all versions of TiKV's transactional keys of the last {{ $value | humanizeDuration }}."
+          action: If the cluster has TiDB's data, a TiDB must run with tidb_gc_enable. Also look for a long transaction or a barrier (docs/tikv.md).
       - alert: VertikvReplicasDiffer
         expr: vertikv_store_condition{condition="replicas-differ"} == 1
         for: 1m

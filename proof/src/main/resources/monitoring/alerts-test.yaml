@@ -479,6 +479,16 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'vertikv_tikv_safe_point_timestamp_seconds{vertikv_cluster="sick"}', values: 1+0x380}
+      - {series: 'vertikv_tikv_safe_point_timestamp_seconds{vertikv_cluster="well"}', values: 1+60x380}
+      - {series: 'vertikv_tikv_safe_point_timestamp_seconds{vertikv_cluster="without-tikv"}', values: 0+0x380}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 380m
+        exp_samples: [{labels: '{alertname="VertikvTikvSafePointOld",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
       - {series: 'vertikv_store_condition{vertikv_cluster="sick",condition="replicas-differ"}', values: 1+0x3}
       - {series: 'vertikv_store_condition{vertikv_cluster="well",condition="replicas-differ"}', values: 1+0x0 0 0 0}
     promql_expr_test:

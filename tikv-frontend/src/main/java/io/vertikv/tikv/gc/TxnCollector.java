@@ -44,6 +44,7 @@ public final class TxnCollector {
   private volatile long safePoint;
   private Loop.Cancellable timer;
   private boolean stopped;
+  private boolean leftToTidb;
   private long targetTs;
 
   /** @param lifeMillis so long a snapshot stays readable */
@@ -86,6 +87,9 @@ public final class TxnCollector {
    */
   private void chooseSafePoint(long nowTs) {
     new TidbKeys(sender, this::failed).has("NextGlobalID", ofTidb -> {
+      if (ofTidb && !leftToTidb)
+        LOG.info("found TiDB's data: old versions of TiKV's transactional keys are collected only while a TiDB runs");
+      leftToTidb = ofTidb;
       if (ofTidb) advance(0);
       else advanceByAge(nowTs);
     });
