@@ -3,6 +3,7 @@ package io.vertikv.proof.tikvport;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.embedded.Vertikv;
@@ -122,6 +123,12 @@ class TikvPortsTest {
   }
 
   @Test
+  void onlyAPlanHasItsRegionErrorInTheSecondField() {
+    assertTrue(txn.call("tikvpb.Tikv/KvScan", new ProtoWriter()).has(1));
+    assertTrue(txn.call("tikvpb.Tikv/Coprocessor", new ProtoWriter()).has(2));
+  }
+
+  @Test
   void callsAreCountedByMethodAndResult() throws Exception {
     raw.call("tikvpb.Tikv/RawGetKeyTTL", raw.request("k"));
     raw.call("tikvpb.Tikv/RawGetKeyTTL", new ProtoWriter());
@@ -160,13 +167,21 @@ class TikvPortsTest {
 
   @Test
   void etcdEndsALeaseAndTellsItsWatchers() {
-    long lease = txn.call("etcdserverpb.Lease/LeaseGrant", new ProtoWriter().number(1, 2)).number(2);
+    long lease = 7;
     ProtoWriter put = new ProtoWriter().text(1, "#leased").number(3, lease);
-    long revision = txn.call(ETCD_PUT, put).message(1).number(3);
+    String notFound = "NOT_FOUND etcdserver: requested lease not found";
+    Object answer;
+    // On a busy machine the lease can end before the Put.
+    int attempts = 0;
+    do {
+      txn.call("etcdserverpb.Lease/LeaseGrant", new ProtoWriter().number(1, 1L << attempts).number(2, lease));
+      answer = txn.open(ETCD_PUT).send(put).end().take();
+    } while (answer.equals(notFound) && ++attempts < 5);
+    long revision = assertInstanceOf(ProtoMessage.class, answer).message(1).number(3);
     GrpcWire.OpenCall watch = txn.open(ETCD_WATCH).send(watchOf("#leased", revision + 1)).end();
     assertTrue(watch.next().flag(3));
     assertEquals(1, watch.next().message(11).number(1), "a deletion");
-    assertEquals("NOT_FOUND etcdserver: requested lease not found", txn.open(ETCD_PUT).send(put).status());
+    assertEquals(notFound, txn.open(ETCD_PUT).send(put).status());
     assertTrue(raw.open(ETCD_PUT).send(put).status().endsWith("connect to tikv.port"));
   }
 

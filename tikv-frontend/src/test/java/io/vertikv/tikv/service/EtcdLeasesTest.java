@@ -92,7 +92,8 @@ class EtcdLeasesTest {
 
   @Test
   void withoutLeasesNothingRuns() {
-    loop.elapse(12_000);
+    endsAfter(10_000);
+    loop.elapse(1_000);
     int before = etcd.region.operations;
     loop.elapse(60_000);
     assertEquals(before, etcd.region.operations);

@@ -8,7 +8,9 @@ import static io.vertikv.tikv.service.MemoryEtcd.number;
 import static io.vertikv.tikv.service.MemoryEtcd.pair;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.resp.session.client.Watches;
 import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.grpc.Rpc;
@@ -33,6 +35,7 @@ class EtcdWatchesTest {
     etcd.put("a0");
     stream.send(CREATE, key("a").item(5, 1).flag(6, true)).send(CREATE, allKeys().item(5, 0));
     gets("0@2 created", "1@2 created");
+    assertTrue(stream.heldBytes > 0);
     etcd.put("a1", "b1");
     gets("0@4 put a=1 2/3/2 was 0");
     etcd.call(DELETE, allKeys());

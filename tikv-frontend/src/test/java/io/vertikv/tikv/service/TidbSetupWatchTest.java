@@ -7,7 +7,9 @@ import io.vertikv.store.health.StoreCondition;
 import io.vertikv.store.health.StoreConditions;
 import io.vertikv.tikv.gc.TidbKeys;
 import io.vertikv.tikv.pd.TidbSetupWatch;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TidbSetupWatchTest {
@@ -43,6 +45,17 @@ class TidbSetupWatchTest {
     watch.refused("week");
     put(TidbKeys.rowsOf(7), "x", "week");
     assertEquals("", after(MINUTE_MILLIS / 3));
+  }
+
+  @Test
+  void aPrefixMayEndWithTheGreatestByte() {
+    byte[] prefix = {'a', -1};
+    put(prefix, "x", "inside");
+    put(new byte[]{'b'}, "", "outside");
+    List<Object> found = new ArrayList<>();
+    new TidbKeys(region.calls.sender(), found::add).values(prefix, 9, found::addAll);
+    region.loop.elapse(0);
+    assertEquals(List.of("inside"), found);
   }
 
   @Test
