@@ -27,8 +27,9 @@ class TidbCallsTest {
   private final GrpcWire wire = new GrpcWire(node.vertx(), node.tikvAddress());
   private final AdminPort admin = new AdminPort(node.adminPort());
 
+  /** No round of the node's collector may advance the safe point. */
   @BeforeAll
-  static void start() { node = Vertikv.start(VertikvOptions.defaults().withTikv()); }
+  static void start() { node = Vertikv.start(VertikvOptions.defaults().withTikv().with("tikv.gc-life-time", "24h")); }
 
   @AfterAll
   static void stop() { node.close(); }
@@ -55,6 +56,14 @@ class TidbCallsTest {
     assertTrue(error(advanceWith("b", "x")).endsWith("holds no timestamp"));
     assertEquals(200, advanceWith("b", "600").number(3));
     assertEquals(500, advanceWith("a", "600").number(3));
+
+    ProtoWriter key = new ProtoWriter().text(1, "/tidb/store/gcworker/saved_safe_point");
+    wire.call("etcdserverpb.KV/Put", new ProtoWriter().fieldsOf(key.toMessage()).text(2, "900"));
+    assertEquals("600", wire.call("etcdserverpb.KV/Range", key).message(2).text(5));
+    assertEquals(600, pd("UpdateGCSafePoint", new ProtoWriter().number(2, 900)).number(2));
+    assertEquals(600,
+        pd("UpdateServiceGCSafePoint", new ProtoWriter().text(2, "gc_worker").number(3, 1).number(4, 900)).number(4));
+    assertTrue(error(pd("UpdateGCSafePoint", new ProtoWriter().number(2, 1L << 62))).endsWith("in the future"));
   }
 
   @Test

@@ -72,11 +72,42 @@ public final class SafePointMethods {
     }
   }
 
-  /** A request of AdvanceTxnSafePoint that stops at the start of TiDB's oldest transaction; {@link Long#MAX_VALUE}: there is none. */
-  public static ProtoMessage notBeyond(long startTs, ProtoMessage request) {
-    return startTs == Long.MAX_VALUE
-        ? request
-        : new ProtoWriter().fieldsOf(request).item(OLDEST_START, startTs).toMessage();
+  /** To where a request would advance the txn safe point; 0: it would not. @throws MalformedBytes */
+  public static long txnTarget(String name, ProtoMessage request) {
+    int field = txnTargetField(name, request);
+    return field == 0 ? 0 : request.number(field);
+  }
+
+  private static int txnTargetField(String name, ProtoMessage request) {
+    int service = 2;
+    int ttlSeconds = 3;
+    return switch (name) {
+      case "AdvanceTxnSafePoint" -> TARGET;
+      case "UpdateGCSafePoint" -> SAFE_POINT;
+      case "UpdateServiceGCSafePoint" ->
+        request.text(service).equals(SafePoints.CLIENT) && request.number(ttlSeconds) > 0 ? SERVICE_SAFE_POINT : 0;
+      default -> 0;
+    };
+  }
+
+  /** A {@link #call} with a {@link #txnTarget}, which stops at the start of TiDB's oldest transaction. */
+  public static void callNotBeyond(long startTs, RegionSender sender, String name, ProtoMessage request,
+      Consumer<CallResult> done) {
+    int field = txnTargetField(name, request);
+    long target = request.number(field);
+    if (target <= startTs) {
+      call(sender, name, request, done);
+    } else if (field == TARGET) {
+      call(sender, name, with(request, OLDEST_START, startTs), done);
+    } else {
+      // The older methods get a lowered target. The first call refuses the client's own if it lies in the future.
+      callNotBeyond(startTs, sender, "AdvanceTxnSafePoint", new ProtoWriter().number(TARGET, target).toMessage(),
+          CallResult.then(done, _ -> call(sender, name, with(request, field, Math.max(0, startTs)), done)));
+    }
+  }
+
+  private static ProtoMessage with(ProtoMessage request, int field, long value) {
+    return new ProtoWriter().fieldsOf(request).item(field, value).toMessage();
   }
 
   /** @param targetField has a timestamp that must not lie in the future; 0: none has */

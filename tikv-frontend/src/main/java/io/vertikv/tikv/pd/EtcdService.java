@@ -4,13 +4,11 @@ import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallResult;
-import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.call.TikvMethod;
 import io.vertikv.tikv.etcd.EtcdError;
 import io.vertikv.tikv.etcd.EtcdMethods;
 import io.vertikv.tikv.etcd.EtcdSender;
-import io.vertikv.tikv.gc.SafePointMethods;
 import io.vertikv.tikv.grpc.Rpc;
 import io.vertikv.tikv.grpc.TikvRpcs;
 import io.vertx.grpc.common.GrpcStatus;
@@ -23,7 +21,7 @@ import java.util.function.Consumer;
  * etcd's API at PD's address. The members, and one key that stands for the safe point, are answered here: TiKV's clients need them at both
  * ports and in every cluster version. All else goes to {@link EtcdSender}. For the sender's loop.
  */
-record EtcdService(TikvApi api, PdCluster cluster, RegionSender sender, EtcdSender calls) {
+record EtcdService(TikvApi api, PdCluster cluster, PdKeys pdKeys, EtcdSender calls) {
   private static final String VERSION = "3.5.0";
   /** The safe point has no history. */
   private static final int REVISION = 1;
@@ -33,10 +31,6 @@ record EtcdService(TikvApi api, PdCluster cluster, RegionSender sender, EtcdSend
   private static final List<Integer> PUT_OPTIONS = List.of(3, 4, 5, 6);
   private static final int KEY_VALUES = 2;
   private static final int COUNT = 4;
-
-  EtcdService(TikvApi api, PdCluster cluster, RegionSender sender) {
-    this(api, cluster, sender, new EtcdSender(sender, cluster.view().cluster(), cluster.view().self()));
-  }
 
   List<Rpc> rpcs() {
     List<Rpc> all = new ArrayList<>(List.of(Rpc.atOnce("etcdserverpb.Cluster", "MemberList", _ -> members()),
@@ -85,7 +79,7 @@ record EtcdService(TikvApi api, PdCluster cluster, RegionSender sender, EtcdSend
   }
 
   private void safePoint(boolean withValue, Consumer<CallResult> failed, Consumer<ProtoWriter> then) {
-    SafePointMethods.call(sender, "GetGCState", new ProtoWriter().toMessage(), CallResult.then(failed, state -> {
+    pdKeys.safePoint("GetGCState", new ProtoWriter().toMessage(), CallResult.then(failed, state -> {
       long txnSafePoint = state.message(2).number(3);
       ProtoWriter pair = new ProtoWriter().bytes(1, SAFE_POINT).number(2, REVISION).number(3, REVISION).number(4,
           REVISION);
@@ -93,14 +87,13 @@ record EtcdService(TikvApi api, PdCluster cluster, RegionSender sender, EtcdSend
     }));
   }
 
-  /** The older form of AdvanceTxnSafePoint. So the value never falls, and does not pass a barrier. */
+  /** The older form of AdvanceTxnSafePoint. So the value never falls, and passes no barrier or open transaction. */
   private void put(ProtoMessage request, Consumer<CallResult> done) {
     if (PUT_OPTIONS.stream().anyMatch(request::flag))
       throw CallEnded.unsupported("a Put of the safe point with lease, prev_kv, ignore_value or ignore_lease");
     if (api == TikvApi.RAW) throw new CallEnded(TikvRpcs.wrongPort("the safe point", TikvApi.TXN));
     int target = 3;
-    SafePointMethods.call(sender, "AdvanceTxnSafePoint",
-        new ProtoWriter().number(target, decimal(request.text(2))).toMessage(),
+    pdKeys.safePoint("AdvanceTxnSafePoint", new ProtoWriter().number(target, decimal(request.text(2))).toMessage(),
         CallResult.then(done, _ -> done.accept(CallResult.of(response()))));
   }
 

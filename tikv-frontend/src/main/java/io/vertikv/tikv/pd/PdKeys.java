@@ -9,6 +9,7 @@ import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvMethod;
 import io.vertikv.tikv.etcd.EtcdMethods;
 import io.vertikv.tikv.etcd.EtcdSender;
+import io.vertikv.tikv.gc.SafePointMethods;
 import io.vertikv.tikv.grpc.Rpc;
 import java.util.List;
 import java.util.Locale;
@@ -43,8 +44,14 @@ record PdKeys(PdHeaders headers, RegionSender sender, EtcdSender etcd) {
             found -> done.accept(CallResult.of(headers.response().number(TIMESTAMP, found.findAny().orElse(0)))))));
   }
 
+  /** As {@link SafePointMethods#call}, but no call takes the safe point past an open transaction of TiDB. */
+  void safePoint(String name, ProtoMessage request, Consumer<CallResult> done) {
+    if (SafePointMethods.txnTarget(name, request) == 0) SafePointMethods.call(sender, name, request, done);
+    else oldestStart(done, startTs -> SafePointMethods.callNotBeyond(startTs, sender, name, request, done));
+  }
+
   /** The least start timestamp that a TiDB server has reported, or {@link Long#MAX_VALUE}. A server's key ends with its lease. */
-  void oldestStart(Consumer<CallResult> failed, LongConsumer then) {
+  private void oldestStart(Consumer<CallResult> failed, LongConsumer then) {
     // The character after the slash.
     String end = OLDEST_STARTS.replaceFirst("/$", "0");
     if (!etcd.isOn()) then.accept(Long.MAX_VALUE);

@@ -19,8 +19,6 @@ record PdPages(PdCluster.View view, PdRegions regions, ResolvedTimestamp resolve
 
   /** Null: there is no such page. */
   Future<?> answer(PageRequest request) {
-    Object rules = AbsentRules.answer(request);
-    if (rules != null) return Future.succeededFuture(rules);
     if (!request.method().equals("GET")) return null;
     if (request.path().equals(API + "stores"))
       return regions.cluster().storeFigures().map(figures -> JsonObject.of("count", view.stores().size(), "stores",

@@ -9,6 +9,7 @@ import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.call.TikvMethod;
+import io.vertikv.tikv.etcd.EtcdSender;
 import io.vertikv.tikv.gc.RangeDeletion;
 import io.vertikv.tikv.gc.SafePointMethods;
 import io.vertikv.tikv.grpc.PageRequest;
@@ -44,8 +45,8 @@ public final class PdService {
     this.sender = sender;
     headers = new PdHeaders(cluster.view().cluster());
     regions = new PdRegions(api, sender.environment().routes(), cluster, headers);
-    etcd = new EtcdService(api, cluster, sender);
-    pdKeys = new PdKeys(headers, sender, etcd.calls());
+    pdKeys = new PdKeys(headers, sender, new EtcdSender(sender, cluster.view().cluster(), cluster.view().self()));
+    etcd = new EtcdService(api, cluster, pdKeys, pdKeys.etcd());
     splits = new SplitQueue(regions, sender.environment().loop());
     timestamps = new TsoQueue(sender.environment().loop(), cluster);
     resolved = new ResolvedTimestamp(sender);
@@ -109,15 +110,13 @@ public final class PdService {
       case CallResult.Undetermined _, CallResult.NeedsRoom _ -> result;
     });
     if (regions.api() == TikvApi.RAW) reply.accept(TikvRpcs.wrongPort(name, TikvApi.TXN));
-    else if (!name.equals("AdvanceTxnSafePoint")) SafePointMethods.call(sender, name, request, reply);
-    else
-      pdKeys.oldestStart(reply,
-          ts -> SafePointMethods.call(sender, name, SafePointMethods.notBeyond(ts, request), reply));
+    else pdKeys.safePoint(name, request, reply);
   }
 
   /** Gives a JSON value on any thread, or fails with {@link CallEnded}; null: there is no such page. */
   public Future<?> page(PageRequest request) {
-    return new PdPages(cluster.view(), regions, resolved).answer(request);
+    Future<?> rules = new AbsentRules(sender.environment().loop(), request).answer();
+    return rules != null ? rules : new PdPages(cluster.view(), regions, resolved).answer(request);
   }
 
   private ProtoWriter members() {

@@ -37,6 +37,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tikv.kvproto.Pdpb;
 
 /** Responses are read with the generated classes of TiKV's Java client, where it has them. */
@@ -313,6 +315,42 @@ class PdServiceTest implements PdCluster {
     assertPageHas("stores", "[{'key':'zone','value':'z'}]},'status':{'capacity':'8.00GiB','available':'0.50GiB'");
     cutOff = true;
     assertTrue(page("stats/region").failed());
+  }
+
+  private Future<?> change(String page, String body) {
+    return service.page(new PageRequest("POST", PdPages.API + "config/" + page, Buffer.buffer(body)));
+  }
+
+  @Test
+  void aLargeChangeOfRulesIsReadInManyTurnsOfTheLoop() {
+    String empty = "[" + "{\"group_id\":\"é\",\"rules\":[]},".repeat(8192);
+    Future<?> deletes = change("placement-rule", empty + "{}]");
+    Future<?> adds = change("placement-rule", empty + "{\"rules\":[{}]}]");
+    loop.elapse(5);
+    assertFalse(deletes.isComplete());
+    loop.elapse(100);
+    assertTrue(deletes.succeeded());
+    assertTrue(((CallEnded) adds.cause()).result().reason().contains("placement policies"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      placement-rule | null                           | no rules
+      placement-rule | [{"rules":[],"a":{"rules":1}}] | no rules
+      placement-rule | [{"rules":[null]},{}]          | policies
+      placement-rule | {"rules":{}}                   | policies
+      placement-rule | [null]                         | policies
+      placement-rule | ''                             | not JSON
+      placement-rule | [] []                          | not JSON
+      placement-rule | [] x                           | not JSON
+      placement-rule | [}                             | not JSON
+      rules/batch    | [{"action":"del","a":[1]}]     | no rules
+      rules/batch    | [{"action":"del"},{}]          | TiFlash
+      """)
+  void oneFieldOfEachObjectTellsWhetherARuleIsAdded(String page, String body, String expected) {
+    Future<?> answer = change(page, body);
+    String text = answer.cause() instanceof CallEnded ended ? ended.result().reason() : (String) answer.result();
+    assertTrue(text.contains(expected), text);
   }
 
   @Test
