@@ -42,6 +42,11 @@ final class LoadProgram implements AutoCloseable {
     return Double.parseDouble(found.group(1));
   }
 
+  /** @throws TrialFailed it has ended */
+  void requireRunning() {
+    if (!process.isAlive()) throw new TrialFailed("a load has ended by itself, see " + log);
+  }
+
   @Override
   public void close() { process.destroyForcibly().onExit().join(); }
 }

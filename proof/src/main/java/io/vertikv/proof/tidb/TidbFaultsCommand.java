@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Option;
 @Command(name = "faults",
     header = "Run TPC-C on two TiDB servers and three nodes, with splits, kills, new indexes and a backup.",
     description = "Needs go-tpc. Fails unless TPC-C's consistency checks and ADMIN CHECK TABLE pass, on the cluster and on its "
-        + "backup in a new one.")
+        + "backup in a new one, and no acknowledged row is lost.")
 final class TidbFaultsCommand extends TidbPart {
   @Option(names = "--seconds", paramLabel = "N", defaultValue = "600",
       description = "Of the load. It lasts at least until each node and the DDL owner were killed. Default: ${DEFAULT-VALUE}.")
@@ -35,8 +36,8 @@ final class TidbFaultsCommand extends TidbPart {
   @Mixin
   private ShapeOption shape;
 
-  /** The orders before and after the backup. */
-  private record BackedUpOrders(long least, long most) {}
+  /** The orders before and after the backup, and the rows that were acknowledged before it. */
+  private record BackedUpOrders(long least, long most, BitSet rows) {}
 
   @Override
   void checkOptions() {
@@ -54,6 +55,7 @@ final class TidbFaultsCommand extends TidbPart {
       out.println(tool(cluster, folder, "restore"));
       try (TidbServer tidb = startTidb(cluster, folder.resolve("restored/tidb"))) {
         tpcc.check(tidb);
+        AcknowledgedRows.check(tidb, expected.rows);
         long orders = GoTpcc.orders(tidb);
         out.printf(Locale.ROOT,
             "the restored cluster passes the checks, with %,d orders (%,d to %,d during the backup)%n",
@@ -69,16 +71,22 @@ final class TidbFaultsCommand extends TidbPart {
         TidbServer second = startTidb(cluster, folder.resolve("source/tidb2"))) {
       tpcc.load(first);
       BackedUpOrders backedUp;
-      try (TpccFaults faults = new TpccFaults(cluster, List.of(first, second), tpcc, out)) {
+      BitSet acknowledged;
+      try (AcknowledgedRows rows = new AcknowledgedRows(List.of(first, second));
+          TpccFaults faults = new TpccFaults(cluster, List.of(first, second), tpcc, out)) {
         faults.runUntil(Duration.ofSeconds(seconds / 2));
         long before = GoTpcc.orders(first);
+        acknowledged = rows.soFar();
         out.println(tool(cluster, folder, "backup", "create"));
-        backedUp = new BackedUpOrders(before, GoTpcc.orders(first));
+        backedUp = new BackedUpOrders(before, GoTpcc.orders(first), acknowledged);
         faults.runUntil(Duration.ofSeconds(seconds));
         faults.awaitIndex();
+        acknowledged = rows.soFar();
       }
       tpcc.check(second);
-      out.printf(Locale.ROOT, "the cluster passes the checks, with %,d orders%n", GoTpcc.orders(second));
+      AcknowledgedRows.check(second, acknowledged);
+      out.printf(Locale.ROOT, "the cluster passes the checks, with %,d orders and all %,d acknowledged rows%n",
+ GoTpcc.orders(second), acknowledged.cardinality());
       return backedUp;
     }
   }

@@ -168,6 +168,7 @@ final class TidbSpeedCommand extends TidbPart {
       Arrays.sort(rates[i]);
       double median = Median.of(Arrays.stream(rates[i]));
       double ratio = median / Median.of(Arrays.stream(rates[0]));
+      if (median == 0) throw new TrialFailed(title + ": a store has done nothing");
       boolean single = i > 0 && nodes.get(i - 1) == NodeCount.one;
       aboveFloors &= !single || ratio >= floor;
       out.printf(Locale.ROOT, "  %-20s %,12.0f  ratio %.2f  (%,.0f to %,.0f)%n",

@@ -28,7 +28,7 @@ final class TpccFaults implements AutoCloseable {
   private static final List<String> INDEXED = List.of("stock (s_quantity)", "customer (c_balance)",
       "orders (o_carrier_id)");
   /** Each one slows the load, and TiDB allows 64 on a table. */
-  private static final int INDEXES_MAX = 30;
+  private static final int INDEXES_MAX = 12;
   private static final int ITEMS = 100_000;
   private static final int DISTRICTS = 10;
   private static final int CUSTOMERS = 3000;
@@ -53,14 +53,15 @@ final class TpccFaults implements AutoCloseable {
     for (TidbServer tidb : servers) loads.add(tpcc.start(tidb));
   }
 
-  /** And until each victim was killed once. @param end since the load began */
+  /** With one kill at least, and until each victim was killed once. @param end since the load began */
   void runUntil(Duration end) throws IOException, InterruptedException {
-    for (; kills < VICTIMS || System.nanoTime() - beganNanos < end.toNanos(); kills++) {
+    do {
       split();
-      awaitOrders(servers.getFirst());
       if (kills % VICTIMS == 0) killOwner();
       else killNode((kills % VICTIMS) - 1);
-    }
+      awaitOrders(servers.getFirst());
+      loads.forEach(LoadProgram::requireRunning);
+    } while (++kills < VICTIMS || System.nanoTime() - beganNanos < end.toNanos());
   }
 
   private void split() {
@@ -82,39 +83,39 @@ final class TpccFaults implements AutoCloseable {
     buildIndex(survivor);
     servers.get(owner).kill();
     loads.get(owner).close();
-    report("killed the DDL owner, TiDB " + (owner + 1));
+    reportKill("the DDL owner, TiDB " + (owner + 1));
     awaitOrders(survivor);
     servers.get(owner).start();
     loads.set(owner, tpcc.start(servers.get(owner)));
   }
 
   private void killNode(int node) throws IOException, InterruptedException {
-    if (index.isDone()) buildIndex(servers.getFirst());
+    buildIndex(servers.getFirst());
     cluster.kill(node);
-    report("killed node " + (node + 1));
+    reportKill("node " + (node + 1));
     awaitOrders(servers.getFirst());
     cluster.restart(node);
     cluster.placement().awaitHealthy();
   }
 
   private int owner() throws InterruptedException {
-    List<Integer> owners = new ArrayList<>();
-    await("a DDL owner", () -> {
-      for (int i = 0; i < servers.size(); i++) {
-        try (TidbSession session = servers.get(i).connect()) {
-          if (session.value("SELECT TIDB_IS_DDL_OWNER()").equals("1")) owners.add(i);
-        }
-      }
-      return !owners.isEmpty();
-    });
-    if (owners.size() > 1) throw new TrialFailed("both TiDB servers own DDL");
-    return owners.getFirst();
+    await("a DDL owner", () -> isOwner(0) || isOwner(1));
+    if (!isOwner(0)) return 1;
+    // The first is asked again, because the ownership may have moved between two questions.
+    if (isOwner(1) && isOwner(0)) throw new TrialFailed("both TiDB servers own DDL");
+    return 0;
+  }
+
+  private boolean isOwner(int server) {
+    try (TidbSession session = servers.get(server).connect()) {
+      return session.value("SELECT TIDB_IS_DDL_OWNER()").equals("1");
+    }
   }
 
   /** Returns when TiDB has begun to fill it. */
   private void buildIndex(TidbServer tidb) throws InterruptedException {
     awaitIndex();
-    if (indexes == INDEXES_MAX) return;
+    if (indexes >= INDEXES_MAX) checkAndDrop(tidb, indexes - INDEXES_MAX);
     String create = "CREATE INDEX added" + indexes + " ON tpcc." + INDEXED.get(indexes % INDEXED.size());
     indexes++;
     index = CompletableFuture.runAsync(() -> {
@@ -126,6 +127,13 @@ final class TpccFaults implements AutoCloseable {
     try (TidbSession session = tidb.connect()) {
       await("the filling of an index", () -> index.isDone()
           || session.rows("ADMIN SHOW DDL JOBS 1").stream().anyMatch(job -> job.contains("write reorganization")));
+    }
+  }
+
+  private static void checkAndDrop(TidbServer tidb, int number) {
+    String table = "tpcc." + INDEXED.get(number % INDEXED.size()).split(" ", 2)[0];
+    try (TidbSession session = tidb.connect()) {
+      session.execute("ADMIN CHECK INDEX " + table + " added" + number, "DROP INDEX added" + number + " ON " + table);
     }
   }
 
@@ -153,6 +161,10 @@ final class TpccFaults implements AutoCloseable {
   private static void await(String what, Poll.Condition<RuntimeException> goal) throws InterruptedException {
     if (!Poll.until(PATIENCE, POLL_MILLIS, goal))
       throw new TrialFailed("not reached in " + PATIENCE.toSeconds() + " s: " + what);
+  }
+
+  private void reportKill(String victim) {
+    report("killed " + victim + (index.isDone() ? ", after the index was built" : ", while an index is being built"));
   }
 
   private void report(String what) {
