@@ -32,8 +32,9 @@ public final class Coprocessor {
    *
    * @param covered the range that was read; null: nothing is left to ask for
    * @param details a {@code kvrpcpb.ScanDetailV2}
+   * @param isLong  it took all the work that a page may take
    */
-  public record AnsweredPage(ProtoWriter data, ProtoWriter covered, ProtoWriter details) {}
+  public record AnsweredPage(ProtoWriter data, ProtoWriter covered, ProtoWriter details, boolean isLong) {}
 
   private final SignatureTable signatures = PushedFunctions.table();
 
@@ -54,7 +55,7 @@ public final class Coprocessor {
         case CHECKSUM -> checksum(body, page);
         default -> throw PlanRefused.ofOtherVersion("coprocessor requests of type " + request.number(2));
       };
-      return new AnsweredPage(data, page.covered(), page.details());
+      return new AnsweredPage(data, page.covered(), page.details(), page.isLong());
     } catch (MysqlError error) {
       // Only the response to a plan has a field for it.
       throw new PlanRefused(error.getMessage());

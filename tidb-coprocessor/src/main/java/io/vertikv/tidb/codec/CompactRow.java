@@ -47,9 +47,8 @@ final class CompactRow {
   }
 
   /** The place of a column; -1: the row does not have it. */
-  int find(long id) {
-    // Ids begin at 1, and most rows have all of them.
-    if (id > 0 && id <= values && idAt((int) id - 1) == id) return (int) id - 1;
+  int find(long id, int guess) {
+    if (guess >= 0 && guess < values && idAt(guess) == id) return guess;
     int place = search(id, 0, values);
     return place >= 0 ? place : search(id, values, values + nulls);
   }

@@ -85,7 +85,7 @@ public final class IndexRecord extends ScannedRow {
     if (column.id() == TABLE_ID) return Datums.typed(partition != 0 ? partition : tableId(), type, context.zone());
     if (index >= datums.size()) throw new MalformedBytes("an index entry has only " + datums.size() + " columns");
     Object value = Datums.typed(datums.get(index), type, context.zone());
-    int place = restored == null ? -1 : restored.find(column.id());
+    int place = restored == null ? -1 : restored.find(column.id(), 0);
     if (place < 0 || !(value instanceof byte[] sortKey)) return value;
     if (!countsSpaces || !Collation.of(type).isBin()) return restored.value(place, type, context.zone());
     long spaces = Datums.as(Long.class, restored.value(place, SPACES, context.zone()));

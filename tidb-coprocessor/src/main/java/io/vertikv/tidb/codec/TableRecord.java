@@ -17,6 +17,8 @@ public final class TableRecord extends ScannedRow {
 
   /** By the id of a column. */
   private final Map<Long, Integer> placesInKey = new HashMap<>();
+  /** Where each column was in the row before. Most rows have the same columns. */
+  private final int[] lastPlaces;
   /** Null: the row has format 1, which is pairs of an id and a value. */
   private CompactRow compact;
   private final Map<Long, Object> datums = new HashMap<>();
@@ -24,6 +26,7 @@ public final class TableRecord extends ScannedRow {
   /** @param keyColumns the ids of a clustered primary key that is not one integer */
   public TableRecord(List<ScannedColumn> columns, long[] keyColumns, EvalContext context) {
     super(columns, context);
+    lastPlaces = new int[columns.size()];
     for (int i = 0; i < keyColumns.length; i++) placesInKey.put(keyColumns[i], i);
   }
 
@@ -44,7 +47,8 @@ public final class TableRecord extends ScannedRow {
   @Override
   Object decode(int index) {
     ScannedColumn column = columns.get(index);
-    int place = compact == null || column.isHandle() ? -1 : compact.find(column.id());
+    int place = compact == null || column.isHandle() ? -1 : compact.find(column.id(), lastPlaces[index]);
+    lastPlaces[index] = place;
     if (place >= 0) return compact.value(place, column.type(), context.zone());
     return Datums.typed(datumOf(column), column.type(), context.zone());
   }

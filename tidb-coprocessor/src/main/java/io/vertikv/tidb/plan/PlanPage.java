@@ -111,10 +111,12 @@ public final class PlanPage implements PlanBudget, AutoCloseable {
     return true;
   }
 
+  public boolean isLong() { return steps - stepsBeforeScan >= PAGE_STEPS; }
+
   private boolean isFull() {
     long spent = steps - stepsBeforeScan;
     // A lock would discard the work that was done.
-    return spent >= PAGE_STEPS || resultBytes >= resultBytesMax || rows >= rowsMax || keys >= keysMax
+    return isLong() || resultBytes >= resultBytesMax || rows >= rowsMax || keys >= keysMax
         || bytes >= bytesMax
         || (spent >= STEPS_PER_REPORT && cursor.isLocked());
   }

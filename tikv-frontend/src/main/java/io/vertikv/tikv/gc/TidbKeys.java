@@ -10,16 +10,21 @@ import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.call.TikvMethod;
 import io.vertikv.tikv.mvcc.TxnRows;
 import io.vertikv.tikv.percolator.TxnMethods;
+import io.vertikv.txn.Direction;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Reads what TiDB keeps about itself among the transactional keys. For the sender's loop. */
+/** Reads the newest state of TiDB's keys, outside of any transaction. For the sender's loop. */
 public record TidbKeys(RegionSender sender, Consumer<CallResult> failed) {
   private static final TikvMethod GET = method("KvGet");
   private static final TikvMethod SCAN = method("KvScan");
   private static final long NEWEST = Long.MAX_VALUE;
+  // KvScan's fields
+  private static final int LIMIT = 3;
+  private static final int VERSION = 4;
+  private static final int PAIRS = 2;
 
   private static TikvMethod method(String name) {
     return TxnMethods.TABLE.stream().filter(each -> each.name().equals(name)).findAny().orElseThrow();
@@ -47,18 +52,26 @@ public record TidbKeys(RegionSender sender, Consumer<CallResult> failed) {
         CallResult.then(failed, response -> then.accept(!response.flag(notFound))));
   }
 
+  /** The first key with a value or a lock; empty: there is none. @param rows within one region */
+  public void firstKey(KeyRange rows, Direction direction, Consumer<byte[]> then) {
+    int keysOnly = 5;
+    int reverse = 6;
+    int key = 2;
+    ProtoWriter scan = new ProtoWriter().number(LIMIT, 1).number(VERSION, NEWEST).flag(keysOnly, true)
+        .flag(reverse, direction == Direction.BACKWARD);
+    sender.send(AddressedCall.within(rows, SCAN, scan),
+        CallResult.then(failed, page -> then.accept(page.message(PAIRS).bytes(key))));
+  }
+
   /** The first values under one of the prefixes above. That of a locked key is empty. */
   public void values(byte[] prefix, int count, Consumer<List<String>> then) {
-    int limit = 3;
-    int version = 4;
-    int pairs = 2;
     int value = 3;
     byte[] end = KeyRange.successorOfPrefix(prefix);
     List<String> found = new ArrayList<>();
     RegionVisits.walk(sender, TxnRows.KEYS.range(prefix, end), (part, visited) -> sender.send(
-        AddressedCall.within(part, SCAN, new ProtoWriter().number(limit, count - found.size()).number(version, NEWEST)),
+        AddressedCall.within(part, SCAN, new ProtoWriter().number(LIMIT, count - found.size()).number(VERSION, NEWEST)),
         CallResult.then(visited, page -> {
-          found.addAll(page.messages(pairs, pair -> pair.text(value)));
+          found.addAll(page.messages(PAIRS, pair -> pair.text(value)));
           visited.accept(CallResult.of(new ProtoWriter()));
         })), CallResult.then(failed, _ -> then.accept(found)));
   }

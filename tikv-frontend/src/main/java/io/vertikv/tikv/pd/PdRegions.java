@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallEnded;
+import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionMessages;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.grpc.Rpc;
@@ -13,9 +14,10 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** PD's methods on regions, answered from this node's routes. */
-record PdRegions(TikvApi api, RouteCache routes, PdCluster cluster, PdHeaders headers) {
+record PdRegions(TikvApi api, RouteCache routes, PdCluster cluster, PdHeaders headers, RegionBuckets buckets) {
   /** Keys or ranges of one request. The Go client sends up to 10,000. */
   static final int KEYS_MAX = 16_384;
   static final String MISSING = "this node does not know all regions of the range yet";
@@ -25,8 +27,7 @@ record PdRegions(TikvApi api, RouteCache routes, PdCluster cluster, PdHeaders he
     int subject = 2;
     return List.of(headers.atOnce("GetRegion", request -> one(now().at(request.bytes(subject)))),
         headers.atOnce("GetPrevRegion", request -> one(now().before(request.bytes(subject)))),
-        headers.atOnce("GetRegionByID",
-            request -> one(now().withIds(request.number(subject)).stream().findAny().orElse(null))),
+        headers.rpc("GetRegionByID", this::byId),
         headers.atOnce("ScanRegions", this::scan), headers.atOnce("BatchScanRegions", this::batchScan),
         headers.atOnce("QueryRegion", this::query),
         // Placement spreads regions by itself, so a client that waits for a scatter is told that no operator runs.
@@ -38,6 +39,20 @@ record PdRegions(TikvApi api, RouteCache routes, PdCluster cluster, PdHeaders he
 
   private ProtoWriter one(RegionRoute route) {
     return route == null ? headers.response() : withLeader(headers.response(), 2, route);
+  }
+
+  /** Only this method has buckets. TiDB calls it when a long plan has announced them. */
+  private void byId(ProtoMessage request, Consumer<CallResult> done) {
+    int needsBuckets = 3;
+    int bucketsField = 7;
+    RegionRoute route = now().withIds(request.number(2)).stream().findAny().orElse(null);
+    ProtoWriter response = one(route);
+    if (route == null || api != TikvApi.TXN || !request.flag(needsBuckets)) {
+      done.accept(CallResult.of(response));
+      return;
+    }
+    buckets.find(route, cluster.regionFigures(route.range().start(), 1).map(sizes -> sizes.get(route.region())),
+        found -> done.accept(CallResult.of(found == null ? response : response.message(bucketsField, found))));
   }
 
   private ProtoWriter scan(ProtoMessage request) {

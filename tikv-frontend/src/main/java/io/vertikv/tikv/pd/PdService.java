@@ -44,7 +44,7 @@ public final class PdService {
     this.cluster = cluster;
     this.sender = sender;
     headers = new PdHeaders(cluster.view().cluster());
-    regions = new PdRegions(api, sender.environment().routes(), cluster, headers);
+    regions = new PdRegions(api, sender.environment().routes(), cluster, headers, new RegionBuckets(sender));
     pdKeys = new PdKeys(headers, sender, new EtcdSender(sender, cluster.view().cluster(), cluster.view().self()));
     etcd = new EtcdService(api, cluster, pdKeys, pdKeys.etcd());
     splits = new SplitQueue(regions, sender.environment().loop());

@@ -22,10 +22,12 @@ final class PlanCall implements RegionCall {
   /** TiKV's default, and TiDB's timeout. */
   private static final long MILLIS_MAX = 60_000;
   private static final int CONTEXT = 1;
+  private static final int EPOCH = 2;
   private static final int MAX_EXECUTION_MILLIS = 14;
   private static final int OTHER_TASKS = 11;
   private static final int COVERED = 5;
   private static final int DETAILS = 11;
+  private static final int BUCKETS_VERSION = 12;
   private static final int SCAN_DETAILS = 2;
   private static final int TIME_DETAILS = 4;
 
@@ -59,11 +61,10 @@ final class PlanCall implements RegionCall {
   public ProtoWriter run(Tx tx, KeyRange bounds) {
     view.begin(tx);
     tx.execution().takeTime();
-    requireTime(tx);
+    requireTime();
     long begunNanos = nanoTime.getAsLong();
     try {
-      return response(tx, Loaded.COPROCESSOR.answer(request,
-          (start, end, descending) -> VisiblePairs.open(tx, view, bounds, start, end, descending), budget(tx),
+      return response(tx, Loaded.COPROCESSOR.answer(request, VisiblePairs.snapshot(tx, view, bounds), budget(tx),
           tx.random()), begunNanos);
     } catch (PlanRefused refused) {
       return new ProtoWriter().text(CoprocessorMethod.OTHER_ERROR, refused.getMessage())
@@ -81,6 +82,8 @@ final class PlanCall implements RegionCall {
     ProtoWriter response = new ProtoWriter();
     CallLimits.add(tx, response, CoprocessorMethod.DATA, page.data());
     if (page.covered() != null) CallLimits.add(tx, response, COVERED, page.covered());
+    // TiDB then asks PD for the region's buckets, unless it has those of this epoch.
+    if (page.isLong()) response.number(BUCKETS_VERSION, request.message(CONTEXT).message(EPOCH).number(2));
     ProtoWriter times = new ProtoWriter().number(1, begunNanos - arrivedNanos).number(2,
         nanoTime.getAsLong() - begunNanos);
     return response.message(DETAILS,
@@ -90,7 +93,7 @@ final class PlanCall implements RegionCall {
   private PlanBudget budget(Tx tx) {
     return new PlanBudget() {
       @Override
-      public void spend(long steps) { requireTime(tx); }
+      public void spend(long steps) { requireTime(); }
 
       @Override
       public void keep(long bytes) { tx.execution().keep(bytes); }
@@ -98,8 +101,8 @@ final class PlanCall implements RegionCall {
   }
 
   /** The Go client knows these words. */
-  private void requireTime(Tx tx) {
-    if (nanoTime.getAsLong() - arrivedNanos > nanosMax || tx.execution().isCancelled())
+  private void requireTime() {
+    if (nanoTime.getAsLong() - arrivedNanos > nanosMax)
       throw new CallEnded(RegionMessages.busy("deadline is exceeded"));
   }
 }

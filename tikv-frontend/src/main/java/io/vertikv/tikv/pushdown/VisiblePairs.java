@@ -30,12 +30,14 @@ final class VisiblePairs implements PairCursor {
   }
 
   /** A range is not cut to the region, because TiDB would take a part for the whole. After these words it looks the regions up again. */
-  static PairCursor open(Tx tx, ReadView view, KeyRange bounds, byte[] start, byte[] end, boolean descending) {
-    KeyRange rows = TxnRows.KEYS.range(start, end);
+  static Snapshot snapshot(Tx tx, ReadView view, KeyRange bounds) {
     KeyRange region = TxnRows.KEYS.range(TxnRows.KEYS.keyAt(bounds.start()), TxnRows.KEYS.keyAt(bounds.end()));
-    if (!rows.isEmpty() && !region.contains(rows)) throw CallEnded.refused("Request range exceeds bound of the region");
-    return new VisiblePairs(
-        new TxnScan(tx, rows.intersect(bounds), descending ? Direction.BACKWARD : Direction.FORWARD), view);
+    return (start, end, descending) -> {
+      KeyRange rows = TxnRows.KEYS.range(start, end);
+      if (!rows.isEmpty() && !region.contains(rows)) throw CallEnded.refused("Request range exceeds bound of the region");
+      return new VisiblePairs(
+          new TxnScan(tx, rows.intersect(bounds), descending ? Direction.BACKWARD : Direction.FORWARD), view);
+    };
   }
 
   @Override

@@ -2,6 +2,8 @@ package io.vertikv.tikv.service;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,15 +16,23 @@ import io.vertikv.tidb.codec.Datums;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionCall;
+import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvApi;
+import io.vertikv.tikv.pd.PdCluster;
+import io.vertikv.tikv.pd.RegionBuckets;
 import io.vertikv.tikv.pushdown.CoprocessorMethod;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.tikv.kvproto.Coprocessor.Response;
 
@@ -30,6 +40,7 @@ import org.tikv.kvproto.Coprocessor.Response;
 class CoprocessorTest {
   private static final ProtoWriter BIGINT = new ProtoWriter().number(1, 8);
   private static final ProtoWriter HANDLE = new ProtoWriter().number(1, 201).bytes(2, ordered(0)).message(5, BIGINT);
+  private static final PdCluster.RegionFigures LARGE = new PdCluster.RegionFigures(0, 1_000_000);
   private static final int NOT = 3104;
   private static final int SINE = 2152;
 
@@ -104,6 +115,53 @@ class CoprocessorTest {
     nanos.set(TimeUnit.SECONDS.toNanos(61));
     CallEnded ended = assertThrows(CallEnded.class, () -> plan.run(region.tx, TikvApi.TXN.rows()));
     assertEquals("deadline is exceeded", ended.result().reason());
+  }
+
+  @Test
+  void onlyALongPageAnnouncesBuckets() {
+    int latestBucketsVersion = 12;
+    write("Put", 1, 1000, 10);
+    ProtoWriter[] costly = new ProtoWriter[20];
+    Arrays.setAll(costly, i -> i == 0 ? scan(false) : selection(NOT, 400));
+    assertEquals(1, ProtoMessage.of(call(request(15, costly)).toByteArray()).number(latestBucketsVersion));
+    assertFalse(ProtoMessage.of(call(request(15, scan(false)).number(10, 3)).toByteArray()).has(latestBucketsVersion));
+  }
+
+  @Test
+  void bucketsDivideTheRowsOfALargeRegionEvenly() {
+    region.write("Put", "m", 10);
+    write("Put", 200, 600, 10);
+    List<byte[]> bounds = buckets(Future.succeededFuture(LARGE)).toMessage().byteStrings(3);
+    List<Long> rowsBefore = bounds.stream().map(bound -> LongStream.range(200, 600)
+        .filter(handle -> Arrays.compareUnsigned(TikvApi.TXN.encodeBound(key(handle)), bound) < 0).count()).toList();
+    assertEquals(List.of(100L, 200L, 300L), rowsBefore.subList(1, bounds.size() - 1));
+    assertEquals(0, bounds.getFirst().length + bounds.getLast().length);
+  }
+
+  @Test
+  void aRegionWhoseRowsWereDeletedIsOneBucket() {
+    assertEquals(2, buckets(Future.succeededFuture(LARGE)).toMessage().byteStrings(3).size());
+    write("Put", 0, 1, 10);
+    assertEquals(2, buckets(Future.succeededFuture(LARGE)).toMessage().byteStrings(3).size());
+  }
+
+  @Test
+  void thereAreNoBucketsWithoutALargeSizeAndALeader() {
+    write("Put", 0, 10, 10);
+    assertNull(buckets(Future.succeededFuture(new PdCluster.RegionFigures(1 << 20, 10))));
+    assertNull(buckets(Future.succeededFuture()));
+    assertNull(buckets(Promise.<PdCluster.RegionFigures>promise().future()));
+    region.failures = () -> new RegionFailure.NotLeader(0);
+    assertNull(buckets(Future.succeededFuture(LARGE)));
+  }
+
+  private ProtoWriter buckets(Future<PdCluster.RegionFigures> size) {
+    List<ProtoWriter> told = new ArrayList<>();
+    RegionSender sender = region.calls.sender();
+    new RegionBuckets(sender).find(sender.environment().routes().find(key(0)), size, told::add);
+    region.loop.elapse(1000);
+    assertEquals(1, told.size());
+    return told.getFirst();
   }
 
   @Test
