@@ -1,17 +1,19 @@
 package io.vertikv.proof.tidb;
 
+import io.vertikv.proof.run.ChildCgroup;
 import io.vertikv.proof.run.Median;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.wire.WireReply;
+import io.vertikv.tools.bench.ProcessUsage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Future;
 import java.util.Locale;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -61,8 +63,10 @@ final class TidbScanCommand extends TidbPart {
   @Override
   boolean runIn(Path folder, PrintWriter out) throws IOException, InterruptedException {
     try (TidbOnNode servers = TidbOnNode.start(folder, TidbServer.NO_CACHE, HEAP_MEGABYTES, List.of());
+        ChildCgroup limit = limitMemory(servers.node().pid());
         TidbSession session = servers.tidb().connect();
         RespWire wire = RespWire.connect(servers.node().awaitPort())) {
+      out.println(limit == null ? "no cgroup can be made, so the page cache is not limited" : "a cgroup limits the node and its page cache");
       session.execute("SET GLOBAL tidb_enable_auto_analyze = OFF",
           "CREATE TABLE wide (id BIGINT PRIMARY KEY, body BLOB)");
       NumberedRows.insert(servers.tidb(), "INSERT INTO wide SELECT id, CONCAT("
@@ -74,6 +78,12 @@ final class TidbScanCommand extends TidbPart {
       for (int i = 0; i < WARM_UP_GETS; i++) timeGet(wire);
       return measure(session, wire, out);
     }
+  }
+
+  /** Null: the system does not allow it. */
+  private static ChildCgroup limitMemory(long pid) throws IOException {
+    long leftBytes = ((4L * HEAP_MEGABYTES) << 20) - ProcessUsage.of(pid).residentBytes();
+    return ChildCgroup.ofMemory(ProcessHandle.of(pid).orElseThrow(), leftBytes).orElse(null);
   }
 
   private boolean measure(TidbSession session, RespWire wire, PrintWriter out)

@@ -101,6 +101,8 @@ final class TidbSpeedCommand extends TidbPart {
       servers.add(unistore);
       for (NodeCount count : nodes) servers.add(count == NodeCount.one ? one.tidb() : three);
       executeOnAll("SET GLOBAL tidb_enable_auto_analyze = OFF");
+      // The setup file does the same, and it saves TiDB some work.
+      executeOnAll("SET GLOBAL tidb_enable_resource_control = OFF");
       if (!sysbenchLoads().isEmpty()) measureSysbench(folder, out);
       if (loads.contains(SpeedLoad.tpcc)) measureTpcc(new GoTpcc(folder, warehouses, clients), out);
       if (loads.contains(SpeedLoad.tpch)) measureTpch(out);

@@ -1,10 +1,7 @@
 package io.vertikv.proof.chaos.cluster;
 
+import io.vertikv.proof.run.ChildCgroup;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,58 +16,18 @@ public sealed interface Starvation extends AutoCloseable {
   void close() throws IOException;
 
   static Starvation of(ProcessHandle process) throws IOException {
-    Optional<Starvation> quota = Quota.of(process);
+    Optional<Starvation> quota = ChildCgroup.ofProcessor(process, Quota.MICROS).map(Quota::new);
     return quota.isPresent() ? quota.get() : Signals.of(process);
   }
 
-  /** A child of the cgroup that the trial runs in, so all limits of that cgroup still apply. */
-  record Quota(ProcessHandle process, Path group) implements Starvation {
-    private static final Path ROOT = Path.of("/sys/fs/cgroup");
-    /** Of the kernel's default period of 100 ms. */
-    private static final String QUOTA_MICROS = "10000";
-
-    /** Empty if the system refuses any step. */
-    static Optional<Starvation> of(ProcessHandle process) throws IOException {
-      Optional<Path> parent = ownGroup().filter(Files::isWritable);
-      if (parent.isEmpty()) return Optional.empty();
-      Path group = parent.get().resolve("vertikv-starved-" + process.pid());
-      try {
-        Path version2 = Files.createDirectory(group).resolve("cpu.max");
-        Path limit = Files.exists(version2) ? version2 : group.resolve("cpu.cfs_quota_us");
-        Files.writeString(limit, QUOTA_MICROS, StandardOpenOption.WRITE);
-        move(process, group);
-        return Optional.of(new Quota(process, group));
-      } catch (IOException refused) {
-        if (Files.exists(group)) Files.delete(group);
-        return Optional.empty();
-      }
-    }
-
-    /** In version 1's hierarchy of the cpu controller, or else in the single hierarchy of version 2. */
-    private static Optional<Path> ownGroup() throws IOException {
-      Path memberships = Path.of("/proc/self/cgroup");
-      if (!Files.exists(memberships)) return Optional.empty();
-      Optional<Path> unified = Optional.empty();
-      for (String line : Files.readAllLines(memberships)) {
-        String[] fields = line.split(":", 3);
-        if (List.of(fields[1].split(",")).contains("cpu")) return Optional.of(Path.of(ROOT + "/cpu" + fields[2]));
-        if (fields[1].isEmpty()) unified = Optional.of(Path.of(ROOT + fields[2]));
-      }
-      return unified;
-    }
-
-    private static void move(ProcessHandle process, Path group) throws IOException {
-      Files.writeString(group.resolve("cgroup.procs"), Long.toString(process.pid()));
-    }
+  record Quota(ChildCgroup group) implements Starvation {
+    private static final int MICROS = 10_000;
 
     @Override
     public String method() { return "a cgroup"; }
 
     @Override
-    public void close() throws IOException {
-      if (process.isAlive()) move(process, group.getParent());
-      Files.delete(group);
-    }
+    public void close() throws IOException { group.close(); }
   }
 
   /** A shell sends the signals, and continues the process when it is told to end. */
