@@ -50,6 +50,9 @@ final class QueryGenerator {
     this.rows = rows;
     this.random = random;
     columns = table.columns.stream().map(GeneratedExpression::of).toList();
+    // TiDB warns of a default that it must round whenever it builds a scan, and it builds none for an empty range.
+    GeneratedExpression added = columns.getLast();
+    if (!isQuiet.test("SELECT CONCAT(" + added.sql() + ")" + SCAN)) warning.add(added);
   }
 
   /** @param expression no row makes it fail */

@@ -45,6 +45,15 @@ class QueryRoundTest {
   }
 
   @Test
+  void warningsAreComparedUnlessAColumnWarnsByItself() throws IOException {
+    SplittableRandom random = new SplittableRandom(1);
+    SqlTemplates rules = new SqlTemplates(List.of("tables.templates"));
+    GeneratedTable table = new GeneratedTable(rules, random, _ -> true);
+    assertTrue(new QueryGenerator(rules, table, List.of("1"), random, _ -> true).wholeTable().fixedWarnings());
+    assertFalse(new QueryGenerator(rules, table, List.of("1"), random, _ -> false).wholeTable().fixedWarnings());
+  }
+
+  @Test
   void theTrialFailsUnlessMostQueriesArePushedDown() {
     QueryReport report = new QueryReport(new PrintWriter(new StringWriter()));
     assertFalse(report.passed());
