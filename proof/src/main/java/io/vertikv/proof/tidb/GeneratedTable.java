@@ -66,6 +66,8 @@ final class GeneratedTable {
 
   boolean repliesInDatums() { return statements.getLast().contains("tidb_enable_chunk_rpc = OFF"); }
 
+  boolean indexesPrefixOf(String column) { return statements.stream().anyMatch(sql -> sql.contains(column + "(2)")); }
+
   /** In writes. */
   boolean ignoresDivisionByZero() { return !statements.getLast().matches(".*(DEFAULT|DIVISION_BY_ZERO).*"); }
 

@@ -3,12 +3,13 @@ package io.vertikv.proof.tidb;
 import io.vertikv.proof.tidb.GeneratedTable.GeneratedColumn;
 import io.vertikv.proof.tidb.GeneratedTable.GeneratedIndex;
 import io.vertikv.proof.tidb.SqlTemplates.SqlTemplate;
+import io.vertikv.proof.tidb.TidbSession.TidbAnswer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
@@ -30,7 +31,7 @@ final class QueryGenerator {
   private final List<String> rows;
   private final RandomGenerator random;
   private final List<GeneratedExpression> columns;
-  private final Predicate<String> isQuiet;
+  private final Function<String, TidbAnswer> oracle;
   /** For filters, orders, groups and aggregates. */
   private final List<GeneratedExpression> reusable = new ArrayList<>();
   private final List<GeneratedExpression> nestable = new ArrayList<>();
@@ -38,13 +39,10 @@ final class QueryGenerator {
   /** By the query or expression that is being made. */
   private final List<GeneratedExpression> used = new ArrayList<>();
 
-  /**
-   * @param rows their numbers
-   * @param isQuiet says whether the oracle answers a query without a warning
-   */
+  /** @param rows their numbers */
   QueryGenerator(SqlTemplates rules, GeneratedTable table, List<String> rows, RandomGenerator random,
-      Predicate<String> isQuiet) {
-    this.isQuiet = isQuiet;
+      Function<String, TidbAnswer> oracle) {
+    this.oracle = oracle;
     this.rules = rules;
     this.table = table;
     this.rows = rows;
@@ -52,7 +50,7 @@ final class QueryGenerator {
     columns = table.columns.stream().map(GeneratedExpression::of).toList();
     // TiDB warns of a default that it must round whenever it builds a scan, and it builds none for an empty range.
     GeneratedExpression added = columns.getLast();
-    if (!isQuiet.test("SELECT CONCAT(" + added.sql() + ")" + SCAN)) warning.add(added);
+    if (warns("SELECT CONCAT(" + added.sql() + ")" + SCAN)) warning.add(added);
   }
 
   /** @param expression no row makes it fail */
@@ -168,10 +166,20 @@ final class QueryGenerator {
   /** TiDB replaces the subqueries by constants of the column's type before it plans. */
   private String range(GeneratedIndex index) {
     String column = index.columns().getFirst().name();
-    return " WHERE " + column
-        + SqlTemplates.fill(" {IS NULL|IS NOT NULL|{=|<|<=|>|>=|<>} {stored}|IN ({stored}, {stored})}",
-            random, _ -> "(SELECT " + column + SCAN + " WHERE n = " + pick(rows) + ")");
+    String condition = SqlTemplates.fill(" {IS NULL|IS NOT NULL|{=|<|<=|>|>=|<>} {stored}|IN ({stored}, {stored})}",
+        random, _ -> "(SELECT " + column + SCAN + " WHERE n = " + pick(rows) + ")");
+    return " WHERE " + column + (prefixBreaksOrder(column) ? " IS NOT NULL" : condition);
   }
+
+  /** TiDB's ranges then miss rows: 'a b' is above 'a' but its prefix is not, and 'ssa' may equal 'ßa'. */
+  private boolean prefixBreaksOrder(String column) {
+    String values = "(SELECT " + column + " v, LEFT(" + column + ", 2) prefix" + SCAN + ")";
+    String pairs = "SELECT 1 FROM " + values + " a, " + values + " b WHERE (a.v >= b.v AND a.prefix < b.prefix)"
+        + " OR (a.v > b.v AND a.prefix = b.v AND CHAR_LENGTH(b.v) < 2)";
+    return table.indexesPrefixOf(column) && !oracle.apply(pairs).rows().isEmpty();
+  }
+
+  private boolean warns(String sql) { return !oracle.apply(sql).warnings().isEmpty(); }
 
   private String numbers() {
     return "SELECT n, " + column(choose("{int|real|decimal}")).sql() + " v" + SCAN;
@@ -181,7 +189,7 @@ final class QueryGenerator {
   private String groupKey() {
     GeneratedExpression key = unrounded(operand(pick(KINDS)));
     boolean tooLong = key.kind().equals("decimal") && !key.arguments().isEmpty()
-        && !isQuiet.test("SELECT /*+ HASH_AGG() */ COUNT(*)" + SCAN + " GROUP BY " + key.sql());
+        && warns("SELECT /*+ HASH_AGG() */ COUNT(*)" + SCAN + " GROUP BY " + key.sql());
     return (tooLong ? column("decimal") : key).sql();
   }
 

@@ -77,7 +77,7 @@ final class QueryRound {
     // TiDB refuses a bound that does not fit its column.
     for (String split : table.splits) if (oracle.ask(split).error() == null) ours.execute(split);
     rows = oracle.rows("SELECT n FROM t ORDER BY n").stream().map(List::getFirst).toList();
-    generator = new QueryGenerator(rules, table, rows, random, sql -> oracle.ask(sql).warnings().isEmpty());
+    generator = new QueryGenerator(rules, table, rows, random, oracle::ask);
   }
 
   private void onBoth(List<String> statements) {

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class QueryRoundTest {
+  private static final TidbAnswer WARNED = new TidbAnswer(List.of(), List.of(new Diagnostic(1292, "")), null);
+
   private static boolean agree(String sql, TidbAnswer expected, TidbAnswer actual) {
     return QueryRound.agree(new GeneratedQuery("", sql, "", List.of()), expected, actual);
   }
@@ -33,13 +35,13 @@ class QueryRoundTest {
     assertFalse(agree("", rows("a", "a", "b"), rows("a", "b", "b")));
     assertFalse(agree("", rows(), error(1690)));
     assertFalse(agree("", error(1105), error(1690)));
-    assertFalse(agree("", rows(), new TidbAnswer(List.of(), List.of(new Diagnostic(1292, "")), null)));
+    assertFalse(agree("", rows(), WARNED));
   }
 
   @Test
   void rowsAndErrorsAreComparedEvenIfWarningsDependOnThePlan() {
     GeneratedQuery query = new GeneratedQuery("", "", "", List.of(), false);
-    assertTrue(QueryRound.agree(query, rows(), new TidbAnswer(List.of(), List.of(new Diagnostic(1292, "")), null)));
+    assertTrue(QueryRound.agree(query, rows(), WARNED));
     assertFalse(QueryRound.agree(query, rows("a"), rows("b")));
     assertFalse(QueryRound.agree(query, rows(), error(1292)));
   }
@@ -49,8 +51,8 @@ class QueryRoundTest {
     SplittableRandom random = new SplittableRandom(1);
     SqlTemplates rules = new SqlTemplates(List.of("tables.templates"));
     GeneratedTable table = new GeneratedTable(rules, random, _ -> true);
-    assertTrue(new QueryGenerator(rules, table, List.of("1"), random, _ -> true).wholeTable().fixedWarnings());
-    assertFalse(new QueryGenerator(rules, table, List.of("1"), random, _ -> false).wholeTable().fixedWarnings());
+    assertTrue(new QueryGenerator(rules, table, List.of("1"), random, _ -> rows()).wholeTable().fixedWarnings());
+    assertFalse(new QueryGenerator(rules, table, List.of("1"), random, _ -> WARNED).wholeTable().fixedWarnings());
   }
 
   @Test
@@ -74,7 +76,7 @@ class QueryRoundTest {
     SplittableRandom random = new SplittableRandom(seed);
     SqlTemplates rules = new SqlTemplates(List.of("tables.templates"));
     GeneratedTable table = new GeneratedTable(rules, random, _ -> true);
-    QueryGenerator generator = new QueryGenerator(rules, table, List.of("1"), random, _ -> true);
+    QueryGenerator generator = new QueryGenerator(rules, table, List.of("1"), random, _ -> rows());
     return Stream
         .concat(table.statements.stream(), TidbQueriesCommand.templates(TidbQueriesCommand.TEMPLATE_FILES).stream()
             .map(template -> generator.expression(template).sql() + generator.plan().sql()))
