@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
  */
 final class QueryGenerator {
   private static final List<String> KINDS = List.of("int", "real", "decimal", "string", "time", "duration", "json");
+  private static final int CANNOT_CONVERT = 3854;
   private static final int NESTED_CHARS_MAX = 160;
   /** TiDB computes all that contains these row by row, and that code skips arguments that its code for batches computes. */
   private static final List<String> ROW_BY_ROW = List.of("JSON_VALID", "NOT {json}", "{vector}");
@@ -199,7 +200,13 @@ final class QueryGenerator {
     return rounded ? column("decimal") : wanted;
   }
 
-  private String sortKey() { return operand(pick(KINDS)).sql() + maybe(" DESC"); }
+  /** When TiDB moves a top-N below a projection, its warning of bytes that are no text becomes an error. */
+  private String sortKey() {
+    GeneratedExpression key = operand(pick(KINDS));
+    boolean fails = warning.contains(key) && oracle.apply("SELECT CONCAT(" + key.sql() + ")" + SCAN).warnings().stream()
+        .anyMatch(each -> each.code() == CANNOT_CONVERT);
+    return (fails ? "n" : key.sql()) + maybe(" DESC");
+  }
 
   private String limit() { return choose(" LIMIT {||1, }{1|2|5|70}"); }
 
