@@ -67,7 +67,19 @@ final class QueryGenerator {
     String sql = SqlTemplates.fill(template.text(), random, hole -> argument(hole, true));
     // TiDB computes a function of constants itself.
     if (used.isEmpty()) sql = SqlTemplates.fill(template.text(), random, hole -> argument(hole, false));
+    if (template.text().matches(".*\\bLIKE.*")) sql = byCharacters(sql);
     return new GeneratedExpression(template.name(), "(" + sql + ")", template.text(), List.copyOf(used));
+  }
+
+  /** Under utf8mb4_0900_bin, a LIKE that TiDB's planner has copied matches by bytes. */
+  private String byCharacters(String like) {
+    String other = like;
+    for (GeneratedColumn column : table.columns)
+      if (column.type().endsWith("0900_bin"))
+        other = other.replace(column.name(), "(" + column.name() + " COLLATE utf8mb4_bin)");
+    if (other.equals(like)) return like;
+    String differing = "SELECT n" + SCAN + " GROUP BY n HAVING MAX(" + like + ") <> MAX(" + other + ")";
+    return oracle.apply(differing).rows().isEmpty() ? like : other;
   }
 
   private String argument(String hole, boolean mayBeConstant) {

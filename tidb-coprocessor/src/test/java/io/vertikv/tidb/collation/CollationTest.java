@@ -86,7 +86,7 @@ class CollationTest {
   @CsvSource({"-46, banana, %an_, true", "-46, banana, %an, false", "-46, '', %%, true", "-46, 'k ', k, false",
       "-46, 5%, 5!%, true", "-46, 55, 5!%, false", "-46, 5!, 5!, true", "-46, é, _, true", "-63, é, __, true",
       "63, é, _, true", "-45, Été, e%E, true", "-224, ß, ss, false", "-224, 🐟, 🐈, false", "-45, 🐟, 🐈, true",
-      "-28, 键，值。, %值%, true", "-248, 键，值。, %表%, false"})
+      "-28, 键，值。, %值%, true", "-248, 键，值。, %表%, false", "-309, é, _, true"})
   void likeMatchesCharacterByCharacter(int id, String text, String pattern, boolean matches) {
     assertEquals(matches, new LikeMatcher(type(id), budget).matches(bytes(text), bytes(pattern), '!'));
   }
