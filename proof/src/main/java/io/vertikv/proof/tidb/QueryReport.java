@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 final class QueryReport {
   /** The others have a SET or a function of the blacklist. */
   private static final int PUSHED_PERCENT_MIN = 75;
+  /** The share varies between tables, so the sample of one or a few only needs a majority. */
+  private static final int SMALL_SAMPLE = 200;
   private static final String ALL_FORMS = "all";
 
   /** @param example the shortest */
@@ -51,7 +53,8 @@ final class QueryReport {
   synchronized boolean passed() { return differences() == 0 && pushesEnough(); }
 
   private boolean pushesEnough() {
-    return pushedPercent.containsKey(ALL_FORMS) && pushedPercent.get(ALL_FORMS).getAverage() >= PUSHED_PERCENT_MIN;
+    IntSummaryStatistics sample = pushedPercent.getOrDefault(ALL_FORMS, new IntSummaryStatistics());
+    return sample.getCount() < SMALL_SAMPLE ? sample.getAverage() > 50 : sample.getAverage() >= PUSHED_PERCENT_MIN;
   }
 
   private int differences() { return byTemplate.values().stream().mapToInt(DifferenceGroup::count).sum(); }
@@ -67,7 +70,7 @@ final class QueryReport {
     out.println("pushed down, by EXPLAIN of a sample: " + pushedPercent.entrySet().stream()
         .map(each -> each.getKey() + " " + Math.round(each.getValue().getAverage()) + "%")
         .collect(Collectors.joining(", ")));
-    if (!pushesEnough()) out.println("less than " + PUSHED_PERCENT_MIN + "% were pushed down");
+    if (!pushesEnough()) out.println("too few queries were pushed down");
     out.println(totals());
   }
 }

@@ -64,6 +64,8 @@ class QueryRoundTest {
     assertTrue(report.passed());
     report.explained("values", QueryRound.pushes(error(1105), "Agg"));
     assertFalse(report.passed());
+    for (int i = 0; i < 300; i++) report.explained("values", i % 3 > 0);
+    assertFalse(report.passed());
   }
 
   @Test
