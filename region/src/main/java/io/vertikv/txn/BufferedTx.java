@@ -2,6 +2,7 @@ package io.vertikv.txn;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.txn.lease.RetentionLeases;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -180,6 +181,9 @@ public abstract class BufferedTx extends AbstractTx {
 
       @Override
       public byte[] value() { return cursor.value(); }
+
+      @Override
+      public Span value(Span into) { return cursor.value(into); }
 
       @Override
       public void close() { cursor.close(); }

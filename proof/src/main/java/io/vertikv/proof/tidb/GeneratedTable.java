@@ -69,7 +69,9 @@ final class GeneratedTable {
   boolean indexesPrefixOf(String column) { return statements.stream().anyMatch(sql -> sql.contains(column + "(2)")); }
 
   /** In writes. */
-  boolean ignoresDivisionByZero() { return !statements.getLast().matches(".*(DEFAULT|DIVISION_BY_ZERO).*"); }
+  boolean ignoresDivisionByZero() {
+    return !statements.getLast().matches(".*(DEFAULT|DIVISION_BY_ZERO).*");
+  }
 
   boolean isStrict() { return statements.getLast().matches(".*(DEFAULT|STRICT_ALL_TABLES).*"); }
 

@@ -86,7 +86,7 @@ final class TidbFaultsCommand extends TidbPart {
       tpcc.check(second);
       AcknowledgedRows.check(second, acknowledged);
       out.printf(Locale.ROOT, "the cluster passes the checks, with %,d orders and all %,d acknowledged rows%n",
- GoTpcc.orders(second), acknowledged.cardinality());
+          GoTpcc.orders(second), acknowledged.cardinality());
       return backedUp;
     }
   }

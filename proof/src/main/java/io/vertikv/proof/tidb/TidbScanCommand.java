@@ -66,7 +66,9 @@ final class TidbScanCommand extends TidbPart {
         ChildCgroup limit = limitMemory(servers.node().pid());
         TidbSession session = servers.tidb().connect();
         RespWire wire = RespWire.connect(servers.node().awaitPort())) {
-      out.println(limit == null ? "no cgroup can be made, so the page cache is not limited" : "a cgroup limits the node and its page cache");
+      out.println(limit == null
+          ? "no cgroup can be made, so the page cache is not limited"
+          : "a cgroup limits the node and its page cache");
       session.execute("SET GLOBAL tidb_enable_auto_analyze = OFF",
           "CREATE TABLE wide (id BIGINT PRIMARY KEY, body BLOB)");
       NumberedRows.insert(servers.tidb(), "INSERT INTO wide SELECT id, CONCAT("

@@ -43,6 +43,11 @@ public final class CommitRecord {
 
   static byte[] value(Span record) { return value(record.bytes(), record.at(), record.length()); }
 
+  static Span narrowToValue(Span record) {
+    expectHead(record.bytes(), record.at(), record.length());
+    return record.of(record.bytes(), record.at() + HEAD_BYTES, record.length() - HEAD_BYTES);
+  }
+
   private static byte[] value(byte[] bytes, int at, int length) {
     expectHead(bytes, at, length);
     return Arrays.copyOfRange(bytes, at + HEAD_BYTES, at + length);

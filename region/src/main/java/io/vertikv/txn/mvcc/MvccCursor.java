@@ -43,5 +43,8 @@ public final class MvccCursor implements Cursor {
   public byte[] value() { return CommitRecord.value(records.value(record)); }
 
   @Override
+  public Span value(Span into) { return CommitRecord.narrowToValue(records.value(into)); }
+
+  @Override
   public void close() { records.close(); }
 }

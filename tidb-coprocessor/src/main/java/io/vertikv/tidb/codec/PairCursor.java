@@ -18,7 +18,7 @@ public interface PairCursor extends AutoCloseable {
   /** True if {@link #value} would end the request, since the client has to resolve a lock. */
   boolean isLocked();
 
-  /** Null: deleted. */
+  /** Valid until the cursor moves. Null: deleted. */
   Span value();
 
   long commitTs();

@@ -66,7 +66,9 @@ public record TikvMethod(String name, int code, ErrorField error, Function<Proto
     return new TikvMethod(name, STEPS + number, ErrorField.NONE, decoder);
   }
 
-  public TikvMethod with(Flow other) { return new TikvMethod(name, code, error, decoder, other, returnsMany, encoding); }
+  public TikvMethod with(Flow other) {
+    return new TikvMethod(name, code, error, decoder, other, returnsMany, encoding);
+  }
 
   public TikvMethod returningMany() { return new TikvMethod(name, code, error, decoder, flow, true, encoding); }
 

@@ -81,7 +81,6 @@ final class TikvRangeCommands {
     if (value == null && !withAbsent) return;
     keysLeft--;
     found.add(RespReply.bulk(key));
-    if (!keysOnly)
-      found.add(value == null ? RespReply.NIL : new RespReply.Bulk(value.bytes(), value.at(), value.length()));
+    if (!keysOnly) found.add(value == null ? RespReply.NIL : RespReply.bulk(value.toByteArray()));
   }
 }

@@ -25,8 +25,10 @@ public record KeyVersion(long startTs, long commitTs, long previousTs, long lock
 
   /** The value is not copied. @throws MalformedBytes it is none */
   public static KeyVersion decode(byte[] stored) {
-    if (stored == null) return NONE;
-    ByteReader in = new ByteReader(stored);
+    return stored == null ? NONE : read(new ByteReader(stored));
+  }
+
+  static KeyVersion read(ByteReader in) {
     in.expectVersion(VERSION, "a key's version");
     KeyVersion read = new KeyVersion(in.varint(), in.varint(), in.varint(), in.varint(), in.varint(),
         in.u8() == 0 ? null : in.raw(in.remaining(), new Span()));

@@ -28,16 +28,16 @@ public final class TxnKey {
   private KeyLock lock;
   private long versionsRead;
 
-  TxnKey(Tx tx, byte[] place, byte[] head, byte[] lock) {
+  TxnKey(Tx tx, byte[] place, KeyVersion head, byte[] lock) {
     this.tx = tx;
     this.place = place;
-    this.head = KeyVersion.decode(head);
+    this.head = head;
     this.lock = KeyLock.decode(lock);
   }
 
   public static TxnKey of(Tx tx, byte[] key) {
     byte[] place = TxnRows.KEYS.place(key);
-    return new TxnKey(tx, place, tx.get(place), tx.get(TxnRows.lock(place)));
+    return new TxnKey(tx, place, KeyVersion.decode(tx.get(place)), tx.get(TxnRows.lock(place)));
   }
 
   /** The rows that {@link #of} reads. */

@@ -1,6 +1,9 @@
 package io.vertikv.tikv.mvcc;
 
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
@@ -14,6 +17,9 @@ public final class TxnScan implements AutoCloseable {
   private final Tx tx;
   private final KeyRange range;
   private final Direction direction;
+  private final Span stored = new Span();
+  /** An array for each head would make a long scan cause frequent pauses of the garbage collector. */
+  private final ByteWriter headBytes = new ByteWriter();
   /** Null: not open. */
   private Cursor cursor;
   /** Where the cursor is; null: at the end. */
@@ -26,17 +32,17 @@ public final class TxnScan implements AutoCloseable {
     this.direction = direction;
   }
 
-  /** Null at the end. */
+  /** Null at the end. The next call overwrites the bytes of the key's value. */
   public TxnKey next() {
     if (cursor == null) open(range);
     while (row != null) {
       byte[] place = TxnRows.KEYS.startOf(row);
       int kindAt = place.length - 1;
-      byte[] head = null;
+      KeyVersion head = null;
       byte[] lock = null;
       int skipped = 0;
       do {
-        if (row[kindAt] == TxnRows.HEAD) head = cursor.value();
+        if (row[kindAt] == TxnRows.HEAD) head = readHead();
         else if (row[kindAt] == TxnRows.LOCK) lock = cursor.value();
         else if (++skipped == SKIPPED_ROWS_MAX) {
           open(direction == Direction.FORWARD
@@ -46,9 +52,16 @@ public final class TxnScan implements AutoCloseable {
         }
         step();
       } while (row != null && row.length > kindAt && Arrays.equals(row, 0, kindAt, place, 0, kindAt));
-      if (head != null || lock != null) return new TxnKey(tx, place, head, lock);
+      if (head != null || lock != null) return new TxnKey(tx, place, head == null ? KeyVersion.NONE : head, lock);
     }
     return null;
+  }
+
+  private KeyVersion readHead() {
+    cursor.value(stored);
+    headBytes.clear();
+    headBytes.raw(stored.bytes(), stored.at(), stored.length());
+    return KeyVersion.read(new ByteReader(headBytes.buffer(), 0, headBytes.length()));
   }
 
   private void open(KeyRange rest) {

@@ -22,10 +22,14 @@ public final class CoprocessorMethod {
   static final int DATA = 2;
   static final int LOCKED = 3;
   static final int OTHER_ERROR = 4;
-  /** Only nodes know it. */
+  // Only nodes know these two fields of the response, and one of the request. A node that ignores them runs the whole page.
   static final int NEEDS_SETUP = 10_000;
+  static final int NEEDS_TIME = 10_001;
+  static final int ONLY_IF_SHORT = 10_100;
   private static final TikvMethod.ErrorField ERROR = new TikvMethod.ErrorField(OTHER_ERROR, false);
   private static final TikvMethod.Flow SEND = ClientTimestamps.checking(START_TS);
+  private static final TikvMethod.Flow SEND_SHORT_FIRST = ClientTimestamps.checking(START_TS,
+      CoprocessorMethod::sendShortFirst);
   private static final int TAG_OF_FIRST = 0x0A;
   private static final int TAG_OF_SECOND = 0x12;
 
@@ -39,10 +43,20 @@ public final class CoprocessorMethod {
   private static void begin(RegionSender sender, AddressedCall call, Consumer<CallResult> done) {
     if (!sender.environment().version().supports(Feature.TIDB))
       throw CallEnded.refused("TiDB needs cluster version " + Feature.TIDB.since() + ": upgrade all nodes");
-    SEND.begin(sender, call, result -> {
+    TikvMethod.Flow send = PlanCall.mayBeShort(call.request()) ? SEND_SHORT_FIRST : SEND;
+    send.begin(sender, call, result -> {
       ProtoMessage response = result.message();
       if (response != null && response.flag(NEEDS_SETUP)) sender.reportMissingSetup(response.text(OTHER_ERROR));
       done.accept(result);
+    });
+  }
+
+  /** A short plan must not wait behind the pages of long scans, and only running it shows that it is short. */
+  private static void sendShortFirst(RegionSender sender, AddressedCall call, Consumer<CallResult> done) {
+    sender.send(call.plus(ONLY_IF_SHORT, 1), result -> {
+      ProtoMessage response = result.message();
+      if (response != null && response.flag(NEEDS_TIME)) sender.send(call.plus(ONLY_IF_SHORT, 0), done);
+      else done.accept(result);
     });
   }
 

@@ -9,6 +9,7 @@ import io.vertikv.tidb.type.PlanBudget;
 import io.vertikv.tidb.type.PlanRefused;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallLimits;
+import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionCall;
 import io.vertikv.tikv.call.RegionMessages;
 import io.vertikv.tikv.percolator.ReadView;
@@ -21,6 +22,12 @@ import java.util.function.LongSupplier;
 final class PlanCall implements RegionCall {
   /** TiKV's default, and TiDB's timeout. */
   private static final long MILLIS_MAX = 60_000;
+  /** About 2,000 rows, or 2 ms: no longer than the cold reads whose workers it uses. */
+  private static final long SHORT_STEPS = 1 << 19;
+  private static final int SHORT_REQUEST_BYTES = 32 << 10;
+  /** TiDB doubles the rows that it asks for with each page of a scan. */
+  private static final int SHORT_PAGE_ROWS = 1024;
+  private static final int PAGE_ROWS = 10;
   private static final int CONTEXT = 1;
   private static final int EPOCH = 2;
   private static final int MAX_EXECUTION_MILLIS = 14;
@@ -41,6 +48,7 @@ final class PlanCall implements RegionCall {
   private final LongSupplier nanoTime;
   private final long arrivedNanos;
   private final long nanosMax;
+  private final boolean onlyIfShort;
 
   PlanCall(ProtoMessage request, LongSupplier nanoTime) {
     this.request = request;
@@ -49,13 +57,18 @@ final class PlanCall implements RegionCall {
     arrivedNanos = nanoTime.getAsLong();
     long millis = request.message(CONTEXT).number(MAX_EXECUTION_MILLIS);
     nanosMax = TimeUnit.MILLISECONDS.toNanos(millis > 0 ? Math.min(millis, MILLIS_MAX) : MILLIS_MAX);
+    onlyIfShort = request.flag(CoprocessorMethod.ONLY_IF_SHORT) && mayBeShort(request);
+  }
+
+  static boolean mayBeShort(ProtoMessage request) {
+    return request.length() <= SHORT_REQUEST_BYTES && request.number(PAGE_ROWS) <= SHORT_PAGE_ROWS;
   }
 
   @Override
   public Mode mode() { return Mode.READ; }
 
   @Override
-  public boolean mayRunLong() { return true; }
+  public boolean mayRunLong() { return !onlyIfShort; }
 
   @Override
   public ProtoWriter run(Tx tx, KeyRange bounds) {
@@ -90,10 +103,20 @@ final class PlanCall implements RegionCall {
         new ProtoWriter().message(SCAN_DETAILS, page.details()).message(TIME_DETAILS, times));
   }
 
+  @SuppressWarnings("ThreadPriorityCheck") // only latency depends on the yield
   private PlanBudget budget(Tx tx) {
     return new PlanBudget() {
+      private long spent;
+
       @Override
-      public void spend(long steps) { requireTime(); }
+      public void spend(long steps) {
+        requireTime();
+        spent += steps;
+        // If scans take all processors, a woken event loop otherwise waits for the end of a time slice.
+        if (!onlyIfShort) Thread.yield();
+        else if (spent > SHORT_STEPS)
+          throw new CallEnded(CallResult.of(new ProtoWriter().flag(CoprocessorMethod.NEEDS_TIME, true)));
+      }
 
       @Override
       public void keep(long bytes) { tx.execution().keep(bytes); }

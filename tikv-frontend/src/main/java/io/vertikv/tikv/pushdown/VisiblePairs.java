@@ -34,7 +34,8 @@ final class VisiblePairs implements PairCursor {
     KeyRange region = TxnRows.KEYS.range(TxnRows.KEYS.keyAt(bounds.start()), TxnRows.KEYS.keyAt(bounds.end()));
     return (start, end, descending) -> {
       KeyRange rows = TxnRows.KEYS.range(start, end);
-      if (!rows.isEmpty() && !region.contains(rows)) throw CallEnded.refused("Request range exceeds bound of the region");
+      if (!rows.isEmpty() && !region.contains(rows))
+        throw CallEnded.refused("Request range exceeds bound of the region");
       return new VisiblePairs(
           new TxnScan(tx, rows.intersect(bounds), descending ? Direction.BACKWARD : Direction.FORWARD), view);
     };

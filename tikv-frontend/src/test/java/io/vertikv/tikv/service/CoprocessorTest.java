@@ -118,6 +118,18 @@ class CoprocessorTest {
   }
 
   @Test
+  void onlyLongPlansUseTheWorkersForLongOperations() {
+    write("Put", 1, 1000, 10);
+    assertEquals(999, handles(call(request(15, scan(false)))).size());
+    assertEquals(0, region.longOperations);
+    int before = region.operations;
+    assertEquals(999, handles(call(request(15, scan(false), selection(NOT, 400)))).size());
+    assertEquals(List.of(2, 1), List.of(region.operations - before, region.longOperations));
+    assertEquals(999, handles(call(request(15, scan(false), selection(NOT, 400)).number(10, 4096))).size());
+    assertEquals(List.of(3, 2), List.of(region.operations - before, region.longOperations));
+  }
+
+  @Test
   void onlyALongPageAnnouncesBuckets() {
     int latestBucketsVersion = 12;
     write("Put", 1, 1000, 10);

@@ -23,6 +23,7 @@ import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.wire.OperationReader;
 import io.vertikv.txn.route.wire.PortableOperation;
@@ -47,6 +48,7 @@ final class MemoryRegion implements RegionGateway {
   /** Gives the failure of the next operation, or null to run it. */
   Supplier<RegionFailure> failures = () -> null;
   int operations;
+  int longOperations;
   private final OperationReader reader;
   private final List<Runnable> waiting = new ArrayList<>();
   private long lastTs;
@@ -69,6 +71,7 @@ final class MemoryRegion implements RegionGateway {
   public void submit(RegionOperation operation) {
     loop.execute(() -> {
       operations++;
+      if (operation.is(OperationTrait.MAY_RUN_LONG)) longOperations++;
       RegionFailure failure = failures.get();
       if (failure != null) {
         operation.failed(failure);

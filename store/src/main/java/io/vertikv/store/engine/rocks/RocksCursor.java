@@ -22,6 +22,9 @@ final class RocksCursor implements EngineCursor {
 
   private static final int SCRATCH_BYTES = 256;
   private static final int SCRATCH_BYTES_MAX = 4096;
+  /** A larger array is worth its allocation only after so many entries have not fitted. */
+  private static final int MISFITS_OF_LONG_SCAN = 8;
+  private static final int LONG_SCAN_SCRATCH_BYTES_MAX = 128 << 10;
 
   private final RocksReads reads;
   private final Family family;
@@ -32,6 +35,7 @@ final class RocksCursor implements EngineCursor {
   private final RocksIterator iterator;
   /** Copying an entry through this array is faster than letting native code allocate one. */
   private byte[] scratch = new byte[SCRATCH_BYTES];
+  private int misfits;
   private Place place = Place.BEFORE_FIRST;
   private boolean cameBackwards;
   private boolean failed;
@@ -128,7 +132,8 @@ final class RocksCursor implements EngineCursor {
   }
 
   private byte[] outgrown(byte[] read) {
-    if (read.length <= SCRATCH_BYTES_MAX) scratch = new byte[Math.min(2 * read.length, SCRATCH_BYTES_MAX)];
+    int bytesMax = ++misfits < MISFITS_OF_LONG_SCAN ? SCRATCH_BYTES_MAX : LONG_SCAN_SCRATCH_BYTES_MAX;
+    if (read.length <= bytesMax) scratch = new byte[Math.min(2 * read.length, bytesMax)];
     return read;
   }
 

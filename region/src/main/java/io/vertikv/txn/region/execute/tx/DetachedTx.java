@@ -1,7 +1,9 @@
 package io.vertikv.txn.region.execute.tx;
 
+import io.vertikv.redis.type.Reminder;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.region.Region;
@@ -203,6 +205,9 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
 
       @Override
       public byte[] value() { return rows.value(); }
+
+      @Override
+      public Span value(Span into) { return rows.value(into); }
 
       @Override
       public void close() { rows.close(); }
