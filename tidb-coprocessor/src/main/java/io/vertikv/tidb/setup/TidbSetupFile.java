@@ -2,7 +2,6 @@ package io.vertikv.tidb.setup;
 
 import io.vertikv.tidb.expression.SignatureTable;
 import io.vertikv.tidb.expression.SignatureTable.PushedSignature;
-import io.vertikv.txn.region.Rows;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.session.client.Watches;
 import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.grpc.Rpc;

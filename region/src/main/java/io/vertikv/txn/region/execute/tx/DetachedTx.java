@@ -1,6 +1,5 @@
 package io.vertikv.txn.region.execute.tx;
 
-import io.vertikv.redis.type.Reminder;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.Span;
