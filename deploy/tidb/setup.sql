@@ -9,6 +9,9 @@ SET GLOBAL tidb_ddl_enable_fast_reorg = OFF;
 -- VertiKV has no resource groups. TiDB would repeat a refused CREATE RESOURCE GROUP for minutes.
 SET GLOBAL tidb_enable_resource_control = OFF;
 
+-- TiDB's index merge returns wrong rows for ORDER BY primary key DESC LIMIT n on a table of several regions or buckets.
+SET GLOBAL tidb_enable_index_merge = OFF;
+
 -- TiDB computes these functions itself. Rows with another reason are kept.
 BEGIN;
 DELETE FROM mysql.expr_pushdown_blacklist WHERE reason = 'VertiKV setup.sql';

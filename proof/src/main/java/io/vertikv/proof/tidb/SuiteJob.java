@@ -92,6 +92,8 @@ final class SuiteJob implements AutoCloseable {
     // Some files empty the blacklist, or reset the variables of the setup file.
     try (TidbSession session = servers.tidb().connect()) {
       session.execute(Files.readString(TidbServer.SETUP));
+      // The suite expects those plans.
+      session.execute("SET GLOBAL tidb_enable_index_merge = ON");
       // With the suite's configuration TiDB never removes these rows, and parses them all every second.
       session.execute("DELETE FROM mysql.tidb_ddl_notifier");
       // TiDB repeats a refused CREATE RESOURCE GROUP once a second, by default 512 times.

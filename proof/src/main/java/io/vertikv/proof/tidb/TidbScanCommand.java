@@ -38,6 +38,8 @@ final class TidbScanCommand extends TidbPart {
   private static final int MEGABYTES_MAX = 1 << 20;
   private static final int SECONDS_MAX = 3600;
   private static final double SLOWDOWN_MAX = 3;
+  /** For the JIT compiler, whose thread delays GET too. */
+  private static final int WARM_UP_SCANS = 5;
   private static final int WARM_UP_GETS = 50_000;
   /** Without a rest, the client would take one of the node's processors. */
   private static final long REST_NANOS = 500_000;
@@ -75,9 +77,9 @@ final class TidbScanCommand extends TidbPart {
           + String.join(", ", Collections.nCopies(PIECES, "RANDOM_BYTES(" + PIECE_BYTES + ")")) + ") FROM batch",
           rows(), BATCH_ROWS);
       out.printf(Locale.ROOT, "%,d rows of %,d bytes%n", rows(), ROW_BYTES);
-      aggregate(session);
       wire.ask("SET", "key", "value");
       for (int i = 0; i < WARM_UP_GETS; i++) timeGet(wire);
+      for (int i = 0; i < WARM_UP_SCANS; i++) aggregate(session);
       return measure(session, wire, out);
     }
   }

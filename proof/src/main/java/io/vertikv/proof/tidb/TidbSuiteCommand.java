@@ -27,6 +27,7 @@ import picocli.CommandLine.Parameters;
     description = "Needs mysql-tester. Passes if no file differs more than is known.")
 final class TidbSuiteCommand extends TidbPart {
   private static final String NAMES_OTHER_HOSTS = "executor/import_into";
+  private static final int PASSED_MIN = 200;
   private static final int JOBS_MAX = 16;
 
   @Parameters(index = "0", paramLabel = "DIR", description = "The folder tests/integrationtest of TiDB's source.")
@@ -80,7 +81,7 @@ final class TidbSuiteCommand extends TidbPart {
     });
     out.printf(Locale.ROOT, "%d of %d files passed; the differences are in %s%n", passed.get(), names.size(), report);
     if (!unexpected.isEmpty()) out.println("not expected: " + String.join(" ", unexpected));
-    return unexpected.isEmpty();
+    return unexpected.isEmpty() && (!named.isEmpty() || passed.get() >= PASSED_MIN);
   }
 
   private List<String> allFiles() throws IOException {

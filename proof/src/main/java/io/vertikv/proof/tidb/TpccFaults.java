@@ -43,6 +43,7 @@ final class TpccFaults implements AutoCloseable {
   private CompletableFuture<Void> index = CompletableFuture.completedFuture(null);
   private int indexes;
   private int kills;
+  private int killsDuringIndex;
   private long orders;
 
   TpccFaults(TikvCluster cluster, List<TidbServer> servers, GoTpcc tpcc, PrintWriter out) throws IOException {
@@ -62,6 +63,7 @@ final class TpccFaults implements AutoCloseable {
       awaitOrders(servers.getFirst());
       loads.forEach(LoadProgram::requireRunning);
     } while (++kills < VICTIMS || System.nanoTime() - beganNanos < end.toNanos());
+    if (killsDuringIndex == 0) throw new TrialFailed("each index was built before its kill: use more --warehouses");
   }
 
   private void split() {
@@ -164,6 +166,7 @@ final class TpccFaults implements AutoCloseable {
   }
 
   private void reportKill(String victim) {
+    if (!index.isDone()) killsDuringIndex++;
     report("killed " + victim + (index.isDone() ? ", after the index was built" : ", while an index is being built"));
   }
 

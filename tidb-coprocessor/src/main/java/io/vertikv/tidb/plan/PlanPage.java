@@ -20,7 +20,9 @@ public final class PlanPage implements PlanBudget, AutoCloseable {
   private static final long STEPS_MAX = 1L << 30;
   private static final int STEPS_PER_KEY = 128;
   private static final int STEPS_PER_RANGE = 2048;
-  private static final int STEPS_PER_REPORT = 1 << 16;
+  /** About 100 microseconds, after which the budget may let other threads run. */
+  private static final int STEPS_PER_REPORT = 1 << 15;
+  private static final int STEPS_WORTH_KEEPING = 1 << 16;
   private static final long RESULT_BYTES = 512 << 10;
   private static final long LARGE_RESULT_BYTES = 2 << 20;
   /** A byte of the result is held as an object, in a buffer that grows, and in copies. */
@@ -118,7 +120,7 @@ public final class PlanPage implements PlanBudget, AutoCloseable {
     // A lock would discard the work that was done.
     return isLong() || resultBytes >= resultBytesMax || rows >= rowsMax || keys >= keysMax
         || bytes >= bytesMax
-        || (spent >= STEPS_PER_REPORT && cursor.isLocked());
+        || (spent >= STEPS_WORTH_KEEPING && cursor.isLocked());
   }
 
   private void cutBefore(byte[] key) {

@@ -28,6 +28,9 @@ public final class TidbSetupFile {
       -- VertiKV has no resource groups. TiDB would repeat a refused CREATE RESOURCE GROUP for minutes.
       SET GLOBAL tidb_enable_resource_control = OFF;
 
+      -- TiDB's index merge returns wrong rows for ORDER BY primary key DESC LIMIT n on a table of several regions or buckets.
+      SET GLOBAL tidb_enable_index_merge = OFF;
+
       -- TiDB computes these functions itself. Rows with another reason are kept.
       BEGIN;
       DELETE FROM mysql.expr_pushdown_blacklist WHERE reason = 'VertiKV setup.sql';

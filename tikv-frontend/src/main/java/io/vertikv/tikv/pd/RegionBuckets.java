@@ -20,12 +20,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Divides a large region into buckets, to which TiDB sends its plans in parallel. They are only a hint: any ascending keys give the same
- * answers. Nothing is stored. For the sender's loop.
+ * Divides a large region into buckets, to which TiDB sends its plans in parallel. It treats them like regions, so they may begin at any keys,
+ * and may be out of date. Nothing is stored. For the sender's loop.
  */
 public record RegionBuckets(RegionSender sender) {
   /** Each is a few pages of a plan. */
-  private static final long BUCKET_BYTES = 16 << 20;
+  private static final long BUCKET_BYTES = 64 << 20;
   private static final long BUCKET_KEYS = 250_000;
   private static final int BUCKETS_MAX = 16;
   /** A client also asks when the region has no leader, and then needs the rest of the answer. */
@@ -44,7 +44,7 @@ public record RegionBuckets(RegionSender sender) {
       long count = known == null ? 0 : Math.max(known.bytes() / BUCKET_BYTES, known.keys() / BUCKET_KEYS);
       if (count < 2) buckets.tryComplete();
       else divide(route, (int) Math.min(count, BUCKETS_MAX), buckets);
-    }));
+    })).onFailure(_ -> loop.execute(buckets::tryComplete));
   }
 
   /** A table's rows follow its indexes, and their handles are usually spread evenly. */

@@ -24,6 +24,8 @@ final class PlanCall implements RegionCall {
   private static final long MILLIS_MAX = 60_000;
   /** About 2,000 rows, or 2 ms: no longer than the cold reads whose workers it uses. */
   private static final long SHORT_STEPS = 1 << 19;
+  /** Steps do not count the waits for the disk. */
+  private static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
   private static final int SHORT_REQUEST_BYTES = 32 << 10;
   /** TiDB doubles the rows that it asks for with each page of a scan. */
   private static final int SHORT_PAGE_ROWS = 1024;
@@ -77,7 +79,7 @@ final class PlanCall implements RegionCall {
     requireTime();
     long begunNanos = nanoTime.getAsLong();
     try {
-      return response(tx, Loaded.COPROCESSOR.answer(request, VisiblePairs.snapshot(tx, view, bounds), budget(tx),
+      return response(tx, Loaded.COPROCESSOR.answer(request, VisiblePairs.snapshot(tx, view, bounds), budget(tx, begunNanos),
           tx.random()), begunNanos);
     } catch (PlanRefused refused) {
       return new ProtoWriter().text(CoprocessorMethod.OTHER_ERROR, refused.getMessage())
@@ -104,7 +106,7 @@ final class PlanCall implements RegionCall {
   }
 
   @SuppressWarnings("ThreadPriorityCheck") // only latency depends on the yield
-  private PlanBudget budget(Tx tx) {
+  private PlanBudget budget(Tx tx, long begunNanos) {
     return new PlanBudget() {
       private long spent;
 
@@ -112,10 +114,10 @@ final class PlanCall implements RegionCall {
       public void spend(long steps) {
         requireTime();
         spent += steps;
+        if (onlyIfShort && (spent > SHORT_STEPS || nanoTime.getAsLong() - begunNanos > SHORT_NANOS))
+          throw new CallEnded(CallResult.of(new ProtoWriter().flag(CoprocessorMethod.NEEDS_TIME, true)));
         // If scans take all processors, a woken event loop otherwise waits for the end of a time slice.
         if (!onlyIfShort) Thread.yield();
-        else if (spent > SHORT_STEPS)
-          throw new CallEnded(CallResult.of(new ProtoWriter().flag(CoprocessorMethod.NEEDS_TIME, true)));
       }
 
       @Override
