@@ -28,7 +28,7 @@ final class PlanCall implements RegionCall {
   private static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
   private static final int SHORT_REQUEST_BYTES = 32 << 10;
   /** TiDB doubles the rows that it asks for with each page of a scan. */
-  private static final int SHORT_PAGE_ROWS = 1024;
+  private static final int SHORT_PAGE_ROWS = 512;
   private static final int PAGE_ROWS = 10;
   private static final int CONTEXT = 1;
   private static final int EPOCH = 2;
@@ -117,7 +117,7 @@ final class PlanCall implements RegionCall {
         if (onlyIfShort && (spent > SHORT_STEPS || nanoTime.getAsLong() - begunNanos > SHORT_NANOS))
           throw new CallEnded(CallResult.of(new ProtoWriter().flag(CoprocessorMethod.NEEDS_TIME, true)));
         // If scans take all processors, a woken event loop otherwise waits for the end of a time slice.
-        if (!onlyIfShort) Thread.yield();
+        Thread.yield();
       }
 
       @Override
