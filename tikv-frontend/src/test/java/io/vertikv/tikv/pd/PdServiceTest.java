@@ -120,6 +120,14 @@ class PdServiceTest implements PdCluster {
   }
 
   @Test
+  void aSmallRegionIsFoundByItsIdWithoutBuckets() {
+    know(10, 11, 12, 13, 14);
+    List<CallResult> results = begin("GetRegionByID", new ProtoWriter().number(2, 11).flag(3, true));
+    loop.elapse(0);
+    assertArrayEquals(call("GetRegionByID", new ProtoWriter().number(2, 11)), response(results));
+  }
+
+  @Test
   void anyBytesFindTheirRegion() throws IOException {
     know(10, 11, 12, 13, 14);
     assertEquals(11, region("GetRegion", new byte[0]));
