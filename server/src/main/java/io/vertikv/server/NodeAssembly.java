@@ -112,7 +112,7 @@ public final class NodeAssembly implements NodeServices {
       return Future.succeededFuture();
     }));
     // Before the front end, which tells the other nodes when this one begins and ends to serve.
-    services.addAll(tikv.services(store.core(), frontEnd.access()));
+    services.addAll(tikv.services(store.core(), frontEnd));
     FrontEndService clients = new FrontEndService(context, frontEnd, store, member);
     served.set(clients);
     services.add(clients);

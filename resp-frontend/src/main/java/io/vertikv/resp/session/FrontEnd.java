@@ -221,6 +221,11 @@ public final class FrontEnd {
 
   public BoundCommands routes() { return routes; }
 
+  /** Of all loops, in the last whole second. Any thread. */
+  public long commandsPerSecond() {
+    return clients.loops().stream().mapToLong(loop -> loop.statistics().commandsPerSecond).sum();
+  }
+
   /** Sums of all loops, for INFO: a moment's view, not a snapshot. */
   public Statistics statistics() {
     return Statistics.of(routes, clients.loops().stream().map(FrontLoop::statistics).toList(), clients.connected(),

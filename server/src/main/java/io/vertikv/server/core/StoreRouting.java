@@ -7,6 +7,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.tikv.call.RegionSender;
+import io.vertikv.tikv.pushdown.LongPlanGate;
 import io.vertikv.tikv.service.TikvCalls;
 import io.vertikv.tikv.service.TikvMethods;
 import io.vertikv.txn.coordinate.Coordinator;
@@ -80,6 +81,8 @@ public final class StoreRouting {
     store.handle(RequestKind.ROUTES, RouteLookup.dispatcher(routes, transport));
     store.handle(RequestKind.SYNCED, StoreSyncs.handler(loop, transport, ports.storage()::whenSynced));
   }
+
+  public LongPlanGate longPlans() { return tikv.longPlans(); }
 
   private OfLoop ofLoop(StoreLoop owner) {
     Loop at = owner.loop();

@@ -2,6 +2,7 @@ package io.vertikv.server.tikv;
 
 import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.session.stats.MemoryAccount;
+import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.server.config.TikvConfig;
 import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.metrics.TikvReadings;
@@ -15,6 +16,9 @@ import java.util.stream.Stream;
 
 /** What both ports of a node share. While they are off, nothing runs. */
 public final class TikvPorts {
+  /** More than health checks and monitoring send. */
+  private static final int BUSY_COMMANDS_PER_SECOND = 100;
+
   private final NodeContext context;
   private final TikvConfig config;
   private final TikvReadings readings;
@@ -26,7 +30,10 @@ public final class TikvPorts {
   }
 
   /** One for each port that is on. May block. */
-  public List<Service> services(NodeCore core, Access access) {
+  public List<Service> services(NodeCore core, FrontEnd redis) {
+    core.routing().longPlans().limit(Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
+        () -> redis.commandsPerSecond() >= BUSY_COMMANDS_PER_SECOND);
+    Access access = redis.access();
     List<Service> all = new ArrayList<>();
     if (config.port() != 0) all.add(new TikvService(TikvApi.TXN, context, core, access, readings));
     if (config.rawPort() != 0) all.add(new TikvService(TikvApi.RAW, context, core, access, readings));

@@ -35,8 +35,8 @@ public final class CoprocessorMethod {
 
   private CoprocessorMethod() {}
 
-  public static TikvMethod of(LongSupplier nanoTime) {
-    return new TikvMethod("Coprocessor", CODE, ERROR, request -> new PlanCall(request, nanoTime),
+  public static TikvMethod of(LongSupplier nanoTime, LongPlanGate gate) {
+    return new TikvMethod("Coprocessor", CODE, ERROR, request -> new PlanCall(request, nanoTime, gate),
         CoprocessorMethod::begin).returningMany().encodedBy(CoprocessorMethod::forClient);
   }
 

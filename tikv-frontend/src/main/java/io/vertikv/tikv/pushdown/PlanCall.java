@@ -48,13 +48,15 @@ final class PlanCall implements RegionCall {
   private final ProtoMessage request;
   private final ReadView view;
   private final LongSupplier nanoTime;
+  private final LongPlanGate gate;
   private final long arrivedNanos;
   private final long nanosMax;
   private final boolean onlyIfShort;
 
-  PlanCall(ProtoMessage request, LongSupplier nanoTime) {
+  PlanCall(ProtoMessage request, LongSupplier nanoTime, LongPlanGate gate) {
     this.request = request;
     this.nanoTime = nanoTime;
+    this.gate = gate;
     view = new ReadView(request, CoprocessorMethod.START_TS, false);
     arrivedNanos = nanoTime.getAsLong();
     long millis = request.message(CONTEXT).number(MAX_EXECUTION_MILLIS);
@@ -76,11 +78,17 @@ final class PlanCall implements RegionCall {
   public ProtoWriter run(Tx tx, KeyRange bounds) {
     view.begin(tx);
     tx.execution().takeTime();
+    return onlyIfShort ? runPage(tx, bounds) : gate.run(() -> runPage(tx, bounds));
+  }
+
+  private ProtoWriter runPage(Tx tx, KeyRange bounds) {
     requireTime();
     long begunNanos = nanoTime.getAsLong();
     try {
-      return response(tx, Loaded.COPROCESSOR.answer(request, VisiblePairs.snapshot(tx, view, bounds), budget(tx, begunNanos),
-          tx.random()), begunNanos);
+      return response(tx,
+          Loaded.COPROCESSOR.answer(request, VisiblePairs.snapshot(tx, view, bounds), budget(tx, begunNanos),
+              tx.random()),
+          begunNanos);
     } catch (PlanRefused refused) {
       return new ProtoWriter().text(CoprocessorMethod.OTHER_ERROR, refused.getMessage())
           .flag(CoprocessorMethod.NEEDS_SETUP, refused.needsSetup());

@@ -11,6 +11,7 @@ import io.vertikv.tikv.gc.SafePointMethods;
 import io.vertikv.tikv.percolator.LockScan;
 import io.vertikv.tikv.percolator.TxnMethods;
 import io.vertikv.tikv.pushdown.CoprocessorMethod;
+import io.vertikv.tikv.pushdown.LongPlanGate;
 import io.vertikv.tikv.raw.RawMethods;
 import io.vertikv.tikv.wait.LockWaits;
 import io.vertikv.txn.region.RegionFailure;
@@ -26,13 +27,14 @@ import java.util.stream.Stream;
 /** All methods of a node: those of both APIs, and those that only nodes send. Any thread. */
 public final class TikvMethods {
   private final LockWaits waits = new LockWaits();
+  private final LongPlanGate longPlans = new LongPlanGate();
   private final List<TikvMethod> transactional;
   private final Map<Integer, TikvMethod> byCode;
 
   /** @param nanoTime monotonic; workers read it */
   public TikvMethods(LongSupplier nanoTime) {
     transactional = Stream.concat(TxnMethods.TABLE.stream(),
-        Stream.of(waits.lockMethod(), RangeDeletion.METHOD, CoprocessorMethod.of(nanoTime))).toList();
+        Stream.of(waits.lockMethod(), RangeDeletion.METHOD, CoprocessorMethod.of(nanoTime, longPlans))).toList();
     byCode = Stream
         .of(RawMethods.TABLE, transactional, LockScan.STEPS, waits.steps(), SafePointMethods.STEPS, GarbageSteps.STEPS,
             EtcdMethods.STEPS)
@@ -43,6 +45,8 @@ public final class TikvMethods {
   public List<TikvMethod> of(TikvApi api) {
     return api == TikvApi.RAW ? RawMethods.TABLE : transactional;
   }
+
+  public LongPlanGate longPlans() { return longPlans; }
 
   LockWaits waits() { return waits; }
 

@@ -21,6 +21,7 @@ import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.pd.PdCluster;
 import io.vertikv.tikv.pd.RegionBuckets;
 import io.vertikv.tikv.pushdown.CoprocessorMethod;
+import io.vertikv.tikv.pushdown.LongPlanGate;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -111,7 +112,8 @@ class CoprocessorTest {
   @Test
   void aPlanThatHasWaitedBeyondItsDeadlineDoesNotRun() {
     AtomicLong nanos = new AtomicLong();
-    RegionCall plan = CoprocessorMethod.of(nanos::get).decoder().apply(request(15, scan(false)).toMessage());
+    RegionCall plan = CoprocessorMethod.of(nanos::get, new LongPlanGate()).decoder()
+        .apply(request(15, scan(false)).toMessage());
     nanos.set(TimeUnit.SECONDS.toNanos(61));
     CallEnded ended = assertThrows(CallEnded.class, () -> plan.run(region.tx, TikvApi.TXN.rows()));
     assertEquals("deadline is exceeded", ended.result().reason());
@@ -248,7 +250,8 @@ class CoprocessorTest {
 
   private Response call(ProtoWriter request) {
     List<CallResult> results = new ArrayList<>();
-    region.calls.call(TikvApi.TXN, CoprocessorMethod.of(region.loop::nanoTime), request.toMessage(), results::add);
+    region.calls.call(TikvApi.TXN, CoprocessorMethod.of(region.loop::nanoTime, new LongPlanGate()), request.toMessage(),
+        results::add);
     region.loop.until(() -> !results.isEmpty());
     try {
       return Response.parseFrom(((CallResult.Answered) CoprocessorMethod.forClient(results.getFirst())).response());

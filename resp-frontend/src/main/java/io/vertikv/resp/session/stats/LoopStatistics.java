@@ -42,7 +42,7 @@ public final class LoopStatistics {
   private long commandsBefore;
   private long inputBytesBefore;
   private long outputBytesBefore;
-  long commandsPerSecond;
+  public long commandsPerSecond;
   long inputBytesPerSecond;
   long outputBytesPerSecond;
   /** Replaced when a code is new, so that readers never see a map that changes. */
