@@ -108,6 +108,7 @@ class SimRunTest {
       325979618, RANGES MERGES COLD_READS
       108508938, PLACEMENT_RULE FRONT_END CRASHES
       108509160, GRACEFUL_STOPS FALSE_SUSPICIONS
+      2283, SNAPSHOTS PLACEMENT
       """)
   void featuresThatOnceMetInAFaultHold(long seed, String names) throws InterruptedException {
     SimFeature[] features = Stream.of(names.split(" ")).map(SimFeature::valueOf).toArray(SimFeature[]::new);

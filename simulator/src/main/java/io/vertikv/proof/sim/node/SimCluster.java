@@ -190,6 +190,8 @@ public final class SimCluster implements MutatedReplica.Finder {
 
   void quarantined(long region) { quarantines.merge(region, 1, Integer::sum); }
 
+  boolean isCalm() { return calm; }
+
   public Votes votes() { return votes; }
 
   public NotifiedKeys toldKeys() { return toldKeys; }

@@ -70,7 +70,8 @@ public final class SimPlacement {
     if (host.overview().filter(overview -> !overview.record().rules().rules().isEmpty()).isPresent())
       cluster.acts(SimFeature.PLACEMENT_RULE);
     int regions = cluster.ledger().all().size();
-    host.overview().flatMap(overview -> cluster.profile().placement().next(overview.record().config(), regions))
+    host.overview()
+        .flatMap(overview -> cluster.profile().placement().next(overview.record().config(), regions, cluster.isCalm()))
         .or(this::missingRule).ifPresent(command -> host.propose(command, outcome -> {}));
   }
 

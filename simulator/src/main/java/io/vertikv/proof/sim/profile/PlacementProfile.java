@@ -146,9 +146,11 @@ public final class PlacementProfile {
   }
 
   /** What is to be said next so that the record becomes what it shall be; empty: it is. */
-  public Optional<ClusterCommand> next(PlacementConfig now, int regions) {
+  public Optional<ClusterCommand> next(PlacementConfig now, int regions, boolean healed) {
     Map<PlacementSetting, Long> wanted = new EnumMap<>(settings);
-    if (regions >= regionsMax) {
+    // Without limits regions merge, and with them they split again. Like any other fault, that must end.
+    boolean staysUnlimited = healed && now.get(PlacementSetting.SPLIT_REGION_KEYS) == NO_SPLIT;
+    if (regions >= regionsMax || staysUnlimited) {
       wanted.put(PlacementSetting.SPLIT_REGION_KEYS, NO_SPLIT);
       wanted.put(PlacementSetting.SPLIT_REGION_BYTES, NO_SPLIT);
       wanted.put(PlacementSetting.SPLIT_LOAD, NO_SPLIT);
