@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Cuts a text into tokens by PostgreSQL's rules. */
-final class SqlLexer {
+public final class SqlLexer {
   static final int TOKENS_MAX = 500_000;
   static final int NESTING_MAX = 200;
   private static final int PARAMETERS_MAX = 65_535;
@@ -32,9 +32,9 @@ final class SqlLexer {
 
   private SqlLexer(String text) { this.text = text; }
 
-  static List<SqlToken> tokens(String text) { return new SqlLexer(text).until('\0', 0); }
+  public static List<SqlToken> tokens(String text) { return new SqlLexer(text).until('\0', 0); }
 
-  static SqlError syntaxErrorAt(String text) {
+  public static SqlError syntaxErrorAt(String text) {
     return SqlState.SYNTAX_ERROR.error("syntax error at or near \"" + text + "\"");
   }
 

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 public final class SqlParser {
   private static final Set<String> OF_CODE_OR_FILES = Set.of("runscript", "script", "backup", "load", "do", "call",
       "shutdown", "checkpoint");
-  private static final Set<String> NOT_SUPPORTED = Set.of("grant", "revoke", "listen", "notify", "unlisten", "declare",
+  private static final Set<String> NOT_SUPPORTED = Set.of("listen", "notify", "unlisten", "declare",
       "fetch", "move", "close", "prepare", "execute", "lock", "reindex", "cluster", "refresh", "reassign", "import");
   private static final Set<String> ISOLATION_WORDS = Set.of("isolation", "level", "serializable", "repeatable", "read",
       "committed", "uncommitted", "not", "deferrable", ",");
@@ -33,7 +33,7 @@ public final class SqlParser {
     return switch (verb) {
       case "select", "with", "values", "table", "explain", "insert", "update", "delete", "merge" ->
         DataStatements.parse(tokens);
-      case "create", "alter", "drop", "comment" -> Definitions.parse(tokens);
+      case "create", "alter", "drop", "comment", "truncate", "grant", "revoke" -> new SqlStatement.Definition(tokens);
       case "vacuum", "analyze" -> new SqlStatement.Maintenance(verb.toUpperCase(Locale.ROOT));
       default -> {
         SqlStatement statement = ownStatement(verb, in);
@@ -65,7 +65,6 @@ public final class SqlParser {
         in.expect("all");
         yield new SqlStatement.Deallocate(null, true);
       }
-      case "truncate" -> truncate(in);
       case "copy" -> copy(in);
       default -> throw refusal(verb);
     };
@@ -123,17 +122,6 @@ public final class SqlParser {
     if (in.atEnd()) throw in.unexpected();
     String value = in.rest().stream().map(token -> token.is(",") ? ", " : token.text()).collect(Collectors.joining());
     return new SqlStatement.SetSetting(name, value, local);
-  }
-
-  private static SqlStatement truncate(TokenReader in) {
-    in.skip("table");
-    List<String> tables = new ArrayList<>();
-    do {
-      in.skip("only");
-      tables.add(Tokens.sql(in.qualifiedName()));
-    } while (in.skip(","));
-    boolean restarts = !in.skip("continue", "identity") && in.skip("restart", "identity");
-    return new SqlStatement.Truncate(tables, restarts, !in.skip("restrict") && in.skip("cascade"));
   }
 
   private static SqlStatement copy(TokenReader in) {

@@ -23,7 +23,7 @@ public final class Tokens {
   }
 
   /** Where the words stand in a row outside of brackets; the size of the list if they do not. */
-  static int find(List<SqlToken> tokens, int from, String... words) {
+  public static int find(List<SqlToken> tokens, int from, String... words) {
     int index = Math.min(from, tokens.size());
     while (index < tokens.size() && !has(tokens, index, words)) index++;
     return index;

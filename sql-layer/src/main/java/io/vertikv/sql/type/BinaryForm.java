@@ -66,6 +66,7 @@ public final class BinaryForm {
         out.appendLong(ChronoUnit.MICROS.between(EPOCH.atOffset(ZoneOffset.UTC), (OffsetDateTime) value));
       case UUID ->
         out.appendLong(((UUID) value).getMostSignificantBits()).appendLong(((UUID) value).getLeastSignificantBits());
+      default -> throw SqlError.unsupported("SKELETON");
     };
   }
 
@@ -139,6 +140,7 @@ public final class BinaryForm {
       case TIMESTAMP -> EPOCH.plus(in.getLong(), ChronoUnit.MICROS);
       case TIMESTAMPTZ -> EPOCH.plus(in.getLong(), ChronoUnit.MICROS).atOffset(ZoneOffset.UTC);
       case UUID -> new UUID(in.getLong(), in.getLong());
+      default -> throw SqlError.unsupported("SKELETON");
     };
   }
 

@@ -1,23 +1,70 @@
 package io.vertikv.sql.type;
 
 import io.vertikv.sql.error.SqlError;
+import java.util.List;
 
-/** @param array values are lists of values of the element type */
-public record ColumnType(PgType element, boolean array) {
-  private static final int UNSPECIFIED = 0;
-  private static final int UNKNOWN = 705;
+/**
+ * The type of a column or an expression.
+ *
+ * @param array values are lists of values of the element type; arrays have one dimension, and count from 1
+ * @param modifier the length or precision as PostgreSQL's atttypmod has it; -1: none
+ * @param fields of a record, if they are known; else empty
+ */
+public record ColumnType(PgType element, boolean array, int modifier, List<ResultColumn> fields) {
+  /** PostgreSQL adds the size of a length word to the modifiers of strings and numerics. */
+  public static final int MODIFIER_OFFSET = 4;
+
+  public ColumnType(PgType element, boolean array) { this(element, array, -1, List.of()); }
+
+  public static ColumnType recordOf(List<ResultColumn> fields) { return new ColumnType(PgType.RECORD, false, -1, fields); }
 
   /** Null if the client leaves the type to the server. */
   public static ColumnType ofOid(int oid) {
-    if (oid == UNSPECIFIED || oid == UNKNOWN) return null;
+    if (oid == 0 || oid == PgType.UNKNOWN.oid()) return null;
     for (PgType type : PgType.values())
       if (type.oid() == oid || type.arrayOid() == oid) return new ColumnType(type, type.arrayOid() == oid);
     throw SqlError.unsupported("the type with OID " + Integer.toUnsignedString(oid));
   }
+
+  public boolean is(PgType type) { return !array && element == type; }
+
+  /** Apart from the modifier and the fields. */
+  public boolean isSameAs(ColumnType other) { return element == other.element && array == other.array; }
+
+  public ColumnType withModifier(int other) { return other == modifier ? this : new ColumnType(element, array, other, fields); }
+
+  public ColumnType plain() { return withModifier(-1); }
+
+  public ColumnType asArray() {
+    if (array) throw SqlError.unsupported("an array of several dimensions");
+    return new ColumnType(element, true, modifier, fields);
+  }
+
+  /** Of the items of an array, or of one of the catalog's vectors; null for another type. */
+  public ColumnType item() {
+    if (array) return new ColumnType(element, false, modifier, fields);
+    return element == PgType.INT2VECTOR ? PgType.INT2.single() : element == PgType.OIDVECTOR ? PgType.OID.single() : null;
+  }
+
+  /** The subscript of the first item. */
+  public int lowerBound() { return array ? 1 : 0; }
 
   public int oid() { return array ? element.arrayOid() : element.oid(); }
 
   public int length() { return array ? -1 : element.length(); }
 
   public String sqlName() { return array ? element.sqlName() + "[]" : element.sqlName(); }
+
+  /** With the modifier, as {@code format_type} writes it. */
+  public String declaration() {
+    int size = modifier - MODIFIER_OFFSET;
+    String name = element.sqlName();
+    String single = modifier < 0 ? element == PgType.BPCHAR ? "bpchar" : name : switch (element) {
+      case NUMERIC -> name + "(" + (size >> Short.SIZE) + "," + (short) size + ")";
+      case TIME, TIMESTAMP, TIMESTAMPTZ -> name.replaceFirst(" ", "(" + modifier + ") ");
+      case INTERVAL -> name + "(" + (short) modifier + ")";
+      default -> name + "(" + size + ")";
+    };
+    return array ? single + "[]" : single;
+  }
 }

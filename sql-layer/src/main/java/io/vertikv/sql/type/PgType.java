@@ -23,12 +23,15 @@ public enum PgType {
   FLOAT8(701, 1022, 8, "double precision", "double", "float"),
   /** BigDecimal. */
   NUMERIC(1700, 1231, -1, "numeric", "decimal"),
-  /** String, as the next five. */
+  /** String, as the next four. */
   TEXT(25, 1009, -1, "text"),
   VARCHAR(1043, 1015, -1, "character varying"),
-  BPCHAR(1042, 1014, -1, "character"),
+  CHAR(18, 1002, 1, "\"char\""),
   NAME(19, 1003, 64, "name"),
   JSON(114, 199, -1, "json"),
+  /** {@link PaddedText}. */
+  BPCHAR(1042, 1014, -1, "character"),
+  /** Jsonb. */
   JSONB(3802, 3807, -1, "jsonb"),
   /** LocalDate. */
   DATE(1082, 1182, 4, "date"),
@@ -38,8 +41,32 @@ public enum PgType {
   TIMESTAMP(1114, 1115, 8, "timestamp without time zone"),
   /** OffsetDateTime. */
   TIMESTAMPTZ(1184, 1185, 8, "timestamp with time zone"),
+  /** {@link PgInterval}. */
+  INTERVAL(1186, 1187, 16, "interval"),
   /** UUID. */
-  UUID(2950, 2951, 16, "uuid");
+  UUID(2950, 2951, 16, "uuid"),
+  /** Long. */
+  OID(26, 1028, 4, "oid"),
+  /** {@link NamedOid}, as the next four. */
+  REGCLASS(2205, 2210, 4, "regclass"),
+  REGTYPE(2206, 2211, 4, "regtype"),
+  REGPROC(24, 1008, 4, "regproc"),
+  REGNAMESPACE(4089, 4090, 4, "regnamespace"),
+  REGROLE(4096, 4097, 4, "regrole"),
+  /** A List of Long, as the next. */
+  INT2VECTOR(22, 1006, -1, "int2vector"),
+  OIDVECTOR(30, 1013, -1, "oidvector"),
+  /** {@link RecordValue}. */
+  RECORD(2249, 2287, -1, "record"),
+  /** The empty String. */
+  VOID(2278, 0, 4, "void"),
+  /** String: a literal or a parameter whose place has not given it a type yet. */
+  UNKNOWN(705, 0, -2, "unknown"),
+  /** This and the following are only for the parameters of functions. */
+  ANY(2276, 0, 4, "\"any\""),
+  ANYELEMENT(2283, 2277, 4, "anyelement"),
+  ANYNONARRAY(2776, 0, 4, "anynonarray"),
+  ANYCOMPATIBLE(5077, 5078, 4, "anycompatible");
 
   /** The significant digits of a numeric without a precision. The engine computes a quotient to all of them. */
   public static final int NUMERIC_DIGITS = 80;
@@ -69,6 +96,27 @@ public enum PgType {
     for (PgType type : values())
       if (type.catalogName().equals(name) || type.sqlName.equals(name) || type.aliases.contains(name)) return type;
     return null;
+  }
+
+  /** PostgreSQL's typcategory, which guides implicit casts. */
+  public char category() {
+    return switch (this) {
+      case BOOL -> 'B';
+      case INT2, INT4, INT8, FLOAT4, FLOAT8, NUMERIC, OID, REGCLASS, REGTYPE, REGPROC, REGNAMESPACE, REGROLE -> 'N';
+      case TEXT, VARCHAR, BPCHAR, NAME -> 'S';
+      case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> 'D';
+      case INTERVAL -> 'T';
+      case INT2VECTOR, OIDVECTOR -> 'A';
+      case CHAR -> 'Z';
+      case UNKNOWN -> 'X';
+      case RECORD, VOID, ANY, ANYELEMENT, ANYNONARRAY, ANYCOMPATIBLE -> 'P';
+      default -> 'U';
+    };
+  }
+
+  /** Within its category. */
+  public boolean isPreferred() {
+    return this == BOOL || this == FLOAT8 || this == OID || this == TEXT || this == TIMESTAMPTZ || this == INTERVAL;
   }
 
   public int oid() { return oid; }

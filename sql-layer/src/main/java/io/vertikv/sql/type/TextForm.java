@@ -64,7 +64,7 @@ public final class TextForm {
       case FLOAT8 -> floating(value.toString(), FLOAT8_DIGITS);
       case NUMERIC -> bounded((BigDecimal) value).toPlainString();
       case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> TimeText.write(value, zone);
-      case INT2, INT4, INT8, TEXT, VARCHAR, BPCHAR, NAME, JSON, JSONB, UUID -> value.toString();
+      default -> value.toString();
     };
   }
 
@@ -98,6 +98,7 @@ public final class TextForm {
         case NUMERIC -> bounded(new BigDecimal(digits(text.strip())));
         case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> TimeText.read(type, text.strip(), zone);
         case UUID -> uuid(text.strip());
+      default -> throw SqlError.unsupported("SKELETON");
       };
     } catch (IllegalArgumentException malformed) {
       throw new SqlError(SqlState.INVALID_TEXT_REPRESENTATION, invalid(type, text), malformed);

@@ -135,7 +135,9 @@ public enum Feature {
   /** Leaders run the calls of TiKV's clients, the keys of their transactions are among the data, and regions have a safe point. */
   TIKV(18),
   /** Leaders run TiDB's plans and etcd's calls, and etcd's keys are among the data. */
-  TIDB(19);
+  TIDB(19),
+  /** Transactions of SQL may read committed data and share locks, and its catalog may have format 2. */
+  SQL_READ_COMMITTED(20);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -1,0 +1,2 @@
+/** The statements that change the catalog. */
+package io.vertikv.sql.ddl;

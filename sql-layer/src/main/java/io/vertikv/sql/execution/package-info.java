@@ -1,0 +1,2 @@
+/** Runs analysed statements. */
+package io.vertikv.sql.execution;

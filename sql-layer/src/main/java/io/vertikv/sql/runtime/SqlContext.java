@@ -1,0 +1,17 @@
+package io.vertikv.sql.runtime;
+
+import io.vertikv.sql.setting.SessionSettings;
+import io.vertikv.sql.store.StoredCounters;
+import io.vertikv.sql.store.Waits;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.random.RandomGenerator;
+
+/**
+ * What statements need of their connection.
+ *
+ * @param memoryBytes what one statement may take
+ * @param currentValues the last number that each sequence has given, by the id of its counter; the latest is the last
+ */
+public record SqlContext(String user, int processId, SessionSettings settings, StoredCounters.Access counters, Waits waits,
+    long memoryBytes, LinkedHashMap<Long, Long> currentValues, InstantSource clock, RandomGenerator random) {}

@@ -1,0 +1,106 @@
+package io.vertikv.sql.runtime;
+
+import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.schema.Privilege;
+import io.vertikv.sql.schema.Relation;
+import io.vertikv.sql.schema.SqlCatalog;
+import io.vertikv.sql.schema.ViewDefinition;
+import io.vertikv.sql.setting.SessionSettings;
+import io.vertikv.sql.store.StoreTransaction;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** One run of a statement, on its connection's thread. */
+public final class StatementScope {
+  public static final int VALUE_LENGTH_MAX = 16 << 20;
+  public static final String PG_CATALOG = "pg_catalog";
+
+  private final SqlContext context;
+  private final SqlEngine engine;
+  private final StoreTransaction transaction;
+  private final Instant transactionStart;
+  private final Map<Object, Object> shared = new HashMap<>();
+  private SqlCatalog catalog;
+  private long heldBytes;
+
+  public StatementScope(SqlContext context, SqlEngine engine, SqlCatalog catalog, StoreTransaction transaction, Instant transactionStart) {
+    this.context = context;
+    this.engine = engine;
+    this.catalog = catalog;
+    this.transaction = transaction;
+    this.transactionStart = transactionStart;
+  }
+
+  public SqlContext context() { return context; }
+
+  public SqlEngine engine() { return engine; }
+
+  public SqlCatalog catalog() { return catalog; }
+
+  /** After each step of a change of the schema. */
+  public void use(SqlCatalog changed) { catalog = changed; }
+
+  public StoreTransaction transaction() { return transaction; }
+
+  public Instant transactionStart() { return transactionStart; }
+
+  public ZoneId zone() { return context.settings().zone(); }
+
+  /** By a name with or without its schema; null if there is none. */
+  public Relation relation(List<String> name) {
+    if (name.size() > 2 && !name.getFirst().equals(SessionSettings.DATABASE)) throw SqlError.unsupported("a reference to another database");
+    Relation found = relation(name.size() > 1 ? name.get(name.size() - 2) : PG_CATALOG, name.getLast());
+    if (name.size() == 1) for (String schema : context.settings().searchPath()) if (found == null) found = relation(schema, name.getLast());
+    return found;
+  }
+
+  private Relation relation(String schema, String name) {
+    Relation system = engine.systemTable(schema, name);
+    return system != null ? system : catalog.relation(schema, name);
+  }
+
+  public Relation existingRelation(List<String> name) {
+    Relation found = relation(name);
+    if (found == null) throw SqlState.UNDEFINED_TABLE.error("relation \"" + String.join(".", name) + "\" does not exist");
+    return found;
+  }
+
+  /** @param through the view whose query names the relation; null if the statement does */
+  public void require(Privilege privilege, Relation relation, ViewDefinition through) {
+    // SKELETON
+  }
+
+  /** What the parts of a statement share, such as a compiled pattern. A key always has values of one class. */
+  @SuppressWarnings("unchecked")
+  public <T> T shared(Object key, Supplier<T> first) {
+    Object known = shared.get(key);
+    if (known == null) shared.put(key, known = first.get());
+    return (T) known;
+  }
+
+  /** In every loop that may be long. @throws SqlError if the statement was stopped */
+  public void check() { context.waits().check(); }
+
+  /** Before a value of so many characters or bytes is made. */
+  public void allow(long length) {
+    check();
+    if (length > VALUE_LENGTH_MAX)
+      throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a value would be longer than " + VALUE_LENGTH_MAX + " characters");
+  }
+
+  /** Before memory is kept for longer than one row. It counts until it is released, or the statement ends. */
+  public void hold(long bytes) {
+    heldBytes += bytes;
+    if (heldBytes > context.memoryBytes()) throw SqlState.OUT_OF_MEMORY.error("out of memory: the statement needs more than sql.memory");
+  }
+
+  public void release(long bytes) { heldBytes -= bytes; }
+
+  /** Whether memory that only saves time may be held. */
+  public boolean canSpare(long bytes) { return heldBytes + bytes < context.memoryBytes() / 2; }
+}

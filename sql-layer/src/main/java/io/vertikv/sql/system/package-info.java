@@ -1,0 +1,2 @@
+/** pg_catalog and information_schema, and the functions on them. */
+package io.vertikv.sql.system;

@@ -1,0 +1,56 @@
+package io.vertikv.sql.type;
+
+import java.math.BigDecimal;
+import java.time.OffsetDateTime;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+
+/** The order and the size of values of any {@link PgType}. */
+public final class SqlValues {
+  private static final int OBJECT_BYTES = 48;
+
+  private SqlValues() {}
+
+  /** Of two values of one type. Null equals null, and is greater than all others. */
+  @SuppressWarnings("unchecked")
+  public static int compare(Object one, Object other) {
+    if (one == null || other == null) return Boolean.compare(one == null, other == null);
+    if (one instanceof Long number) return number.compareTo((Long) other);
+    return switch (one) {
+      case String text -> text.compareTo((String) other);
+      // The addition makes a negative zero positive.
+      case Double number -> Double.compare(number + 0.0, (Double) other + 0.0);
+      case byte[] bytes -> Arrays.compareUnsigned(bytes, (byte[]) other);
+      case OffsetDateTime time -> OffsetDateTime.timeLineOrder().compare(time, (OffsetDateTime) other);
+      case UUID id -> Arrays.compareUnsigned(halves(id), halves((UUID) other));
+      case List<?> items -> compareRows(items.toArray(), ((List<?>) other).toArray());
+      case RecordValue row -> compare(row.values(), ((RecordValue) other).values());
+      default -> ((Comparable<Object>) one).compareTo(other);
+    };
+  }
+
+  private static long[] halves(UUID id) { return new long[]{id.getMostSignificantBits(), id.getLeastSignificantBits()}; }
+
+  public static int compareRows(Object[] one, Object[] other) { return Arrays.compare(one, other, SqlValues::compare); }
+
+  /** An estimate of the heap that a value or a row takes. */
+  public static long bytes(Object value) {
+    return OBJECT_BYTES + switch (value) {
+      case String text -> text.length();
+      case byte[] bytes -> bytes.length;
+      case PaddedText text -> text.text().length();
+      case BigDecimal number -> number.precision();
+      case Object[] row -> sum(Arrays.asList(row));
+      case List<?> items -> sum(items);
+      case RecordValue row -> sum(row.values());
+      case null, default -> 0;
+    };
+  }
+
+  private static long sum(List<?> values) {
+    long sum = 0;
+    for (Object value : values) sum += bytes(value);
+    return sum;
+  }
+}
