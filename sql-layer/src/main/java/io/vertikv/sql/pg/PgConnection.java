@@ -3,7 +3,7 @@ package io.vertikv.sql.pg;
 import io.vertikv.client.VertikvClient;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
-import io.vertikv.sql.h2.SqlContext;
+import io.vertikv.sql.runtime.SqlContext;
 import io.vertikv.sql.session.SqlSession;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.Waits;
@@ -14,6 +14,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -142,8 +143,8 @@ final class PgConnection {
       loop.owner().cancelTimer(loginTimer);
       out.send('K', body -> body.appendInt(id).appendInt(secret));
       SqlContext context = new SqlContext(login.user(), id, settings, shared.counters().through(client.raw(), waits),
-          waits, shared.options().memoryBytes(), new LinkedHashMap<>());
-      session = new SqlSession(context, client.raw(), shared.catalogs(), shared.random(), out::warning);
+          waits, shared.options().memoryBytes(), new LinkedHashMap<>(), InstantSource.system(), shared.random());
+      session = new SqlSession(context, client.raw(), shared.catalogs(), out::warning);
       serve(session);
     } catch (ConnectionEnded end) {
       reason = end.reason();

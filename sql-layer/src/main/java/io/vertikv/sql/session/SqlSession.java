@@ -1,11 +1,12 @@
 package io.vertikv.sql.session;
 
 import io.vertikv.client.RawClient;
+import io.vertikv.sql.ddl.IndexNeeded;
+import io.vertikv.sql.ddl.SchemaStatements;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
-import io.vertikv.sql.h2.H2Database;
-import io.vertikv.sql.h2.IndexNeeded;
-import io.vertikv.sql.h2.SqlContext;
+import io.vertikv.sql.runtime.SqlContext;
+import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.CatalogUpkeep;
 import io.vertikv.sql.store.IndexBuild;
@@ -13,6 +14,7 @@ import io.vertikv.sql.store.IndexLayout;
 import io.vertikv.sql.store.Restart;
 import io.vertikv.sql.store.RetryPauses;
 import io.vertikv.sql.store.StoreTransaction;
+import io.vertikv.sql.store.StoredCatalog;
 import io.vertikv.sql.text.SqlParser;
 import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.text.Tokens;
@@ -23,12 +25,12 @@ import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.ResultColumn;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -55,18 +57,17 @@ public final class SqlSession {
   private final SqlContext context;
   private final RawClient raw;
   private final CatalogCache catalogs;
-  private final RandomGenerator random;
+  private final ConnectionEngine engine = new ConnectionEngine();
   private final Consumer<SqlError> warnings;
   private Status status = Status.IDLE;
   /** Null until a statement needs it. */
   private volatile SqlTransaction current;
 
-  public SqlSession(SqlContext context, RawClient raw, CatalogCache catalogs, RandomGenerator random,
+  public SqlSession(SqlContext context, RawClient raw, CatalogCache catalogs, 
       Consumer<SqlError> warnings) {
     this.context = context;
     this.raw = raw;
     this.catalogs = catalogs;
-    this.random = random;
     this.warnings = warnings;
   }
 
@@ -117,11 +118,11 @@ public final class SqlSession {
   }
 
   private StatementResult data(SqlStatement.Data statement, BoundParameters parameters, boolean alone) {
-    boolean writes = statement.target() != null || statement.locks();
+    boolean writes = statement.changes() || statement.locks();
     if (writes) requireWritable(statement.verb());
     return attempt(alone, alone && !writes ? StoreTransaction.Isolation.ONE_READ : isolation(), transaction -> {
       StatementResult result = transaction.run(statement, parameters);
-      if (result.needsReads() && transaction.store().isolation() == StoreTransaction.Isolation.ONE_READ)
+      if (!result.isComplete() && transaction.store().isolation() == StoreTransaction.Isolation.ONE_READ)
         throw new Restart(Restart.Cause.NEEDS_SNAPSHOT);
       transaction.store().settle();
       if (alone && writes) result.readAll();
@@ -138,15 +139,13 @@ public final class SqlSession {
   private <T> T attempt(boolean repeats, StoreTransaction.Isolation wanted, Function<SqlTransaction, T> work) {
     if (current != null) return work.apply(current);
     StoreTransaction.Isolation isolation = wanted;
-    RetryPauses pauses = new RetryPauses(context.waits(), random);
-    for (H2Database outdated = null;;) {
+    RetryPauses pauses = new RetryPauses(context.waits(), context.random());
+    for (SqlCatalog outdated = null;;) {
       try {
-        H2Database database = outdated == null
-            ? catalogs.newest(raw, context.waits())
-            : catalogs.reload(outdated, raw, context.waits());
+        SqlCatalog catalog = outdated == null ? catalogs.newest(this::load) : catalogs.reload(outdated, this::load);
         outdated = null;
-        current = new SqlTransaction(context, database,
-            new StoreTransaction(raw, context.waits(), database.catalog(), isolation));
+        current = new SqlTransaction(context, engine, catalog,
+            new StoreTransaction(raw, context.waits(), catalog.stored(), isolation));
         return withConfirmedErrors(current, work);
       } catch (Restart restart) {
         if (restart.why() == Restart.Cause.CATALOG_CHANGED) outdated = current.shared();
@@ -161,6 +160,8 @@ public final class SqlSession {
     }
   }
 
+  private SqlCatalog load() { return SchemaStatements.load(StoredCatalog.load(raw, context.waits()), context, engine); }
+
   /** An unknown table, for one, may only be unknown to an outdated catalog. */
   private static <T> T withConfirmedErrors(SqlTransaction transaction, Function<SqlTransaction, T> work) {
     try {
@@ -172,26 +173,27 @@ public final class SqlSession {
   }
 
   private StatementResult define(SqlStatement.Definition statement, boolean alone) {
-    requireWritable(statement.tag());
+    requireWritable(statement.tokens().getFirst().text().toUpperCase(Locale.ROOT));
+    String tag = null;
     Set<Long> built = new HashSet<>();
     try {
-      while (!tryToDefine(statement, alone, built)) continue;
+      while (tag == null) tag = tryToDefine(statement, alone, built);
     } finally {
       if (!built.isEmpty()) {
         closeTransaction();
         clean(built);
       }
     }
-    return new StatementResult(statement.tag());
+    return new StatementResult(tag);
   }
 
-  /** False if it had to build an index first. */
-  private boolean tryToDefine(SqlStatement.Definition statement, boolean alone, Set<Long> built) {
+  /** Returns the tag, or null if it had to build an index first. */
+  private String tryToDefine(SqlStatement.Definition statement, boolean alone, Set<Long> built) {
     try {
       return attempt(alone, isolation(), transaction -> {
-        transaction.define(statement, alone ? built : null);
+        String tag = transaction.define(statement, alone ? built : null);
         if (alone) commit();
-        return true;
+        return tag;
       });
     } catch (IndexNeeded needed) {
       closeTransaction();
@@ -200,12 +202,12 @@ public final class SqlSession {
       new IndexBuild(upkeep(), needed.tableId(), index,
           (_, _) -> SqlState.UNIQUE_VIOLATION.error("could not create unique index: the table has duplicate keys"))
           .run();
-      return false;
+      return null;
     }
   }
 
   private CatalogUpkeep upkeep() {
-    return new CatalogUpkeep(raw, context.waits(), random, catalogs.newest(raw, context.waits()).catalog());
+    return new CatalogUpkeep(raw, context.waits(), context.random(), catalogs.newest(this::load).stored());
   }
 
   /** The statement's outcome is settled by then, and what is left over is cleaned with the next change. */
@@ -291,7 +293,7 @@ public final class SqlSession {
   }
 
   private void commit() {
-    H2Database changed = current.commit();
+    SqlCatalog changed = current.commit();
     closeTransaction();
     if (changed == null) return;
     catalogs.committed(changed);

@@ -1,18 +1,18 @@
 package io.vertikv.sql.session;
 
+import io.vertikv.sql.ddl.SchemaStatements;
 import io.vertikv.sql.error.SqlState;
-import io.vertikv.sql.h2.H2Database;
-import io.vertikv.sql.h2.H2Session;
-import io.vertikv.sql.h2.SqlContext;
+import io.vertikv.sql.runtime.SqlContext;
+import io.vertikv.sql.runtime.StatementScope;
+import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.setting.SessionSettings;
-import io.vertikv.sql.store.BulkLoad;
 import io.vertikv.sql.store.StoreTransaction;
-import io.vertikv.sql.store.StoredCatalog;
-import io.vertikv.sql.store.TableLayout;
 import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.type.BoundParameters;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.Description;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -22,41 +22,44 @@ import java.util.function.Supplier;
 final class SqlTransaction {
   private static final int SAVEPOINTS_MAX = 10_000;
 
-  private record Savepoint(String name, StoredCatalog catalog, SessionSettings.Saved settings) {}
+  private record Savepoint(String name, SqlCatalog catalog, SessionSettings.Saved settings) {}
 
   private final SqlContext context;
-  private final H2Database shared;
+  private final SqlCatalog shared;
   private final StoreTransaction store;
   private final List<Savepoint> savepoints = new ArrayList<>();
   private final List<StatementResult> unread = new ArrayList<>();
-  private StoredCatalog catalog;
-  private H2Session engine;
-  /** The engine's database is this transaction's own, because it has changed the schema. */
-  private boolean ownsDatabase;
+  private final ConnectionEngine engine;
+  private final Instant start;
+  private SqlCatalog catalog;
 
-  SqlTransaction(SqlContext context, H2Database shared, StoreTransaction store) {
+  SqlTransaction(SqlContext context, ConnectionEngine engine, SqlCatalog shared, StoreTransaction store) {
     this.context = context;
     this.shared = shared;
     this.store = store;
-    catalog = shared.catalog();
-    engine = shared.session(context);
+    this.engine = engine;
+    catalog = shared;
+    start = context.clock().instant().truncatedTo(ChronoUnit.MICROS);
   }
 
-  H2Database shared() { return shared; }
+  /** For one try of a statement. */
+  private StatementScope newScope() { return new StatementScope(context, engine, catalog, store, start); }
+
+  SqlCatalog shared() { return shared; }
 
   StoreTransaction store() { return store; }
 
   Description describe(SqlStatement.Data statement, List<ColumnType> declared) {
-    Description description = engine.describe(store, statement, declared);
+    Description description = engine.statements().describe(newScope(), statement, declared);
     store.confirm();
     return description;
   }
 
   /** The caller {@linkplain StoreTransaction#settle settles} the statement. */
   StatementResult run(SqlStatement.Data statement, BoundParameters parameters) {
-    if (statement.target() != null) finishResults();
-    StatementResult result = new StatementResult(statement.verb(), engine.run(store, statement, parameters));
-    if (statement.target() != null) result.readAll();
+    if (statement.changes()) finishResults();
+    StatementResult result = new StatementResult(statement.verb(), engine.statements().run(newScope(), statement, parameters));
+    if (statement.changes()) result.readAll();
     else result.readAhead();
     unread.removeIf(StatementResult::isComplete);
     if (!result.isComplete()) unread.add(result);
@@ -66,14 +69,8 @@ final class SqlTransaction {
   /** Runs the statement for each row, and returns their number. */
   long insertAll(String table, SqlStatement.Data insert, Supplier<BoundParameters> rows) {
     finishResults();
-    TableLayout layout = ownsDatabase && savepoints.isEmpty() ? engine.layoutIfIndependent(table) : null;
-    boolean isNew = layout != null && !shared.catalog().has(layout) && !store.hasUsed(layout);
     long count = 0;
-    try (BulkLoad load = isNew ? new BulkLoad(store, layout) : null) {
-      for (BoundParameters row; (row = rows.get()) != null; count++)
-        engine.run(isNew ? load.part() : store, insert, row);
-      if (isNew) load.finish();
-    }
+    for (BoundParameters row; (row = rows.get()) != null; count++) engine.statements().run(newScope(), insert, row);
     store.settle();
     return count;
   }
@@ -83,22 +80,16 @@ final class SqlTransaction {
     for (StatementResult result : unread) if (!result.isComplete()) result.readAll();
   }
 
-  /** @param built see {@link H2Session#define} */
-  void define(SqlStatement.Definition statement, Set<Long> built) {
+  /** See {@link SchemaStatements#run}. */
+  String define(SqlStatement.Definition statement, Set<Long> built) {
     store.confirm();
     finishResults();
-    if (!ownsDatabase) useOwnDatabase();
-    StoredCatalog changed = engine.define(store, statement, built);
-    changed.replace(catalog, store);
-    catalog = changed;
+    StatementScope scope = newScope();
+    String tag = SchemaStatements.run(scope, engine.statements(), statement, built);
+    scope.catalog().stored().replace(catalog.stored(), store);
+    catalog = scope.catalog();
     store.settle();
-  }
-
-  private void useOwnDatabase() {
-    H2Database own = new H2Database(catalog);
-    engine.close();
-    engine = own.session(context);
-    ownsDatabase = true;
+    return tag;
   }
 
   void savepoint(String name) {
@@ -120,11 +111,9 @@ final class SqlTransaction {
     int number = find(name);
     store.rollBackTo(number);
     savepoints.subList(number + 1, savepoints.size()).clear();
+    if (catalog != savepoints.get(number).catalog) unread.forEach(StatementResult::close);
     catalog = savepoints.get(number).catalog;
     context.settings().restore(savepoints.get(number).settings);
-    if (!ownsDatabase) return;
-    unread.forEach(StatementResult::close);
-    useOwnDatabase();
   }
 
   private int find(String name) {
@@ -132,10 +121,10 @@ final class SqlTransaction {
     throw SqlState.INVALID_SAVEPOINT_SPECIFICATION.error("savepoint \"" + name + "\" does not exist");
   }
 
-  /** Returns the database of the new catalog, or null if that has not changed. */
-  H2Database commit() {
+  /** Returns the new catalog, or null if that has not changed. */
+  SqlCatalog commit() {
     // A catalog that cannot be loaded would stop SQL everywhere, so it is loaded before it is committed.
-    H2Database changed = catalog.isSameAs(shared.catalog()) ? null : new H2Database(catalog);
+    SqlCatalog changed = catalog.stored().isSameAs(shared.stored()) ? null : SchemaStatements.load(catalog.stored(), context, engine);
     store.commit();
     return changed;
   }
@@ -144,6 +133,5 @@ final class SqlTransaction {
   void close() {
     unread.forEach(StatementResult::close);
     store.rollBack();
-    engine.close();
   }
 }

@@ -1,11 +1,12 @@
 package io.vertikv.sql.session;
 
 import io.vertikv.sql.error.SqlState;
-import io.vertikv.sql.h2.H2Result;
+import io.vertikv.sql.execution.Statements;
 import io.vertikv.sql.type.ResultColumn;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** What a statement returns. Its rows may still be in the store, and can then be read only while its transaction lasts. */
 public final class StatementResult {
@@ -16,7 +17,7 @@ public final class StatementResult {
   private final boolean counts;
   private final List<ResultColumn> columns;
   private final Deque<Object[]> ahead = new ArrayDeque<>();
-  private H2Result source;
+  private Supplier<Object[]> source;
   private boolean lost;
   private long count;
 
@@ -30,11 +31,11 @@ public final class StatementResult {
     ahead.addAll(rows);
   }
 
-  StatementResult(String verb, H2Result source) {
+  StatementResult(String verb, Statements.Outcome source) {
     this.verb = verb;
     counts = !verb.equals("EXPLAIN");
     columns = source.columns();
-    this.source = columns == null ? null : source;
+    this.source = columns == null ? null : source.rows();
     count = source.changed();
   }
 
@@ -54,7 +55,7 @@ public final class StatementResult {
 
   private boolean readOne() {
     if (lost) throw SqlState.INVALID_CURSOR_NAME.error("the transaction of this portal has ended");
-    Object[] row = source == null ? null : source.next();
+    Object[] row = source == null ? null : source.get();
     if (row == null) source = null;
     else ahead.add(row);
     return row != null;
@@ -76,7 +77,7 @@ public final class StatementResult {
 
   boolean isComplete() { return source == null; }
 
-  boolean needsReads() { return source != null && source.isLazy(); }
+  
 
   /** The rows that have not been read are not wanted, or can be read no more. */
   public void close() {
