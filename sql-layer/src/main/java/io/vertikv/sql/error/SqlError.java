@@ -1,16 +1,32 @@
 package io.vertikv.sql.error;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+
 /** What a client is told when a statement fails. Only an internal error has a stack trace. */
 public final class SqlError extends RuntimeException {
   public static final String RESULT_TYPE_CHANGED = "cached plan must not change result type";
   private static final long serialVersionUID = 1;
 
   private final SqlState state;
+  private final transient Map<Character, String> fields;
 
-  public SqlError(SqlState state, String message, Throwable cause) {
+  public SqlError(SqlState state, String message, Throwable cause) { this(state, message, cause, Map.of()); }
+
+  private SqlError(SqlState state, String message, Throwable cause, Map<Character, String> fields) {
     super(message, cause, false, state == SqlState.INTERNAL_ERROR);
     this.state = state;
+    this.fields = fields;
   }
+
+  /** A copy with one more field. @param code the protocol's: s schema, t table, c column, n constraint, W context, H hint */
+  public SqlError with(char code, String value) {
+    Map<Character, String> more = new LinkedHashMap<>(fields);
+    more.put(code, value);
+    return new SqlError(state, getMessage(), state == SqlState.INTERNAL_ERROR ? this : getCause(), more);
+  }
+
+  public Map<Character, String> fields() { return fields; }
 
   /** @param what in the singular */
   public static SqlError unsupported(String what) {

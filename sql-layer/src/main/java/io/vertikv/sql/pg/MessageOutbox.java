@@ -72,6 +72,7 @@ final class MessageOutbox {
     for (String field : List.of("S" + severity, "V" + severity, "C" + error.state().code(), "M" + parts[0]))
       string(body, field);
     if (parts.length > 1) string(body, "D" + parts[1]);
+    error.fields().forEach((code, value) -> string(body, code + value));
     // pgjdbc prepares a statement anew only if the error names this routine of PostgreSQL.
     if (text.equals(SqlError.RESULT_TYPE_CHANGED)) string(body, "RRevalidateCachedQuery");
     return Buffer.buffer().appendByte((byte) type).appendInt(Integer.BYTES + body.length() + 1).appendBuffer(body)
