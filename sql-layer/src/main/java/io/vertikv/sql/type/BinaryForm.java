@@ -52,12 +52,15 @@ public final class BinaryForm {
       case BOOL -> out.appendByte((byte) ((Boolean) value ? 1 : 0));
       case BYTEA -> out.appendBytes((byte[]) value);
       case INT2 -> out.appendShort(((Long) value).shortValue());
-      case INT4 -> out.appendInt(((Long) value).intValue());
+      case REGCLASS, REGTYPE, REGPROC, REGNAMESPACE, REGROLE -> out.appendInt((int) ((NamedOid) value).oid());
+      case CHAR -> out.appendByte((byte) (value.equals("") ? 0 : ((String) value).charAt(0)));
+      case INT2VECTOR, OIDVECTOR -> writeVector(type.single().item().element(), (List<?>) value, out);
+      case INT4, OID -> out.appendInt(((Long) value).intValue());
       case INT8 -> out.appendLong((Long) value);
       case FLOAT4 -> out.appendFloat(((Double) value).floatValue());
       case FLOAT8 -> out.appendDouble((Double) value);
-      case NUMERIC -> writeNumeric(TextForm.bounded((BigDecimal) value), out);
-      case TEXT, VARCHAR, BPCHAR, NAME, JSON -> out.appendString((String) value);
+      case NUMERIC -> writeNumeric((BigDecimal) value, out);
+      case TEXT, VARCHAR, BPCHAR, NAME, JSON, UNKNOWN, VOID -> out.appendString(value.toString());
       case JSONB -> out.appendByte(JSONB_VERSION).appendString((String) value);
       case DATE -> out.appendInt(Math.toIntExact(ChronoUnit.DAYS.between(EPOCH.toLocalDate(), (LocalDate) value)));
       case TIME -> out.appendLong(((LocalTime) value).toNanoOfDay() / NANOS_PER_MICRO);
@@ -66,8 +69,14 @@ public final class BinaryForm {
         out.appendLong(ChronoUnit.MICROS.between(EPOCH.atOffset(ZoneOffset.UTC), (OffsetDateTime) value));
       case UUID ->
         out.appendLong(((UUID) value).getMostSignificantBits()).appendLong(((UUID) value).getLeastSignificantBits());
-      default -> throw SqlError.unsupported("SKELETON");
+      default -> throw SqlError.unsupported("binary output of the type " + type.sqlName());
     };
+  }
+
+  private static Buffer writeVector(PgType type, List<?> items, Buffer out) {
+    out.appendInt(1).appendInt(0).appendInt(type.oid()).appendInt(items.size()).appendInt(0);
+    for (Object item : items) write(type, item, out.appendInt(type.length()));
+    return out;
   }
 
   private static Buffer writeNumeric(BigDecimal number, Buffer out) {
@@ -77,11 +86,11 @@ public final class BinaryForm {
         ? ""
         : number.abs().setScale(fractionGroups * GROUP).unscaledValue().toString();
     int groups = Math.ceilDiv(digits.length(), GROUP);
-    if (scale > Short.MAX_VALUE || groups > Short.MAX_VALUE)
-      throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("value overflows numeric format");
-    out.appendShort((short) groups).appendShort((short) (groups == 0 ? 0 : groups - fractionGroups - 1))
+    int sent = groups;
+    for (int end = digits.length(); digits.startsWith("0000", end - GROUP); end -= GROUP) sent--;
+    out.appendShort((short) sent).appendShort((short) (groups == 0 ? 0 : groups - fractionGroups - 1))
         .appendShort(number.signum() < 0 ? NEGATIVE : 0).appendShort((short) scale);
-    for (int end = digits.length() - (groups - 1) * GROUP; end <= digits.length(); end += GROUP)
+    for (int end = digits.length() - (groups - 1) * GROUP; end <= digits.length() - (groups - sent) * GROUP; end += GROUP)
       out.appendShort((short) Integer.parseInt(digits, Math.max(0, end - GROUP), end, 10));
     return out;
   }
@@ -130,7 +139,9 @@ public final class BinaryForm {
       case FLOAT4 -> Double.valueOf(in.getFloat());
       case FLOAT8 -> Double.valueOf(in.getDouble());
       case NUMERIC -> readNumeric(in);
-      case TEXT, VARCHAR, BPCHAR, NAME, JSON -> TextForm.utf8(take(in, in.remaining()));
+      case OID -> Long.valueOf(Integer.toUnsignedLong(in.getInt()));
+      case CHAR -> ByteText.character(in.get());
+      case TEXT, VARCHAR, BPCHAR, NAME, JSON, UNKNOWN, VOID -> TextForm.read(type.single(), TextForm.utf8(take(in, in.remaining())), ZoneOffset.UTC);
       case JSONB -> {
         if (in.get() != JSONB_VERSION) throw new BufferUnderflowException();
         yield read(PgType.JSON, in);
@@ -140,19 +151,24 @@ public final class BinaryForm {
       case TIMESTAMP -> EPOCH.plus(in.getLong(), ChronoUnit.MICROS);
       case TIMESTAMPTZ -> EPOCH.plus(in.getLong(), ChronoUnit.MICROS).atOffset(ZoneOffset.UTC);
       case UUID -> new UUID(in.getLong(), in.getLong());
-      default -> throw SqlError.unsupported("SKELETON");
+      default -> throw SqlError.unsupported("binary input of the type " + type.sqlName());
     };
   }
 
   private static BigDecimal readNumeric(ByteBuffer in) {
-    int groups = in.getShort();
+    int groups = Short.toUnsignedInt(in.getShort());
     int weight = in.getShort();
     short sign = in.getShort();
     int scale = Short.toUnsignedInt(in.getShort());
-    if (sign != 0 && sign != NEGATIVE) throw SqlError.unsupported("a numeric that is not finite");
+    if (sign != 0 && sign != NEGATIVE) throw NumberRanges.notFinite();
+    if (scale > NumberRanges.SCALE_MAX) throw new BufferUnderflowException();
     BigInteger base = BigInteger.TEN.pow(GROUP);
     BigInteger digits = BigInteger.ZERO;
-    for (int i = 0; i < groups; i++) digits = digits.multiply(base).add(BigInteger.valueOf(in.getShort()));
+    for (int i = 0; i < groups; i++) {
+      BigInteger group = BigInteger.valueOf(Short.toUnsignedInt(in.getShort()));
+      if (group.compareTo(base) >= 0) throw new BufferUnderflowException();
+      digits = digits.multiply(base).add(group);
+    }
     return new BigDecimal(sign == 0 ? digits : digits.negate(), (groups - weight - 1) * GROUP).setScale(scale,
         RoundingMode.DOWN);
   }

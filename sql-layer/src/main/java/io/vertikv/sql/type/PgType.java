@@ -87,7 +87,7 @@ public enum PgType {
 
   /** @throws SqlError if a numeric without a precision cannot hold a client's number as it is */
   public static BigDecimal exact(BigDecimal number) {
-    if (TextForm.bounded(number).round(new MathContext(NUMERIC_DIGITS)).compareTo(number) == 0) return number;
+    if (NumberRanges.numeric(number).round(new MathContext(NUMERIC_DIGITS)).compareTo(number) == 0) return number;
     throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("a number has more than " + NUMERIC_DIGITS + " significant digits");
   }
 

@@ -1,33 +1,28 @@
 package io.vertikv.sql.type;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
-import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Values as PostgreSQL writes and reads them as text. */
 public final class TextForm {
-  /** As in the engine. It keeps a short text such as 1e999999999 from becoming a long number. */
-  static final int NUMERIC_DIGITS_MAX = 100_000;
-  private static final int PLAIN_EXPONENT_MIN = -4;
-  private static final int FLOAT4_DIGITS = 6;
-  private static final int FLOAT8_DIGITS = 15;
   private static final Pattern PLAIN_ELEMENT = Pattern.compile("(?i)(?!null$)[^\\s{},\"\\\\]+");
-  private static final Pattern FLOAT = Pattern.compile("[-+]?(\\d+\\.?\\d*+|\\.\\d+)([eE][-+]?\\d+)?");
+  private static final Pattern UUID_DIGITS = Pattern.compile("\\p{XDigit}{4}(?:-?\\p{XDigit}{4}){7}");
+  private static final int VECTOR_LENGTH_MAX = 10_000;
 
   private TextForm() {}
 
@@ -60,25 +55,12 @@ public final class TextForm {
     return switch (type) {
       case BOOL -> (Boolean) value ? "t" : "f";
       case BYTEA -> "\\x" + HexFormat.of().formatHex((byte[]) value);
-      case FLOAT4 -> floating(Float.toString(((Double) value).floatValue()), FLOAT4_DIGITS);
-      case FLOAT8 -> floating(value.toString(), FLOAT8_DIGITS);
-      case NUMERIC -> bounded((BigDecimal) value).toPlainString();
+      case FLOAT4, FLOAT8 -> NumberText.write((Double) value, type == PgType.FLOAT4);
+      case NUMERIC -> ((BigDecimal) value).toPlainString();
+      case INT2VECTOR, OIDVECTOR -> ((List<?>) value).stream().map(String::valueOf).collect(Collectors.joining(" "));
       case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> TimeText.write(value, zone);
       default -> value.toString();
     };
-  }
-
-  private static String floating(String shortest, int plainDigits) {
-    if (!Character.isDigit(shortest.charAt(shortest.length() - 1))) return shortest;
-    BigDecimal number = new BigDecimal(shortest).stripTrailingZeros();
-    int exponent = number.precision() - number.scale() - 1;
-    if (exponent >= PLAIN_EXPONENT_MIN && exponent < plainDigits) return number.toPlainString();
-    return number.movePointLeft(exponent).toPlainString() + String.format(Locale.ROOT, "e%+03d", exponent);
-  }
-
-  static BigDecimal bounded(BigDecimal number) {
-    if (Math.abs((long) number.scale()) <= NUMERIC_DIGITS_MAX) return number;
-    throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("value overflows numeric format");
   }
 
   /** @param zone of a timestamp that names none */
@@ -90,15 +72,20 @@ public final class TextForm {
   private static Object read(PgType type, String text, ZoneId zone) {
     try {
       return switch (type) {
-        case TEXT, VARCHAR, BPCHAR, NAME, JSON, JSONB -> text;
-        case BOOL -> truth(text.strip().toLowerCase(Locale.ROOT));
-        case BYTEA -> bytes(text);
-        case INT2, INT4, INT8 -> integer(type, text.strip());
-        case FLOAT4, FLOAT8 -> floating(text.strip());
-        case NUMERIC -> bounded(new BigDecimal(digits(text.strip())));
+        case TEXT, VARCHAR, UNKNOWN, JSON, JSONB -> text;
+        case BPCHAR -> new PaddedText(text);
+        case NAME -> ByteText.name(text);
+        case CHAR -> ByteText.firstByte(text);
+        case VOID -> "";
+        case BOOL -> truth(trimmed(text).toLowerCase(Locale.ROOT));
+        case BYTEA -> text.startsWith("\\x") ? ByteText.hex(text.substring(2)) : ByteText.escaped(text);
+        case INT2, INT4, INT8, OID -> NumberText.integer(type, trimmed(text));
+        case FLOAT4, FLOAT8 -> NumberText.floating(type, trimmed(text));
+        case NUMERIC -> NumberText.numeric(trimmed(text));
+        case INT2VECTOR, OIDVECTOR -> vector(type.single().item().element(), trimmed(text));
         case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> TimeText.read(type, text.strip(), zone);
-        case UUID -> uuid(text.strip());
-      default -> throw SqlError.unsupported("SKELETON");
+        case UUID -> uuid(text);
+        default -> throw SqlError.unsupported("input of the type " + type.sqlName());
       };
     } catch (IllegalArgumentException malformed) {
       throw new SqlError(SqlState.INVALID_TEXT_REPRESENTATION, invalid(type, text), malformed);
@@ -111,58 +98,33 @@ public final class TextForm {
 
   private static Boolean truth(String text) {
     return switch (text) {
-      case "t", "true", "y", "yes", "on", "1" -> true;
-      case "f", "false", "n", "no", "off", "0" -> false;
+      case "t", "tr", "tru", "true", "y", "ye", "yes", "on", "1" -> true;
+      case "f", "fa", "fal", "fals", "false", "n", "no", "of", "off", "0" -> false;
       default -> throw new IllegalArgumentException();
     };
   }
 
-  /** Reading a number takes quadratic time. */
-  private static String digits(String text) {
-    if (text.length() <= NUMERIC_DIGITS_MAX) return text;
-    throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("a number has more than " + NUMERIC_DIGITS_MAX + " digits");
+  /** Without the white space of ASCII at its ends. */
+  static String trimmed(String text) {
+    int start = 0;
+    int end = text.length();
+    while (start < end && isSpace(text.charAt(start))) start++;
+    while (start < end && isSpace(text.charAt(end - 1))) end--;
+    return text.substring(start, end);
   }
 
-  private static Long integer(PgType type, String text) {
-    BigInteger number = new BigInteger(digits(text));
-    if (number.bitLength() < type.length() * Byte.SIZE) return number.longValue();
-    throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE
-        .error("value \"" + text + "\" is out of range for type " + type.sqlName());
-  }
+  private static boolean isSpace(char each) { return each == ' ' || (each >= '\t' && each <= '\r'); }
 
-  private static Double floating(String text) {
-    return switch (text.toLowerCase(Locale.ROOT)) {
-      case "nan" -> Double.NaN;
-      case "infinity", "+infinity", "inf" -> Double.POSITIVE_INFINITY;
-      case "-infinity", "-inf" -> Double.NEGATIVE_INFINITY;
-      default -> {
-        if (!FLOAT.matcher(digits(text)).matches()) throw new IllegalArgumentException();
-        yield Double.valueOf(text);
-      }
-    };
+  private static List<Long> vector(PgType item, String text) {
+    if (text.length() > VECTOR_LENGTH_MAX) throw SqlError.unsupported("a vector of more than " + VECTOR_LENGTH_MAX + " characters");
+    return text.isEmpty() ? List.of() : Arrays.stream(text.split("\\s+", -1)).map(each -> NumberText.integer(item, each)).toList();
   }
 
   private static UUID uuid(String text) {
-    ByteBuffer bytes = ByteBuffer.wrap(HexFormat.of().parseHex(text.replaceAll("[-{}]", "")));
-    if (bytes.remaining() != PgType.UUID.length()) throw new IllegalArgumentException();
+    String digits = text.startsWith("{") && text.endsWith("}") ? text.substring(1, text.length() - 1) : text;
+    if (!UUID_DIGITS.matcher(digits).matches()) throw new IllegalArgumentException();
+    ByteBuffer bytes = ByteBuffer.wrap(HexFormat.of().parseHex(digits.replace("-", "")));
     return new UUID(bytes.getLong(), bytes.getLong());
-  }
-
-  /** The hex format, or the older one with octal escapes. */
-  private static byte[] bytes(String text) {
-    if (text.startsWith("\\x")) return HexFormat.of().parseHex(text, 2, text.length());
-    String raw = new String(text.getBytes(UTF_8), ISO_8859_1);
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    for (int i = 0; i < raw.length(); i++) {
-      if (raw.charAt(i) != '\\') bytes.write(raw.charAt(i));
-      else if (raw.startsWith("\\", i + 1)) bytes.write(raw.charAt(++i));
-      else if (i + 3 >= raw.length()) throw new IllegalArgumentException();
-      else {
-        bytes.write(Integer.parseUnsignedInt(raw, i + 1, i + 4, 8));
-        i += 3;
-      }
-    }
-    return bytes.toByteArray();
   }
 
   /** The texts in an array of one dimension; null for NULL. */
