@@ -2,6 +2,7 @@ package io.vertikv.sql.runtime;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.schema.CatalogObject;
 import io.vertikv.sql.schema.Privilege;
 import io.vertikv.sql.schema.Relation;
 import io.vertikv.sql.schema.SqlCatalog;
@@ -72,7 +73,21 @@ public final class StatementScope {
 
   /** @param through the view whose query names the relation; null if the statement does */
   public void require(Privilege privilege, Relation relation, ViewDefinition through) {
-    // SKELETON
+    if (!(relation instanceof CatalogObject object)) return;
+    UserRights rights = rights();
+    if (rights.reaches(object.oid()) && rights.has(privilege, object.oid())) return;
+    if (through != null) {
+      UserRights owner = rightsOf(catalog.traits(through.oid()).owner());
+      if (owner.reaches(object.oid()) && owner.has(privilege, object.oid())) return;
+    }
+    throw SqlState.INSUFFICIENT_PRIVILEGE.error("permission denied for "
+        + (rights.reaches(object.oid()) ? object.kind() + " " + object.name() : "schema " + object.schema()));
+  }
+
+  public UserRights rights() { return rightsOf(context.user()); }
+
+  public UserRights rightsOf(String user) {
+    return new UserRights(catalog, user, user.equals("default")); // SKELETON (access): who is an administrator
   }
 
   /** What the parts of a statement share, such as a compiled pattern. A key always has values of one class. */

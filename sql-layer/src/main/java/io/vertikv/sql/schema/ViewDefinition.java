@@ -6,7 +6,7 @@ import java.util.Set;
 
 /** A view. Its query stays as it was written, and the names in it keep the meaning that they had then. */
 public record ViewDefinition(long oid, String schema, String name, List<ColumnDefinition> columns, String query, List<Use> uses)
-    implements Relation {
+    implements Relation, CatalogObject {
   /**
    * A relation that the query reads.
    *

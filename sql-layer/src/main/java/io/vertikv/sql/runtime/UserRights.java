@@ -1,0 +1,49 @@
+package io.vertikv.sql.runtime;
+
+import io.vertikv.sql.schema.ObjectGrants;
+import io.vertikv.sql.schema.Privilege;
+import io.vertikv.sql.schema.Relation;
+import io.vertikv.sql.schema.SequenceDefinition;
+import io.vertikv.sql.schema.SqlCatalog;
+import io.vertikv.sql.schema.ViewDefinition;
+import java.util.HashSet;
+import java.util.Set;
+
+/** What one user may do with the objects of a catalog. docs/sql.md has the rules. */
+public record UserRights(SqlCatalog catalog, String user, boolean isAdministrator) {
+  /** Also true for what the catalog does not have, such as the system's tables. */
+  public boolean has(Privilege privilege, long oid) { return has(privilege, oid, new HashSet<>()); }
+
+  private boolean has(Privilege privilege, long oid, Set<Long> seen) {
+    ObjectGrants grants = catalog.traits(oid).grants();
+    Boolean own = grants.of(user, privilege);
+    Boolean common = grants.of(ObjectGrants.PUBLIC, privilege);
+    if (Boolean.TRUE.equals(common) || Boolean.TRUE.equals(own)) return true;
+    if (own != null || (common != null && !isAdministrator && !owns(oid))) return false;
+    // Without a GRANT, a view shows only what the user may read anyway.
+    return !(catalog.object(oid) instanceof ViewDefinition view) || !seen.add(oid)
+        || view.uses().stream().allMatch(use -> reaches(use.oid()) && has(privilege, use.oid(), seen));
+  }
+
+  /** Whether the user may use the relation's schema. */
+  public boolean reaches(long oid) {
+    Relation relation = catalog.relation(oid);
+    return relation == null || has(Privilege.USAGE, catalog.schema(relation.schema()).oid());
+  }
+
+  private boolean owns(long oid) { return catalog.traits(oid).owner().equals(user); }
+
+  /** For ALTER, DROP, COMMENT and CREATE INDEX. */
+  public boolean mayChange(long oid) {
+    if (isAdministrator) return true;
+    ObjectGrants grants = catalog.traits(oid).grants();
+    if (!reaches(oid) || grants.confines(user)) return false;
+    if (catalog.object(oid) instanceof SequenceDefinition sequence && sequence.table() != 0 && !mayChange(sequence.table())) return false;
+    if (owns(oid)) return true;
+    return !grants.confines(ObjectGrants.PUBLIC)
+        && (!(catalog.object(oid) instanceof ViewDefinition view) || view.uses().stream().allMatch(use -> has(Privilege.SELECT, use.oid())));
+  }
+
+  /** For GRANT, REVOKE and OWNER TO. */
+  public boolean mayGrant(long oid) { return isAdministrator || (owns(oid) && mayChange(oid)); }
+}
