@@ -1,5 +1,7 @@
 package io.vertikv.sql.session;
 
+import io.vertikv.sql.function.array.ArrayFunctions;
+import io.vertikv.sql.function.json.JsonFunctions;
 import io.vertikv.sql.runtime.FunctionTable;
 
 /** Assembles the functions of all packages. */
@@ -14,7 +16,8 @@ public final class BuiltIns {
 
     // SKELETON times
 
-    // SKELETON json
+    JsonFunctions.register(table);
+    ArrayFunctions.register(table);
 
     // SKELETON rows
 

@@ -40,6 +40,7 @@ public final class SqlValues {
       case String text -> text.length();
       case byte[] bytes -> bytes.length;
       case PaddedText text -> text.text().length();
+      case Jsonb json -> json.toString().length();
       case BigDecimal number -> number.precision();
       case Object[] row -> sum(Arrays.asList(row));
       case List<?> items -> sum(items);
