@@ -9,6 +9,7 @@ import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.schema.ViewDefinition;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.StoreTransaction;
+import io.vertikv.sql.type.BoundedText;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -18,7 +19,7 @@ import java.util.function.Supplier;
 
 /** One run of a statement, on its connection's thread. */
 public final class StatementScope {
-  public static final int VALUE_LENGTH_MAX = 16 << 20;
+  public static final int VALUE_LENGTH_MAX = BoundedText.LENGTH_MAX;
   public static final String PG_CATALOG = "pg_catalog";
 
   private final SqlContext context;
@@ -104,8 +105,7 @@ public final class StatementScope {
   /** Before a value of so many characters or bytes is made. */
   public void allow(long length) {
     check();
-    if (length > VALUE_LENGTH_MAX)
-      throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a value would be longer than " + VALUE_LENGTH_MAX + " characters");
+    BoundedText.allow(length);
   }
 
   /** Before memory is kept for longer than one row. It counts until it is released, or the statement ends. */

@@ -15,10 +15,10 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Values in the binary format of PostgreSQL's protocol. */
 public final class BinaryForm {
@@ -41,10 +41,24 @@ public final class BinaryForm {
     out.appendInt(elements.isEmpty() ? 0 : 1).appendInt(elements.stream().anyMatch(Objects::isNull) ? 1 : 0)
         .appendInt(type.element().oid());
     if (!elements.isEmpty()) out.appendInt(elements.size()).appendInt(1);
-    for (Object element : elements) {
-      int start = out.appendInt(-1).length();
-      if (element != null) write(type.element(), element, out).setInt(start - Integer.BYTES, out.length() - start);
+    for (Object element : elements) writeWithLength(type.item(), element, out);
+  }
+
+  private static void writeWithLength(ColumnType type, Object value, Buffer out) {
+    int start = out.appendInt(-1).length();
+    if (value == null) return;
+    ListText.allowBytes(start);
+    write(type, value, out);
+    out.setInt(start - Integer.BYTES, out.length() - start);
+  }
+
+  private static Buffer writeRecord(RecordValue row, Buffer out) {
+    out.appendInt(row.fields().size());
+    for (int i = 0; i < row.fields().size(); i++) {
+      ColumnType type = row.fields().get(i).type();
+      writeWithLength(type, row.values().get(i), out.appendInt(type.oid()));
     }
+    return out;
   }
 
   private static Buffer write(PgType type, Object value, Buffer out) {
@@ -61,7 +75,8 @@ public final class BinaryForm {
       case FLOAT8 -> out.appendDouble((Double) value);
       case NUMERIC -> writeNumeric((BigDecimal) value, out);
       case TEXT, VARCHAR, BPCHAR, NAME, JSON, UNKNOWN, VOID -> out.appendString(value.toString());
-      case JSONB -> out.appendByte(JSONB_VERSION).appendString((String) value);
+      case JSONB -> out.appendByte(JSONB_VERSION).appendString(value.toString());
+      case RECORD -> writeRecord((RecordValue) value, out);
       case DATE -> out.appendInt(Math.toIntExact(ChronoUnit.DAYS.between(EPOCH.toLocalDate(), (LocalDate) value)));
       case TIME -> out.appendLong(((LocalTime) value).toNanoOfDay() / NANOS_PER_MICRO);
       case TIMESTAMP -> out.appendLong(ChronoUnit.MICROS.between(EPOCH, (LocalDateTime) value));
@@ -111,15 +126,13 @@ public final class BinaryForm {
   private static List<Object> readArray(PgType type, ByteBuffer in) {
     int dimensions = in.getInt();
     if (dimensions != 0 && dimensions != 1) throw SqlError.unsupported("an array of several dimensions");
-    // Skips the flag for nulls, the type, and below the lower bound.
-    in.getLong();
-    int count = dimensions == 0 ? 0 : (int) (in.getLong() >> Integer.SIZE);
-    List<Object> elements = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      int length = in.getInt();
-      elements.add(length == -1 ? null : read(type.single(), take(in, length)));
-    }
-    return elements;
+    // The upper half says whether there are nulls.
+    if ((int) in.getLong() != type.oid()) throw SqlState.DATATYPE_MISMATCH.error("binary data has another element type than " + type.sqlName());
+    if (dimensions == 0) return List.of();
+    int count = in.getInt();
+    if (count < 0) throw new BufferUnderflowException();
+    if (in.getInt() != 1 && count > 0) throw SqlError.unsupported("an array that does not count from 1");
+    return ListText.collect(Stream.generate(in::getInt).limit(count).map(length -> length == -1 ? null : read(type.single(), take(in, length))));
   }
 
   private static byte[] take(ByteBuffer in, int length) {
@@ -144,7 +157,7 @@ public final class BinaryForm {
       case TEXT, VARCHAR, BPCHAR, NAME, JSON, UNKNOWN, VOID -> TextForm.read(type.single(), TextForm.utf8(take(in, in.remaining())), ZoneOffset.UTC);
       case JSONB -> {
         if (in.get() != JSONB_VERSION) throw new BufferUnderflowException();
-        yield read(PgType.JSON, in);
+        yield Jsonb.parse(TextForm.utf8(take(in, in.remaining())));
       }
       case DATE -> EPOCH.toLocalDate().plusDays(in.getInt());
       case TIME -> LocalTime.ofNanoOfDay(in.getLong() * NANOS_PER_MICRO);

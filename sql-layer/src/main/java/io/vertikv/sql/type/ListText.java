@@ -4,12 +4,16 @@ import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Arrays and records as text. */
+/** Arrays and records as text, and the limits of arrays. */
 public final class ListText {
   /** Of an array. Each item is an object, which takes much more memory than its text. */
   public static final int ITEMS_MAX = 1 << 20;
+  /** As {@link SqlValues#bytes} counts them. */
+  private static final long ARRAY_BYTES_MAX = 64 << 20;
   private static final String BLANKS = " \t\n\r\f\013";
 
   private final String text;
@@ -20,6 +24,24 @@ public final class ListText {
   /** Before an array of so many items is made. */
   public static void allow(long items) {
     if (items > ITEMS_MAX) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("array size exceeds the maximum allowed (" + ITEMS_MAX + ")");
+  }
+
+  /** Items may share their memory, but a cast or the binary form copies each. */
+  static void allowBytes(long bytes) {
+    if (bytes > ARRAY_BYTES_MAX) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("an array would take more than " + ARRAY_BYTES_MAX + " bytes");
+  }
+
+  /** Makes an array of items that are computed one by one. @throws SqlError as soon as it exceeds a limit */
+  public static List<Object> collect(Stream<?> source) {
+    List<Object> items = new ArrayList<>();
+    long bytes = 0;
+    for (Iterator<?> each = source.iterator(); each.hasNext();) {
+      allow(items.size() + 1L);
+      items.add(each.next());
+      bytes += SqlValues.bytes(items.getLast());
+      allowBytes(bytes);
+    }
+    return items;
   }
 
   static String writeArray(ColumnType item, List<?> items, ZoneId zone) {

@@ -8,19 +8,16 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Values as PostgreSQL writes and reads them as text. */
 public final class TextForm {
-  private static final Pattern PLAIN_ELEMENT = Pattern.compile("(?i)(?!null$)[^\\s{},\"\\\\]+");
   private static final Pattern UUID_DIGITS = Pattern.compile("\\p{XDigit}{4}(?:-?\\p{XDigit}{4}){7}");
   private static final int VECTOR_LENGTH_MAX = 10_000;
 
@@ -40,15 +37,7 @@ public final class TextForm {
 
   /** @param value not null */
   public static String write(ColumnType type, Object value, ZoneId zone) {
-    if (!type.array()) return write(type.element(), value, zone);
-    StringJoiner elements = new StringJoiner(",", "{", "}");
-    for (Object element : (List<?>) value)
-      elements.add(element == null ? "NULL" : quoteElement(write(type.element(), element, zone)));
-    return elements.toString();
-  }
-
-  private static String quoteElement(String text) {
-    return PLAIN_ELEMENT.matcher(text).matches() ? text : '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    return type.array() ? ListText.writeArray(type.item(), (List<?>) value, zone) : write(type.element(), value, zone);
   }
 
   private static String write(PgType type, Object value, ZoneId zone) {
@@ -59,6 +48,7 @@ public final class TextForm {
       case NUMERIC -> ((BigDecimal) value).toPlainString();
       case INT2VECTOR, OIDVECTOR -> ((List<?>) value).stream().map(String::valueOf).collect(Collectors.joining(" "));
       case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> TimeText.write(value, zone);
+      case RECORD -> ListText.writeRecord((RecordValue) value, zone);
       default -> value.toString();
     };
   }
@@ -66,13 +56,15 @@ public final class TextForm {
   /** @param zone of a timestamp that names none */
   public static Object read(ColumnType type, String text, ZoneId zone) {
     if (!type.array()) return read(type.element(), text, zone);
-    return elements(text).stream().map(each -> each == null ? null : read(type.element(), each, zone)).toList();
+    return ListText.collect(elements(text).stream().map(each -> each == null ? null : read(type.element(), each, zone)));
   }
 
   private static Object read(PgType type, String text, ZoneId zone) {
     try {
       return switch (type) {
-        case TEXT, VARCHAR, UNKNOWN, JSON, JSONB -> text;
+        case TEXT, VARCHAR, UNKNOWN -> text;
+        case JSON -> JsonSpan.validated(text);
+        case JSONB -> Jsonb.parse(text);
         case BPCHAR -> new PaddedText(text);
         case NAME -> ByteText.name(text);
         case CHAR -> ByteText.firstByte(text);
@@ -128,34 +120,5 @@ public final class TextForm {
   }
 
   /** The texts in an array of one dimension; null for NULL. */
-  public static List<String> elements(String literal) {
-    String text = literal.strip();
-    if (!text.startsWith("{") || !text.endsWith("}")) throw malformedArray(literal);
-    List<String> elements = new ArrayList<>();
-    if (text.substring(1, text.length() - 1).isBlank()) return elements;
-    StringBuilder element = new StringBuilder();
-    boolean quoted = false;
-    boolean inQuotes = false;
-    for (int i = 1; i < text.length(); i++) {
-      char next = text.charAt(i);
-      if (next == '\\' && i + 2 < text.length()) element.append(text.charAt(++i));
-      else if (next == '"') {
-        inQuotes = !inQuotes;
-        quoted = true;
-      } else if (inQuotes) element.append(next);
-      else if (next == '{') throw SqlError.unsupported("an array of several dimensions");
-      else if (next == ',' || i == text.length() - 1) {
-        String whole = quoted ? element.toString() : element.toString().strip();
-        elements.add(!quoted && whole.equalsIgnoreCase("null") ? null : whole);
-        element.setLength(0);
-        quoted = false;
-      } else if (next != ' ' || !quoted && !element.isEmpty()) element.append(next);
-    }
-    if (inQuotes) throw malformedArray(literal);
-    return elements;
-  }
-
-  private static SqlError malformedArray(String text) {
-    return SqlState.INVALID_TEXT_REPRESENTATION.error("malformed array literal: \"" + text + "\"");
-  }
+  public static List<String> elements(String literal) { return ListText.items(literal); }
 }

@@ -21,9 +21,6 @@ import java.util.stream.Stream;
 
 /** Registers the whole package, and has the functions that measure, list and build arrays. */
 public final class ArrayFunctions {
-  /** As {@link SqlValues#bytes} counts them. */
-  private static final long ARRAY_BYTES_MAX = 64 << 20;
-
   private ArrayFunctions() {}
 
   public static void register(FunctionTable table) {
@@ -75,14 +72,7 @@ public final class ArrayFunctions {
 
   private static List<?> concatenate(List<?> one, List<?> other) {
     if (one == null || other == null) return one == null ? other : one;
-    ListText.allow((long) one.size() + other.size());
-    allowBytes(SqlValues.bytes(one) + SqlValues.bytes(other));
-    return Stream.concat(one.stream(), other.stream()).toList();
-  }
-
-  /** Items may share their memory, but a cast or the binary form copies each. */
-  static void allowBytes(long bytes) {
-    if (bytes > ARRAY_BYTES_MAX) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("an array would take more than " + ARRAY_BYTES_MAX + " bytes");
+    return ListText.collect(Stream.concat(one.stream(), other.stream()));
   }
 
   private static String join(CallArguments call, String forNull) {

@@ -3,6 +3,7 @@ package io.vertikv.sql.function.array;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.runtime.CallArguments;
 import io.vertikv.sql.runtime.FunctionTable;
+import io.vertikv.sql.type.ListText;
 import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.SqlValues;
 import java.util.List;
@@ -24,10 +25,7 @@ final class ArraySearch {
     add(table, "array_position(anycompatible[], anycompatible, start int4 = 0) int4 nullable", ArraySearch::position);
     add(table, "array_positions(anycompatible[], anycompatible) int4[] nullable", call -> positions(call).toList());
     add(table, "array_remove(anycompatible[], anycompatible) anycompatible[] nullable", call -> call.list(0).stream().filter(item -> !isWanted(call, item)).toList());
-    add(table, "array_replace(anycompatible[], anycompatible, anycompatible) anycompatible[] nullable", call -> {
-      ArrayFunctions.allowBytes(positions(call).count() * SqlValues.bytes(call.get(2)));
-      return call.list(0).stream().map(item -> isWanted(call, item) ? call.get(2) : item).toList();
-    });
+    add(table, "array_replace(anycompatible[], anycompatible, anycompatible) anycompatible[] nullable", call -> ListText.collect(call.list(0).stream().map(item -> isWanted(call, item) ? call.get(2) : item)));
   }
 
   private static void add(FunctionTable table, String signature, Function<CallArguments, Object> body) {
