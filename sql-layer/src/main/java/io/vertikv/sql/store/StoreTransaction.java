@@ -6,6 +6,7 @@ import io.vertikv.client.RawMode;
 import io.vertikv.client.RawRange;
 import io.vertikv.client.RawTransaction;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.type.RowLock;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayDeque;
@@ -163,6 +164,33 @@ public final class StoreTransaction {
     cache.put(key, value);
     return value;
   }
+
+  void lockEarly(List<Buffer> keys, RowLock lock) { keys.forEach(this::lock); }
+
+  List<Buffer> lockAll(List<Buffer> keys, RowLock lock) { return keys.stream().map(this::lock).toList(); }
+
+  List<Buffer> lockForWrite(List<Buffer> keys, RowLock.Strength strength) { return getAll(keys); }
+
+  List<Buffer> lockNew(List<Buffer> keys) { return getAll(keys); }
+
+  public RuntimeException changed() { return SqlState.SERIALIZATION_FAILURE.error("could not serialize access due to concurrent update"); }
+
+  public <T> T checked(Supplier<T> reads) { return reads.get(); }
+
+  public void forbidRestart() {
+    open();
+    confirm();
+  }
+
+  boolean readsSnapshot() { return isolation != Isolation.SERIALIZABLE; }
+
+  public int clusterVersion() { return 20; } // SKELETON locks
+
+  private DeferredChecks deferred = DeferredChecks.NONE;
+
+  public DeferredChecks deferred() { return deferred; }
+
+  public void defer(DeferredChecks checks) { deferred = checks; }
 
   private RawTransaction writable() {
     if (isolation != Isolation.SERIALIZABLE)
