@@ -26,6 +26,7 @@ public final class StatementScope {
   private final SqlEngine engine;
   private final StoreTransaction transaction;
   private final Instant transactionStart;
+  private final Instant statementStart;
   private final Map<Object, Object> shared = new HashMap<>();
   private SqlCatalog catalog;
   private long heldBytes;
@@ -36,6 +37,7 @@ public final class StatementScope {
     this.catalog = catalog;
     this.transaction = transaction;
     this.transactionStart = transactionStart;
+    statementStart = context.clock().instant();
   }
 
   public SqlContext context() { return context; }
@@ -50,6 +52,8 @@ public final class StatementScope {
   public StoreTransaction transaction() { return transaction; }
 
   public Instant transactionStart() { return transactionStart; }
+
+  public Instant statementStart() { return statementStart; }
 
   public ZoneId zone() { return context.settings().zone(); }
 

@@ -2,6 +2,7 @@ package io.vertikv.sql.session;
 
 import io.vertikv.sql.function.array.ArrayFunctions;
 import io.vertikv.sql.function.json.JsonFunctions;
+import io.vertikv.sql.function.time.TimeFunctions;
 import io.vertikv.sql.runtime.FunctionTable;
 
 /** Assembles the functions of all packages. */
@@ -14,7 +15,7 @@ public final class BuiltIns {
     FunctionTable table = new FunctionTable();
     // SKELETON scalars
 
-    // SKELETON times
+    TimeFunctions.addTo(table);
 
     JsonFunctions.register(table);
     ArrayFunctions.register(table);

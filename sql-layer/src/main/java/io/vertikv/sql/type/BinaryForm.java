@@ -10,11 +10,8 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.time.DateTimeException;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -22,8 +19,6 @@ import java.util.stream.Stream;
 
 /** Values in the binary format of PostgreSQL's protocol. */
 public final class BinaryForm {
-  private static final LocalDateTime EPOCH = LocalDateTime.of(2000, 1, 1, 0, 0);
-  private static final int NANOS_PER_MICRO = 1_000;
   private static final byte JSONB_VERSION = 1;
   /** A numeric has digits of base 10,000. */
   private static final int GROUP = 4;
@@ -77,11 +72,13 @@ public final class BinaryForm {
       case TEXT, VARCHAR, BPCHAR, NAME, JSON, UNKNOWN, VOID -> out.appendString(value.toString());
       case JSONB -> out.appendByte(JSONB_VERSION).appendString(value.toString());
       case RECORD -> writeRecord((RecordValue) value, out);
-      case DATE -> out.appendInt(Math.toIntExact(ChronoUnit.DAYS.between(EPOCH.toLocalDate(), (LocalDate) value)));
-      case TIME -> out.appendLong(((LocalTime) value).toNanoOfDay() / NANOS_PER_MICRO);
-      case TIMESTAMP -> out.appendLong(ChronoUnit.MICROS.between(EPOCH, (LocalDateTime) value));
-      case TIMESTAMPTZ ->
-        out.appendLong(ChronoUnit.MICROS.between(EPOCH.atOffset(ZoneOffset.UTC), (OffsetDateTime) value));
+      case DATE -> out.appendInt(Times.days((LocalDate) value));
+      case TIME -> out.appendLong(Times.micros((LocalTime) value));
+      case TIMESTAMP, TIMESTAMPTZ -> out.appendLong(Times.micros(Times.utc(value)));
+      case INTERVAL -> {
+        PgInterval span = (PgInterval) value;
+        yield out.appendLong(span.micros()).appendInt(span.days()).appendInt(span.months());
+      }
       case UUID ->
         out.appendLong(((UUID) value).getMostSignificantBits()).appendLong(((UUID) value).getLeastSignificantBits());
       default -> throw SqlError.unsupported("binary output of the type " + type.sqlName());
@@ -159,10 +156,15 @@ public final class BinaryForm {
         if (in.get() != JSONB_VERSION) throw new BufferUnderflowException();
         yield Jsonb.parse(TextForm.utf8(take(in, in.remaining())));
       }
-      case DATE -> EPOCH.toLocalDate().plusDays(in.getInt());
-      case TIME -> LocalTime.ofNanoOfDay(in.getLong() * NANOS_PER_MICRO);
-      case TIMESTAMP -> EPOCH.plus(in.getLong(), ChronoUnit.MICROS);
-      case TIMESTAMPTZ -> EPOCH.plus(in.getLong(), ChronoUnit.MICROS).atOffset(ZoneOffset.UTC);
+      case DATE -> Times.date(in.getInt());
+      case TIME -> Times.time(in.getLong());
+      case TIMESTAMP -> Times.timestamp(in.getLong());
+      case TIMESTAMPTZ -> Times.instant(Times.timestamp(in.getLong()), ZoneOffset.UTC);
+      case INTERVAL -> {
+        long micros = in.getLong();
+        int days = in.getInt();
+        yield new PgInterval(in.getInt(), days, micros);
+      }
       case UUID -> new UUID(in.getLong(), in.getLong());
       default -> throw SqlError.unsupported("binary input of the type " + type.sqlName());
     };

@@ -48,6 +48,7 @@ public final class TextForm {
       case NUMERIC -> ((BigDecimal) value).toPlainString();
       case INT2VECTOR, OIDVECTOR -> ((List<?>) value).stream().map(String::valueOf).collect(Collectors.joining(" "));
       case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> TimeText.write(value, zone);
+      case INTERVAL -> IntervalText.write((PgInterval) value);
       case RECORD -> ListText.writeRecord((RecordValue) value, zone);
       default -> value.toString();
     };
@@ -75,7 +76,8 @@ public final class TextForm {
         case FLOAT4, FLOAT8 -> NumberText.floating(type, trimmed(text));
         case NUMERIC -> NumberText.numeric(trimmed(text));
         case INT2VECTOR, OIDVECTOR -> vector(type.single().item().element(), trimmed(text));
-        case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> TimeText.read(type, text.strip(), zone);
+        case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> TimeInput.read(type, text, zone);
+        case INTERVAL -> IntervalText.read(text);
         case UUID -> uuid(text);
         default -> throw SqlError.unsupported("input of the type " + type.sqlName());
       };

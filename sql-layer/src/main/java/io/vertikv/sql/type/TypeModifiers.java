@@ -22,6 +22,7 @@ public final class TypeModifiers {
         String text = cut(type, ((PaddedText) value).text(), size, explicit);
         yield new PaddedText(text.concat(" ".repeat(size - text.codePointCount(0, text.length()))));
       }
+      case TIME, TIMESTAMP, TIMESTAMPTZ, INTERVAL -> Times.rounded(value, (short) type.modifier());
       default -> throw SqlError.unsupported("a modifier of the type " + type.sqlName());
     };
   }

@@ -1,0 +1,2 @@
+/** Functions, operators and casts of dates, times and intervals. */
+package io.vertikv.sql.function.time;
