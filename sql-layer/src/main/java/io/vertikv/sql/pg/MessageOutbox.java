@@ -62,7 +62,7 @@ final class MessageOutbox {
 
   void error(SqlError error) { out.appendBuffer(report('E', "ERROR", error)); }
 
-  void warning(SqlError warning) { out.appendBuffer(report('N', "WARNING", warning)); }
+  void notice(String severity, SqlError notice) { out.appendBuffer(report('N', severity, notice)); }
 
   /** What follows the first line of the message is its detail. */
   private static Buffer report(char type, String severity, SqlError error) {
@@ -90,10 +90,10 @@ final class MessageOutbox {
       body.appendShort((short) columns.size());
       for (int i = 0; i < columns.size(); i++) {
         ColumnType type = columns.get(i).type();
-        // No table, no column number, and no modifier of the type.
+        // No table and no column number.
         string(body, columns.get(i).name()).appendInt(0).appendShort((short) 0).appendInt(type.oid())
             .appendShort((short) type.length())
-            .appendInt(-1).appendShort((short) (formats.isBinary(i) ? 1 : 0));
+            .appendInt(type.modifier()).appendShort((short) (formats.isBinary(i) ? 1 : 0));
       }
     });
   }

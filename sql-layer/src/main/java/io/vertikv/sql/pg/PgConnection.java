@@ -4,6 +4,9 @@ import io.vertikv.client.VertikvClient;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.runtime.SqlContext;
+import io.vertikv.sql.runtime.SqlNotices;
+import io.vertikv.sql.runtime.SqlRole;
+import io.vertikv.sql.runtime.SqlRoles;
 import io.vertikv.sql.session.SqlSession;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.Waits;
@@ -16,6 +19,8 @@ import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -138,13 +143,16 @@ final class PgConnection {
     VertikvClient client = null;
     SqlSession session = null;
     try {
-      SessionSettings settings = new SessionSettings(login.settings());
+      SessionSettings settings = new SessionSettings(login.settings(), Map.of("session_authorization", login.user()));
       client = login.authenticate(in, out, waits, shared.store());
       loop.owner().cancelTimer(loginTimer);
       out.send('K', body -> body.appendInt(id).appendInt(secret));
       SqlContext context = new SqlContext(login.user(), id, settings, shared.counters().through(client.raw(), waits),
-          waits, shared.options().memoryBytes(), new LinkedHashMap<>(), InstantSource.system(), shared.random());
-      session = new SqlSession(context, client.raw(), shared.catalogs(), out::warning);
+          waits, shared.options().memoryBytes(), new LinkedHashMap<>(), InstantSource.system(), shared.random(), new SqlRoles() { // SKELETON
+ @Override public SqlRole current() { return new SqlRole(login.user(), login.user().equals("default"), false); }
+ @Override public List<SqlRole> all() { return List.of(current(), new SqlRole("default", true, false)).stream().distinct().toList(); }
+}, new SqlNotices(settings, out::notice));
+      session = new SqlSession(context, client.raw(), shared.catalogs(), context.notices()::warning);
       serve(session);
     } catch (ConnectionEnded end) {
       reason = end.reason();

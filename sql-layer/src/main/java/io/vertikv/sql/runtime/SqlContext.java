@@ -14,4 +14,4 @@ import java.util.random.RandomGenerator;
  * @param currentValues the last number that each sequence has given, by the id of its counter; the latest is the last
  */
 public record SqlContext(String user, int processId, SessionSettings settings, StoredCounters.Access counters, Waits waits,
-    long memoryBytes, LinkedHashMap<Long, Long> currentValues, InstantSource clock, RandomGenerator random) {}
+    long memoryBytes, LinkedHashMap<Long, Long> currentValues, InstantSource clock, RandomGenerator random, SqlRoles roles, SqlNotices notices) {}

@@ -92,7 +92,8 @@ public final class StatementScope {
   public UserRights rights() { return rightsOf(context.user()); }
 
   public UserRights rightsOf(String user) {
-    return new UserRights(catalog, user, user.equals("default")); // SKELETON (access): who is an administrator
+    SqlRole role = context.roles().named(user);
+    return new UserRights(catalog, user, role != null && role.isAdministrator(), role == null || role.isConfined());
   }
 
   /** What the parts of a statement share, such as a compiled pattern. A key always has values of one class. */

@@ -3,6 +3,7 @@ package io.vertikv.sql.runtime;
 import io.vertikv.sql.schema.ObjectGrants;
 import io.vertikv.sql.schema.Privilege;
 import io.vertikv.sql.schema.Relation;
+import io.vertikv.sql.schema.SchemaDefinition;
 import io.vertikv.sql.schema.SequenceDefinition;
 import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.schema.ViewDefinition;
@@ -10,7 +11,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /** What one user may do with the objects of a catalog. docs/sql.md has the rules. */
-public record UserRights(SqlCatalog catalog, String user, boolean isAdministrator) {
+public record UserRights(SqlCatalog catalog, String user, boolean isAdministrator, boolean isConfined) {
   /** Also true for what the catalog does not have, such as the system's tables. */
   public boolean has(Privilege privilege, long oid) { return has(privilege, oid, new HashSet<>()); }
 
@@ -20,6 +21,8 @@ public record UserRights(SqlCatalog catalog, String user, boolean isAdministrato
     Boolean common = grants.of(ObjectGrants.PUBLIC, privilege);
     if (Boolean.TRUE.equals(common) || Boolean.TRUE.equals(own)) return true;
     if (own != null || (common != null && !isAdministrator && !owns(oid))) return false;
+    boolean isOpen = catalog.object(oid) == null || (privilege == Privilege.USAGE && oid == SchemaDefinition.PUBLIC.oid());
+    if (isConfined && !isOpen && !owns(oid)) return false;
     // Without a GRANT, a view shows only what the user may read anyway.
     return !(catalog.object(oid) instanceof ViewDefinition view) || !seen.add(oid)
         || view.uses().stream().allMatch(use -> reaches(use.oid()) && has(privilege, use.oid(), seen));
@@ -40,7 +43,7 @@ public record UserRights(SqlCatalog catalog, String user, boolean isAdministrato
     if (!reaches(oid) || grants.confines(user)) return false;
     if (catalog.object(oid) instanceof SequenceDefinition sequence && sequence.table() != 0 && !mayChange(sequence.table())) return false;
     if (owns(oid)) return true;
-    return !grants.confines(ObjectGrants.PUBLIC)
+    return !isConfined && !grants.confines(ObjectGrants.PUBLIC)
         && (!(catalog.object(oid) instanceof ViewDefinition view) || view.uses().stream().allMatch(use -> has(Privilege.SELECT, use.oid())));
   }
 

@@ -26,7 +26,7 @@ public final class BuiltIns {
 
     // SKELETON system
 
-    // SKELETON access
+    SessionFunctions.addTo(table);
     return table;
   }
 }

@@ -5,13 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Sorts statements into kinds, and parses those that the engine does not run. */
 public final class SqlParser {
-  private static final Set<String> OF_CODE_OR_FILES = Set.of("runscript", "script", "backup", "load", "do", "call",
+  private static final Set<String> OF_CODE_OR_FILES = Set.of("runscript", "script", "backup", "load", "call",
       "shutdown", "checkpoint");
-  private static final Set<String> NOT_SUPPORTED = Set.of("listen", "notify", "unlisten", "declare",
+  private static final Set<String> NOT_SUPPORTED = Set.of("do", "listen", "notify", "unlisten", "declare",
       "fetch", "move", "close", "prepare", "execute", "lock", "reindex", "cluster", "refresh", "reassign", "import");
   private static final Set<String> ISOLATION_WORDS = Set.of("isolation", "level", "serializable", "repeatable", "read",
       "committed", "uncommitted", "not", "deferrable", ",");
@@ -55,8 +54,8 @@ public final class SqlParser {
       case "savepoint" -> new SqlStatement.Savepoint(in.name());
       case "release" -> new SqlStatement.Release(savepoint(in));
       case "set" -> set(in);
-      case "reset" -> new SqlStatement.SetSetting(in.skip("all") ? null : setting(in), null, false);
-      case "show" -> new SqlStatement.Show(setting(in));
+      case "reset" -> new SqlStatement.SetSetting(in.skip("all") ? null : SettingStatements.name(in), null, false);
+      case "show" -> new SqlStatement.Show(SettingStatements.name(in));
       case "deallocate" -> {
         in.skip("prepare");
         yield new SqlStatement.Deallocate(in.skip("all") ? null : in.name(), false);
@@ -98,16 +97,9 @@ public final class SqlParser {
     return readOnly;
   }
 
-  private static String setting(TokenReader in) {
-    if (in.skip("time", "zone")) return "timezone";
-    if (in.skip("transaction", "isolation", "level")) return "transaction_isolation";
-    if (in.skip("schema")) return "search_path";
-    return in.qualifiedName().stream().map(SqlToken::text).collect(Collectors.joining());
-  }
-
   private static SqlStatement set(TokenReader in) {
     boolean local = in.skip("local");
-    in.skip("session");
+    if (!in.peek(1).is(".")) in.skip("session");
     boolean lasting = in.skip("characteristics", "as");
     if (in.skip("transaction")) {
       Boolean readOnly = readOnly(in);
@@ -116,12 +108,7 @@ public final class SqlParser {
           ? new SqlStatement.SetSetting(prefix + "isolation", "serializable", !lasting)
           : new SqlStatement.SetSetting(prefix + "read_only", readOnly ? "on" : "off", !lasting);
     }
-    String name = setting(in);
-    if (!in.skip("=")) in.skip("to");
-    if (in.skip("default") || in.skip("local")) return new SqlStatement.SetSetting(name, null, local);
-    if (in.atEnd()) throw in.unexpected();
-    String value = in.rest().stream().map(token -> token.is(",") ? ", " : token.text()).collect(Collectors.joining());
-    return new SqlStatement.SetSetting(name, value, local);
+    return SettingStatements.set(in, local);
   }
 
   private static SqlStatement copy(TokenReader in) {
