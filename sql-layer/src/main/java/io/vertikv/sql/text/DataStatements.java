@@ -1,8 +1,68 @@
 package io.vertikv.sql.text;
 
 import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.type.PgType;
+import io.vertikv.sql.type.TextForm;
 import java.util.List;
+import java.util.Set;
 
+/** Parses a statement that reads or changes rows. */
 public final class DataStatements {
-  public static SqlStatement.Data parse(List<SqlToken> tokens) { throw SqlError.unsupported("SKELETON"); }
+  private static final Set<String> LOCK_WORDS = Set.of("update", "share", "no", "key");
+
+  private DataStatements() {}
+
+  /** SELECT INTO is a CREATE TABLE. */
+  static SqlStatement parseAny(List<SqlToken> tokens) {
+    int into = Tokens.find(tokens, Tokens.find(tokens, 0, "select"), "into");
+    if (into == tokens.size() || tokens.get(into - 1).is("as")) return parse(tokens);
+    TokenReader in = new TokenReader(tokens.subList(into + 1, tokens.size()));
+    if (in.has("temp") || in.has("temporary")) throw SqlError.unsupported("a temporary table");
+    in.skip("unlogged");
+    in.skip("table");
+    return new SqlStatement.Definition(Tokens.template("create table $1 as $2 $3", in.qualifiedName(), tokens.subList(0, into), in.rest()));
+  }
+
+  public static SqlStatement.Data parse(List<SqlToken> tokens) {
+    TokenReader in = new TokenReader(tokens);
+    boolean explains = in.skip("explain");
+    boolean runs = !explains || explainOptions(in);
+    QuerySyntax syntax = in.whole(QueryParser::statement);
+    int[] parameters = {0};
+    boolean[] locks = {false};
+    Tokens.visit(tokens, (list, at) -> {
+      if (list.get(at).isParameter()) parameters[0] = Math.max(parameters[0], list.get(at).parameter());
+      locks[0] |= list.get(at).is("for") && Tokens.at(list, at + 1).isOneOf(LOCK_WORDS);
+    });
+    return new SqlStatement.Data(explains ? "EXPLAIN" : verb(syntax), syntax, Tokens.sql(tokens), parameters[0], runs, runs && changes(syntax), runs && locks[0]);
+  }
+
+  /** True for ANALYZE. */
+  private static boolean explainOptions(TokenReader in) {
+    if (in.peek().isGroup() && !QueryParser.isQuery(in.peek())) return in.inside(inner -> inner.list(DataStatements::explainOption)).contains(true);
+    boolean analyzes = in.skip("analyze");
+    in.skip("verbose");
+    return analyzes;
+  }
+
+  private static boolean explainOption(TokenReader in) {
+    String name = in.name();
+    String value = in.atEnd() || in.has(",") ? "true" : in.next().text();
+    if (name.equals("format") && !value.equals("text")) throw SqlError.unsupported("EXPLAIN in the format " + value);
+    return name.equals("analyze") && (Boolean) TextForm.read(PgType.BOOL.single(), value, null);
+  }
+
+  private static String verb(QuerySyntax syntax) {
+    return switch (syntax) {
+      case QuerySyntax.With with -> verb(with.query());
+      case QuerySyntax.Insert _ -> "INSERT 0";
+      case QuerySyntax.Update update -> update.assignments() == null ? "DELETE" : "UPDATE";
+      case QuerySyntax.Merge _ -> "MERGE";
+      default -> "SELECT";
+    };
+  }
+
+  private static boolean changes(QuerySyntax syntax) {
+    return !verb(syntax).equals("SELECT") || (syntax instanceof QuerySyntax.With with && with.tables().stream().anyMatch(table -> changes(table.query())));
+  }
 }

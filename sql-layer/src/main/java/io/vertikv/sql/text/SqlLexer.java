@@ -2,9 +2,6 @@ package io.vertikv.sql.text;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
-import io.vertikv.sql.type.PgType;
-import io.vertikv.sql.type.TextForm;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,11 +15,11 @@ public final class SqlLexer {
   static final int NESTING_MAX = 200;
   private static final int PARAMETERS_MAX = 65_535;
   private static final int NUMBER_LENGTH_MAX = 100_000;
-  /** The longest first. */
-  private static final List<String> LONG_SYMBOLS = List.of("!~~*", "!~~", "~~*", "!~*", "~~", "::", "<=", ">=", "<>",
-      "!=", "||", "!~", "~*");
-  private static final String SYMBOLS = "+-*/%=<>~&,.;:";
-  private static final String OTHER_OPERATORS = "@#^?|!";
+  private static final int OPERATOR_LENGTH_MAX = 63;
+  private static final String STANDARD_OPERATORS = "+-*/<>=";
+  private static final String OPERATORS = STANDARD_OPERATORS + "~!@#%^&|?";
+  /** Strings on successive lines are one. */
+  private static final Pattern CONTINUATION = Pattern.compile("[ \\t]*+[\\r\\n]\\s*+(?=')");
   private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$([\\p{L}_][\\p{L}\\w]*)?\\$");
   private static final Pattern NUMBER = Pattern.compile("\\d*+(\\.\\d*+)?([eE][-+]?\\d+)?");
 
@@ -87,7 +84,7 @@ public final class SqlLexer {
           ? SqlToken.group(until(')', depth + 1))
           : new SqlToken(SqlToken.Kind.BRACKETS, "", until(']', depth + 1));
     }
-    if (first == '\'') return SqlToken.of(SqlToken.Kind.STRING, quoted(false));
+    if (first == '\'') return string(false);
     if (first == '"') return SqlToken.of(SqlToken.Kind.QUOTED_NAME, quoted(false));
     if (first == '$') return isDigit(peek(1)) ? parameter() : dollarQuoted();
     if (isDigit(first) || first == '.' && isDigit(peek(1))) return number();
@@ -102,7 +99,10 @@ public final class SqlLexer {
 
   private SqlToken word() {
     String word = skipWhile(next -> isLetter(next) || isDigit(next) || next == '$').toLowerCase(Locale.ROOT);
-    if (peek(0) == '\'' && word.equals("e")) return SqlToken.of(SqlToken.Kind.STRING, quoted(true));
+    if (peek(0) == '\'' && word.equals("e")) return string(true);
+    if (peek(0) == '\'' && word.equals("n")) return SqlToken.of(SqlToken.Kind.WORD, "bpchar");
+    if (peek(0) == '\'' && word.equals("b")) throw SqlError.unsupported("a bit string");
+    if (word.equals("u") && (text.startsWith("&'", at) || text.startsWith("&\"", at))) throw SqlError.unsupported("U&");
     if (peek(0) == '\'' && word.equals("x"))
       return SqlToken.of(SqlToken.Kind.NUMBER,
           "x" + Tokens.sql(List.of(SqlToken.of(SqlToken.Kind.STRING, quoted(false)))));
@@ -118,8 +118,6 @@ public final class SqlLexer {
       throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("a number has more than " + NUMBER_LENGTH_MAX + " digits");
     at = number.end();
     if (isLetter(peek(0))) throw SqlState.SYNTAX_ERROR.error("trailing junk after numeric literal " + number.group());
-    if (number.group(2) != null || number.group().length() > PgType.NUMERIC_DIGITS)
-      PgType.exact((BigDecimal) TextForm.read(PgType.NUMERIC.single(), number.group(), null));
     return SqlToken.of(SqlToken.Kind.NUMBER, number.group());
   }
 
@@ -156,14 +154,25 @@ public final class SqlLexer {
     return hasEscapes ? Backslashes.resolve(content.toString(), true) : content.toString();
   }
 
+  private SqlToken string(boolean hasEscapes) {
+    StringBuilder whole = new StringBuilder(quoted(hasEscapes));
+    for (Matcher gap = CONTINUATION.matcher(text); gap.region(at, text.length()).lookingAt(); whole.append(quoted(hasEscapes))) at = gap.end();
+    return SqlToken.of(SqlToken.Kind.STRING, whole.toString());
+  }
+
   private SqlToken symbol() {
-    if (text.startsWith("->", at) || text.startsWith("&&", at))
-      throw SqlError.unsupported("the operator " + text.substring(at, at + 2));
-    String symbol = String.valueOf(peek(0));
-    for (String longer : LONG_SYMBOLS.reversed()) if (text.startsWith(longer, at)) symbol = longer;
-    if (symbol.length() == 1 && !SYMBOLS.contains(symbol))
-      throw OTHER_OPERATORS.contains(symbol) ? SqlError.unsupported("the operator " + symbol) : syntaxErrorAt(symbol);
-    at += symbol.length();
-    return SqlToken.of(SqlToken.Kind.SYMBOL, symbol);
+    int start = at;
+    if (text.startsWith("::", at) || text.startsWith(":=", at)) at += 2;
+    else if (",.;:".indexOf(peek(0)) >= 0) at++;
+    else skipOperator();
+    return SqlToken.of(SqlToken.Kind.SYMBOL, text.substring(start, at));
+  }
+
+  private void skipOperator() {
+    int start = at;
+    String run = skipWhile(next -> OPERATORS.indexOf(next) >= 0 && !text.startsWith("--", at) && !text.startsWith("/*", at));
+    if (run.isEmpty() || run.length() > OPERATOR_LENGTH_MAX) throw syntaxErrorAt(text.substring(start, start + 1));
+    // The sign in a=-1 belongs to the number.
+    if (run.chars().allMatch(next -> STANDARD_OPERATORS.indexOf(next) >= 0)) while (at > start + 1 && (peek(-1) == '+' || peek(-1) == '-')) at--;
   }
 }

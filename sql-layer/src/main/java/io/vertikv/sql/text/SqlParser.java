@@ -31,7 +31,7 @@ public final class SqlParser {
     String verb = in.next(first -> first.kind() == SqlToken.Kind.WORD).text();
     return switch (verb) {
       case "select", "with", "values", "table", "explain", "insert", "update", "delete", "merge" ->
-        DataStatements.parse(tokens);
+        DataStatements.parseAny(tokens);
       case "create", "alter", "drop", "comment", "truncate", "grant", "revoke" -> new SqlStatement.Definition(tokens);
       case "vacuum", "analyze" -> new SqlStatement.Maintenance(verb.toUpperCase(Locale.ROOT));
       default -> {

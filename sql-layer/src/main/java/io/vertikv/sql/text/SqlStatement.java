@@ -40,8 +40,10 @@ public sealed interface SqlStatement {
    * Reads or changes rows.
    *
    * @param verb of the command tag
+   * @param text its tokens, without comments
+   * @param runs false for EXPLAIN without ANALYZE
    * @param changes it may change rows, also within WITH
    * @param locks it has FOR UPDATE or a weaker form
    */
-  record Data(String verb, List<SqlToken> tokens, int parameters, boolean changes, boolean locks) implements SqlStatement {}
+  record Data(String verb, QuerySyntax syntax, String text, int parameters, boolean runs, boolean changes, boolean locks) implements SqlStatement {}
 }

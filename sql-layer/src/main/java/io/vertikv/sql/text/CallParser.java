@@ -1,0 +1,123 @@
+package io.vertikv.sql.text;
+
+import static io.vertikv.sql.text.Expression.call;
+import static io.vertikv.sql.text.ExpressionParser.expression;
+
+import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Reads calls of functions and aggregates, and windows. */
+final class CallParser {
+  /** pg_dump names the schema public for the functions of extensions. */
+  private static final Set<String> SCHEMAS = Set.of("pg_catalog", "information_schema", "public");
+  private static final Set<String> FRAME_UNITS = Set.of("rows", "range", "groups");
+  private static final Set<String> DIRECTIONS = Set.of("preceding", "following");
+
+  private CallParser() {}
+
+  /** @param in at the arguments */
+  static Expression read(List<String> parts, TokenReader in) {
+    String name = SCHEMAS.contains(parts.getFirst()) ? parts.getLast() : String.join(".", parts);
+    return switch (name) {
+      case "coalesce", "nullif", "greatest", "least", "row", "grouping" -> new Expression.Special(name, in.inside(ExpressionParser::expressions));
+      case "exists" -> Expression.special(name, new Expression.Subquery(in.inside(QueryParser::query)));
+      case "extract" -> in.inside(CallParser::extract);
+      case "position" -> in.inside(CallParser::position);
+      case "substring" -> in.inside(CallParser::substring);
+      case "overlay" -> in.inside(CallParser::overlay);
+      case "trim" -> in.inside(CallParser::trim);
+      default -> plain(name, in);
+    };
+  }
+
+  private static Expression extract(TokenReader in) {
+    String field = in.next(token -> token.isName() || token.isString()).text();
+    if (!in.skip(",")) in.expect("from");
+    return call("extract", Expression.string(field), expression(in));
+  }
+
+  private static Expression position(TokenReader in) {
+    Expression part = ExpressionParser.arithmetic(in);
+    if (!in.skip(",")) in.expect("in");
+    return call("position", expression(in), part);
+  }
+
+  private static Expression substring(TokenReader in) {
+    Expression text = ExpressionParser.arithmetic(in);
+    if (in.has("similar")) throw SqlError.unsupported("SUBSTRING with SIMILAR");
+    if (in.skip("for")) {
+      Expression length = expression(in);
+      return call("substring", text, in.skip("from") ? expression(in) : Expression.integer(1), length);
+    }
+    return call("substring", separated(in, text, "from", "for"));
+  }
+
+  private static Expression overlay(TokenReader in) { return call("overlay", separated(in, expression(in), "placing", "from", "for")); }
+
+  private static List<Expression> separated(TokenReader in, Expression first, String... words) {
+    List<Expression> arguments = new ArrayList<>(List.of(first));
+    for (String word : words) if (in.skip(word) || in.skip(",")) arguments.add(expression(in));
+    return arguments;
+  }
+
+  private static Expression trim(TokenReader in) {
+    String name = in.skip("leading") ? "ltrim" : in.skip("trailing") ? "rtrim" : "btrim";
+    in.skip("both");
+    in.skip("from");
+    List<Expression> arguments = in.list(ExpressionParser::expression);
+    if (in.skip("from")) arguments.addFirst(expression(in));
+    return call(name, arguments);
+  }
+
+  private static Expression plain(String name, TokenReader in) {
+    TokenReader inner = new TokenReader(in.next().inner());
+    boolean distinct = !inner.skip("all") && inner.skip("distinct");
+    List<Expression> arguments = inner.skip("*") || inner.atEnd() ? List.of() : inner.list(CallParser::argument);
+    List<QuerySyntax.Order> order = inner.whole(QueryParser::order);
+    boolean withinGroup = order.isEmpty() && in.skip("within", "group");
+    if (withinGroup) order = in.inside(QueryParser::order);
+    Expression filter = in.skip("filter") ? in.inside(QueryParser::where) : null;
+    QuerySyntax.Window over = null;
+    if (in.skip("over"))
+      over = in.peek().isGroup() ? in.inside(CallParser::window) : new QuerySyntax.Window(in.name(), List.of(), List.of(), "", List.of());
+    return new Expression.Call(name, arguments, distinct, order, withinGroup, filter, over);
+  }
+
+  private static Expression argument(TokenReader in) {
+    if (!in.peek(1).is("=>") && !in.peek(1).is(":=")) return expression(in);
+    String name = in.name();
+    in.next();
+    return new Expression.Named(name, expression(in));
+  }
+
+  static QuerySyntax.Window window(TokenReader in) {
+    String base = Keywords.isPlainName(in.peek()) && !in.has("partition") && !in.peek().isOneOf(FRAME_UNITS) ? in.name() : null;
+    List<Expression> partition = in.skip("partition", "by") ? in.list(ExpressionParser::expression) : List.of();
+    List<QuerySyntax.Order> order = QueryParser.order(in);
+    List<Expression> offsets = new ArrayList<>();
+    return new QuerySyntax.Window(base, partition, order, in.peek().isOneOf(FRAME_UNITS) ? frame(in, offsets) : "", offsets);
+  }
+
+  private static String frame(TokenReader in, List<Expression> offsets) {
+    String unit = in.name();
+    boolean between = in.skip("between");
+    String start = bound(in, offsets);
+    if (between) in.expect("and");
+    String frame = unit + " between " + start + " and " + (between ? bound(in, offsets) : "current row");
+    if (frame.matches(".*(unbounded following and|and unbounded preceding|(row|following) and . preceding|following and current).*"))
+      throw SqlState.WINDOWING_ERROR.error("a frame cannot end before its start");
+    for (String excluded : List.of("exclude current row", "exclude group", "exclude ties", "exclude no others"))
+      if (in.skip(excluded.split(" "))) return frame + " " + excluded;
+    return frame;
+  }
+
+  private static String bound(TokenReader in, List<Expression> offsets) {
+    if (in.skip("current", "row")) return "current row";
+    boolean unbounded = in.skip("unbounded");
+    if (!unbounded) offsets.add(expression(in));
+    return (unbounded ? "unbounded " : "? ") + in.next(word -> word.isOneOf(DIRECTIONS)).text();
+  }
+}

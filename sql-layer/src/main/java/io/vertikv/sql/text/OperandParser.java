@@ -1,0 +1,146 @@
+package io.vertikv.sql.text;
+
+import static io.vertikv.sql.text.Expression.call;
+import static io.vertikv.sql.text.Expression.special;
+import static io.vertikv.sql.text.Expression.string;
+import static io.vertikv.sql.text.ExpressionParser.expression;
+
+import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.type.ColumnType;
+import io.vertikv.sql.type.PgType;
+import io.vertikv.sql.type.TextForm;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Reads a literal, a name, a CASE or parentheses, with the casts, subscripts and fields that follow. */
+final class OperandParser {
+  private static final Set<String> IN_TYPE_NAMES = Set.of("with", "without", "time", "zone", "precision", "varying");
+
+  private OperandParser() {}
+
+  static Expression operand(TokenReader in) {
+    for (Expression operand = primary(in);;) {
+      if (in.skip("::")) operand = new Expression.Cast(operand, TypeNames.read(in));
+      else if (in.skip(".")) operand = new Expression.Field(operand, in.skip("*") ? null : in.name());
+      else if (in.peek().kind() == SqlToken.Kind.BRACKETS) operand = subscript(operand, new TokenReader(in.next().inner()));
+      else return operand;
+    }
+  }
+
+  private static Expression subscript(Expression array, TokenReader in) {
+    Expression first = in.has(":") ? Expression.integer(Integer.MIN_VALUE) : expression(in);
+    if (in.atEnd()) return special("subscript", array, first);
+    in.expect(":");
+    return special("slice", array, first, in.atEnd() ? Expression.integer(Integer.MAX_VALUE) : in.whole(ExpressionParser::expression));
+  }
+
+  private static Expression primary(TokenReader in) {
+    return switch (in.peek().kind()) {
+      case STRING -> string(in.next().text());
+      case NUMBER -> number(in.next().text());
+      case PARAMETER -> new Expression.Parameter(in.next().parameter());
+      case PARENTHESES -> parenthesized(in);
+      case WORD -> word(in);
+      case QUOTED_NAME -> named(in);
+      case SYMBOL, BRACKETS -> throw in.unexpected();
+    };
+  }
+
+  private static Expression number(String text) {
+    if (text.startsWith("x")) throw SqlError.unsupported("a bit string");
+    return number((BigDecimal) TextForm.read(PgType.NUMERIC.single(), text, null), text.chars().allMatch(Character::isDigit));
+  }
+
+  static Expression number(BigDecimal number, boolean whole) {
+    int bits = whole ? number.toBigInteger().bitLength() : Long.SIZE;
+    if (bits >= Long.SIZE) return new Expression.Literal(PgType.NUMERIC, number);
+    return new Expression.Literal(bits < Integer.SIZE ? PgType.INT4 : PgType.INT8, number.longValue());
+  }
+
+  private static Expression parenthesized(TokenReader in) {
+    if (QueryParser.isQuery(in.peek())) return new Expression.Subquery(in.inside(QueryParser::query));
+    List<Expression> items = in.inside(inner -> inner.list(ExpressionParser::expression));
+    return items.size() == 1 ? items.getFirst() : new Expression.Special("row", items);
+  }
+
+  private static Expression word(TokenReader in) {
+    if (!in.peek().isOneOf(Keywords.RESERVED) && !in.has("current_schema")) return named(in);
+    String word = in.name();
+    return switch (word) {
+      case "null" -> Expression.NULL;
+      case "default" -> Expression.DEFAULT;
+      case "true", "false" -> new Expression.Literal(PgType.BOOL, word.equals("true"));
+      case "case" -> branches(in);
+      case "array" -> array(in);
+      case "cast" -> in.inside(inner -> {
+        Expression operand = expression(inner);
+        inner.expect("as");
+        return new Expression.Cast(operand, TypeNames.read(inner));
+      });
+      case "current_date" -> clock(word, "date", in);
+      case "current_timestamp" -> clock(word, "timestamptz", in);
+      case "current_time" -> clock(word, "timetz", in);
+      case "localtimestamp" -> clock(word, "timestamp", in);
+      case "localtime" -> clock(word, "time", in);
+      case "current_user", "current_role", "user" -> keyword(word, "current_user", in);
+      case "session_user", "current_schema" -> keyword(word, word, in);
+      case "current_catalog" -> keyword(word, "current_database", in);
+      case "variadic" -> throw SqlError.unsupported("VARIADIC");
+      default -> throw SqlLexer.syntaxErrorAt(word);
+    };
+  }
+
+  private static Expression keyword(String word, String function, TokenReader in) {
+    return new Expression.Keyword(word, call(function, in.peek().isGroup() ? in.inside(ExpressionParser::expressions) : List.of()));
+  }
+
+  private static Expression clock(String word, String type, TokenReader in) {
+    List<SqlToken> precision = in.peek().isGroup() ? in.next().inner() : List.of();
+    List<SqlToken> name = Tokens.template(precision.isEmpty() ? type : type + "($1)", precision);
+    return new Expression.Keyword(word, new Expression.Cast(call("now"), TypeNames.read(new TokenReader(name))));
+  }
+
+  private static Expression branches(TokenReader in) {
+    Expression operand = in.has("when") ? null : expression(in);
+    List<Expression> branches = new ArrayList<>();
+    do {
+      in.expect("when");
+      branches.add(expression(in));
+      in.expect("then");
+      branches.add(expression(in));
+    } while (in.has("when"));
+    branches.add(in.skip("else") ? expression(in) : Expression.NULL);
+    in.expect("end");
+    return new Expression.Case(operand, branches);
+  }
+
+  private static Expression array(TokenReader in) {
+    if (in.peek().isGroup()) return special("array of", new Expression.Subquery(in.inside(QueryParser::query)));
+    TokenReader items = new TokenReader(in.next(token -> token.kind() == SqlToken.Kind.BRACKETS).inner());
+    if (items.peek().kind() == SqlToken.Kind.BRACKETS) throw SqlError.unsupported("an array of several dimensions");
+    return new Expression.Special("array", items.whole(ExpressionParser::expressions));
+  }
+
+  private static Expression named(TokenReader in) {
+    int after = 1;
+    while (in.peek(after).isGroup() || in.peek(after).isOneOf(IN_TYPE_NAMES)) after++;
+    if (in.peek(after).isString() && TypeNames.begins(in.peek())) return typedLiteral(in);
+    List<String> parts = new ArrayList<>(List.of(in.name()));
+    while (in.skip(".")) {
+      if (in.skip("*")) return new Expression.Star(parts);
+      parts.add(in.name());
+    }
+    return in.peek().isGroup() ? CallParser.read(parts, in) : new Expression.Name(parts);
+  }
+
+  private static Expression typedLiteral(TokenReader in) {
+    boolean hasModifier = !in.peek(1).isString();
+    ColumnType type = TypeNames.read(in);
+    Expression text = string(in.next(SqlToken::isString).text());
+    if (!type.is(PgType.INTERVAL) || !in.peek().isOneOf(TypeNames.INTERVAL_FIELDS)) return new Expression.Cast(text, hasModifier ? type : type.plain());
+    String from = in.name();
+    return call("interval_literal", text, string(from), string(in.skip("to") ? in.name() : from));
+  }
+}
