@@ -4,6 +4,7 @@ import io.vertikv.sql.function.array.ArrayFunctions;
 import io.vertikv.sql.function.json.JsonFunctions;
 import io.vertikv.sql.function.time.TimeFunctions;
 import io.vertikv.sql.runtime.FunctionTable;
+import io.vertikv.sql.table.Sequences;
 
 /** Assembles the functions of all packages. */
 public final class BuiltIns {
@@ -20,7 +21,7 @@ public final class BuiltIns {
     JsonFunctions.register(table);
     ArrayFunctions.register(table);
 
-    // SKELETON rows
+    Sequences.register(table);
 
     // SKELETON locks
 

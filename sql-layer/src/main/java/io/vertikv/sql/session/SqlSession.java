@@ -15,9 +15,7 @@ import io.vertikv.sql.store.Restart;
 import io.vertikv.sql.store.RetryPauses;
 import io.vertikv.sql.store.StoreTransaction;
 import io.vertikv.sql.store.StoredCatalog;
-import io.vertikv.sql.text.SqlParser;
 import io.vertikv.sql.text.SqlStatement;
-import io.vertikv.sql.text.Tokens;
 import io.vertikv.sql.type.BoundParameters;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.Description;
@@ -31,8 +29,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -314,26 +310,8 @@ public final class SqlSession {
    */
   public long copyIn(SqlStatement.Copy copy, IntFunction<Supplier<byte[]>> begin) {
     requireNotFailed();
-    requireWritable("COPY");
-    List<ResultColumn> columns = attempt(false, isolation(),
-        transaction -> transaction.describe(copy.rows(), List.of())).columns();
-    SqlStatement.Data insert = (SqlStatement.Data) SqlParser.parse("insert into " + copy.table()
-        + columns.stream().map(column -> Tokens.quoted(column.name())).collect(Collectors.joining(", ", " (", ")"))
-        + IntStream.rangeClosed(1, columns.size()).mapToObj(i -> "$" + i)
-            .collect(Collectors.joining(", ", " overriding system value values (", ")")))
-        .getFirst();
-    List<ColumnType> types = columns.stream().map(ResultColumn::type).toList();
-    CopyReader rows = new CopyReader(copy.format(), types, settings().zone(), begin.apply(columns.size()));
-    try {
-      return current.insertAll(copy.table(), insert, () -> {
-        List<Object> row = rows.next();
-        return row == null ? null : BoundParameters.of(types, row);
-      });
-    } catch (SqlError failure) {
-      // A duplicate is found some lines later.
-      if (failure.state() == SqlState.UNIQUE_VIOLATION) throw failure;
-      throw new SqlError(failure.state(), failure.getMessage() + "\nCOPY, line " + rows.line() + ".", failure);
-    }
+    requireWritable("COPY FROM");
+    return attempt(false, isolation(), transaction -> transaction.copyIn(copy, begin));
   }
 
   /** Any thread; see {@link StoreTransaction#keepAlive}. */

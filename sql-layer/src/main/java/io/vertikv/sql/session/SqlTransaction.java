@@ -7,6 +7,8 @@ import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.StoreTransaction;
+import io.vertikv.sql.table.CopyIn;
+import io.vertikv.sql.table.ForeignKeys;
 import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.type.BoundParameters;
 import io.vertikv.sql.type.ColumnType;
@@ -16,6 +18,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /** One transaction: its part in the store, the catalog that it sees, and its savepoints. */
@@ -66,11 +69,10 @@ final class SqlTransaction {
     return result;
   }
 
-  /** Runs the statement for each row, and returns their number. */
-  long insertAll(String table, SqlStatement.Data insert, Supplier<BoundParameters> rows) {
+  /** See {@link CopyIn#run}. */
+  long copyIn(SqlStatement.Copy copy, IntFunction<Supplier<byte[]>> begin) {
     finishResults();
-    long count = 0;
-    for (BoundParameters row; (row = rows.get()) != null; count++) engine.statements().run(newScope(), insert, row);
+    long count = CopyIn.run(newScope(), copy.table(), copy.columns(), copy.format(), begin, layout -> savepoints.isEmpty() && !shared.stored().has(layout));
     store.settle();
     return count;
   }
@@ -123,6 +125,7 @@ final class SqlTransaction {
 
   /** Returns the new catalog, or null if that has not changed. */
   SqlCatalog commit() {
+    if (!store.deferred().isEmpty()) ForeignKeys.checkDeferred(newScope());
     // A catalog that cannot be loaded would stop SQL everywhere, so it is loaded before it is committed.
     SqlCatalog changed = catalog.stored().isSameAs(shared.stored()) ? null : SchemaStatements.load(catalog.stored(), context, engine);
     store.commit();

@@ -4,6 +4,7 @@ import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /**
  * Fills a table that no other transaction knows yet, in many small transactions, so that its size has no limit. Its keys are marked as
@@ -16,10 +17,15 @@ public final class BulkLoad implements AutoCloseable {
 
   private final StoreTransaction owner;
   private final List<Long> ids;
+  private final TableLayout table;
+  private final BiFunction<IndexLayout, Object[], RuntimeException> duplicate;
   private StoreTransaction part;
+  private long count;
 
   /** @param owner has not {@linkplain StoreTransaction#hasUsed used} the table, and will not return to a savepoint before this */
-  public BulkLoad(StoreTransaction owner, TableLayout table) {
+  public BulkLoad(StoreTransaction owner, TableLayout table, BiFunction<IndexLayout, Object[], RuntimeException> duplicate) {
+    this.table = table;
+    this.duplicate = duplicate;
     this.owner = owner;
     ids = table.all().stream().map(IndexLayout::id).toList();
     owner.use(table);
@@ -27,8 +33,12 @@ public final class BulkLoad implements AutoCloseable {
     for (long id : ids) part.put(SqlKeys.garbage(id), Buffer.buffer(LOADING));
   }
 
-  /** For the next row. */
-  public StoreTransaction part() {
+  public void add(List<Object[]> rows) {
+    new TableWriter(part(), table, duplicate).write(rows.stream().map(row -> new RowChange(null, row)).toList());
+    count += rows.size();
+  }
+
+  private StoreTransaction part() {
     if (part.writtenBytes() < PART_BYTES) return part;
     commitPart();
     part = owner.beside();
@@ -55,10 +65,12 @@ public final class BulkLoad implements AutoCloseable {
     }
   }
 
-  public void finish() {
+  /** Returns the number of rows. */
+  public long finish() {
     commitPart();
     requireMarks(owner);
     for (long id : ids) owner.put(SqlKeys.garbage(id), null);
+    return count;
   }
 
   @Override

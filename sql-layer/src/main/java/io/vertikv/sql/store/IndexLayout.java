@@ -7,7 +7,6 @@ import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * How the rows of a table, or the entries of one of its indexes, lie in keys. A row is an array of tuple fields, see {@link TableLayout}.
@@ -69,20 +68,21 @@ public record IndexLayout(long id, Kind kind, List<Part> parts) {
   public List<Object> valuesOf(Object[] row) {
     if (parts.isEmpty()) return List.of(row[TableLayout.ROW_ID]);
     List<Object> values = new ArrayList<>(parts.size());
-    for (Part part : parts) values.add(row[part.field]);
+    for (Part part : parts) values.add(DetailedField.keyOf(row[part.field]));
     return values;
   }
 
   /** Whether at most one row has these values of the first columns. */
   public boolean identifies(List<Object> values) {
     if (kind == Kind.PLAIN || values.size() != Math.max(1, parts.size())) return false;
-    return kind == Kind.UNIQUE_WITH_NULLS || values.stream().allMatch(Objects::nonNull);
+    for (Object value : values) if (value == null) return kind == Kind.UNIQUE_WITH_NULLS;
+    return true;
   }
 
   boolean refuses(List<Object> values) { return (kind == Kind.ROWS || kind == Kind.PRIMARY) && !identifies(values); }
 
   /** What the keys of all rows with these values of the first columns begin with. */
-  Buffer prefix(List<Object> values) {
+  public Buffer prefix(List<Object> values) {
     return SqlKeys.entry(id, inKey(values));
   }
 

@@ -36,6 +36,11 @@ final class RangeScan {
     rest = backwards ? Scan.of(range).backwards() : Scan.of(range);
   }
 
+  /** Asks for the first page without waiting, so that several scans share a round trip. */
+  void begin() {
+    if (transaction.cache().get(range) == null) ahead = request();
+  }
+
   /** May be empty; null after the last. */
   List<KeyValue> nextPage() {
     if (rest == null) return null;

@@ -73,7 +73,7 @@ public final class StoreTransaction {
     return other;
   }
 
-  void use(TableLayout table) { usedTables.add(table.rows().id()); }
+  public void use(TableLayout table) { usedTables.add(table.rows().id()); }
 
   public boolean hasUsed(TableLayout table) { return usedTables.contains(table.rows().id()); }
 

@@ -33,6 +33,9 @@ public final class StoredCounters {
   /** @param block how many numbers are reserved at once */
   public record Counter(long id, String name, long start, long step, long min, long max, boolean cycles, long block) {}
 
+  /** @param called false: the next number is {@code lastValue} itself */
+  public record CounterState(long lastValue, boolean called) {}
+
   private static final class Block {
     private long next;
     private long left;
@@ -65,17 +68,17 @@ public final class StoredCounters {
     }
 
     public long rowId(TableLayout table, StoreTransaction transaction) {
-      return next(new Counter(table.rows().id(), "row ids", 1, 1, 1, Long.MAX_VALUE, false, ROW_ID_BLOCK), transaction);
+      return next(new Counter(table.rows().id(), "row ids", 1, 1, 1, Long.MAX_VALUE, false, ROW_ID_BLOCK), ROW_ID_BLOCK, transaction);
     }
 
-    /** @param transaction that takes the number; a later restore makes it fail */
-    public long next(Counter counter, StoreTransaction transaction) {
+    /** @param wanted the size of a new block @param transaction that takes the number; a later restore makes it fail */
+    public long next(Counter counter, long wanted, StoreTransaction transaction) {
       if (blocks.size() > BLOCKS_MAX) blocks.clear();
       Block block = blocks.computeIfAbsent(counter.id, _ -> new Block());
       if (transaction.beginsToUse(counter)) giveUpIfRevoked(counter, block);
       synchronized (block) {
         if (block.left == 0) {
-          Block reserved = reserve(counter, counter.block);
+          Block reserved = reserve(counter, wanted);
           block.next = reserved.next;
           block.left = reserved.left;
           block.mark = reserved.mark;
@@ -140,9 +143,27 @@ public final class StoredCounters {
         throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE
             .error("setval: value " + value + " is out of bounds for sequence \"" + counter.name + "\"");
       BigInteger next = BigInteger.valueOf(value).add(BigInteger.valueOf(used ? counter.step : 0));
-      waits.await(raw.put(SqlKeys.counter(counter.id), Buffer.buffer(next.toString())));
+      // A leading zero says that the number before it was not given.
+      String text = used ? next.toString() : (value < 0 ? "-0" : "0") + next.abs();
+      waits.await(raw.put(SqlKeys.counter(counter.id), Buffer.buffer(text)));
       giveUpBlock(counter.id);
       revokeBlocks(raw, waits, counter.id);
+    }
+
+    /** No number that was given is beyond the last value. It is exact if this process has the newest block, and else the end of that. */
+    public CounterState state(Counter counter) {
+      Block block = blocks.getOrDefault(counter.id, new Block());
+      giveUpIfRevoked(counter, block);
+      Buffer stored = waits.await(raw.get(SqlKeys.counter(counter.id)));
+      if (stored == null) return new CounterState(counter.start, false);
+      BigInteger next = new BigInteger(stored.toString());
+      BigInteger last = next.subtract(BigInteger.valueOf(counter.step));
+      boolean inRange = last.bitLength() < Long.SIZE && last.longValue() >= counter.min && last.longValue() <= counter.max;
+      if (!inRange || !next.toString().equals(stored.toString())) return new CounterState(next.longValue(), false);
+      synchronized (block) {
+        boolean isNewest = block.left > 0 && block.next + block.left * counter.step == next.longValue();
+        return new CounterState(isNewest ? block.next - counter.step : last.longValue(), true);
+      }
     }
 
     public void giveUpBlock(long counterId) { blocks.remove(counterId); }

@@ -5,7 +5,6 @@ import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * How a table lies in keys. A row is a tuple: field 0 is its row id if the table has no primary key, and each column has a field that
@@ -40,11 +39,19 @@ public record TableLayout(IndexLayout rows, List<IndexLayout> indexes, List<Inde
 
   /** The rows first. */
   public List<IndexLayout> all() {
-    return Stream.of(List.of(rows), indexes, building).flatMap(List::stream).toList();
+    List<IndexLayout> all = new ArrayList<>(List.of(rows));
+    all.addAll(indexes);
+    all.addAll(building);
+    return all;
   }
 
+  public Buffer keyOf(Object[] row) { return rows.key(row, null); }
+
+  /** @param stored may be null, or lack the fields of later columns @param row packed */
+  boolean isSame(Buffer stored, Buffer row) { return stored != null && (stored.equals(row) || DetailedField.pack(decode(stored)).equals(row)); }
+
   Object[] decode(Buffer value) {
-    List<Object> stored = SqlKeys.fields(value);
+    List<Object> stored = DetailedField.unpack(value);
     Object[] row = new Object[missing.size()];
     for (int i = 0; i < row.length; i++) row[i] = i < stored.size() ? stored.get(i) : missing.get(i);
     return row;
@@ -53,7 +60,7 @@ public record TableLayout(IndexLayout rows, List<IndexLayout> indexes, List<Inde
   /** Lists are nested tuples, as bytes. */
   Buffer pack() {
     return Tuple.of(pack(rows), packAll(indexes), packAll(building), Tuple.of(fields.toArray()).pack(),
-        Tuple.of(missing.toArray()).pack()).pack();
+        DetailedField.pack(missing.toArray())).pack();
   }
 
   private static Buffer packAll(List<IndexLayout> indexes) {
@@ -70,7 +77,7 @@ public record TableLayout(IndexLayout rows, List<IndexLayout> indexes, List<Inde
     Tuple layout = Tuple.unpack(packed);
     return new TableLayout(index(layout.getBytes(0)), indexes(layout.getBytes(1)), indexes(layout.getBytes(2)),
         SqlKeys.fields(layout.getBytes(3)).stream().map(field -> ((Long) field).intValue()).toList(),
-        SqlKeys.fields(layout.getBytes(4)));
+        DetailedField.unpack(layout.getBytes(4)));
   }
 
   private static List<IndexLayout> indexes(Buffer packed) {

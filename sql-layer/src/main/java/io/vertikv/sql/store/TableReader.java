@@ -3,16 +3,21 @@ package io.vertikv.sql.store;
 import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawRange;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.type.RowLock;
 import io.vertx.core.buffer.Buffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Objects;
-import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Reads the rows of one table, for one statement. */
 public final class TableReader {
@@ -23,12 +28,15 @@ public final class TableReader {
   /** A wrong guess adds conflicts, so a few look-ups get none. */
   private static final int LOOKUPS_BEFORE_GUESS = 4;
 
+  /** So many keys that are certainly needed share a request, even before the size of the rows is known. */
+  private static final int FIRST_KEYS = 16;
+  private static final int SCANS_AHEAD_MAX = 16;
+  private static final RowLock UPDATING = new RowLock(RowLock.Strength.NO_KEY_UPDATE, RowLock.Waiting.WAIT);
+
   private final StoreTransaction transaction;
   private final TableLayout layout;
   private final Map<Long, Integer> lookups = new HashMap<>();
   private final UpcomingRows upcoming;
-  /** Keys that the statement will look up, in their order. */
-  private final NavigableSet<byte[]> expected = new TreeSet<>(Arrays::compareUnsigned);
 
   public TableReader(StoreTransaction transaction, TableLayout layout, UpcomingRows upcoming) {
     this.upcoming = upcoming;
@@ -38,67 +46,109 @@ public final class TableReader {
   }
 
   /**
-   * The row with these values, or null.
+   * The rows of each key in turn, and then null.
    *
-   * @param values they {@linkplain IndexLayout#identifies identify} it
+   * @param keys values of the index's first columns
+   * @param intended what the statement will probably do with the rows; may be null
    */
-  public Object[] find(IndexLayout index, List<Object> values, boolean locks) {
+  public Supplier<Object[]> withKeys(IndexLayout index, List<List<Object>> keys, boolean backwards, RowLock intended) {
+    for (List<Object> key : keys) if (!index.identifies(key)) return rows(index, pages(index, keys, backwards));
+    return flat(index, inBatches(keys, some -> find(index, some, intended)));
+  }
+
+  private List<Object[]> find(IndexLayout index, List<List<Object>> values, RowLock intended) {
     countLookup(index);
-    Buffer rowKey = index.prefix(values);
-    if (!locks && lookups(index) > 1 && transaction.cache().get(rowKey) == null) readAhead(index, rowKey, values);
-    if (index.kind() != IndexLayout.Kind.ROWS) {
+    List<Buffer> keys = prefixes(index, values);
+    if (intended == null && keys.size() == 1 && index.parts().size() == 1 && lookups.get(index.id()) > LOOKUPS_BEFORE_GUESS
+        && transaction.cache().get(keys.getFirst()) == null) readAhead(index, keys.getFirst(), values.getFirst().getFirst());
+    if (!hasRows(index)) {
       transaction.open();
-      rowKey = transaction.get(rowKey);
-      if (rowKey == null) return null;
+      keys = present(transaction.getAll(keys));
+      if (keys.isEmpty()) return List.of();
       countLookup(layout.rows());
     }
-    Buffer row = locks ? transaction.lock(rowKey) : transaction.get(rowKey);
-    return row == null && index.kind() == IndexLayout.Kind.ROWS ? null : decode(row);
-  }
-
-  /** How often the statement has used the index. */
-  public int lookups(IndexLayout index) {
-    return lookups.getOrDefault(index.id(), 0);
-  }
-
-  /** Announces a call of {@link #find}, so that it shares a request with others. */
-  public void expect(IndexLayout index, List<Object> values) {
-    expected.add(index.prefix(values).getBytes());
+    if (intended != null && intended.waiting() == RowLock.Waiting.WAIT) transaction.lockEarly(keys, intended);
+    List<Buffer> rows = transaction.getAll(keys);
+    return decode(hasRows(index) ? present(rows) : rows);
   }
 
   /** Reads the key into the cache, together with those that will probably follow. */
-  private void readAhead(IndexLayout index, Buffer key, List<Object> values) {
-    int count = transaction.batchKeys() - 1;
+  private void readAhead(IndexLayout index, Buffer key, Object value) {
     List<Buffer> keys = new ArrayList<>(List.of(key));
-    if (expected.contains(key.getBytes())) {
-      expected.subSet(key.getBytes(), false, SqlKeys.entries(index.id()).to().getBytes(), false).stream().limit(count)
-          .forEach(next -> keys.add(Buffer.buffer(next)));
-    } else if (values.size() == 1 && lookups(index) > LOOKUPS_BEFORE_GUESS) {
-      upcoming.valuesAfter(values.getFirst(), count).forEach(next -> keys.add(index.prefix(List.of(next))));
-    }
+    upcoming.valuesAfter(value, transaction.batchKeys() - 1).forEach(next -> keys.add(index.prefix(List.of(next))));
     List<Buffer> found = transaction.getAll(keys);
-    if (index.kind() != IndexLayout.Kind.ROWS) transaction.getAll(found.stream().filter(Objects::nonNull).toList());
+    if (!hasRows(index)) transaction.getAll(present(found));
   }
 
-  /** The row as it is when the lock is granted, or null. */
-  public Object[] lock(Object[] row) {
-    return find(layout.rows(), layout.rows().valuesOf(row), true);
+  /** False if the row is to be skipped. If it has changed, the statement begins again or fails. */
+  public boolean lock(Object[] row, RowLock lock) {
+    List<Buffer> locked = transaction.lockAll(List.of(layout.keyOf(row)), lock);
+    if (locked != null && layout.isSame(locked.getFirst(), DetailedField.pack(row))) return true;
+    if (lock.waiting() == RowLock.Waiting.SKIP_LOCKED) return false;
+    throw transaction.changed();
+  }
+
+  /** Gives for each key of a unique index whether a row has it now. Others cannot take it from that row until this transaction ends. */
+  public Supplier<Boolean> keep(IndexLayout index, List<List<Object>> keys) {
+    return flat(inBatches(keys, some -> transaction.lockForWrite(prefixes(index, some), RowLock.Strength.KEY_SHARE).stream().map(Objects::nonNull).toList()));
+  }
+
+  /** As {@link #keep}, for a change of the schema, which needs no locks. */
+  public Supplier<Boolean> has(IndexLayout index, List<List<Object>> keys) {
+    return flat(inBatches(keys, some -> transaction.getAll(prefixes(index, some)).stream().map(Objects::nonNull).toList()));
+  }
+
+  /** Reserves the free ones among keys of a unique index. Gives the newest rows that have the others, and then null. */
+  public Supplier<Object[]> claim(IndexLayout index, List<List<Object>> values, boolean updates) {
+    return flat(inBatches(values, some -> {
+      List<Buffer> keys = prefixes(index, some);
+      if (updates && hasRows(index)) transaction.lockEarly(keys, UPDATING);
+      List<Buffer> found = transaction.lockNew(keys);
+      List<Integer> taken = IntStream.range(0, keys.size()).filter(i -> found.get(i) != null).boxed().toList();
+      if (!updates || taken.isEmpty()) return taken.stream().map(i -> withOnly(index, some.get(i))).toList();
+      List<Buffer> rowKeys = taken.stream().map((hasRows(index) ? keys : found)::get).toList();
+      transaction.lockEarly(rowKeys, UPDATING);
+      List<Object[]> rows = decode(present(transaction.lockForWrite(rowKeys, UPDATING.strength())));
+      if (prefixes(index, rows.stream().map(index::valuesOf).toList()).equals(taken.stream().map(keys::get).toList())) return rows;
+      throw transaction.changed();
+    }));
+  }
+
+  /** A row that is not updated need not be read. */
+  private Object[] withOnly(IndexLayout index, List<Object> values) {
+    Object[] row = new Object[layout.missing().size()];
+    for (int i = 0; i < values.size(); i++) row[index.parts().get(i).field()] = values.get(i);
+    return row;
+  }
+
+  /** Locks and gives the wanted rows among those of the keys, as they are now and not at the statement's start; and then null. */
+  public Supplier<Object[]> newest(IndexLayout index, List<List<Object>> keys, Predicate<Object[]> wanted, RowLock.Strength strength) {
+    Supplier<List<KeyValue>> pages = pages(index, keys, false);
+    Supplier<Buffer> rowKeys = flat(() -> transaction.checked(pages) instanceof List<KeyValue> page
+        ? page.stream().filter(entry -> !hasRows(index) || wanted.test(layout.decode(entry.value())))
+            .map(entry -> hasRows(index) ? entry.key() : entry.value()).toList() : null);
+    return flat(() -> {
+      List<Buffer> some = take(rowKeys, transaction.batchKeys());
+      return some.isEmpty() ? null : decode(present(transaction.lockForWrite(some, strength))).stream().filter(wanted).toList();
+    });
   }
 
   /** A snapshot reads a small index into the cache. In another transaction that would add conflicts. */
   private void countLookup(IndexLayout index) {
     if (lookups.merge(index.id(), 1, Integer::sum) != LOOKUPS_BEFORE_LOAD) return;
-    if (transaction.isolation() != StoreTransaction.Isolation.SNAPSHOT) return;
+    if (!transaction.readsSnapshot()) return;
     RangeScan scan = new RangeScan(transaction, SqlKeys.entries(index.id()), false, LOAD_MAX);
     scan.nextPage();
   }
 
-  private Object[] decode(Buffer row) {
-    if (row != null) return layout.decode(row);
-    // Only a snapshot reads an entry and its row at one moment.
-    throw transaction.isolation() == StoreTransaction.Isolation.SERIALIZABLE
-        ? SqlState.SERIALIZATION_FAILURE.error("could not serialize access due to concurrent update")
-        : SqlState.DATA_CORRUPTED.error("an index has an entry for a row that does not exist");
+  private List<Object[]> decode(List<Buffer> stored) {
+    List<Object[]> rows = new ArrayList<>(stored.size());
+    for (Buffer row : stored) {
+      // Only a snapshot reads an entry and its row at one moment.
+      if (row == null) throw transaction.readsSnapshot() ? SqlState.DATA_CORRUPTED.error("an index has an entry for a row that does not exist") : transaction.changed();
+      rows.add(layout.decode(row));
+    }
+    return rows;
   }
 
   /**
@@ -108,35 +158,43 @@ public final class TableReader {
    */
   public Supplier<Object[]> scan(IndexLayout index, RawRange range, boolean backwards, int wanted) {
     countLookup(index);
-    RangeScan scan = new RangeScan(transaction, range, backwards, wanted);
-    return new Supplier<>() {
-      /** Rows, or keys of rows. */
-      private List<Buffer> page = List.of();
-      private List<Object[]> rows = List.of();
+    return rows(index, new RangeScan(transaction, range, backwards, wanted)::nextPage);
+  }
 
-      @Override
-      public Object[] get() {
-        while (rows.isEmpty()) if (!readMore()) return null;
-        upcoming.note(index.id(), rows);
-        Object[] row = rows.getFirst();
-        rows = rows.subList(1, rows.size());
-        return row;
+  /** The entries of each key in turn. The first pages of several keys are asked for together. */
+  private Supplier<List<KeyValue>> pages(IndexLayout index, List<List<Object>> keys, boolean backwards) {
+    Iterator<List<Object>> rest = keys.iterator();
+    Deque<RangeScan> scans = new ArrayDeque<>();
+    return () -> {
+      List<KeyValue> entries = new ArrayList<>();
+      for (int i = scans.isEmpty() ? 0 : SCANS_AHEAD_MAX; i < SCANS_AHEAD_MAX && rest.hasNext(); i++) {
+        List<Object> key = rest.next();
+        countLookup(index);
+        scans.add(new RangeScan(transaction, index.range(key, key), backwards, 0));
+        if (!hasRows(index)) scans.getLast().begin();
       }
-
-      private boolean readMore() {
-        if (page.isEmpty()) {
-          List<KeyValue> entries = scan.nextPage();
-          if (entries == null) return false;
-          page = entries.stream().map(KeyValue::value).toList();
-        }
-        boolean hasRows = index.kind() == IndexLayout.Kind.ROWS;
-        if (!hasRows) countLookup(layout.rows());
-        List<Buffer> some = page.subList(0, Math.min(page.size(), hasRows ? DECODED_MAX : transaction.batchKeys()));
-        page = page.subList(some.size(), page.size());
-        rows = (hasRows ? some : transaction.getAll(some)).stream().map(TableReader.this::decode).toList();
-        return true;
+      if (scans.isEmpty()) return null;
+      while (!scans.isEmpty() && entries.size() < (hasRows(index) ? 1 : DECODED_MAX)) {
+        List<KeyValue> page = scans.getFirst().nextPage();
+        if (page == null) scans.removeFirst();
+        else entries.addAll(page);
       }
+      return entries;
     };
+  }
+
+  private Supplier<Object[]> rows(IndexLayout index, Supplier<List<KeyValue>> pages) {
+    Deque<KeyValue> page = new ArrayDeque<>();
+    return flat(index, () -> {
+      if (page.isEmpty()) {
+        List<KeyValue> entries = pages.get();
+        if (entries == null) return null;
+        page.addAll(entries);
+      }
+      if (!hasRows(index)) countLookup(layout.rows());
+      List<Buffer> some = take(() -> page.isEmpty() ? null : page.remove().value(), hasRows(index) ? DECODED_MAX : transaction.batchKeys());
+      return decode(hasRows(index) ? some : transaction.getAll(some));
+    });
   }
 
   public Supplier<Object[]> all(int wanted) {
@@ -144,4 +202,53 @@ public final class TableReader {
   }
 
   public long count() { return transaction.count(SqlKeys.entries(layout.rows().id())); }
+
+  private static boolean hasRows(IndexLayout index) { return index.kind() == IndexLayout.Kind.ROWS; }
+
+  private static List<Buffer> prefixes(IndexLayout index, List<List<Object>> values) {
+    List<Buffer> keys = new ArrayList<>(values.size());
+    for (List<Object> each : values) keys.add(index.prefix(each));
+    return keys;
+  }
+
+  private static List<Buffer> present(List<Buffer> values) {
+    List<Buffer> present = new ArrayList<>(values);
+    present.removeIf(Objects::isNull);
+    return present;
+  }
+
+  private static List<Buffer> take(Supplier<Buffer> source, int count) {
+    List<Buffer> some = new ArrayList<>();
+    for (Buffer next; some.size() < count && (next = source.get()) != null;) some.add(next);
+    return some;
+  }
+
+  private <T> Supplier<List<T>> inBatches(List<List<Object>> keys, Function<List<List<Object>>, List<T>> read) {
+    int[] done = {0};
+    return () -> {
+      int from = done[0];
+      done[0] = Math.min(keys.size(), from + Math.max(from == 0 ? FIRST_KEYS : 1, transaction.batchKeys()));
+      return from == keys.size() ? null : read.apply(keys.subList(from, done[0]));
+    };
+  }
+
+  private Supplier<Object[]> flat(IndexLayout index, Supplier<List<Object[]>> batches) { return flat(batches, rows -> upcoming.note(index.id(), rows)); }
+
+  private static <T> Supplier<T> flat(Supplier<List<T>> batches) { return flat(batches, _ -> {}); }
+
+  /** @param rest is told each item together with those that follow it in its batch */
+  private static <T> Supplier<T> flat(Supplier<List<T>> batches, Consumer<List<T>> rest) {
+    return new Supplier<>() {
+      private List<T> batch = List.of();
+      private int at;
+
+      @Override
+      public T get() {
+        for (; batch != null && at == batch.size(); at = 0) batch = batches.get();
+        if (batch == null) return null;
+        rest.accept(batch.subList(at, batch.size()));
+        return batch.get(at++);
+      }
+    };
+  }
 }

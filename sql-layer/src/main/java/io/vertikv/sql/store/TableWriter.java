@@ -1,10 +1,13 @@
 package io.vertikv.sql.store;
 
 import io.vertikv.client.KeyValue;
-import io.vertikv.client.tuple.Tuple;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.type.RowLock;
 import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -12,6 +15,11 @@ import java.util.function.BiFunction;
 /** Changes the rows of one table together with their index entries. */
 public final class TableWriter {
   private static final int ROW_BYTES_MAX = 16 << 20;
+  private static final int BATCH_KEYS = 1_000;
+  private static final int BATCH_BYTES = 1 << 20;
+
+  /** An entry whose key must be free. */
+  private record NewKey(IndexLayout index, Object[] row, KeyValue entry) {}
 
   private final StoreTransaction transaction;
   private final TableLayout layout;
@@ -28,35 +36,84 @@ public final class TableWriter {
     this.duplicate = duplicate;
   }
 
-  /**
-   * The first half of a change. A statement does it for all rows before it {@linkplain #add adds} any, so that they may swap unique values.
-   *
-   * @param after null if the row is deleted
-   */
-  public void remove(Object[] before, Object[] after) {
-    for (IndexLayout index : indexes) {
-      // The row is older than an unfinished primary key, whose build it will fail.
-      if (index.refuses(index.valuesOf(before))) continue;
-      KeyValue entry = entry(index, before);
-      boolean stays = !isShared(index) && after != null && entry.key().equals(entry(index, after).key());
-      if (!stays && (!isShared(index) || isOf(index, transaction.get(entry.key()), before)))
-        transaction.put(entry.key(), null);
-    }
+  /** All old keys go before any new one comes, so that rows may swap unique values. */
+  public void write(List<RowChange> changes) {
+    for (Iterator<RowChange> rest = changes.iterator(); rest.hasNext();) removeSome(rest);
+    for (Iterator<RowChange> rest = changes.iterator(); rest.hasNext();) addSome(rest);
   }
 
-  /** @param before null if the row is new */
-  public void add(Object[] before, Object[] after) {
-    for (IndexLayout index : indexes) {
-      KeyValue entry = entry(index, after);
-      KeyValue old = before == null || isShared(index) ? null : entry(index, before);
-      if (old == null || !old.key().equals(entry.key())) add(index, after, entry);
-      else if (!old.value().equals(entry.value())) transaction.put(entry.key(), entry.value());
+  private void removeSome(Iterator<RowChange> rest) {
+    List<KeyValue> keepingKeys = new ArrayList<>();
+    List<KeyValue> losingKeys = new ArrayList<>();
+    List<Buffer> unique = new ArrayList<>();
+    List<Buffer> removed = new ArrayList<>();
+    for (int bytes = 0; rest.hasNext() && bytes < BATCH_BYTES && keepingKeys.size() + losingKeys.size() < BATCH_KEYS;) {
+      RowChange change = rest.next();
+      if (change.before() == null) continue;
+      boolean losesKey = false;
+      for (IndexLayout index : indexes) {
+        Buffer key = removedKey(index, change);
+        if (key == null) continue;
+        removed.add(key);
+        losesKey |= index.kind() != IndexLayout.Kind.PLAIN;
+        if (!index.equals(layout.rows()) && index.identifies(index.valuesOf(change.before()))) unique.add(key);
+      }
+      KeyValue row = entry(layout.rows(), change.before());
+      (losesKey ? losingKeys : keepingKeys).add(row);
+      bytes += row.value().length();
     }
+    lockUnchanged(keepingKeys, RowLock.Strength.NO_KEY_UPDATE);
+    lockUnchanged(losingKeys, RowLock.Strength.UPDATE);
+    if (!unique.isEmpty()) transaction.lockForWrite(unique, RowLock.Strength.UPDATE);
+    for (Buffer key : removed) transaction.put(key, null);
   }
 
-  private void add(IndexLayout index, Object[] row, KeyValue entry) {
-    if (!index.identifies(index.valuesOf(row))) transaction.put(entry.key(), entry.value());
-    else transaction.insert(entry.key(), entry.value(), () -> duplicate.apply(index, row));
+  /** Null if the row keeps its key in the index, or has none. */
+  private Buffer removedKey(IndexLayout index, RowChange change) {
+    // A refused row is older than an unfinished primary key, whose build it will fail.
+    if (keepsKey(index, change) || index.refuses(index.valuesOf(change.before()))) return null;
+    Buffer key = index.key(change.before(), rowKey(change.before()));
+    return !isShared(index) || isOf(index, transaction.get(key), change.before()) ? key : null;
+  }
+
+  private boolean keepsKey(IndexLayout index, RowChange change) {
+    if (change.before() == null || change.after() == null || isShared(index) || !keepsValues(index, change)) return false;
+    return index.identifies(index.valuesOf(change.before())) || keepsValues(layout.rows(), change);
+  }
+
+  private static boolean keepsValues(IndexLayout index, RowChange change) {
+    return Arrays.deepEquals(index.valuesOf(change.before()).toArray(), index.valuesOf(change.after()).toArray());
+  }
+
+  private void lockUnchanged(List<KeyValue> rows, RowLock.Strength strength) {
+    if (rows.isEmpty()) return;
+    List<Buffer> newest = transaction.lockForWrite(rows.stream().map(KeyValue::key).toList(), strength);
+    for (int i = 0; i < rows.size(); i++) if (!layout.isSame(newest.get(i), rows.get(i).value())) throw transaction.changed();
+  }
+
+  private void addSome(Iterator<RowChange> rest) {
+    List<NewKey> unique = new ArrayList<>();
+    List<KeyValue> entries = new ArrayList<>();
+    for (int bytes = 0; rest.hasNext() && bytes < BATCH_BYTES && entries.size() < BATCH_KEYS;) {
+      RowChange change = rest.next();
+      if (change.after() == null) continue;
+      for (IndexLayout index : indexes) {
+        boolean keepsKey = keepsKey(index, change);
+        if (keepsKey && index.kind() != IndexLayout.Kind.ROWS && keepsValues(layout.rows(), change)) continue;
+        KeyValue entry = entry(index, change.after());
+        entries.add(entry);
+        bytes += entry.key().length() + entry.value().length();
+        if (!keepsKey && index.identifies(index.valuesOf(change.after()))) unique.add(new NewKey(index, change.after(), entry));
+      }
+    }
+    if (!unique.isEmpty()) requireFree(unique);
+    for (KeyValue entry : entries) transaction.put(entry.key(), entry.value());
+  }
+
+  private void requireFree(List<NewKey> keys) {
+    Iterator<Buffer> present = transaction.lockNew(keys.stream().map(each -> each.entry.key()).toList()).iterator();
+    Set<Buffer> seen = new HashSet<>();
+    for (NewKey each : keys) if (present.next() != null || !seen.add(each.entry.key())) throw duplicate.apply(each.index, each.row);
   }
 
   /** Gives rows their entries in an index that has none yet, or only those that writers have made. */
@@ -91,7 +148,7 @@ public final class TableWriter {
       Buffer rowKey = rowKey(row);
       return new KeyValue(index.key(row, rowKey), rowKey);
     }
-    Buffer value = Tuple.of(row).pack();
+    Buffer value = DetailedField.pack(row);
     if (value.length() > ROW_BYTES_MAX)
       throw SqlState.PROGRAM_LIMIT_EXCEEDED
           .error("row is too big: size " + value.length() + ", maximum size " + ROW_BYTES_MAX);

@@ -1,4 +1,23 @@
 package io.vertikv.sql.table;
 
-/** A row that was read from a table. @param values of the columns @param fields as they are stored */
-public record StoredRow(Object[] values, Object[] fields) {}
+import io.vertikv.sql.schema.TableDefinition;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A row of a table. @param values of the columns @param fields as they are stored */
+public record StoredRow(Object[] values, Object[] fields) {
+  /** Null for null. */
+  static StoredRow of(TableDefinition table, Object[] fields) {
+    if (fields == null) return null;
+    Object[] values = new Object[table.columns().size()];
+    for (int i = 0; i < values.length; i++)
+      values[i] = StoredFields.value(table.columns().get(i).type(), fields[table.layout().fields().get(i)]);
+    return new StoredRow(values, fields);
+  }
+
+  List<Object> at(List<Integer> positions) {
+    List<Object> some = new ArrayList<>(positions.size());
+    for (int position : positions) some.add(values[position]);
+    return some;
+  }
+}

@@ -30,8 +30,8 @@ public sealed interface SqlStatement {
   /** VACUUM or ANALYZE. */
   record Maintenance(String tag) implements SqlStatement {}
 
-  /** @param rows reads what is copied out, or has the columns of what is copied in @param table null for a copy out */
-  record Copy(Data rows, String table, CopyFormat format) implements SqlStatement {}
+  /** @param rows reads what is copied out; null for a copy in @param table null for a copy out @param columns none: all */
+  record Copy(Data rows, List<String> table, List<String> columns, CopyFormat format) implements SqlStatement {}
 
   /** Changes the catalog. @param tokens all of the statement, which is parsed when it runs */
   record Definition(List<SqlToken> tokens) implements SqlStatement {}

@@ -1,4 +1,4 @@
-package io.vertikv.sql.session;
+package io.vertikv.sql.table;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -6,9 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.text.Backslashes;
 import io.vertikv.sql.text.CopyFormat;
-import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.TextForm;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -19,39 +17,28 @@ final class CopyReader {
   private static final String BYTE_ORDER_MARK = new String("\uFEFF".getBytes(UTF_8), ISO_8859_1);
 
   private final CopyFormat format;
-  private final List<ColumnType> types;
-  private final ZoneId zone;
   private final Supplier<byte[]> pieces;
   /** Null after the last. */
   private byte[] piece = {};
   private int at;
   private long line;
 
-  CopyReader(CopyFormat format, List<ColumnType> types, ZoneId zone, Supplier<byte[]> pieces) {
+  CopyReader(CopyFormat format, Supplier<byte[]> pieces) {
     this.format = format;
-    this.types = types;
-    this.zone = zone;
     this.pieces = pieces;
   }
 
   long line() { return line; }
 
   /** Null after the last. */
-  List<Object> next() {
+  List<String> next() {
     String text = nextLine();
     if (line == 1 && format.header()) text = nextLine();
     if (text == null || text.equals("\\.")) {
       while (piece != null) piece = pieces.get();
       return null;
     }
-    List<String> fields = format.csv() ? csvFields(text) : textFields(text);
-    if (fields.size() != types.size())
-      throw SqlState.BAD_COPY_FILE_FORMAT
-          .error((text.isEmpty() ? "the line is empty" : "the line has " + fields.size() + " fields")
-              + ", and there are " + types.size() + " columns");
-    List<Object> row = new ArrayList<>(fields.size());
-    for (String field : fields) row.add(field == null ? null : TextForm.read(types.get(row.size()), field, zone));
-    return row;
+    return format.csv() ? csvFields(text) : textFields(text);
   }
 
   /** The next byte; -1 at the end. */
