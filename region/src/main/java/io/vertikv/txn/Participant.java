@@ -1,6 +1,7 @@
 package io.vertikv.txn;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.named.NamedLockRequest;
 import java.util.List;
 import java.util.function.LongSupplier;
 
@@ -117,6 +118,9 @@ public interface Participant {
 
   /** Nothing is locked any more; what is held stays so. */
   void unlock();
+
+  /** Takes effect at once. The operation may have to wait, and then runs again. */
+  NamedLockRequest.Response lockNames(NamedLockRequest request, LongSupplier random);
 
   /**
    * The transaction is still there. False: it has locked nothing here.

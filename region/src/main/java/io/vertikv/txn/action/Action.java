@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * </pre>
  */
 public abstract sealed class Action
-    permits ReadUnits, ReadRange, CheckRanges, RegionScan, Lock, TransactionHeartbeat, Prewrite, Decision, StageStep {
+    permits ReadUnits, ReadRange, CheckRanges, RegionScan, Lock, TransactionHeartbeat, Prewrite, Decision, StageStep, NamedLockStep {
   static final int READ_UNITS = 1;
   static final int PREWRITE = 2;
   static final int DECISION = 3;
@@ -39,6 +39,7 @@ public abstract sealed class Action
   static final int STAGE_STEP = 15;
   /** A prewrite with predecessors, or with requests of other nodes. */
   static final int PREWRITE_AFTER = 16;
+  static final int NAMED_LOCKS = 17;
 
   /** False: it only reads. */
   public abstract boolean writes();
@@ -86,6 +87,7 @@ public abstract sealed class Action
       case REGION_SCAN -> RegionScan.readFrom(in, units);
       case PREWRITE_CLEARING -> Prewrite.readFrom(in, true);
       case STAGE_STEP -> StageStep.readFrom(in);
+      case NAMED_LOCKS -> NamedLockStep.readFrom(in);
       default -> throw new MalformedBytes("a step of unknown kind " + kind);
     };
   }

@@ -65,6 +65,9 @@ public interface RegionGateway {
     throw new IllegalStateException("nothing has a name here");
   }
 
+  /** The door for steps of transactions, which wait for no operation that has come before them. */
+  default RegionGateway steps() { return this; }
+
   /** A transaction that stays open, over all that this door leads to. */
   default OpenTransaction begin() {
     throw new IllegalStateException("no transactions can be opened here");

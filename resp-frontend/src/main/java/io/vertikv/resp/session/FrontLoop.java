@@ -201,6 +201,14 @@ public final class FrontLoop {
     turn.submitted();
   }
 
+  /** See {@link RegionGateway#steps}. */
+  public void submitStep(RegionOperation step) {
+    loop.execute(() -> {
+      gateway.steps().submit(step);
+      gateway.steps().flush();
+    });
+  }
+
   /** See {@link RegionGateway#submitWalk}. */
   public void submitWalk(RegionOperation operation) {
     gateway.submitWalk(operation);

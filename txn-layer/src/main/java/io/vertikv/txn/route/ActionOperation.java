@@ -7,6 +7,7 @@ import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.action.Action;
+import io.vertikv.txn.action.NamedLockStep;
 import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.ReadRange;
 import io.vertikv.txn.region.RegionFailure;
@@ -65,7 +66,7 @@ public final class ActionOperation implements PortableOperation {
   @Override
   public void keys(Consumer<byte[]> each) {
     // A range read names none: at a timestamp it has to wait for all prepared transactions, not for one key.
-    if (!(action instanceof ReadRange)) action.keys(each);
+    if (!(action instanceof ReadRange || action instanceof NamedLockStep)) action.keys(each);
   }
 
   @Override

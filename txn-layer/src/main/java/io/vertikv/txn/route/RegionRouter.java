@@ -199,7 +199,7 @@ public final class RegionRouter implements RegionGateway {
     return wait;
   }
 
-  /** The door for steps of transactions ({@link ActionOperation}), which wait for no operation that has come before them. */
+  @Override
   public RegionGateway steps() {
     return steps;
   }

@@ -90,7 +90,7 @@ final class LeaderRole {
       return false;
     }
     runner.begin(replica.applier().state(), fresh, replica.applier().ended());
-    runner.restore(held);
+    runner.restore(held, term);
     held = List.of();
     serve();
     return true;

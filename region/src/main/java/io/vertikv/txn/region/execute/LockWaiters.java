@@ -35,6 +35,7 @@ final class LockWaiters {
     long nowNanos = loop.nanoTime();
     long lateSinceNanos = nowNanos - PATIENCE * leaderWaitNanos;
     tx.locks().endIdleWatch(nowNanos);
+    tx.locks().tickNames(nowNanos).forEach(parking::wake);
     unlock(nowNanos - SILENCE_NANOS_MAX);
     tx.locks().takeWaitersOfBusy()
         .forEach((waiter, error) -> parking.refuse(waiter.operation, new RegionFailure.Busy(error)));

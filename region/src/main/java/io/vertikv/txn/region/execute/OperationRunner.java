@@ -210,8 +210,8 @@ public final class OperationRunner implements MergeIntake {
   }
 
   /** Between {@link #begin} and the first operation: what transactions over several regions hold. */
-  void restore(List<LockTable.Found> found) {
-    tx.locks().restore(found, loop.nanoTime(), ExpiryTime.of(loop).after(clockMillis));
+  void restore(List<LockTable.Found> found, long term) {
+    tx.locks().restore(found, term, loop.nanoTime(), ExpiryTime.of(loop).after(clockMillis));
   }
 
   /** R3: leadership is lost, and with it everything that is not known to be committed. */

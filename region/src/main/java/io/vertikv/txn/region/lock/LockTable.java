@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.lock;
 
+import io.vertikv.redis.command.Wait;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Participant;
@@ -7,6 +8,8 @@ import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.WatchedRange;
 import io.vertikv.txn.action.TransactionRecord;
 import io.vertikv.txn.action.TransactionRecord.State;
+import io.vertikv.txn.named.NamedLockRequest;
+import io.vertikv.txn.named.NamedLocks;
 import io.vertikv.txn.region.lock.UnitLock.Mode;
 import io.vertikv.txn.region.lock.UnitLock.Use;
 import io.vertikv.txn.region.wait.ParkedOperation;
@@ -60,6 +63,8 @@ public final class LockTable implements Participant {
   private final RegionLock region = new RegionLock();
   private final HeldRanges ranges = new HeldRanges();
   private final RangeWatch watch;
+  private NamedLocks<ParkedOperation> named = new NamedLocks<>(0, 0);
+  private boolean awaitsName;
   private boolean closed;
   /** The greatest at which all of the region was read. */
   private long readTs;
@@ -99,6 +104,7 @@ public final class LockTable implements Participant {
     inTheWay = null;
     stoppedAt = null;
     unstoppable = false;
+    awaitsName = false;
     participates = false;
     noted.clear();
     taken.clear();
@@ -218,7 +224,7 @@ public final class LockTable implements Participant {
 
   /** Nothing is held, locked or watched, and no operation waits. */
   public boolean isIdle() {
-    return all.isEmpty() && wantEmpty.isEmpty() && !watch.isActive();
+    return all.isEmpty() && wantEmpty.isEmpty() && !watch.isActive() && named.isEmpty();
   }
 
   // ---- as a participant
@@ -385,6 +391,22 @@ public final class LockTable implements Participant {
   }
 
   @Override
+  public NamedLockRequest.Response lockNames(NamedLockRequest request, LongSupplier random) {
+    NamedLockRequest.Response response = named.ask(request, nowNanos, random);
+    awaitsName = response == null;
+    if (awaitsName) throw UnitLocked.INSTANCE;
+    return response;
+  }
+
+  /** Returns the requests for named locks that may run now. */
+  public List<ParkedOperation> tickNames(long nanos) {
+    awake.clear();
+    named.tick(nanos);
+    named.drainTo(awake);
+    return awake;
+  }
+
+  @Override
   public void unlock() {
     region.letsGo(actor);
     if (actors != null && !actors.isRemembered()) forget();
@@ -460,6 +482,7 @@ public final class LockTable implements Participant {
     nowNanos = nanos;
     for (Runnable change : noted) change.run();
     noted.clear();
+    named.drainTo(awake);
     return awake;
   }
 
@@ -472,7 +495,8 @@ public final class LockTable implements Participant {
 
   /** The operation that has just thrown {@link UnitLocked}. */
   public void await(ParkedOperation parked, long nowNanos) {
-    if (inTheWay == null) awaitEmpty(parked, nowNanos);
+    if (awaitsName) named.park(parked);
+    else if (inTheWay == null) awaitEmpty(parked, nowNanos);
     else await(parked, inTheWay, stoppedAt, nowNanos);
   }
 
@@ -581,7 +605,8 @@ public final class LockTable implements Participant {
   // ---- a reign
 
   /** Leaders may change faster than a silent coordinator is noticed: what is found has been silent since its transaction began. */
-  public void restore(List<Found> found, long nanos, long clockMillis) {
+  public void restore(List<Found> found, long term, long nanos, long clockMillis) {
+    named = new NamedLocks<>(term, nanos);
     nowNanos = nanos;
     for (Found each : found) {
       LockHolder hold = remember(each.key(), each.record().held(), each.record().reach());
@@ -624,6 +649,9 @@ public final class LockTable implements Participant {
       hold.waiters = new ArrayList<>(0);
       free(hold);
     }
+    named.wakeAll();
+    named.drainTo(waiting);
+    named = new NamedLocks<>(0, 0);
     all.clear();
     remembered = 0;
     readTs = 0;

@@ -10,8 +10,10 @@ import io.vertikv.resp.session.Login;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.ordered.OrderedKeys;
 import io.vertikv.txn.ordered.SqlRange;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -62,6 +64,10 @@ public final class ConnectionHandlers {
 
   /** The user's rules have allowed the command by now, which is all that a SQL server asks. */
   private static RespReply sqlLogin(Session session, Args args) {
+    if (args.count() == SqlLockRequests.WORDS && args.is(1, "LOCKS")) return SqlLockRequests.ask(session, args);
+    if (args.count() == 2 && args.is(1, "VERSION")) {
+      return RespReply.integer(Arrays.stream(Feature.values()).filter(session.frontEnd()::supports).mapToInt(Feature::since).max().orElse(Feature.OLDEST));
+    }
     if (args.count() > 2 || args.count() == 2 && !args.is(1, "REMOTE")) throw CommandError.SYNTAX;
     if (args.count() == 2 && session.frontEnd().access().turnsStrangersAway()) throw new CommandError(Login.PROTECTED);
     return RespReply.OK;

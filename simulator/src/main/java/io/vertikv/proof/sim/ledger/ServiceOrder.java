@@ -131,6 +131,9 @@ public final class ServiceOrder {
 
         @Override
         public OpenTransaction begin() { return door.begin(); }
+
+        @Override
+        public RegionGateway steps() { return door.steps(); }
       };
     }
   }

@@ -293,6 +293,8 @@ public enum Mutation {
   UNITS_NOT_HELD(REGIONS, BANK),
   /** Who locks does not wait for those who have locked before. */
   LOCKS_NOT_AWAITED(REGIONS, BANK),
+  /** The leader grants a named lock that another owner holds. */
+  NAMED_LOCKS_IGNORED(REGIONS, SimFeature.NAMED_LOCKS),
   /** Who has gone through all keys does not mind whether others have written since. */
   CLOSURES_IGNORED(REGIONS, PREDICATES),
   /** A read over several regions takes one round, however new its versions are. */
@@ -646,6 +648,7 @@ public enum Mutation {
       case CONFLICTS_IGNORED -> StepSabotage.of(operation, StepSabotage.Fault.ALWAYS_PREPARED);
       case UNITS_NOT_HELD -> StepSabotage.of(operation, StepSabotage.Fault.NOTHING_HELD);
       case LOCKS_NOT_AWAITED -> StepSabotage.of(operation, StepSabotage.Fault.NOT_AWAITED);
+      case NAMED_LOCKS_IGNORED -> StepSabotage.of(operation, StepSabotage.Fault.NAMES_GRANTED);
       case CLOSURES_IGNORED -> StepSabotage.of(StepSabotage.of(operation, StepSabotage.Fault.NEVER_CLOSED),
           StepSabotage.Fault.CLOSURE_BELIEVED);
       case READ_MARKS_IGNORED -> StepSabotage.of(operation, StepSabotage.Fault.ALWAYS_STABLE);

@@ -5,10 +5,12 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.action.Decision;
 import io.vertikv.txn.action.Lock;
+import io.vertikv.txn.action.NamedLockStep;
 import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.RegionScan;
 import io.vertikv.txn.action.TransactionRecord;
+import io.vertikv.txn.named.NamedLockRequest;
 import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.RegionOperation;
 import java.util.Arrays;
@@ -22,6 +24,8 @@ final class StepSabotage extends ForwardingOperation {
     NOTHING_HELD(Prewrite.class, "hold", null),
     /** What others have locked is locked all the same. */
     NOT_AWAITED(Lock.class, "awaitUnlocked", null),
+    /** Every request for named locks is granted. */
+    NAMES_GRANTED(NamedLockStep.class, "lockNames", new NamedLockRequest.Response(NamedLockRequest.Status.GRANTED, 1, 1)),
     /** Every version counts as committed before the read was sent, so no unit is read a second time. */
     ALWAYS_STABLE(ReadUnits.class, "isCommittedBefore", true),
     /** A commit takes the timestamp of its batch, and does not say so. */

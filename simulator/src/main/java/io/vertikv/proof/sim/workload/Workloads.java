@@ -108,6 +108,7 @@ public final class Workloads implements SimTraffic {
     start(GENERATED_COMMANDS, GeneratedCommands::new);
     online(CHANGE_FEED, "CHANGES", _ -> new WholeCopy(this::note, reference().losses()));
     start(EVICTION, BoundedCache::new);
+    online(SimFeature.NAMED_LOCKS, "SQL.LOGIN", _ -> new NamedLockClients(cluster.time()::nowNanos));
     online(LARGE_VALUES, "RENAME|EVAL .*(RENAME|SUNIONSTORE)",
         _ -> new LargeValueWorkload(Workloads::violation, FaultProfile.LARGE_VALUE_BYTES));
     online(LARGE_REMOVALS, "EVAL", _ -> new LargeRemovalWorkload(Workloads::violation));
