@@ -15,12 +15,26 @@ import java.util.stream.Stream;
  */
 record LibraryProgram(String name, String source, List<String> interpreter, List<String> manifests,
     List<String> installer) {
+  static final String FRAMEWORKS_FOLDER = "frameworks/";
+  private static final String FRAMEWORK_RUNNER = FRAMEWORKS_FOLDER + "run.sh";
+  private static final List<String> NPM_MANIFESTS = List.of("package.json", "package-lock.json");
+  private static final List<String> NPM = List.of("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund");
+  private static final List<String> PIP_MANIFESTS = List.of("requirements.txt");
+  private static final List<String> PIP = List.of("python3", "-m", "pip", "install", "--quiet", "--no-deps", "--target",
+      "lib", "-r", "requirements.txt");
+  private static final List<String> MAVEN_MANIFESTS = List.of("pom.xml");
+  private static final List<String> MAVEN = List.of("mvn", "-B", "-q",
+      "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies", "-DoutputDirectory=lib");
+
   static final List<LibraryProgram> OF_REDIS = List.of(node("bullmq", "bullmq.mjs"), sidekiq(), djangoChannels(),
       java("redisson", "Locks.java.txt"), node("rate-limiter-flexible", "rate-limiter.mjs"),
       node("node-redis-filters", "filters.mjs"), node("node-redis-json", "json.mjs"));
   static final List<LibraryProgram> OF_SQL = List.of(
       new LibraryProgram("psql", "psql.sh", List.of("sh"), List.of(), List.of()),
-      node("pg", "pg.mjs"), java("hibernate", "Shop.java.txt"));
+      node("pg", "pg.mjs"), java("hibernate", "Shop.java.txt"), framework("django", PIP_MANIFESTS, PIP),
+      framework("rails", List.of(), List.of()), framework("sqlalchemy", PIP_MANIFESTS, PIP),
+      framework("flyway", MAVEN_MANIFESTS, MAVEN), framework("sequelize", NPM_MANIFESTS, NPM),
+      framework("typeorm", NPM_MANIFESTS, NPM), framework("knex", NPM_MANIFESTS, NPM));
   /** Each adds to the list {@code sentinel:NAME} until the key {@code sentinel:stop} exists. */
   static final List<LibraryProgram> OF_SENTINEL = List.of(node("ioredis", "sentinel.mjs"),
       new LibraryProgram("redis-py", "sentinel.py", List.of("python3"), List.of(), List.of()),
@@ -33,8 +47,7 @@ record LibraryProgram(String name, String source, List<String> interpreter, List
   static final List<LibraryProgram> ALL = Stream.concat(OF_REDIS.stream(), OF_SQL.stream()).toList();
 
   private static LibraryProgram node(String name, String source) {
-    return new LibraryProgram(name, source, List.of("node"), List.of("package.json", "package-lock.json"),
-        List.of("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund"));
+    return new LibraryProgram(name, source, List.of("node"), NPM_MANIFESTS, NPM);
   }
 
   private static LibraryProgram sidekiq() {
@@ -43,15 +56,21 @@ record LibraryProgram(String name, String source, List<String> interpreter, List
 
   private static LibraryProgram djangoChannels() {
     return new LibraryProgram("django-channels", "django-channels.py", List.of("env", "PYTHONPATH=lib", "python3"),
-        List.of("requirements.txt"),
-        List.of("python3", "-m", "pip", "install", "--quiet", "--no-deps", "--target", "lib", "-r",
-            "requirements.txt"));
+        PIP_MANIFESTS, PIP);
   }
 
   private static LibraryProgram java(String name, String source) {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    String copy = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
-    return new LibraryProgram(name, source, List.of(java, "-XX:TieredStopAtLevel=1", "-cp", "lib/*"),
-        List.of("pom.xml"), List.of("mvn", "-B", "-q", copy, "-DoutputDirectory=lib"));
+    return new LibraryProgram(name, source, List.of(launcher(), "-XX:TieredStopAtLevel=1", "-cp", "lib/*"),
+        MAVEN_MANIFESTS, MAVEN);
   }
+
+  private static String launcher() { return Path.of(System.getProperty("java.home"), "bin", "java").toString(); }
+
+  private static LibraryProgram framework(String name, List<String> manifests, List<String> installer) {
+    return new LibraryProgram(name, FRAMEWORK_RUNNER, List.of("env", "JAVA=" + launcher(), "sh"),
+        manifests.stream().map(FRAMEWORKS_FOLDER::concat).toList(), installer);
+  }
+
+  /** Then it has a project of several files, in a folder of its name beside its source. */
+  boolean isFramework() { return source.equals(FRAMEWORK_RUNNER); }
 }

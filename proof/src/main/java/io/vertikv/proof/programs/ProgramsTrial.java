@@ -5,14 +5,19 @@ import io.vertikv.tools.folder.Folders;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Installs the libraries of each program, runs it against some servers, and prints a line about it. */
 final class ProgramsTrial {
@@ -56,12 +61,30 @@ final class ProgramsTrial {
   /** Returns the program's summary. */
   String run(LibraryProgram program, String keys, List<String> addresses) throws IOException, InterruptedException {
     Path folder = install(program);
-    String source = program.source().replace(".java.txt", ".java");
+    String source = fileName(program.source());
+    if (program.isFramework()) copyProject(program.name(), folder.resolve("project"));
     Files.writeString(folder.resolve(source), resource(program.source()));
     List<String> command = new ArrayList<>(program.interpreter());
     command.addAll(List.of(source, keys));
     command.addAll(addresses);
     return execute(command, folder, outputs.resolve(program.name() + ".log")).getLast();
+  }
+
+  private static String fileName(String resource) {
+    return Path.of(resource).getFileName().toString().replace(".java.txt", ".java");
+  }
+
+  /** Deletes the old copy, with the migrations that its run has generated. */
+  private static void copyProject(String name, Path target) throws IOException {
+    Folders.delete(target);
+    URI project = URI.create(ProgramsTrial.class.getResource("/programs/" + LibraryProgram.FRAMEWORKS_FOLDER + name).toString());
+    try (FileSystem _ = project.getScheme().equals("jar") ? FileSystems.newFileSystem(project, Map.of()) : null;
+        Stream<Path> files = Files.walk(Path.of(project))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Path folder = target.resolve(Path.of(project).relativize(file.getParent()).toString());
+        Files.copy(file, Files.createDirectories(folder).resolve(fileName(file.toString())));
+      }
+    }
   }
 
   /** Returns the folder with the libraries. They are installed again if a manifest has changed or an attempt failed. */
@@ -73,7 +96,7 @@ final class ProgramsTrial {
     if (Files.exists(mark) && Files.readString(mark).contentEquals(wanted)) return folder;
     Folders.delete(folder);
     Files.createDirectories(folder);
-    for (String manifest : program.manifests()) Files.writeString(folder.resolve(manifest), resource(manifest));
+    for (String manifest : program.manifests()) Files.writeString(folder.resolve(fileName(manifest)), resource(manifest));
     if (!program.installer().isEmpty()) {
       execute(program.installer(), folder, outputs.resolve(program.name() + "-install.log"));
     }

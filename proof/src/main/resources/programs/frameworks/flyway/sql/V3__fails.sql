@@ -1,0 +1,2 @@
+ALTER TABLE books ADD COLUMN never_seen text;
+UPDATE books SET price = 0;

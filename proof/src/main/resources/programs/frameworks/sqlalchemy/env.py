@@ -1,0 +1,8 @@
+from alembic import context
+
+from models import Base, engine
+
+with engine("DATABASE_URL", "psycopg2").connect() as connection:
+    context.configure(connection=connection, target_metadata=Base.metadata, compare_server_default=True)
+    with context.begin_transaction():
+        context.run_migrations()
