@@ -10,7 +10,6 @@ import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.CatalogUpkeep;
 import io.vertikv.sql.store.IndexBuild;
-import io.vertikv.sql.store.IndexLayout;
 import io.vertikv.sql.store.Restart;
 import io.vertikv.sql.store.RetryPauses;
 import io.vertikv.sql.store.StoreTransaction;
@@ -28,6 +27,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -193,11 +193,13 @@ public final class SqlSession {
       });
     } catch (IndexNeeded needed) {
       closeTransaction();
-      IndexLayout index = needed.shape().withId(context.counters().newId());
-      built.add(index.id());
-      new IndexBuild(upkeep(), needed.tableId(), index,
-          (_, _) -> SqlState.UNIQUE_VIOLATION.error("could not create unique index: the table has duplicate keys"))
-          .run();
+      LongSupplier ids = () -> {
+        long id = context.counters().newId();
+        built.add(id);
+        return id;
+      };
+      IndexBuild.run(upkeep(), needed.tableId(), needed.shape(), ids,
+          (_, _) -> SqlState.UNIQUE_VIOLATION.error("could not create unique index: the table has duplicate keys"));
       return null;
     }
   }

@@ -1,78 +1,126 @@
 package io.vertikv.sql.store;
 
-import io.vertikv.sql.error.SqlError;
+import io.vertikv.client.KeyValue;
+import io.vertikv.client.RawClient;
+import io.vertikv.client.VertikvException;
 import io.vertikv.sql.error.SqlState;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 
 /**
- * Fills a table that no other transaction knows yet, in many small transactions, so that its size has no limit. Its keys are marked as
- * garbage meanwhile, and the transaction that has made the table removes the marks when it commits.
+ * Fills a table or an index that no other transaction knows yet. It writes outside of transactions, so its size has no limit. Its keys are
+ * marked as garbage meanwhile, and the transaction that has made them removes the marks when it commits.
  */
 public final class BulkLoad implements AutoCloseable {
   /** The value of a mark that a cleaner may replace once the lease has ended. The owner then conflicts with that. */
   static final String LOADING = "loading";
-  private static final long PART_BYTES = 4 << 20;
+  private static final int PART_BYTES = 512 << 10;
+  private static final int PART_KEYS = 2_048;
+  /** A smaller load is written by its owner. */
+  private static final int LOAD_BYTES_MIN = 16 << 10;
 
   private final StoreTransaction owner;
-  private final List<Long> ids;
-  private final TableLayout table;
+  private final RawClient raw;
+  private final Waits waits;
+  private final TableWriter writer;
+  private final List<IndexLayout> indexes;
+  private final List<Buffer> marks;
   private final BiFunction<IndexLayout, Object[], RuntimeException> duplicate;
-  private StoreTransaction part;
-  private long count;
+  /** For each index. A key beyond it is free, so sorted rows need no reads. */
+  private final byte[][] greatest;
+  private final List<TableWriter.NewKey> doubtful = new ArrayList<>();
+  private Map<Buffer, Buffer> part = new LinkedHashMap<>();
+  private long partBytes;
+  /** The store writes one part while the next is made. The result is the values of the marks. Null before the first part. */
+  private Future<List<Buffer>> sent;
+  private volatile boolean mayPutAll = true;
 
-  /** @param owner has not {@linkplain StoreTransaction#hasUsed used} the table, and will not return to a savepoint before this */
-  public BulkLoad(StoreTransaction owner, TableLayout table, BiFunction<IndexLayout, Object[], RuntimeException> duplicate) {
-    this.table = table;
-    this.duplicate = duplicate;
+  /** @param owner has not read or written the indexes, and forgets them if it returns to a savepoint before this */
+  public BulkLoad(StoreTransaction owner, TableLayout table, List<IndexLayout> indexes, BiFunction<IndexLayout, Object[], RuntimeException> duplicate) {
     this.owner = owner;
-    ids = table.all().stream().map(IndexLayout::id).toList();
-    owner.use(table);
-    part = owner.beside();
-    for (long id : ids) part.put(SqlKeys.garbage(id), Buffer.buffer(LOADING));
+    this.indexes = indexes;
+    this.duplicate = duplicate;
+    raw = owner.raw();
+    waits = owner.waits();
+    writer = new TableWriter(owner, table, duplicate);
+    if (indexes.getFirst().kind() == IndexLayout.Kind.ROWS) owner.use(table.withIndexes(indexes.getFirst(), List.of()));
+    marks = indexes.stream().map(index -> SqlKeys.garbage(index.id())).toList();
+    greatest = new byte[indexes.size()][0];
   }
 
-  public void add(List<Object[]> rows) {
-    new TableWriter(part(), table, duplicate).write(rows.stream().map(row -> new RowChange(null, row)).toList());
-    count += rows.size();
-  }
-
-  private StoreTransaction part() {
-    if (part.writtenBytes() < PART_BYTES) return part;
-    commitPart();
-    part = owner.beside();
-    requireMarks(part);
-    return part;
-  }
-
-  private void commitPart() {
-    for (long id : ids) part.renewLease(id);
-    try {
-      part.commit();
-    } catch (SqlError failure) {
-      if (failure.state() != SqlState.STATEMENT_COMPLETION_UNKNOWN) throw failure;
-      // The owner fails, so nobody will see these rows.
-      throw new SqlError(SqlState.SERIALIZATION_FAILURE, failure.getMessage(), failure);
+  public void add(Object[] row) {
+    for (int i = 0; i < indexes.size(); i++) {
+      IndexLayout index = indexes.get(i);
+      KeyValue entry = writer.entry(index, row);
+      if (part.put(entry.key(), entry.value()) != null) throw duplicate.apply(index, row);
+      partBytes += entry.key().length() + entry.value().length();
+      if (index.kind() == IndexLayout.Kind.PLAIN) continue;
+      byte[] key = entry.key().getBytes();
+      if (Arrays.compareUnsigned(key, greatest[i]) > 0) greatest[i] = key;
+      else if (sent != null) doubtful.add(new TableWriter.NewKey(index, index.withOnlyIndexed(row), entry));
     }
+    if (partBytes >= PART_BYTES || part.size() >= PART_KEYS) send();
   }
 
-  private void requireMarks(StoreTransaction transaction) {
-    for (long id : ids) {
-      if (!Buffer.buffer(LOADING).equals(transaction.get(SqlKeys.garbage(id))))
-        throw SqlState.SERIALIZATION_FAILURE
-            .error("the rows of COPY were removed, because it made no progress for a minute");
+  private void send() {
+    waits.check();
+    if (sent != null) requireMarks(waits.await(sent));
+    else waits.await(renewLeases().compose(_ -> mark(Buffer.buffer(LOADING))));
+    List<Buffer> present = waits.await(raw.getAll(doubtful.stream().map(each -> each.entry().key()).toList()));
+    for (int i = 0; i < present.size(); i++) if (present.get(i) != null) throw duplicate.apply(doubtful.get(i).index(), doubtful.get(i).row());
+    sent = Future.join(renewLeases(), put(part)).compose(_ -> raw.getAll(marks));
+    doubtful.clear();
+    part = new LinkedHashMap<>();
+    partBytes = 0;
+  }
+
+  /** A user of SQL need not have the right to RAW.MSET. A transaction is also tried again after a passing failure. */
+  private Future<Void> put(Map<Buffer, Buffer> entries) {
+    if (!mayPutAll) return putEach(entries);
+    return raw.putAll(entries).recover(failure -> {
+      if (!(failure instanceof VertikvException known) || !known.code().nothingDone()) return Future.failedFuture(failure);
+      mayPutAll = known.code().worthRepeating();
+      return putEach(entries);
+    });
+  }
+
+  private Future<Void> putEach(Map<Buffer, Buffer> entries) {
+    return raw.run(all -> Future.all(entries.entrySet().stream().map(entry -> all.put(entry.getKey(), entry.getValue())).toList()).mapEmpty());
+  }
+
+  private Future<?> renewLeases() {
+    return Future.all(indexes.stream().map(index -> raw.put(SqlKeys.build(index.id()), Buffer.buffer(), StoreTransaction.LEASE_MILLIS)).toList());
+  }
+
+  private Future<?> mark(Buffer value) { return Future.all(marks.stream().map(key -> raw.put(key, value)).toList()); }
+
+  private void requireMarks(List<Buffer> values) {
+    if (values.stream().allMatch(Buffer.buffer(LOADING)::equals)) return;
+    // The last part may have come after the cleaner.
+    waits.await(mark(Buffer.buffer()));
+    throw SqlState.SERIALIZATION_FAILURE.error("the loaded rows were removed, because the statement made no progress for a minute");
+  }
+
+  public void finish() {
+    if (sent == null && partBytes < LOAD_BYTES_MIN) {
+      part.forEach(owner::put);
+      return;
     }
+    send();
+    waits.await(sent);
+    requireMarks(owner.getAll(marks));
+    for (Buffer mark : marks) owner.put(mark, null);
   }
 
-  /** Returns the number of rows. */
-  public long finish() {
-    commitPart();
-    requireMarks(owner);
-    for (long id : ids) owner.put(SqlKeys.garbage(id), null);
-    return count;
-  }
-
+  /** Waits for the last part, which a cleaner would miss otherwise. If that fails, the load has failed already. */
   @Override
-  public void close() { part.rollBack(); }
+  public void close() {
+    if (sent != null) waits.awaitToTheEnd(sent.otherwiseEmpty());
+  }
 }

@@ -69,7 +69,7 @@ public final class CatalogUpkeep {
     for (KeyValue mark : waits.await(raw.scan(Scan.of(RawRange.prefix(SqlKeys.GARBAGE))))) {
       long id = Tuple.unpack(mark.key()).getLong(2);
       boolean isLoad = mark.value().toString().equals(BulkLoad.LOADING);
-      if (isLoad && (waits.await(raw.get(SqlKeys.build(id))) != null
+      if (isLoad && ((!ownBuilds.contains(id) && waits.await(raw.get(SqlKeys.build(id))) != null)
           || !waits.await(raw.compareAndSet(mark.key(), mark.value(), Buffer.buffer()))))
         continue;
       waits.await(raw.deleteRange(SqlKeys.entries(id)));

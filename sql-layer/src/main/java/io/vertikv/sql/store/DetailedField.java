@@ -21,7 +21,7 @@ public record DetailedField(Object key, Object detail) {
       if (field instanceof DetailedField detailed) Collections.addAll(flat, false, detailed.key, detailed.detail);
       else flat.add(field);
     }
-    return Tuple.of(flat.toArray()).pack();
+    return Tuple.packed(flat.toArray());
   }
 
   public static List<Object> unpack(Buffer packed) {

@@ -2,6 +2,7 @@ package io.vertikv.sql.store;
 
 import io.vertikv.client.KeyValue;
 import io.vertikv.client.Scan;
+import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +20,8 @@ import java.util.stream.Stream;
 public final class IndexBuild {
   private static final int BATCH_MAX = 1_000;
   private static final int BATCH_BYTES = 4 << 20;
+  /** A commit may have to read all rows again, while others wait for the catalog's version. */
+  private static final long AT_ONCE_BYTES_MAX = 64 << 20;
 
   private final CatalogUpkeep upkeep;
   private final long tableId;
@@ -25,8 +29,7 @@ public final class IndexBuild {
   private final BiFunction<IndexLayout, Object[], RuntimeException> duplicate;
   private int batch = BATCH_MAX;
 
-  /** @param tableId of the table's rows */
-  public IndexBuild(CatalogUpkeep upkeep, long tableId, IndexLayout index,
+  private IndexBuild(CatalogUpkeep upkeep, long tableId, IndexLayout index,
       BiFunction<IndexLayout, Object[], RuntimeException> duplicate) {
     this.upkeep = upkeep;
     this.tableId = tableId;
@@ -34,14 +37,56 @@ public final class IndexBuild {
     this.duplicate = duplicate;
   }
 
-  /** Leaves the index complete, and still marked as unfinished. */
-  public void run() {
+  /** Leaves an index of this shape complete, and still marked as unfinished. @param tableId of the table's rows @param ids gives new ones */
+  public static void run(CatalogUpkeep upkeep, long tableId, IndexLayout shape, LongSupplier ids, BiFunction<IndexLayout, Object[], RuntimeException> duplicate) {
+    if (!new IndexBuild(upkeep, tableId, shape.withId(ids.getAsLong()), duplicate).runAtOnce())
+      new IndexBuild(upkeep, tableId, shape.withId(ids.getAsLong()), duplicate).runInSteps();
+  }
+
+  /**
+   * This is several times as fast: one transaction reads the table, and announces the index when it is loaded. False if the
+   * table is too large for that, or was written meanwhile. The index's id cannot be used again then.
+   */
+  private boolean runAtOnce() {
+    int[] tries = {0};
+    boolean[] loaded = {false};
     upkeep.transact((transaction, catalog) -> {
-      catalog.withLayouts(table -> table.rows().id() == tableId
-          ? table.withBuilding(Stream.concat(table.building().stream(), Stream.of(index)).distinct().toList())
-          : table).replace(catalog, transaction);
-      transaction.renewLease(index.id());
+      TableLayout table = catalog.layouts().filter(each -> each.rows().id() == tableId).findAny().orElse(null);
+      loaded[0] = tries[0]++ == 0 && table != null && load(transaction, table);
+      if (loaded[0]) announce(transaction, catalog);
     });
+    return loaded[0];
+  }
+
+  private boolean load(StoreTransaction transaction, TableLayout table) {
+    try (BulkLoad load = new BulkLoad(transaction, table, List.of(index), duplicate)) {
+      RangeScan scan = new RangeScan(transaction, SqlKeys.entries(tableId), false, BATCH_MAX);
+      long bytes = 0;
+      for (List<KeyValue> page; (page = scan.nextPage()) != null;) {
+        for (KeyValue row : page) {
+          bytes += row.key().length() + row.value().length();
+          load.add(table.decode(row.value()));
+        }
+        if (bytes > AT_ONCE_BYTES_MAX) return false;
+      }
+      load.finish();
+      return true;
+    } catch (SqlError failure) {
+      // Two rows may have had a value at different moments. The commit fails then, and the failure does not count.
+      if (failure.state() == SqlState.UNIQUE_VIOLATION) transaction.commit();
+      throw failure;
+    }
+  }
+
+  private void announce(StoreTransaction transaction, StoredCatalog catalog) {
+    catalog.withLayouts(table -> table.rows().id() == tableId
+        ? table.withBuilding(Stream.concat(table.building().stream(), Stream.of(index)).distinct().toList())
+        : table).replace(catalog, transaction);
+    transaction.renewLease(index.id());
+  }
+
+  private void runInSteps() {
+    upkeep.transact(this::announce);
     // Rows that this scan misses were written later, with their entries. So it needs no transaction.
     for (Scan rest = Scan.of(SqlKeys.entries(tableId)).keysOnly().pageSize(BATCH_MAX); rest != null;) {
       Scan.Page page = upkeep.page(rest);

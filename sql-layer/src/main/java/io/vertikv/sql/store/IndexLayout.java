@@ -72,6 +72,13 @@ public record IndexLayout(long id, Kind kind, List<Part> parts) {
     return values;
   }
 
+  /** A copy without the other fields, which may be large. */
+  Object[] withOnlyIndexed(Object[] row) {
+    Object[] copy = new Object[row.length];
+    for (Part part : parts) copy[part.field] = row[part.field];
+    return copy;
+  }
+
   /** Whether at most one row has these values of the first columns. */
   public boolean identifies(List<Object> values) {
     if (kind == Kind.PLAIN || values.size() != Math.max(1, parts.size())) return false;

@@ -49,7 +49,7 @@ final class SqlKeys {
     all.add("sql");
     all.add(id);
     all.addAll(fields);
-    return Tuple.of(all.toArray()).pack();
+    return Tuple.packed(all.toArray());
   }
 
   static RawRange entries(long id) { return RawRange.prefix(ROOT.with(id)); }

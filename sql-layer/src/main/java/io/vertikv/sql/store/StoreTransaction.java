@@ -32,7 +32,7 @@ public final class StoreTransaction {
   /** What a node keeps for a key, besides its bytes. */
   private static final int KEY_BYTES = 200;
   /** What a session has been building without progress for so long may be removed. */
-  private static final long LEASE_MILLIS = 60_000;
+  static final long LEASE_MILLIS = 60_000;
 
   public enum Isolation {
     /** One request for the version and the keys, which is atomic without a transaction. It becomes a snapshot if it begins with a scan. */
@@ -66,12 +66,9 @@ public final class StoreTransaction {
     this.isolation = isolation;
   }
 
-  /** A new one for keys that no stored catalog names. */
-  StoreTransaction beside() {
-    StoreTransaction other = new StoreTransaction(raw, waits, StoredCatalog.EMPTY, Isolation.SERIALIZABLE);
-    other.confirmed = true;
-    return other;
-  }
+  RawClient raw() { return raw; }
+
+  Waits waits() { return waits; }
 
   public void use(TableLayout table) { usedTables.add(table.rows().id()); }
 

@@ -82,7 +82,8 @@ public final class StoredCatalog {
 
   Stream<TableLayout> layouts() { return entries.stream().map(CatalogEntry::layout).filter(Objects::nonNull); }
 
-  public boolean has(TableLayout table) { return ids().contains(table.rows().id()); }
+  /** Whether it has the rows, or any of the indexes. */
+  public boolean has(TableLayout table) { return table.all().stream().map(IndexLayout::id).anyMatch(ids()::contains); }
 
   private Set<Long> ids() {
     return Stream

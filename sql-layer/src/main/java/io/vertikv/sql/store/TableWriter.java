@@ -19,7 +19,7 @@ public final class TableWriter {
   private static final int BATCH_BYTES = 1 << 20;
 
   /** An entry whose key must be free. */
-  private record NewKey(IndexLayout index, Object[] row, KeyValue entry) {}
+  record NewKey(IndexLayout index, Object[] row, KeyValue entry) {}
 
   private final StoreTransaction transaction;
   private final TableLayout layout;
@@ -117,7 +117,7 @@ public final class TableWriter {
   }
 
   /** Gives rows their entries in an index that has none yet, or only those that writers have made. */
-  public void fill(IndexLayout index, List<Object[]> rows) {
+  void fill(IndexLayout index, List<Object[]> rows) {
     List<KeyValue> entries = rows.stream().map(row -> entry(index, row)).toList();
     List<Buffer> present = index.kind() == IndexLayout.Kind.PLAIN
         ? null
@@ -143,7 +143,7 @@ public final class TableWriter {
 
   private Buffer rowKey(Object[] row) { return layout.rows().key(row, null); }
 
-  private KeyValue entry(IndexLayout index, Object[] row) {
+  KeyValue entry(IndexLayout index, Object[] row) {
     if (index.kind() != IndexLayout.Kind.ROWS) {
       Buffer rowKey = rowKey(row);
       return new KeyValue(index.key(row, rowKey), rowKey);

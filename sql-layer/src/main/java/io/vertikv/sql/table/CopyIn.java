@@ -85,7 +85,7 @@ public final class CopyIn {
     long count = 0;
     for (Object[] row; (row = rows.get()) != null; count++) {
       changes.insert(table, row);
-      if (changes.heldBytes() > Math.min(TableLoad.BATCH_BYTES, scope.context().memoryBytes() / 2)) changes.write();
+      if (changes.heldBytes() > Math.min(ExistingRows.BATCH_BYTES, scope.context().memoryBytes() / 2)) changes.write();
     }
     changes.finish();
     return count;

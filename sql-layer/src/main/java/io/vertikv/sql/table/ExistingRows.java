@@ -5,18 +5,23 @@ import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.IndexDefinition;
 import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
+import io.vertikv.sql.store.BulkLoad;
 import io.vertikv.sql.store.DeferredChecks;
 import io.vertikv.sql.store.IndexLayout;
-import io.vertikv.sql.store.TableWriter;
 import io.vertikv.sql.type.PgType;
+import io.vertikv.sql.type.SqlValues;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** What a change of the schema must know of a table's rows, or do for each. */
 public final class ExistingRows {
   private static final int BATCH_ROWS = 1_000;
+  /** Of heap. */
+  static final long BATCH_BYTES = 1 << 20;
 
   private ExistingRows() {}
 
@@ -51,8 +56,10 @@ public final class ExistingRows {
 
   /** Gives the rows their entries in a new index, in this transaction. */
   public static void fill(StatementScope scope, TableDefinition table, IndexDefinition index) {
-    TableWriter writer = new TableWriter(scope.transaction(), table.layout(), duplicate(scope, table, index.name()));
-    inBatches(scope, table, rows -> writer.fill(index.layout(), rows));
+    try (BulkLoad load = new BulkLoad(scope.transaction(), table.layout(), List.of(index.layout()), duplicate(scope, table, index.name()))) {
+      inBatches(scope, table, rows -> rows.forEach(load::add));
+      load.finish();
+    }
   }
 
   /** Makes the error for a row that a new unique index refuses. */
@@ -70,6 +77,14 @@ public final class ExistingRows {
   }
 
   private static void inBatches(StatementScope scope, TableDefinition table, Consumer<List<Object[]>> work) {
-    TableLoad.inBatches(scope, TableRows.of(scope, table).reader().all(BATCH_ROWS), work);
+    Supplier<Object[]> rows = TableRows.of(scope, table).reader().all(BATCH_ROWS);
+    for (Object[] row = rows.get(); row != null; scope.check()) {
+      List<Object[]> batch = new ArrayList<>();
+      for (long bytes = 0; row != null && bytes < BATCH_BYTES; row = rows.get()) {
+        batch.add(row);
+        bytes += SqlValues.bytes(row);
+      }
+      work.accept(batch);
+    }
   }
 }
