@@ -62,6 +62,9 @@ public final class FunctionTable {
 
   public List<SqlFunction> named(String name) { return functions.getOrDefault(name, List.of()); }
 
+  /** By name, and without the casts. */
+  public List<SqlFunction> all() { return functions.keySet().stream().sorted().flatMap(name -> named(name).stream()).toList(); }
+
   /** Null if there is none. */
   public Conversion cast(PgType from, PgType to) { return casts.getOrDefault(from, Map.of()).get(to); }
 

@@ -2,6 +2,8 @@ package io.vertikv.sql.session;
 
 import io.vertikv.sql.function.array.ArrayFunctions;
 import io.vertikv.sql.function.json.JsonFunctions;
+import io.vertikv.sql.function.number.NumberFunctions;
+import io.vertikv.sql.function.text.TextFunctions;
 import io.vertikv.sql.function.time.TimeFunctions;
 import io.vertikv.sql.runtime.FunctionTable;
 import io.vertikv.sql.table.Sequences;
@@ -14,7 +16,8 @@ public final class BuiltIns {
 
   private static FunctionTable functions() {
     FunctionTable table = new FunctionTable();
-    // SKELETON scalars
+    NumberFunctions.addTo(table);
+    TextFunctions.addTo(table);
 
     TimeFunctions.addTo(table);
 

@@ -215,4 +215,13 @@ public final class TimeFunctions {
         add("overlaps(" + one + ", " + other + ") bool nullable" + (zoned ? " stable" : ""), call -> TimeArithmetic.overlaps(call.values(), zone(call)));
       }
   }
+
+  /** @param share of the way from one interval to the other */
+  public static PgInterval between(PgInterval from, PgInterval to, double share) {
+    try {
+      return Intervals.scaled(to.plus(from.times(-1)), field -> field * share).plus(from);
+    } catch (ArithmeticException overflow) {
+      throw new SqlError(SqlState.DATETIME_FIELD_OVERFLOW, "interval out of range", overflow);
+    }
+  }
 }

@@ -1,0 +1,2 @@
+/** The casts, operators, functions and aggregates of numbers and booleans. */
+package io.vertikv.sql.function.number;
