@@ -43,6 +43,10 @@ public final class Scan {
     return new Scan(range, true, keysOnly, filter, limit, pageSize);
   }
 
+  public RawRange range() { return range; }
+
+  public boolean isBackwards() { return backwards; }
+
   /** The value of each entry is null. */
   public Scan keysOnly() {
     return new Scan(range, backwards, true, filter, limit, pageSize);

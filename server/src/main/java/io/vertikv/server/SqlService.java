@@ -36,7 +36,7 @@ final class SqlService implements Service {
         .orElse(null);
     SqlOptions options = new SqlOptions(config.listen().bind(), sql.port(), sql.connectionsMax(),
         sql.statementMillisMax(),
-        sql.memoryBytes(), tls, !config.tls().plainPort());
+        sql.memoryBytes(), tls, !config.tls().plainPort(), sql.readCommitted(), System::nanoTime);
     SqlServer server = new SqlServer(options,
         user -> Future.succeededFuture(VertikvClient.create(context.vertx(), user)),
         new SecureRandom());

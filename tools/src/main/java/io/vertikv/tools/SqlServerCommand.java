@@ -68,6 +68,8 @@ final class SqlServerCommand implements Callable<Integer> {
   @Option(names = "--statement-timeout", paramLabel = "SECONDS", defaultValue = "" + SqlOptions.STATEMENT_SECONDS_MAX,
       description = "A statement is stopped after this time, by default ${DEFAULT-VALUE}.")
   private int statementSeconds;
+  @Option(names = "--read-committed", description = "READ COMMITTED is the default, and requested isolation levels count. Else all transactions are serializable.")
+  private boolean readCommitted;
   @ArgGroup(exclusive = false)
   private OwnCertificate own;
   @Option(names = "--tls", description = "Connect to the nodes over TLS. --cacert and --cert imply it.")
@@ -93,7 +95,7 @@ final class SqlServerCommand implements Callable<Integer> {
         : new ServerSSLOptions().setKeyCertOptions(identity(vertx, own.certificate, own.key));
     TcpOptions secured = cluster.withNet(towardsNodes(vertx, cluster.net()));
     SqlOptions options = new SqlOptions(bind, port, connectionsMax, TimeUnit.SECONDS.toMillis(statementSeconds),
-        Runtime.getRuntime().maxMemory() / SqlOptions.HEAP_PARTS, own == null ? null : () -> certificate, own != null);
+        Runtime.getRuntime().maxMemory() / SqlOptions.HEAP_PARTS, own == null ? null : () -> certificate, own != null, readCommitted, System::nanoTime);
     SqlServer server = new SqlServer(options, user -> VertikvClient.connect(vertx, secured, user), new SecureRandom());
     String deployment = Ports.explain(vertx.deployVerticle(server), "port", bind, port).await();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> {

@@ -49,7 +49,7 @@ class SqlConcurrencyTest {
   @BeforeEach
   void connect() throws SQLException {
     Vertx vertx = node.node().vertx();
-    SqlServer second = new SqlServer(new SqlOptions("127.0.0.1", 0, 20, 60_000, 1 << 28, null, false),
+    SqlServer second = new SqlServer(new SqlOptions("127.0.0.1", 0, 20, 60_000, 1 << 28, null, false, false, System::nanoTime),
         user -> VertikvClient.connect(vertx, TcpOptions.of("127.0.0.1:" + node.node().port()), user),
         new SecureRandom());
     vertx.deployVerticle(second).await();

@@ -43,7 +43,7 @@ class SqlRestoreTest {
   @BeforeEach
   void start() throws SQLException {
     node = new SqlNode();
-    SqlServer second = new SqlServer(new SqlOptions("127.0.0.1", 0, 20, 60_000, 1 << 28, null, false),
+    SqlServer second = new SqlServer(new SqlOptions("127.0.0.1", 0, 20, 60_000, 1 << 28, null, false, false, System::nanoTime),
         user -> VertikvClient.connect(node.node().vertx(), TcpOptions.of("127.0.0.1:" + node.node().port()), user),
         new Random(1));
     node.node().vertx().deployVerticle(second).await();

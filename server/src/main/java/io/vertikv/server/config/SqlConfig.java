@@ -7,7 +7,7 @@ import io.vertikv.sql.pg.SqlOptions;
 import java.util.List;
 
 /** SQL for PostgreSQL's clients. */
-public record SqlConfig(int port, int connectionsMax, long statementMillisMax, long memoryBytes) {
+public record SqlConfig(int port, int connectionsMax, long statementMillisMax, long memoryBytes, boolean readCommitted) {
   static final Setting<Integer> PORT = Setting.of("sql-port", SettingType.integer(0, 65535), "0",
       "Port for PostgreSQL clients, usually 5432. 0: no SQL.");
   static final Setting<Integer> CONNECTIONS_MAX = Setting.of("sql.connections-max", SettingType.integer(1, 10_000),
@@ -20,12 +20,14 @@ public record SqlConfig(int port, int connectionsMax, long statementMillisMax, l
       "A statement is stopped when the heap has grown by this much while it runs, and is half full.",
       "auto: an eighth of the heap.");
 
+  static final Setting<Boolean> READ_COMMITTED = Setting.of("sql.read-committed", SettingType.yesNo(), "false",
+      "READ COMMITTED is the default, and requested isolation levels count, as in PostgreSQL.", "false: all transactions are serializable. Give all nodes the same value.");
   static final List<Setting<?>> TOP = List.of(PORT);
-  static final List<Setting<?>> SETTINGS = List.of(CONNECTIONS_MAX, STATEMENT_TIMEOUT, MEMORY);
+  static final List<Setting<?>> SETTINGS = List.of(CONNECTIONS_MAX, STATEMENT_TIMEOUT, MEMORY, READ_COMMITTED);
 
   static SqlConfig from(SettingValues values) {
     return new SqlConfig(values.get(PORT), values.get(CONNECTIONS_MAX), values.get(STATEMENT_TIMEOUT),
-        values.get(MEMORY));
+        values.get(MEMORY), values.get(READ_COMMITTED));
   }
 
   public boolean isOn() { return port != 0; }

@@ -143,7 +143,7 @@ final class PgConnection {
     VertikvClient client = null;
     SqlSession session = null;
     try {
-      SessionSettings settings = new SessionSettings(login.settings(), Map.of("session_authorization", login.user()));
+      SessionSettings settings = new SessionSettings(login.settings(), Map.of("session_authorization", login.user(), "default_transaction_isolation", shared.options().readCommitted() ? "read committed" : "serializable"));
       client = login.authenticate(in, out, waits, shared.store());
       loop.owner().cancelTimer(loginTimer);
       out.send('K', body -> body.appendInt(id).appendInt(secret));
@@ -152,7 +152,7 @@ final class PgConnection {
  @Override public SqlRole current() { return new SqlRole(login.user(), login.user().equals("default"), false); }
  @Override public List<SqlRole> all() { return List.of(current(), new SqlRole("default", true, false)).stream().distinct().toList(); }
 }, new SqlNotices(settings, out::notice));
-      session = new SqlSession(context, client.raw(), shared.catalogs(), context.notices()::warning);
+      session = new SqlSession(context, client.raw(), shared.catalogs(), shared.transactions(), context.notices()::warning);
       serve(session);
     } catch (ConnectionEnded end) {
       reason = end.reason();
@@ -161,7 +161,7 @@ final class PgConnection {
     } finally {
       in.end(SqlState.CONNECTION_FAILURE.error("the session has ended"));
       close(reason);
-      if (session != null) session.closeTransaction();
+      if (session != null) session.close();
       if (client != null) client.close();
     }
   }

@@ -282,6 +282,7 @@ final class QueryProtocol {
         if (name == null) statements.clear();
         else statements.remove(name);
         if (discards) session.settings().reset();
+        if (discards) session.unlockAll();
         yield new StatementResult(discards ? "DISCARD ALL" : name == null ? "DEALLOCATE ALL" : "DEALLOCATE");
       }
       default -> session.run(statement, parameters, last);

@@ -5,6 +5,7 @@ import io.vertikv.client.VertikvClient;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.session.CatalogCache;
+import io.vertikv.sql.store.SharedStore;
 import io.vertikv.sql.store.StoredCounters;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -27,7 +28,7 @@ public final class SqlServer extends VerticleBase {
 
   /** What the connections share. */
   record Shared(SqlOptions options, Function<ClientOptions, Future<VertikvClient>> store, RandomGenerator random,
-      CatalogCache catalogs,
+      CatalogCache catalogs, SharedStore transactions,
       StoredCounters counters, Semaphore messageBudget) {}
 
   private final Shared shared;
@@ -44,7 +45,7 @@ public final class SqlServer extends VerticleBase {
    */
   public SqlServer(SqlOptions options, Function<ClientOptions, Future<VertikvClient>> store, RandomGenerator random) {
     int budget = Math.clamp(options.memoryBytes(), MessageInbox.MESSAGE_BYTES_MAX, Integer.MAX_VALUE);
-    shared = new Shared(options, store, random, new CatalogCache(), new StoredCounters(random),
+    shared = new Shared(options, store, random, new CatalogCache(), new SharedStore(options.readCommitted(), 2 * options.memoryBytes(), options.nanos()), new StoredCounters(random),
         new Semaphore(budget));
   }
 

@@ -26,7 +26,7 @@ public final class BuiltIns {
 
     Sequences.register(table);
 
-    // SKELETON locks
+    AdvisoryLocks.addTo(table);
 
     // SKELETON system
 

@@ -6,14 +6,18 @@ import io.vertikv.sql.ddl.SchemaStatements;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.runtime.SqlContext;
+import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.CatalogUpkeep;
 import io.vertikv.sql.store.IndexBuild;
 import io.vertikv.sql.store.Restart;
 import io.vertikv.sql.store.RetryPauses;
+import io.vertikv.sql.store.SessionLocks;
+import io.vertikv.sql.store.SharedStore;
 import io.vertikv.sql.store.StoreTransaction;
 import io.vertikv.sql.store.StoredCatalog;
+import io.vertikv.sql.table.ForeignKeys;
 import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.type.BoundParameters;
 import io.vertikv.sql.type.ColumnType;
@@ -53,17 +57,19 @@ public final class SqlSession {
   private final SqlContext context;
   private final RawClient raw;
   private final CatalogCache catalogs;
+  private final SessionLocks locks;
   private final ConnectionEngine engine = new ConnectionEngine();
   private final Consumer<SqlError> warnings;
   private Status status = Status.IDLE;
   /** Null until a statement needs it. */
   private volatile SqlTransaction current;
 
-  public SqlSession(SqlContext context, RawClient raw, CatalogCache catalogs, 
+  public SqlSession(SqlContext context, RawClient raw, CatalogCache catalogs, SharedStore store, 
       Consumer<SqlError> warnings) {
     this.context = context;
     this.raw = raw;
     this.catalogs = catalogs;
+    locks = new SessionLocks(store, raw, context.waits(), context.random(), () -> context.settings().millis("lock_timeout"));
     this.warnings = warnings;
   }
 
@@ -97,6 +103,7 @@ public final class SqlSession {
       case SqlStatement.Data data -> data(data, parameters, alone);
       case SqlStatement.Definition definition -> define(definition, alone);
       case SqlStatement.Show show -> show(show);
+      case SqlStatement.LockTables _ when alone -> throw SqlState.NO_ACTIVE_SQL_TRANSACTION.error("LOCK TABLE can only be used in transaction blocks");
       default -> new StatementResult(control(statement));
     };
   }
@@ -116,40 +123,53 @@ public final class SqlSession {
   private StatementResult data(SqlStatement.Data statement, BoundParameters parameters, boolean alone) {
     boolean writes = statement.changes() || statement.locks();
     if (writes) requireWritable(statement.verb());
-    return attempt(alone, alone && !writes ? StoreTransaction.Isolation.ONE_READ : isolation(), transaction -> {
+    return attempt(alone, alone && !writes ? StoreTransaction.Isolation.ONE_READ : isolation(alone), transaction -> {
       StatementResult result = transaction.run(statement, parameters);
       if (!result.isComplete() && transaction.store().isolation() == StoreTransaction.Isolation.ONE_READ)
         throw new Restart(Restart.Cause.NEEDS_SNAPSHOT);
-      transaction.store().settle();
-      if (alone && writes) result.readAll();
+      
       if (alone && result.isComplete()) commit();
       return result;
     });
   }
 
-  private StoreTransaction.Isolation isolation() {
-    return settings().isReadOnly() ? StoreTransaction.Isolation.SNAPSHOT : StoreTransaction.Isolation.SERIALIZABLE;
+  private StoreTransaction.Isolation isolation(boolean alone) {
+    String level = locks.levelsCount() ? settings().get("transaction_isolation") : "serializable";
+    if (level.equals("read committed") || level.equals("read uncommitted")) return StoreTransaction.Isolation.READ_COMMITTED;
+    if (settings().isReadOnly()) return StoreTransaction.Isolation.SNAPSHOT;
+    if (level.equals("repeatable read")) return StoreTransaction.Isolation.REPEATABLE_READ;
+    return alone ? StoreTransaction.Isolation.ONE_STATEMENT : StoreTransaction.Isolation.SERIALIZABLE;
   }
 
   /** Does the work in the present transaction, or begins one. The first work of a transaction must confirm its catalog. */
   private <T> T attempt(boolean repeats, StoreTransaction.Isolation wanted, Function<SqlTransaction, T> work) {
-    if (current != null) return work.apply(current);
+    try {
+      locks.confirm();
+      return current != null ? work.apply(current) : begin(repeats, wanted, work);
+    } finally {
+      locks.endStatement();
+    }
+  }
+
+  private <T> T begin(boolean repeats, StoreTransaction.Isolation wanted, Function<SqlTransaction, T> work) {
     StoreTransaction.Isolation isolation = wanted;
     RetryPauses pauses = new RetryPauses(context.waits(), context.random());
-    for (SqlCatalog outdated = null;;) {
+    for (SqlCatalog outdated = null;; locks.retry()) {
       try {
         SqlCatalog catalog = outdated == null ? catalogs.newest(this::load) : catalogs.reload(outdated, this::load);
         outdated = null;
         current = new SqlTransaction(context, engine, catalog,
-            new StoreTransaction(raw, context.waits(), catalog.stored(), isolation));
-        return withConfirmedErrors(current, work);
+            StoreTransaction.begin(locks, catalog.stored(), isolation), old -> catalogs.reload(old, this::load));
+        settings().fixModes(true);
+        return work.apply(current);
       } catch (Restart restart) {
         if (restart.why() == Restart.Cause.CATALOG_CHANGED) outdated = current.shared();
         else isolation = StoreTransaction.Isolation.SNAPSHOT;
         closeTransaction();
         context.waits().check();
       } catch (SqlError failure) {
-        if (!repeats) throw failure;
+        // The locks of the session would close the cycle again.
+        if (!repeats || (failure.state() == SqlState.DEADLOCK_DETECTED && locks.usesAdvisory())) throw failure;
         closeTransaction();
         pauses.after(failure);
       }
@@ -158,15 +178,7 @@ public final class SqlSession {
 
   private SqlCatalog load() { return SchemaStatements.load(StoredCatalog.load(raw, context.waits()), context, engine); }
 
-  /** An unknown table, for one, may only be unknown to an outdated catalog. */
-  private static <T> T withConfirmedErrors(SqlTransaction transaction, Function<SqlTransaction, T> work) {
-    try {
-      return work.apply(transaction);
-    } catch (SqlError failure) {
-      transaction.store().confirm();
-      throw failure;
-    }
-  }
+  
 
   private StatementResult define(SqlStatement.Definition statement, boolean alone) {
     requireWritable(statement.tokens().getFirst().text().toUpperCase(Locale.ROOT));
@@ -186,7 +198,7 @@ public final class SqlSession {
   /** Returns the tag, or null if it had to build an index first. */
   private String tryToDefine(SqlStatement.Definition statement, boolean alone, Set<Long> built) {
     try {
-      return attempt(alone, isolation(), transaction -> {
+      return attempt(alone, alone ? StoreTransaction.Isolation.ONE_STATEMENT : isolation(false), transaction -> {
         String tag = transaction.define(statement, alone ? built : null);
         if (alone) commit();
         return tag;
@@ -205,7 +217,7 @@ public final class SqlSession {
   }
 
   private CatalogUpkeep upkeep() {
-    return new CatalogUpkeep(raw, context.waits(), context.random(), catalogs.newest(this::load).stored());
+    return new CatalogUpkeep(locks, catalogs.newest(this::load).stored());
   }
 
   /** The statement's outcome is settled by then, and what is left over is cleaned with the next change. */
@@ -232,13 +244,19 @@ public final class SqlSession {
   /** Returns the tag. */
   private String control(SqlStatement statement) {
     return switch (statement) {
-      case SqlStatement.Begin(Boolean readOnly) -> {
+      case SqlStatement.Begin(String tag, List<SqlStatement.SetSetting> modes) -> {
         if (status != Status.IDLE)
           warnings.accept(SqlState.ACTIVE_SQL_TRANSACTION.error("there is already a transaction in progress"));
-        if (readOnly != null) settings().set("transaction_read_only", readOnly.toString(), true);
+        modes.forEach(this::control);
         status = Status.IN_BLOCK;
-        yield "BEGIN";
+        yield tag;
       }
+      case SqlStatement.SetModes(List<SqlStatement.SetSetting> modes) -> {
+        modes.forEach(this::control);
+        yield "SET";
+      }
+      case SqlStatement.SetConstraints(List<List<String>> names, boolean deferred) -> perform("SET CONSTRAINTS", scope -> ForeignKeys.setConstraints(scope, names, deferred));
+      case SqlStatement.LockTables tables -> perform("LOCK TABLE", scope -> LockedTables.lock(scope, tables));
       case SqlStatement.Commit _ -> endBlock(status != Status.FAILED);
       case SqlStatement.Rollback _ -> endBlock(false);
       case SqlStatement.Savepoint(String name) -> inBlock("SAVEPOINT", transaction -> transaction.savepoint(name));
@@ -257,6 +275,13 @@ public final class SqlSession {
     };
   }
 
+  private String perform(String tag, Consumer<StatementScope> work) {
+    return attempt(false, isolation(false), transaction -> {
+      transaction.perform(work);
+      return tag;
+    });
+  }
+
   private void vacuum() {
     requireWritable("VACUUM");
     if (status != Status.IDLE || current != null)
@@ -267,7 +292,7 @@ public final class SqlSession {
   private String inBlock(String tag, Consumer<SqlTransaction> work) {
     if (status == Status.IDLE)
       throw SqlState.NO_ACTIVE_SQL_TRANSACTION.error("savepoints can only be used in transaction blocks");
-    return attempt(false, isolation(), transaction -> {
+    return attempt(false, isolation(false), transaction -> {
       work.accept(transaction);
       status = Status.IN_BLOCK;
       return tag;
@@ -301,6 +326,7 @@ public final class SqlSession {
   /** After any error. Without a savepoint nothing of the transaction can be kept, so its locks go at once. */
   public void fail() {
     if (current != null && !(status != Status.IDLE && current.hasSavepoints())) closeTransaction();
+    if (current != null) current.unlockSinceSavepoint();
     if (status == Status.IDLE) settings().endTransaction(false);
     else status = Status.FAILED;
   }
@@ -313,7 +339,7 @@ public final class SqlSession {
   public long copyIn(SqlStatement.Copy copy, IntFunction<Supplier<byte[]>> begin) {
     requireNotFailed();
     requireWritable("COPY FROM");
-    return attempt(false, isolation(), transaction -> transaction.copyIn(copy, begin));
+    return attempt(false, isolation(false), transaction -> transaction.copyIn(copy, begin));
   }
 
   /** Any thread; see {@link StoreTransaction#keepAlive}. */
@@ -322,9 +348,21 @@ public final class SqlSession {
     if (open != null) open.store().keepAlive();
   }
 
-  /** Rolls back what has not been committed. */
-  public void closeTransaction() {
+  /** For DISCARD ALL. */
+  public void unlockAll() {
+    locks.dropSessionLocks();
+    locks.endStatement();
+  }
+
+  /** Rolls back what has not been committed, and releases all locks. */
+  public void close() {
+    closeTransaction();
+    locks.close();
+  }
+
+  private void closeTransaction() {
     if (current != null) current.close();
     current = null;
+    settings().fixModes(false);
   }
 }

@@ -1,11 +1,13 @@
 package io.vertikv.sql.session;
 
 import io.vertikv.sql.ddl.SchemaStatements;
+import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.runtime.SqlContext;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.setting.SessionSettings;
+import io.vertikv.sql.store.Restart;
 import io.vertikv.sql.store.StoreTransaction;
 import io.vertikv.sql.table.CopyIn;
 import io.vertikv.sql.table.ForeignKeys;
@@ -18,25 +20,38 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** One transaction: its part in the store, the catalog that it sees, and its savepoints. */
 final class SqlTransaction {
   private static final int SAVEPOINTS_MAX = 10_000;
+  /** How often a commit follows a newer catalog. */
+  private static final int FOLLOWS_MAX = 10;
 
-  private record Savepoint(String name, SqlCatalog catalog, SessionSettings.Saved settings) {}
+  private record Savepoint(String name, SqlCatalog catalog, SessionSettings.Saved settings, StoreTransaction.Point point) {}
 
   private final SqlContext context;
-  private final SqlCatalog shared;
+  private final UnaryOperator<SqlCatalog> reload;
   private final StoreTransaction store;
   private final List<Savepoint> savepoints = new ArrayList<>();
   private final List<StatementResult> unread = new ArrayList<>();
   private final ConnectionEngine engine;
   private final Instant start;
+  /** The committed catalog, and that with the changes of this transaction. */
+  private SqlCatalog shared;
   private SqlCatalog catalog;
+  /** Before, a {@link Restart} is for the whole transaction. */
+  private boolean restartsStatements;
 
-  SqlTransaction(SqlContext context, ConnectionEngine engine, SqlCatalog shared, StoreTransaction store) {
+  /** @param reload gives a catalog in the place of an outdated one */
+  SqlTransaction(SqlContext context, ConnectionEngine engine, SqlCatalog shared, StoreTransaction store, UnaryOperator<SqlCatalog> reload) {
+    this.reload = reload;
+    restartsStatements = store.isolation() == StoreTransaction.Isolation.READ_COMMITTED || store.isolation() == StoreTransaction.Isolation.REPEATABLE_READ;
     this.context = context;
     this.shared = shared;
     this.store = store;
@@ -45,25 +60,76 @@ final class SqlTransaction {
     start = context.clock().instant().truncatedTo(ChronoUnit.MICROS);
   }
 
-  /** For one try of a statement. */
-  private StatementScope newScope() { return new StatementScope(context, engine, catalog, store, start); }
+  /** Runs the work, and again while it asks for that. It keeps its locks meanwhile. */
+  private <T> T statement(boolean changesSchema, Function<StatementScope, T> work) {
+    for (StoreTransaction.Point before = store.point();; context.waits().check()) {
+      try {
+        store.beginStatement(changesSchema);
+        T result = confirmed(work);
+        restartsStatements = true;
+        return result;
+      } catch (Restart restart) {
+        if (!restartsStatements) throw restart;
+        store.undo(before);
+        store.locks().retry();
+        if (restart.why() == Restart.Cause.CATALOG_CHANGED) followCatalog();
+      } finally {
+        store.endStatement();
+      }
+    }
+  }
+
+  /** Errors need a current catalog too: a table may only be unknown to an outdated one. */
+  private <T> T confirmed(Function<StatementScope, T> work) {
+    T result;
+    try {
+      result = work.apply(new StatementScope(context, engine, catalog, store, start));
+    } catch (SqlError failure) {
+      if (failure.state() != SqlState.CONNECTION_FAILURE) store.confirm();
+      throw failure;
+    }
+    store.confirm();
+    return result;
+  }
+
+  /** @throws SqlError if the change concerns what this transaction has done */
+  private void followCatalog() {
+    SqlCatalog cached = reload.apply(shared);
+    SqlCatalog newer = store.hasSeen(cached.stored()) ? cached : reload.apply(cached);
+    boolean hasOwn = Stream.concat(Stream.of(catalog), savepoints.stream().map(Savepoint::catalog)).anyMatch(each -> !each.stored().isSameAs(shared.stored()));
+    if (hasOwn || LockedTables.changed(shared, newer).stream().anyMatch(store::restsOn)) throw StoreTransaction.schemaChanged();
+    savepoints.replaceAll(each -> new Savepoint(each.name, newer, each.settings, each.point));
+    shared = newer;
+    catalog = newer;
+    store.follow(newer.stored());
+  }
+
+  /** For a statement without a result. */
+  void perform(Consumer<StatementScope> work) {
+    statement(false, scope -> {
+      work.accept(scope);
+      return null;
+    });
+  }
 
   SqlCatalog shared() { return shared; }
 
   StoreTransaction store() { return store; }
 
   Description describe(SqlStatement.Data statement, List<ColumnType> declared) {
-    Description description = engine.statements().describe(newScope(), statement, declared);
-    store.confirm();
-    return description;
+    return statement(false, scope -> engine.statements().describe(scope, statement, declared));
   }
 
-  /** The caller {@linkplain StoreTransaction#settle settles} the statement. */
+  
   StatementResult run(SqlStatement.Data statement, BoundParameters parameters) {
     if (statement.changes()) finishResults();
-    StatementResult result = new StatementResult(statement.verb(), engine.statements().run(newScope(), statement, parameters));
-    if (statement.changes()) result.readAll();
-    else result.readAhead();
+    StatementResult result = statement(false, scope -> {
+      StatementResult rows = new StatementResult(statement.verb(), engine.statements().run(scope, statement, parameters));
+      if (statement.changes() || statement.locks()) rows.readAll();
+      else rows.readAhead();
+      if (!rows.isComplete()) rows.goOnLater(store);
+      return rows;
+    });
     unread.removeIf(StatementResult::isComplete);
     if (!result.isComplete()) unread.add(result);
     return result;
@@ -72,9 +138,7 @@ final class SqlTransaction {
   /** See {@link CopyIn#run}. */
   long copyIn(SqlStatement.Copy copy, IntFunction<Supplier<byte[]>> begin) {
     finishResults();
-    long count = CopyIn.run(newScope(), copy.table(), copy.columns(), copy.format(), begin, layout -> savepoints.isEmpty() && !shared.stored().has(layout));
-    store.settle();
-    return count;
+    return statement(false, scope -> CopyIn.run(scope, copy.table(), copy.columns(), copy.format(), begin, layout -> savepoints.isEmpty() && !shared.stored().has(layout)));
   }
 
   /** A query does not see what is changed after it has begun. */
@@ -84,21 +148,27 @@ final class SqlTransaction {
 
   /** See {@link SchemaStatements#run}. */
   String define(SqlStatement.Definition statement, Set<Long> built) {
-    store.confirm();
     finishResults();
-    StatementScope scope = newScope();
+    return statement(true, scope -> {
     String tag = SchemaStatements.run(scope, engine.statements(), statement, built);
-    scope.catalog().stored().replace(catalog.stored(), store);
+    LockedTables.changed(catalog, scope.catalog()).stream().filter(shared.stored()::has).forEach(store.tables()::lockDefinition);
+      scope.catalog().stored().replace(catalog.stored(), store);
     catalog = scope.catalog();
-    store.settle();
     return tag;
+    });
   }
 
   void savepoint(String name) {
     if (savepoints.size() == SAVEPOINTS_MAX)
       throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a transaction may have " + SAVEPOINTS_MAX + " savepoints");
-    store.savepoint(savepoints.size());
-    savepoints.add(new Savepoint(name, catalog, context.settings().save()));
+    savepoints.add(new Savepoint(name, catalog, context.settings().save(), store.savepoint(savepoints.size())));
+    restartsStatements = true;
+  }
+
+  /** After an error only a return to a savepoint can follow, so other transactions need not wait for later locks. */
+  void unlockSinceSavepoint() {
+    store.undo(savepoints.getLast().point);
+    store.locks().endStatement();
   }
 
   boolean hasSavepoints() { return !savepoints.isEmpty(); }
@@ -111,7 +181,7 @@ final class SqlTransaction {
 
   void rollBackTo(String name) {
     int number = find(name);
-    store.rollBackTo(number);
+    store.rollBackTo(number, savepoints.get(number).point);
     savepoints.subList(number + 1, savepoints.size()).clear();
     if (catalog != savepoints.get(number).catalog) unread.forEach(StatementResult::close);
     catalog = savepoints.get(number).catalog;
@@ -125,16 +195,24 @@ final class SqlTransaction {
 
   /** Returns the new catalog, or null if that has not changed. */
   SqlCatalog commit() {
-    if (!store.deferred().isEmpty()) ForeignKeys.checkDeferred(newScope());
+    if (!store.deferred().isEmpty()) perform(ForeignKeys::checkDeferred);
     // A catalog that cannot be loaded would stop SQL everywhere, so it is loaded before it is committed.
     SqlCatalog changed = catalog.stored().isSameAs(shared.stored()) ? null : SchemaStatements.load(catalog.stored(), context, engine);
-    store.commit();
-    return changed;
+    for (int follows = 0; follows < FOLLOWS_MAX; follows++) {
+      try {
+        store.commit();
+        return changed;
+      } catch (Restart outdated) {
+        followCatalog();
+      }
+    }
+    throw StoreTransaction.schemaChanged();
   }
 
   /** Rolls back unless it has committed. */
   void close() {
     unread.forEach(StatementResult::close);
     store.rollBack();
+    store.locks().endTransaction();
   }
 }

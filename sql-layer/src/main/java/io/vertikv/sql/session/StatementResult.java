@@ -2,6 +2,7 @@ package io.vertikv.sql.session;
 
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.execution.Statements;
+import io.vertikv.sql.store.StoreTransaction;
 import io.vertikv.sql.type.ResultColumn;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -18,6 +19,7 @@ public final class StatementResult {
   private final List<ResultColumn> columns;
   private final Deque<Object[]> ahead = new ArrayDeque<>();
   private Supplier<Object[]> source;
+  private Runnable atEnd = () -> {};
   private boolean lost;
   private long count;
 
@@ -56,7 +58,7 @@ public final class StatementResult {
   private boolean readOne() {
     if (lost) throw SqlState.INVALID_CURSOR_NAME.error("the transaction of this portal has ended");
     Object[] row = source == null ? null : source.get();
-    if (row == null) source = null;
+    if (row == null) end();
     else ahead.add(row);
     return row != null;
   }
@@ -82,6 +84,18 @@ public final class StatementResult {
   /** The rows that have not been read are not wanted, or can be read no more. */
   public void close() {
     lost = source != null;
+    end();
+  }
+
+  /** Its other rows are read after its statement has ended. */
+  void goOnLater(StoreTransaction store) {
+    StoreTransaction.LaterRows later = store.later(source);
+    source = later.rows();
+    atEnd = later.close();
+  }
+
+  private void end() {
     source = null;
+    atEnd.run();
   }
 }

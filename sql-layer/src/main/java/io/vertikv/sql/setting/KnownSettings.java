@@ -40,9 +40,9 @@ final class KnownSettings {
       new Known("TimeZone", "UTC", SessionSettings::zoneName),
       time("statement_timeout", "0"), time("idle_in_transaction_session_timeout", "0"), time("idle_session_timeout", "0"),
       flag("default_transaction_read_only", "off"), flag("transaction_read_only", "off"),
-      fixed("default_transaction_isolation", "serializable", LEVELS),
-      fixed("transaction_isolation", "serializable", LEVELS),
-      fixed("lock_timeout", "0", "0"),
+      choice("default_transaction_isolation", "serializable", LEVELS),
+      choice("transaction_isolation", "serializable", LEVELS),
+      time("lock_timeout", "0"),
       fixed("IntervalStyle", "postgres", "postgres|iso_8601"));
 
   private static final List<Known> OF_ONE_VALUE = List.of(

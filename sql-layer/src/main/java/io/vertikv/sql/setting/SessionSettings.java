@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,6 +20,8 @@ public final class SessionSettings {
   public static final String DATABASE = "vertikv";
   /** The version of PostgreSQL whose protocol and catalog are followed. */
   public static final String VERSION = "15.0";
+  private static final String LEVEL = "transaction_isolation";
+  private static final Set<String> MODES = Set.of(LEVEL, "transaction_read_only", "transaction_deferrable");
   private static final int VALUE_LENGTH_MAX = 8_192;
   private static final int CUSTOM_SETTINGS_MAX = 100;
   private static final Map<String, String> ZONES = ZoneId.getAvailableZoneIds().stream()
@@ -36,6 +39,9 @@ public final class SessionSettings {
   /** Null until the transaction changes a setting. */
   private Saved atBegin;
   private boolean untold = true;
+  /** Else every transaction is serializable, whichever level it asks for. */
+  private final boolean levelsCount;
+  private boolean hasQueried;
   private ZoneId zone;
   private List<String> searchPath;
   private long timeoutMillis;
@@ -44,6 +50,7 @@ public final class SessionSettings {
   public SessionSettings(Map<String, String> given, Map<String, String> ofServer) {
     KnownSettings.all().forEach(known -> atStart.put(known.name(), known.byDefault()));
     atStart.putAll(ofServer);
+    levelsCount = !atStart.get("default_transaction_isolation").equals("serializable");
     given.forEach((name, value) -> atStart.put(defined(name).name(), normal(known(name), value)));
     changed();
   }
@@ -113,6 +120,11 @@ public final class SessionSettings {
     Known known = KnownSettings.named(name);
     if (known == null) return null;
     String shown = known.name();
+    if (!levelsCount && (shown.equals(LEVEL) || shown.equals("default_" + LEVEL))) return "serializable";
+    if (MODES.contains(shown) && !ofTransaction.containsKey(shown)) {
+      // A default that is set within a transaction counts from the next one.
+      return (atBegin == null ? ofSession : atBegin.ofSession).getOrDefault("default_" + shown, atStart.get("default_" + shown));
+    }
     return ofTransaction.getOrDefault(shown, ofSession.getOrDefault(shown, atStart.get(shown)));
   }
 
@@ -125,7 +137,11 @@ public final class SessionSettings {
   /** @param value null: the one at the start @param local until the transaction ends */
   public void set(String name, String value, boolean local) {
     Known known = defined(name);
-    String normal = value == null ? atStart.get(known.name()) : normal(known, value);
+    String normal = value != null ? normal(known, value) : atStart.get((MODES.contains(known.name()) ? "default_" : "") + known.name());
+    if (hasQueried && levelsCount && known.name().equals(LEVEL) && !normal.equals(get(LEVEL)))
+      throw SqlState.ACTIVE_SQL_TRANSACTION.error("SET TRANSACTION ISOLATION LEVEL must be called before any query");
+    if (hasQueried && known.name().equals("transaction_read_only") && isReadOnly() && normal.equals("off"))
+      throw SqlState.ACTIVE_SQL_TRANSACTION.error("transaction read-write mode must be set before any query");
     if (atBegin == null) atBegin = save();
     ofTransaction.remove(known.name());
     (local || known.name().startsWith("transaction_") ? ofTransaction : ofSession).put(known.name(), normal);
@@ -147,6 +163,9 @@ public final class SessionSettings {
     ofTransaction.putAll(saved.ofTransaction);
     changed();
   }
+
+  /** While a transaction is open in the store, its modes are fixed. */
+  public void fixModes(boolean fixed) { hasQueried = fixed; }
 
   public void endTransaction(boolean committed) {
     if (atBegin == null) return;
@@ -174,7 +193,7 @@ public final class SessionSettings {
   }
 
   public boolean isReadOnly() {
-    return ofTransaction.getOrDefault("transaction_read_only", get("default_transaction_read_only")).equals("on");
+    return get("transaction_read_only").equals("on");
   }
 
   public ZoneId zone() { return zone; }

@@ -114,6 +114,7 @@ public final class BulkLoad implements AutoCloseable {
     }
     send();
     waits.await(sent);
+    owner.cache().clear();
     requireMarks(owner.getAll(marks));
     for (Buffer mark : marks) owner.put(mark, null);
   }

@@ -4,6 +4,7 @@ import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawClient;
 import io.vertikv.client.RawRange;
 import io.vertikv.client.Scan;
+import io.vertikv.client.lock.LockClaim;
 import io.vertikv.client.tuple.Tuple;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
@@ -11,6 +12,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /** Work on the catalog that takes transactions of its own: it removes unfinished indexes and the keys of dropped objects. */
@@ -18,20 +20,42 @@ public final class CatalogUpkeep {
   private final RawClient raw;
   private final Waits waits;
   private final RandomGenerator random;
+  private final SessionLocks locks;
   private StoredCatalog catalog;
 
   /** @param catalog may be outdated */
-  public CatalogUpkeep(RawClient raw, Waits waits, RandomGenerator random, StoredCatalog catalog) {
-    this.raw = raw;
-    this.waits = waits;
-    this.random = random;
+  public CatalogUpkeep(SessionLocks locks, StoredCatalog catalog) {
+    this.locks = locks;
+    raw = locks.raw();
+    waits = locks.waits();
+    random = locks.random();
     this.catalog = catalog;
   }
 
   /** Repeats the work until it has committed. Doing it twice must do no harm. */
-  void transact(BiConsumer<StoreTransaction, StoredCatalog> work) {
+  void transact(BiConsumer<NodeTransaction, StoredCatalog> work) {
+    try {
+      repeat(work);
+    } finally {
+      locks.endTransaction();
+    }
+  }
+
+  /** Waits for the writers of the tables that it changes, if they take locks. */
+  static void changeLayouts(StoreTransaction transaction, StoredCatalog catalog, UnaryOperator<TableLayout> change) {
+    catalog.withLayouts(table -> {
+      TableLayout changed = change.apply(table);
+      if (!changed.building().equals(table.building())) {
+        transaction.tables.lockCatalog();
+        transaction.tables.lockIfLevelsCount(table, LockClaim.Mode.EXCLUSIVE);
+      }
+      return changed;
+    }).replace(catalog, transaction);
+  }
+
+  private void repeat(BiConsumer<NodeTransaction, StoredCatalog> work) {
     for (RetryPauses pauses = new RetryPauses(waits, random);;) {
-      StoreTransaction transaction = new StoreTransaction(raw, waits, catalog, StoreTransaction.Isolation.SERIALIZABLE);
+      NodeTransaction transaction = new NodeTransaction(locks, catalog, StoreTransaction.Isolation.ONE_STATEMENT);
       try {
         transaction.confirm();
         work.accept(transaction, catalog);
@@ -41,6 +65,7 @@ public final class CatalogUpkeep {
         catalog = StoredCatalog.load(raw, waits);
       } catch (SqlError failure) {
         transaction.rollBack();
+        locks.endTransaction();
         boolean unknown = failure.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN;
         pauses.after(unknown ? new SqlError(SqlState.SERIALIZATION_FAILURE, failure.getMessage(), failure) : failure);
       } finally {
@@ -61,11 +86,10 @@ public final class CatalogUpkeep {
 
   /** @param ownBuilds ids of indexes that this session has stopped building */
   public void clean(Set<Long> ownBuilds) {
-    transact((transaction, current) -> current
-        .withLayouts(table -> table.withBuilding(table.building().stream()
+    transact((transaction, current) -> changeLayouts(transaction, current, table -> table.withBuilding(table.building().stream()
             .filter(index -> !ownBuilds.contains(index.id()) && transaction.get(SqlKeys.build(index.id())) != null)
             .toList()))
-        .replace(current, transaction));
+        );
     for (KeyValue mark : waits.await(raw.scan(Scan.of(RawRange.prefix(SqlKeys.GARBAGE))))) {
       long id = Tuple.unpack(mark.key()).getLong(2);
       boolean isLoad = mark.value().toString().equals(BulkLoad.LOADING);

@@ -2,6 +2,7 @@ package io.vertikv.sql.store;
 
 import io.vertikv.client.KeyValue;
 import io.vertikv.client.Scan;
+import io.vertikv.client.lock.LockClaim;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertx.core.buffer.Buffer;
@@ -78,10 +79,10 @@ public final class IndexBuild {
     }
   }
 
-  private void announce(StoreTransaction transaction, StoredCatalog catalog) {
-    catalog.withLayouts(table -> table.rows().id() == tableId
+  private void announce(NodeTransaction transaction, StoredCatalog catalog) {
+    CatalogUpkeep.changeLayouts(transaction, catalog, table -> table.rows().id() == tableId
         ? table.withBuilding(Stream.concat(table.building().stream(), Stream.of(index)).distinct().toList())
-        : table).replace(catalog, transaction);
+        : table);
     transaction.renewLease(index.id());
   }
 
@@ -102,6 +103,8 @@ public final class IndexBuild {
     upkeep.transact((transaction, catalog) -> {
       TableLayout table = catalog.layouts().filter(each -> each.building().contains(index)).findAny().orElseThrow(
           () -> SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE.error("the table was changed while its index was built"));
+      // An open writer that has found no entry for its row would fail if it came now.
+      if (index.kind() != IndexLayout.Kind.PLAIN) transaction.tables.lockIfLevelsCount(table, LockClaim.Mode.SHARE);
       if (done[0] > 0) batch = Math.max(1, done[0] / 4);
       done[0] = Math.min(batch, keys.size());
       List<Buffer> rows = done[0] == 1

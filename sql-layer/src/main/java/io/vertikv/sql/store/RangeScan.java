@@ -3,9 +3,9 @@ package io.vertikv.sql.store;
 import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawRange;
 import io.vertikv.client.Scan;
-import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The entries of a range, page by page. Pages grow, so that a query that stops early reads and protects little. */
 final class RangeScan {
@@ -22,7 +22,7 @@ final class RangeScan {
   /** Null once it is too long for the cache. */
   private List<KeyValue> all = new ArrayList<>();
   private Scan rest;
-  private Future<Scan.Page> ahead;
+  private Supplier<Scan.Page> ahead;
   private int pageSize;
   private int pages;
 
@@ -49,7 +49,7 @@ final class RangeScan {
       rest = null;
       return backwards ? cached.reversed() : cached;
     }
-    Scan.Page page = transaction.await(ahead == null ? request() : ahead);
+    Scan.Page page = (ahead == null ? request() : ahead).get();
     rest = page.rest();
     // A reader that has wanted a second page will probably want a third.
     ahead = rest != null && pages > 1 ? request() : null;
@@ -59,8 +59,8 @@ final class RangeScan {
     return page.entries();
   }
 
-  private Future<Scan.Page> request() {
-    Future<Scan.Page> page = transaction.open().page(rest.pageSize(pageSize));
+  private Supplier<Scan.Page> request() {
+    Supplier<Scan.Page> page = transaction.page(rest.pageSize(pageSize));
     pageSize = Math.clamp(pageSize * GROWTH, FIRST_PAGE, PAGE_MAX);
     return page;
   }

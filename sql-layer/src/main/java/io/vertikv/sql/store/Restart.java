@@ -1,10 +1,10 @@
 package io.vertikv.sql.store;
 
-/** The first statement of a transaction must begin again. Nothing was done, and the client has seen nothing. */
+/** A statement must begin again. The client has seen nothing of it. */
 public final class Restart extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  public enum Cause { CATALOG_CHANGED, NEEDS_SNAPSHOT }
+  public enum Cause { CATALOG_CHANGED, NEEDS_SNAPSHOT, ROW_CHANGED }
 
   private final Cause why;
 

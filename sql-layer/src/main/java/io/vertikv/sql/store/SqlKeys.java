@@ -6,6 +6,7 @@ import io.vertikv.client.tuple.TupleReader;
 import io.vertikv.sql.error.SqlState;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -29,7 +30,29 @@ final class SqlKeys {
   static final Tuple CATALOG = ROOT.with("catalog");
   static final Tuple GARBAGE = ROOT.with("garbage");
 
+  /** It is read to keep a transaction alive. */
+  static final Buffer UNUSED = ROOT.with("unused").pack();
+  static final Comparator<Buffer> ORDER = SqlKeys::compare;
+
   private SqlKeys() {}
+
+  private static int compare(Buffer a, Buffer b) {
+    for (int i = 0, common = Math.min(a.length(), b.length()); i < common; i++) if (a.getByte(i) != b.getByte(i)) return Byte.compareUnsigned(a.getByte(i), b.getByte(i));
+    return Integer.compare(a.length(), b.length());
+  }
+
+  /** Of the table or index that has the key; 0 for any other key. */
+  static long idOf(Buffer key) {
+    TupleReader reader = new TupleReader(key.getBytes());
+    reader.next();
+    return reader.next() && reader.value() instanceof Long id ? id : 0;
+  }
+
+  static List<Buffer> withVersion(List<Buffer> keys) {
+    List<Buffer> all = new ArrayList<>(keys);
+    all.add(VERSION);
+    return all;
+  }
 
   static Buffer counter(long id) { return ROOT.with("counter", id).pack(); }
 

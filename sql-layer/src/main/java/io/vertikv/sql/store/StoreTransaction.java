@@ -2,253 +2,245 @@ package io.vertikv.sql.store;
 
 import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawClient;
-import io.vertikv.client.RawMode;
 import io.vertikv.client.RawRange;
-import io.vertikv.client.RawTransaction;
+import io.vertikv.client.Scan;
+import io.vertikv.client.lock.LockClaim;
+import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.type.RowLock;
-import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
- * A transaction on raw keys that was planned with a catalog from a cache. It reads the catalog's version too, so it gives no result if
- * that catalog is outdated, and does not commit if the catalog changes. Only for one thread, which it blocks.
+ * A transaction on raw keys that was planned with a catalog from a cache. It reads the catalog's version too, and throws {@link Restart} if
+ * that catalog is outdated. Only for one thread, which it blocks.
+ *
+ * <p>The calls that lock return the newest values, with the transaction's own writes, and null where a key is absent.
  */
-public final class StoreTransaction {
-  private static final int UNCHECKED_MAX = 500;
+public abstract sealed class StoreTransaction permits NodeTransaction, BufferedTransaction {
+  /** What a session has been building without progress for so long may be removed. */
+  static final long LEASE_MILLIS = 60_000;
   private static final int FIRST_BATCH_KEYS = 3;
   private static final int BATCH_KEYS_MAX = 512;
   private static final int BATCH_BYTES = 512 << 10;
-  /** What a node keeps for a key, besides its bytes. */
-  private static final int KEY_BYTES = 200;
-  /** What a session has been building without progress for so long may be removed. */
-  static final long LEASE_MILLIS = 60_000;
 
   public enum Isolation {
     /** One request for the version and the keys, which is atomic without a transaction. It becomes a snapshot if it begins with a scan. */
     ONE_READ,
     SNAPSHOT,
-    SERIALIZABLE
+    /** Serializable, and bound to its catalog from its first read, which saves a round trip. */
+    ONE_STATEMENT,
+    SERIALIZABLE,
+    REPEATABLE_READ,
+    READ_COMMITTED
   }
 
-  private record Unchecked(Future<Buffer> before, Supplier<RuntimeException> duplicate) {}
+  /** A state to return to. */
+  public record Point(int writes, int locks, DeferredChecks deferred) {}
 
-  private final RawClient raw;
-  private final Waits waits;
-  private final Buffer version;
-  private final ReadCache cache = new ReadCache();
-  private final Deque<Unchecked> unchecked = new ArrayDeque<>();
-  private final Set<Long> usedTables = new HashSet<>();
+  final RawClient raw;
+  final Waits waits;
+  final SessionLocks locks;
+  final TableLocks tables;
+  StoredCatalog catalog;
+  /** The statement changes the schema. */
+  boolean defines;
   private final Set<Long> usedCounters = new HashSet<>();
-  private long writtenBytes;
+  private DeferredChecks deferred = DeferredChecks.NONE;
+  private Buffer seenVersion;
   private long keysRead;
   private int longestValue = 1;
-  private Isolation isolation;
-  private volatile RawTransaction open;
-  private Future<Buffer> storedVersion;
-  private boolean confirmed;
-  private volatile Buffer lastLocked;
 
-  public StoreTransaction(RawClient raw, Waits waits, StoredCatalog catalog, Isolation isolation) {
-    this.raw = raw;
-    this.waits = waits;
-    this.version = catalog.version();
-    this.isolation = isolation;
+  StoreTransaction(SessionLocks locks, StoredCatalog catalog) {
+    this.locks = locks;
+    this.catalog = catalog;
+    raw = locks.raw();
+    waits = locks.waits();
+    tables = new TableLocks(locks);
+  }
+
+  /** The caller ends the transaction's locks. */
+  public static StoreTransaction begin(SessionLocks locks, StoredCatalog catalog, Isolation isolation) {
+    return isolation == Isolation.READ_COMMITTED || isolation == Isolation.REPEATABLE_READ ? new BufferedTransaction(locks, catalog, isolation)
+        : new NodeTransaction(locks, catalog, isolation);
   }
 
   RawClient raw() { return raw; }
 
   Waits waits() { return waits; }
 
-  public void use(TableLayout table) { usedTables.add(table.rows().id()); }
+  public abstract Isolation isolation();
 
-  public boolean hasUsed(TableLayout table) { return usedTables.contains(table.rows().id()); }
+  public int clusterVersion() { return locks.shared().clusterVersion(raw, waits); }
+
+  public SessionLocks locks() { return locks; }
+
+  public TableLocks tables() { return tables; }
+
+  /** Before any of its keys is used. */
+  public void use(TableLayout table) {
+    tables.use(table);
+    if (defines) tables.lockIfLevelsCount(table, LockClaim.Mode.EXCLUSIVE);
+  }
+
+  public boolean hasUsed(TableLayout table) { return tables.hasUsed(table); }
 
   /** True the first time for each counter. */
-  boolean beginsToUse(StoredCounters.Counter counter) {
-    return usedCounters.add(counter.id());
-  }
-
-  long writtenBytes() { return writtenBytes; }
-
-  void renewLease(long id) { waits.await(writable().put(SqlKeys.build(id), Buffer.buffer(), LEASE_MILLIS)); }
-
-  public Isolation isolation() { return isolation; }
-
-  ReadCache cache() { return cache; }
-
-  /** Begins the transaction, if that has not happened. */
-  public RawTransaction open() {
-    if (open != null) return open;
-    if (isolation == Isolation.ONE_READ) {
-      if (confirmed) throw new Restart(Restart.Cause.NEEDS_SNAPSHOT);
-      isolation = Isolation.SNAPSHOT;
-    }
-    open = raw.begin(isolation == Isolation.SNAPSHOT ? RawMode.READ_ONLY : RawMode.SERIALIZABLE);
-    if (!confirmed) storedVersion = open.get(SqlKeys.VERSION);
-    return open;
-  }
-
-  <T> T await(Future<T> future) {
-    confirm();
-    return waits.await(future);
-  }
-
-  /** @throws Restart if the catalog is outdated */
-  public void confirm() {
-    if (confirmed) return;
-    if (isolation == Isolation.ONE_READ) expect(waits.await(raw.get(SqlKeys.VERSION)));
-    else {
-      open();
-      expect(waits.await(storedVersion));
-    }
-  }
-
-  private void expect(Buffer stored) {
-    if (!Objects.equals(stored, version)) throw new Restart(Restart.Cause.CATALOG_CHANGED);
-    confirmed = true;
-  }
-
-  /** How many keys to read at once. The size of their values is guessed from those that were read. */
-  int batchKeys() {
-    return Math.min(Math.clamp(keysRead * 4, FIRST_BATCH_KEYS, BATCH_KEYS_MAX),
-        Math.max(1, BATCH_BYTES / longestValue));
-  }
-
-  Buffer get(Buffer key) { return getAll(List.of(key)).getFirst(); }
-
-  /** Null where a key is absent. */
-  List<Buffer> getAll(List<Buffer> keys) {
-    List<KeyValue> known = keys.stream().map(cache::get).toList();
-    List<Buffer> unknown = new ArrayList<>();
-    for (int i = 0; i < keys.size(); i++) if (known.get(i) == null) unknown.add(keys.get(i));
-    Iterator<Buffer> read = unknown.isEmpty() ? Collections.emptyIterator() : read(unknown).iterator();
-    List<Buffer> values = new ArrayList<>(keys.size());
-    for (int i = 0; i < keys.size(); i++) {
-      values.add(known.get(i) == null ? read.next() : known.get(i).value());
-      if (known.get(i) != null) continue;
-      cache.put(keys.get(i), values.getLast());
-      keysRead++;
-      if (values.getLast() != null) longestValue = Math.max(longestValue, values.getLast().length());
-    }
-    return values;
-  }
-
-  private List<Buffer> read(List<Buffer> keys) {
-    if (isolation != Isolation.ONE_READ || confirmed) return await(open().getAll(keys));
-    List<Buffer> withVersion = new ArrayList<>(keys);
-    withVersion.add(SqlKeys.VERSION);
-    List<Buffer> values = waits.await(raw.getAll(withVersion));
-    expect(values.getLast());
-    return values;
-  }
-
-  /** Reads the key, and makes its other writers wait. */
-  Buffer lock(Buffer key) {
-    if (key.equals(lastLocked)) return get(key);
-    Buffer value = await(writable().lock(key));
-    lastLocked = key;
-    cache.put(key, value);
-    return value;
-  }
-
-  void lockEarly(List<Buffer> keys, RowLock lock) { keys.forEach(this::lock); }
-
-  List<Buffer> lockAll(List<Buffer> keys, RowLock lock) { return keys.stream().map(this::lock).toList(); }
-
-  List<Buffer> lockForWrite(List<Buffer> keys, RowLock.Strength strength) { return getAll(keys); }
-
-  List<Buffer> lockNew(List<Buffer> keys) { return getAll(keys); }
-
-  public RuntimeException changed() { return SqlState.SERIALIZATION_FAILURE.error("could not serialize access due to concurrent update"); }
-
-  public <T> T checked(Supplier<T> reads) { return reads.get(); }
-
-  public void forbidRestart() {
-    open();
-    confirm();
-  }
-
-  boolean readsSnapshot() { return isolation != Isolation.SERIALIZABLE; }
-
-  public int clusterVersion() { return 20; } // SKELETON locks
-
-  private DeferredChecks deferred = DeferredChecks.NONE;
+  boolean beginsToUse(StoredCounters.Counter counter) { return usedCounters.add(counter.id()); }
 
   public DeferredChecks deferred() { return deferred; }
 
   public void defer(DeferredChecks checks) { deferred = checks; }
 
-  private RawTransaction writable() {
-    if (isolation != Isolation.SERIALIZABLE)
-      throw SqlState.READ_ONLY_SQL_TRANSACTION.error("cannot write in a read-only transaction");
-    return open();
+  // ---- statements
+
+  /** Before each try of a statement. @throws Restart if the catalog is outdated */
+  public abstract void beginStatement(boolean changesSchema);
+
+  /** The statement will need more than one read. */
+  public abstract void open();
+
+  /** @throws Restart if the catalog is outdated */
+  public abstract void confirm();
+
+  /** For a statement that is about to take rows for the table from its client. */
+  public abstract void forbidRestart(TableLayout table);
+
+  /** What to throw if a locked row is not as it was read. */
+  public RuntimeException changed() { return conflict(); }
+
+  static SqlError conflict() { return SqlState.SERIALIZATION_FAILURE.error("could not serialize access due to concurrent update"); }
+
+  /** The rest of a query's rows, which may be read during later statements that change nothing. */
+  public record LaterRows(Supplier<Object[]> rows, Runnable close) {}
+
+  public LaterRows later(Supplier<Object[]> rows) { return new LaterRows(rows, () -> {}); }
+
+  /** After each try of a statement. */
+  public void endStatement() { defines = false; }
+
+  // ---- the catalog
+
+  void expect(Buffer storedVersion) {
+    seenVersion = storedVersion;
+    if (!hasSeen(catalog)) throw new Restart(Restart.Cause.CATALOG_CHANGED);
+  }
+
+  /** True if the catalog has the version that was read last. */
+  public boolean hasSeen(StoredCatalog other) { return Objects.equals(seenVersion, other.version()); }
+
+  /** True if it cannot go on after a change of the table's definition. */
+  public abstract boolean restsOn(TableLayout table);
+
+  /** Goes on with a newer catalog. */
+  public void follow(StoredCatalog newer) { catalog = newer; }
+
+  public static SqlError schemaChanged() { return SqlState.SERIALIZATION_FAILURE.error("could not serialize access due to a concurrent change of the schema"); }
+
+  // ---- reads
+
+  abstract ReadCache cache();
+
+  /** True if all reads of the statement are of one moment, and add no conflicts. */
+  abstract boolean readsSnapshot();
+
+  /** Reads inside see the newest data, and the commit fails if a range of theirs has got a new key. */
+  public <T> T checked(Supplier<T> reads) { return reads.get(); }
+
+  /** How many keys to read at once. The size of their values is guessed from those that were read. */
+  int batchKeys() { return Math.min(Math.clamp(keysRead * 4, FIRST_BATCH_KEYS, BATCH_KEYS_MAX), Math.max(1, BATCH_BYTES / longestValue)); }
+
+  Buffer get(Buffer key) { return getAll(List.of(key)).getFirst(); }
+
+  /** Null where a key is absent. */
+  List<Buffer> getAll(List<Buffer> keys) {
+    return completed(keys, cache()::get, unknown -> {
+      List<Buffer> values = read(unknown);
+      for (int i = 0; i < unknown.size(); i++) cache().put(unknown.get(i), values.get(i));
+      return values;
+    });
+  }
+
+  /** The values of the keys, of which only the unknown ones are read. */
+  List<Buffer> completed(List<Buffer> keys, Function<Buffer, KeyValue> lookUp, UnaryOperator<List<Buffer>> reader) {
+    List<KeyValue> known = keys.stream().map(lookUp).toList();
+    List<Buffer> unknown = IntStream.range(0, keys.size()).filter(i -> known.get(i) == null).mapToObj(keys::get).toList();
+    List<Buffer> read = unknown.isEmpty() ? List.of() : reader.apply(unknown);
+    keysRead += read.size();
+    for (Buffer value : read) if (value != null) longestValue = Math.max(longestValue, value.length());
+    Iterator<Buffer> next = read.iterator();
+    return known.stream().map(entry -> entry == null ? next.next() : entry.value()).toList();
+  }
+
+  abstract List<Buffer> read(List<Buffer> keys);
+
+  /** Sends the request. The result waits for its answer. */
+  abstract Supplier<Scan.Page> page(Scan scan);
+
+  abstract long count(RawRange range);
+
+  // ---- locks and writes
+
+  /** Before rows are read that the statement will probably lock. */
+  abstract void lockEarly(List<Buffer> keys, RowLock lock);
+
+  /** FOR UPDATE and its weaker forms. Null if the rows are to be skipped. */
+  abstract List<Buffer> lockAll(List<Buffer> keys, RowLock lock);
+
+  /** For keys that will be changed. With KEY_SHARE, for those that must stay: then only their presence counts. */
+  abstract List<Buffer> lockForWrite(List<Buffer> keys, RowLock.Strength strength);
+
+  /** For unique keys that will be written where they are absent. */
+  abstract List<Buffer> lockNew(List<Buffer> keys);
+
+  /** As {@link #lockNew}, for ON CONFLICT. */
+  List<Buffer> lockArbiters(List<Buffer> keys) { return lockNew(keys); }
+
+  /** Takes the locks for {@link #lockNew}, and keeps those of the keys that the reader finds absent. */
+  List<Buffer> lockAbsent(List<Buffer> keys, UnaryOperator<List<Buffer>> reader) {
+    tables.takeKeys(keys, RowLock.Strength.NO_KEY_UPDATE, TableLocks.Purpose.INSERT, true);
+    List<Buffer> values = reader.apply(keys);
+    tables.keepKeys(IntStream.range(0, keys.size()).filter(i -> values.get(i) == null).mapToObj(keys::get).toList(), RowLock.Strength.NO_KEY_UPDATE);
+    return values;
   }
 
   /** @param value null deletes the key */
-  void put(Buffer key, Buffer value) {
-    waits.await(value == null ? writable().delete(key) : writable().put(key, value));
-    writtenBytes += KEY_BYTES + key.length() + (value == null ? 0 : value.length());
-    cache.put(key, value);
+  abstract void put(Buffer key, Buffer value);
+
+  // ---- savepoints and the end
+
+  /** Before a statement, for {@link #undo}. */
+  public Point point() { return new Point(0, locks.mark(), deferred); }
+
+  /** After a {@link Restart}. */
+  public void undo(Point point) {
+    locks.returnTo(point.locks);
+    deferred = point.deferred;
   }
 
-  /** Writes a key that must be absent. Many such checks share a round trip, so the error may come as late as {@link #settle}. */
-  void insert(Buffer key, Buffer value, Supplier<RuntimeException> duplicate) {
-    KeyValue known = cache.get(key);
-    if (known == null) unchecked.add(new Unchecked(writable().get(key), duplicate));
-    else if (known.value() != null) throw duplicate.get();
-    put(key, value);
-    if (unchecked.size() >= UNCHECKED_MAX) settle();
-  }
+  public Point savepoint(int number) { return point(); }
 
-  /** Ends a statement: waits for all that it has left unchecked. */
-  public void settle() {
-    confirm();
-    for (Unchecked next; (next = unchecked.poll()) != null;) if (await(next.before) != null) throw next.duplicate.get();
-  }
+  public void rollBackTo(int number, Point point) { undo(point); }
 
-  long count(RawRange range) { return await(open().count(range)); }
+  public void release(int number) {}
 
-  public void savepoint(int number) {
-    confirm();
-    if (isolation == Isolation.SERIALIZABLE) waits.await(open().savepoint(Integer.toString(number)));
-  }
-
-  public void rollBackTo(int savepoint) {
-    cache.clear();
-    unchecked.clear();
-    if (isolation == Isolation.SERIALIZABLE) waits.await(open().rollbackTo(Integer.toString(savepoint)));
-  }
-
-  public void release(int savepoint) {
-    if (isolation == Isolation.SERIALIZABLE) waits.await(open().release(Integer.toString(savepoint)));
-  }
-
-  public void commit() {
-    settle();
-    if (open != null) waits.awaitToTheEnd(open.commit());
-  }
+  /** @throws Restart if the catalog is outdated; nothing has been done then */
+  public abstract void commit();
 
   /**
-   * Any thread. A node drops a transaction on its event bus that is silent for 30 s. That is wanted only if it holds locks.
-   * If this read fails, the transaction's next call does too.
+   * Any thread. A node drops a transaction on its event bus that is silent for 30 s. If the read that prevents this fails, the
+   * transaction's next call does too.
    */
-  public void keepAlive() {
-    if (open != null && lastLocked == null) open.get(SqlKeys.VERSION);
-  }
+  public abstract void keepAlive();
 
-  /** Does not wait, and does nothing after a commit. */
-  public void rollBack() {
-    if (open != null) open.rollback();
-  }
+  /** Does not wait. After a commit it only frees memory. */
+  public abstract void rollBack();
 }

@@ -42,10 +42,14 @@ public final class StoredCatalog {
 
   /** Unlike a counter, it does not repeat for another catalog after a restore. */
   private static Buffer hash(Map<Buffer, Buffer> stored) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+    MessageDigest digest = sha256();
       stored.forEach((key, value) -> digest.update(Tuple.of(key, value).pack().getBytes()));
       return Buffer.buffer(Arrays.copyOf(digest.digest(), VERSION_BYTES));
+  }
+
+  static MessageDigest sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException absent) {
       throw new IllegalStateException("every Java has SHA-256", absent);
     }
@@ -85,7 +89,7 @@ public final class StoredCatalog {
   /** Whether it has the rows, or any of the indexes. */
   public boolean has(TableLayout table) { return table.all().stream().map(IndexLayout::id).anyMatch(ids()::contains); }
 
-  private Set<Long> ids() {
+  Set<Long> ids() {
     return Stream
         .concat(entries.stream().map(CatalogEntry::id),
             layouts().flatMap(table -> table.all().stream()).map(IndexLayout::id))

@@ -103,7 +103,7 @@ public final class TableReader {
     return flat(inBatches(values, some -> {
       List<Buffer> keys = prefixes(index, some);
       if (updates && hasRows(index)) transaction.lockEarly(keys, UPDATING);
-      List<Buffer> found = transaction.lockNew(keys);
+      List<Buffer> found = transaction.lockArbiters(keys);
       List<Integer> taken = IntStream.range(0, keys.size()).filter(i -> found.get(i) != null).boxed().toList();
       if (!updates || taken.isEmpty()) return taken.stream().map(i -> withOnly(index, some.get(i))).toList();
       List<Buffer> rowKeys = taken.stream().map((hasRows(index) ? keys : found)::get).toList();

@@ -18,6 +18,8 @@ public final class Waits {
 
   public Waits(Vertx vertx) { this.vertx = vertx; }
 
+  Vertx vertx() { return vertx; }
+
   /** Any thread. The first reason counts, until {@link #resume}. */
   public void stop(SqlError why) {
     if (stop == null) stop = why;

@@ -52,8 +52,7 @@ public final class CopyIn {
     CopyIn copy = new CopyIn(scope, table, columns);
     scope.require(Privilege.INSERT, table, null);
     boolean inBulk = isNew.test(table.layout()) && !scope.transaction().hasUsed(table.layout()) && table.foreignKeys().isEmpty();
-    scope.transaction().use(table.layout());
-    scope.transaction().forbidRestart();
+    scope.transaction().forbidRestart(table.layout());
     CopyReader lines = new CopyReader(format, begin.apply(copy.positions.size()));
     try {
       Supplier<Object[]> rows = () -> copy.row(lines.next());

@@ -11,9 +11,8 @@ public final class SqlParser {
   private static final Set<String> OF_CODE_OR_FILES = Set.of("runscript", "script", "backup", "load", "call",
       "shutdown", "checkpoint");
   private static final Set<String> NOT_SUPPORTED = Set.of("do", "listen", "notify", "unlisten", "declare",
-      "fetch", "move", "close", "prepare", "execute", "lock", "reindex", "cluster", "refresh", "reassign", "import");
-  private static final Set<String> ISOLATION_WORDS = Set.of("isolation", "level", "serializable", "repeatable", "read",
-      "committed", "uncommitted", "not", "deferrable", ",");
+      "fetch", "move", "close", "prepare", "execute",  "reindex", "cluster", "refresh", "reassign", "import");
+  
 
   private SqlParser() {}
 
@@ -44,7 +43,8 @@ public final class SqlParser {
 
   private static SqlStatement ownStatement(String verb, TokenReader in) {
     return switch (verb) {
-      case "begin", "start" -> new SqlStatement.Begin(readOnly(skipNoise(in)));
+      case "begin", "start" -> new SqlStatement.Begin(verb.equals("begin") ? "BEGIN" : "START TRANSACTION", TransactionClauses.modes(skipNoise(in), false));
+      case "lock" -> TransactionClauses.lock(in);
       case "commit", "end" -> {
         skipNoise(in);
         yield new SqlStatement.Commit();
@@ -78,6 +78,8 @@ public final class SqlParser {
 
   private static TokenReader skipNoise(TokenReader in) {
     if (!in.skip("work")) in.skip("transaction");
+    if (in.has("and", "chain") || in.has("prepared")) throw SqlError.unsupported("a chained or prepared transaction");
+    in.skip("and", "no", "chain");
     return in;
   }
 
@@ -86,27 +88,16 @@ public final class SqlParser {
     return in.name();
   }
 
-  /** Reads the modes of a transaction. Any isolation level is accepted, because serializable satisfies all of them. */
-  private static Boolean readOnly(TokenReader in) {
-    Boolean readOnly = null;
-    while (!in.atEnd()) {
-      if (in.skip("read", "only")) readOnly = true;
-      else if (in.skip("read", "write")) readOnly = false;
-      else in.next(word -> word.isOneOf(ISOLATION_WORDS));
-    }
-    return readOnly;
-  }
+  
 
   private static SqlStatement set(TokenReader in) {
+    if (in.skip("constraints")) return TransactionClauses.constraints(in);
     boolean local = in.skip("local");
     if (!in.peek(1).is(".")) in.skip("session");
     boolean lasting = in.skip("characteristics", "as");
     if (in.skip("transaction")) {
-      Boolean readOnly = readOnly(in);
-      String prefix = lasting ? "default_transaction_" : "transaction_";
-      return readOnly == null
-          ? new SqlStatement.SetSetting(prefix + "isolation", "serializable", !lasting)
-          : new SqlStatement.SetSetting(prefix + "read_only", readOnly ? "on" : "off", !lasting);
+      if (in.atEnd()) throw in.unexpected();
+      return new SqlStatement.SetModes(TransactionClauses.modes(in, lasting));
     }
     return SettingStatements.set(in, local);
   }

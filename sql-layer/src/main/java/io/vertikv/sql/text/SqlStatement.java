@@ -1,13 +1,20 @@
 package io.vertikv.sql.text;
 
+import io.vertikv.client.lock.LockClaim;
 import java.util.List;
 
 /** One statement. Names of tables are text that the engine can read. */
 public sealed interface SqlStatement {
   record Empty() implements SqlStatement {}
 
-  /** @param readOnly null: the statement does not say */
-  record Begin(Boolean readOnly) implements SqlStatement {}
+  record Begin(String tag, List<SetSetting> modes) implements SqlStatement {}
+
+  record SetModes(List<SetSetting> modes) implements SqlStatement {}
+
+  record LockTables(List<List<String>> names, LockClaim.Mode mode, boolean mayWait) implements SqlStatement {}
+
+  /** @param names none: all */
+  record SetConstraints(List<List<String>> names, boolean deferred) implements SqlStatement {}
 
   record Commit() implements SqlStatement {}
 

@@ -1,0 +1,226 @@
+package io.vertikv.sql.store;
+
+import io.vertikv.client.RawMode;
+import io.vertikv.client.RawRange;
+import io.vertikv.client.RawTransaction;
+import io.vertikv.client.Scan;
+import io.vertikv.placement.rule.Isolation;
+import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.type.RowLock;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/** A serializable or read-only transaction, which is open at a node. Its commit checks all reads, so locks only prevent conflicts. */
+final class NodeTransaction extends StoreTransaction {
+  
+
+  private final ReadCache cache = new ReadCache();
+  /** Changed without a lock. The commit waits for the transactions that have locked them. */
+  private final List<Buffer> unlocked = new ArrayList<>();
+  
+  private Isolation isolation;
+  private volatile RawTransaction open;
+  private Future<Buffer> storedVersion;
+  private boolean confirmed;
+  /** The version is among its reads, so it cannot follow a later catalog. */
+  private boolean bound;
+  private volatile Buffer lastLocked;
+
+  
+  NodeTransaction(SessionLocks locks, StoredCatalog catalog, Isolation isolation) {
+    super(locks, catalog);
+    this.isolation = isolation;
+    
+    bound =  isolation != Isolation.SERIALIZABLE;
+  }
+
+  
+
+  void renewLease(long id) { waits.await(writable().put(SqlKeys.build(id), Buffer.buffer(), LEASE_MILLIS)); }
+
+  @Override
+  public Isolation isolation() { return isolation; }
+
+  @Override
+  ReadCache cache() { return cache; }
+
+  @Override
+  boolean readsSnapshot() { return isolation == Isolation.ONE_READ || isolation == Isolation.SNAPSHOT; }
+
+  /** Migration tools hold an advisory lock in one transaction while they change the schema in another. */
+  private boolean followsCatalog() { return locks.usesAdvisory() || locks.levelsCount(); }
+
+  @Override
+  public void beginStatement(boolean changesSchema) {
+    defines = changesSchema;
+    if (changesSchema) tables.lockCatalog();
+    if (confirmed && !bound && followsCatalog()) expect(waits.await(raw.get(SqlKeys.VERSION)));
+    if (changesSchema) confirm();
+  }
+
+  @Override
+  public void open() {
+    if (open != null) return;
+    if (isolation == Isolation.ONE_READ) {
+      if (confirmed) throw new Restart(Restart.Cause.NEEDS_SNAPSHOT);
+      isolation = Isolation.SNAPSHOT;
+    }
+    open = raw.begin(readsSnapshot() ? RawMode.READ_ONLY : RawMode.SERIALIZABLE);
+    if (!confirmed) storedVersion = (bound ? open : raw).get(SqlKeys.VERSION);
+  }
+
+  private RawTransaction opened() {
+    open();
+    return open;
+  }
+
+  private <T> T await(Future<T> future) {
+    confirm();
+    return waits.await(future);
+  }
+
+  @Override
+  public void confirm() {
+    if (confirmed) return;
+    if (isolation != Isolation.ONE_READ) open();
+    expect(waits.await(open == null ? raw.get(SqlKeys.VERSION) : storedVersion));
+    confirmed = true;
+  }
+
+  private void bind(boolean mayFollow) {
+    if (bound) return;
+    Buffer stored = await(opened().get(SqlKeys.VERSION));
+    if (!mayFollow && !Objects.equals(stored, catalog.version())) throw schemaChanged();
+    expect(stored);
+    bound = true;
+  }
+
+  @Override
+  public void forbidRestart(TableLayout table) {
+    use(table);
+    open();
+    confirm();
+  }
+
+  @Override
+  public boolean restsOn(TableLayout table) { return hasUsed(table); }
+
+  @Override
+  List<Buffer> read(List<Buffer> keys) {
+    if (isolation != Isolation.ONE_READ || confirmed) return await(opened().getAll(keys));
+    List<Buffer> values = waits.await(raw.getAll(SqlKeys.withVersion(keys)));
+    expect(values.getLast());
+    confirmed = true;
+    return values.subList(0, keys.size());
+  }
+
+  @Override
+  Supplier<Scan.Page> page(Scan scan) {
+    Future<Scan.Page> page = opened().page(scan);
+    return () -> await(page);
+  }
+
+  @Override
+  long count(RawRange range) { return await(opened().count(range)); }
+
+  /** Reads the key, and makes the commits of its other writers wait at its region. */
+  Buffer lock(Buffer key) {
+    if (key.equals(lastLocked)) return get(key);
+    Buffer value = await(writable().lock(key));
+    lastLocked = key;
+    cache.put(key, value);
+    return value;
+  }
+
+  @Override
+  void lockEarly(List<Buffer> keys, RowLock lock) {
+    if (locks.exist()) lockKeys(keys, lock.strength(), lock.strength() == RowLock.Strength.NO_KEY_UPDATE ? TableLocks.Purpose.WRITE : TableLocks.Purpose.SELECT);
+    else keys.forEach(this::lock);
+  }
+
+  private void lockKeys(List<Buffer> keys, RowLock.Strength strength, TableLocks.Purpose purpose) {
+    tables.takeKeys(keys, strength, purpose, true);
+    tables.keepKeys(keys, strength);
+  }
+
+  @Override
+  List<Buffer> lockAll(List<Buffer> keys, RowLock lock) {
+    if (lock.waiting() != RowLock.Waiting.WAIT) locks.require("NOWAIT or SKIP LOCKED");
+    if (!locks.exist()) return keys.stream().map(this::lock).toList();
+    if (!tables.select(keys, lock)) return null;
+    tables.keepKeys(keys, lock.strength());
+    return getAll(keys);
+  }
+
+  @Override
+  List<Buffer> lockForWrite(List<Buffer> keys, RowLock.Strength strength) {
+    if (locks.levelsCount()) lockKeys(keys, strength, TableLocks.Purpose.WRITE);
+    else if (strength != RowLock.Strength.KEY_SHARE && locks.exist()) unlocked.addAll(keys);
+    return getAll(keys);
+  }
+
+  @Override
+  List<Buffer> lockNew(List<Buffer> keys) { return locks.levelsCount() ? lockAbsent(keys, this::getAll) : getAll(keys); }
+
+  
+
+  private RawTransaction writable() {
+    if (readsSnapshot()) throw SqlState.READ_ONLY_SQL_TRANSACTION.error("cannot write in a read-only transaction");
+    return opened();
+  }
+
+  @Override
+  void put(Buffer key, Buffer value) {
+    if (key.equals(SqlKeys.VERSION)) bind(false);
+    waits.await(value == null ? writable().delete(key) : writable().put(key, value));
+    
+    cache.put(key, value);
+  }
+
+  @Override
+  public Point point() { return new Point(unlocked.size(), locks.mark(), deferred()); }
+
+  @Override
+  public Point savepoint(int number) {
+    confirm();
+    if (!readsSnapshot()) waits.await(opened().savepoint(Integer.toString(number)));
+    return point();
+  }
+
+  @Override
+  public void rollBackTo(int number, Point point) {
+    undo(point);
+    cache.clear();
+    unlocked.subList(point.writes(), unlocked.size()).clear();
+    if (!readsSnapshot()) waits.await(opened().rollbackTo(Integer.toString(number)));
+  }
+
+  @Override
+  public void release(int number) {
+    if (!readsSnapshot()) waits.await(opened().release(Integer.toString(number)));
+  }
+
+  @Override
+  public void commit() {
+    confirm();
+    lockKeys(unlocked, RowLock.Strength.NO_KEY_UPDATE, TableLocks.Purpose.WRITE);
+    bind(!bound && followsCatalog());
+    locks.confirm();
+    if (open != null) waits.awaitToTheEnd(open.commit());
+  }
+
+  /** A lock at a region is not kept for a silent client. */
+  @Override
+  public void keepAlive() {
+    if (open != null && lastLocked == null) open.get(SqlKeys.UNUSED);
+  }
+
+  @Override
+  public void rollBack() {
+    if (open != null) open.rollback();
+  }
+}

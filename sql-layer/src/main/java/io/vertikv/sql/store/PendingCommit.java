@@ -1,0 +1,173 @@
+package io.vertikv.sql.store;
+
+import io.vertikv.client.KeyValue;
+import io.vertikv.client.RawRange;
+import io.vertikv.client.RawTransaction;
+import io.vertikv.client.Scan;
+import io.vertikv.client.tuple.Tuple;
+import io.vertikv.sql.error.SqlError;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The writes of a {@link BufferedTransaction}, and the stored data on which they rest. It is applied by a short serializable transaction that
+ * reads this data again. So a lost lock, or a writer that takes none, fails the commit and never loses an update.
+ */
+final class PendingCommit {
+  private static final int ENTRY_BYTES = 160;
+  private static final int BATCH_KEYS = 1_000;
+  private static final int BATCH_BYTES = 1 << 20;
+
+  /** @param keys the range may lose some of them, and gets no other; null: it stays as it is, with this digest */
+  private record ReadRange(RawRange range, Set<Buffer> keys, long digest) {}
+
+  private final SessionLocks locks;
+  private final Waits waits;
+  /** A null value is an absent key, in these two. */
+  private final NavigableMap<Buffer, KeyValue> writes = new TreeMap<>(SqlKeys.ORDER);
+  private final NavigableMap<Buffer, KeyValue> values = new TreeMap<>(SqlKeys.ORDER);
+  /** These keys stay, with any value. */
+  private final NavigableMap<Buffer, KeyValue> present = new TreeMap<>(SqlKeys.ORDER);
+  private final List<ReadRange> ranges = new ArrayList<>();
+  private final List<Runnable> undo = new ArrayList<>();
+  private long heldBytes;
+
+  PendingCommit(SessionLocks locks) {
+    this.locks = locks;
+    waits = locks.waits();
+  }
+
+  boolean hasWrites() { return !writes.isEmpty(); }
+
+  /** Null if it was not written. */
+  KeyValue written(Buffer key) { return writes.get(key); }
+
+  NavigableMap<Buffer, KeyValue> written(RawRange range) { return within(writes, range); }
+
+  private static NavigableMap<Buffer, KeyValue> within(NavigableMap<Buffer, KeyValue> all, RawRange range) {
+    return all.subMap(range.from(), true, SqlKeys.ORDER.compare(range.from(), range.to()) < 0 ? range.to() : range.from(), false);
+  }
+
+  /** The key as the commit will leave it; null if that is not known. @param anyValue only its presence counts */
+  KeyValue known(Buffer key, boolean anyValue) {
+    KeyValue known = writes.get(key);
+    if (known == null) known = values.get(key);
+    return known == null && anyValue ? present.get(key) : known;
+  }
+
+  boolean restsOn(IndexLayout index) {
+    return Stream.of(writes, values, present).anyMatch(keys -> !within(keys, SqlKeys.entries(index.id())).isEmpty())
+        || ranges.stream().anyMatch(read -> SqlKeys.idOf(read.range.from()) == index.id());
+  }
+
+  void put(Buffer key, Buffer value) { enter(writes, new KeyValue(key, value)); }
+
+  /** A key that the transaction has written before needs no further check. */
+  void expect(Buffer key, Buffer value, boolean anyValue) {
+    if (known(key, anyValue) == null) enter(anyValue ? present : values, new KeyValue(key, value));
+  }
+
+  /** @param exactly else keys may go and values may change */
+  void expect(RawRange range, List<KeyValue> entries, boolean exactly) {
+    long bytes = bytes(new KeyValue(range.from(), range.to())) + (exactly ? 0 : entries.stream().mapToLong(PendingCommit::bytes).sum());
+    note(bytes, ranges::removeLast);
+    ranges.add(exactly ? new ReadRange(range, null, digest(entries)) : new ReadRange(range, entries.stream().map(KeyValue::key).collect(Collectors.toSet()), 0));
+  }
+
+  private long digest(List<KeyValue> entries) { return entries.stream().mapToLong(entry -> locks.nameOf(Tuple.of(entry.key(), entry.value()).pack())).sum(); }
+
+  private void enter(Map<Buffer, KeyValue> keys, KeyValue entry) {
+    KeyValue before = keys.get(entry.key());
+    note(bytes(entry), () -> keys.compute(entry.key(), (_, _) -> before));
+    keys.put(entry.key(), entry);
+  }
+
+  private static long bytes(KeyValue entry) { return (long) ENTRY_BYTES + entry.key().length() + (entry.value() == null ? 0 : entry.value().length()); }
+
+  private void note(long bytes, Runnable undoing) {
+    locks.shared().reserve(bytes);
+    heldBytes += bytes;
+    undo.add(() -> {
+      undoing.run();
+      free(bytes);
+    });
+  }
+
+  private void free(long bytes) {
+    heldBytes -= bytes;
+    locks.shared().free(bytes);
+  }
+
+  int mark() { return undo.size(); }
+
+  void returnTo(int mark) {
+    while (undo.size() > mark) undo.removeLast().run();
+  }
+
+  void close() { free(heldBytes); }
+
+  /** @param version checks the catalog's */
+  void apply(Consumer<Buffer> version) {
+    RetryPauses pauses = new RetryPauses(waits, locks.random());
+    for (boolean contended = false;; contended = true) {
+      locks.confirm();
+      RawTransaction transaction = locks.raw().begin();
+      try {
+        Future<Buffer> storedVersion = transaction.get(SqlKeys.VERSION);
+        boolean holds = keysHold(transaction, contended) && ranges.stream().allMatch(read -> holds(transaction, read));
+        version.accept(waits.await(storedVersion));
+        if (!holds) break;
+        for (KeyValue write : writes.values()) waits.await(write.value() == null ? transaction.delete(write.key()) : transaction.put(write.key(), write.value()));
+        waits.awaitToTheEnd(transaction.commit());
+        return;
+      } catch (SqlError failure) {
+        transaction.rollback();
+        pauses.after(failure);
+      } finally {
+        transaction.rollback();
+      }
+    }
+    throw StoreTransaction.conflict();
+  }
+
+  /** @param locking at the regions, in the order of the keys. A parent that is often updated would fail every try otherwise */
+  private boolean keysHold(RawTransaction transaction, boolean locking) {
+    NavigableMap<Buffer, KeyValue> rest = new TreeMap<>(writes);
+    rest.putAll(present);
+    rest.putAll(values);
+    while (!rest.isEmpty()) {
+      List<Buffer> keys = new ArrayList<>();
+      for (long bytes = 0; !rest.isEmpty() && keys.size() < BATCH_KEYS && bytes < BATCH_BYTES; bytes += bytes(rest.pollFirstEntry().getValue())) keys.add(rest.firstKey());
+      Iterator<Buffer> stored = waits.await(locking ? transaction.lockAll(keys) : transaction.getAll(keys)).iterator();
+      for (Buffer key : keys) if (!holds(key, stored.next())) return false;
+    }
+    return true;
+  }
+
+  private boolean holds(Buffer key, Buffer stored) {
+    KeyValue expected = values.get(key);
+    return (stored != null || !present.containsKey(key)) && (expected == null || Objects.equals(expected.value(), stored));
+  }
+
+  private boolean holds(RawTransaction transaction, ReadRange read) {
+    long digest = 0;
+    for (Scan rest = Scan.of(read.range); rest != null;) {
+      Scan.Page page = waits.await(transaction.page(rest));
+      if (read.keys == null) digest += digest(page.entries());
+      else if (!page.entries().stream().map(KeyValue::key).allMatch(read.keys::contains)) return false;
+      rest = page.rest();
+    }
+    return digest == read.digest;
+  }
+}

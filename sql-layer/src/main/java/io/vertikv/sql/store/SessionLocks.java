@@ -1,0 +1,212 @@
+package io.vertikv.sql.store;
+
+import io.vertikv.client.RawClient;
+import io.vertikv.client.lock.LockChannel;
+import io.vertikv.client.lock.LockClaim;
+import io.vertikv.client.lock.LockOwner;
+import io.vertikv.client.tuple.Tuple;
+import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
+import io.vertx.core.Future;
+import io.vertx.core.Timer;
+import io.vertx.core.buffer.Buffer;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * The named locks of one connection. A lock is spare when it is granted, and is released at the end of its statement unless the transaction
+ * or the session keeps it. So a statement that begins again still has the locks of its last try. Only for the connection's thread.
+ */
+public final class SessionLocks {
+  /** From this try on, a statement waits with its spare locks, so that it cannot starve. */
+  private static final int YIELDING_TRIES_MAX = 8;
+  /** Where all transactions are serializable, and so are retried, an idle one loses its locks on rows. */
+  private static final long IDLE_MILLIS_MAX = 30_000;
+
+  private final SharedStore shared;
+  private final RawClient raw;
+  private final Waits waits;
+  private final RandomGenerator random;
+  private final LongSupplier timeoutMillis;
+  private final LockChannel channel;
+  private final MessageDigest digest = StoredCatalog.sha256();
+  private final Set<LockClaim> spare = new LinkedHashSet<>();
+  private final SequencedSet<LockClaim> ofTransaction = new LinkedHashSet<>();
+  private final Map<LockClaim, Long> ofSession = new HashMap<>();
+  /** The counts of {@link #ofSession} before the statement changed them. */
+  private final Map<LockClaim, Long> countsBefore = new HashMap<>();
+  private long grants;
+  private int tries;
+  private boolean tookAdvisory;
+  private boolean tookKeys;
+
+  /** @param timeoutMillis of a wait; 0: none */
+  public SessionLocks(SharedStore shared, RawClient raw, Waits waits, RandomGenerator random, LongSupplier timeoutMillis) {
+    this.shared = shared;
+    this.raw = raw;
+    this.random = random;
+    this.waits = waits;
+    this.timeoutMillis = timeoutMillis;
+    channel = new LockChannel(waits.vertx(), raw, random.nextLong(), shared.nanos());
+  }
+
+  SharedStore shared() { return shared; }
+
+  RandomGenerator random() { return random; }
+
+  public RawClient raw() { return raw; }
+
+  Waits waits() { return waits; }
+
+  public boolean exist() { return shared.clusterVersion(raw, waits) >= SharedStore.LOCKS_VERSION; }
+
+  /** True if requested isolation levels count. Then all writes and changes of the schema take locks. */
+  public boolean levelsCount() { return shared.readCommitted() && exist(); }
+
+  public void require(String what) {
+    if (!exist()) throw SqlError.unsupported(what + " below cluster version " + SharedStore.LOCKS_VERSION);
+  }
+
+  /** Two keys with the same hash would only wait for each other. */
+  long nameOf(Buffer key) { return ByteBuffer.wrap(digest.digest(key.getBytes())).getLong() & ~1L; }
+
+  public LockClaim advisory(Object[] numbers, boolean isShared) {
+    require("an advisory lock");
+    tookAdvisory = true;
+    return new LockClaim(nameOf(Tuple.of(numbers).pack()) | 1, isShared ? LockClaim.Mode.SHARE : LockClaim.Mode.EXCLUSIVE);
+  }
+
+  public boolean usesAdvisory() { return tookAdvisory || !ofSession.isEmpty(); }
+
+  boolean holds(LockClaim claim) { return spare.contains(claim) || isKept(claim); }
+
+  private boolean isKept(LockClaim claim) { return ofTransaction.contains(claim) || ofSession.containsKey(claim); }
+
+  int count() { return spare.size() + ofTransaction.size() + ofSession.size(); }
+
+  /** Rises whenever locks are granted. */
+  long grants() { return grants; }
+
+  /** False, and nothing is taken, if it would have to wait and may not. */
+  public boolean take(List<LockClaim> claims, boolean mayWait) {
+    // The spare locks of an earlier try are out of order, and a wait with them could close a cycle.
+    if (mayWait && tries > 0 && tries < YIELDING_TRIES_MAX && !spare.isEmpty() && !request(claims, false)) releaseSpare();
+    return request(claims, mayWait);
+  }
+
+  private boolean request(List<LockClaim> claims, boolean mayWait) {
+    List<LockClaim> missing = claims.stream().filter(claim -> !holds(claim)).distinct().toList();
+    if (missing.isEmpty()) return true;
+    if (count() + missing.size() > LockOwner.LOCKS_MAX) throw SqlState.OUT_OF_MEMORY.error("a session may hold " + LockOwner.LOCKS_MAX + " locks");
+    if (!ask(missing, mayWait)) return false;
+    spare.addAll(missing);
+    grants++;
+    return true;
+  }
+
+  private boolean ask(List<LockClaim> claims, boolean mayWait) {
+    Future<LockOwner.Result> result = channel.take(claims, mayWait);
+    long millis = mayWait ? timeoutMillis.getAsLong() : 0;
+    Timer timer = millis == 0 ? null : waits.vertx().timer(millis);
+    try {
+      if (timer != null) waits.await(Future.any(result.otherwiseEmpty(), timer));
+      if (timer != null && !result.isComplete()) throw SqlState.LOCK_NOT_AVAILABLE.error("canceling statement due to lock timeout");
+      return switch (waits.await(result)) {
+        case GRANTED -> true;
+        case TAKEN -> false;
+        case DEADLOCK -> throw SqlState.DEADLOCK_DETECTED.error("deadlock detected");
+        case FULL -> throw SqlState.OUT_OF_MEMORY.error("the cluster has no room for more locks");
+        case LOST -> throw ofSession.isEmpty() ? SqlState.SERIALIZATION_FAILURE.error("could not serialize access: the transaction has lost its locks")
+            : SqlState.CONNECTION_FAILURE.error("terminating connection because the session has lost its advisory locks");
+      };
+    } catch (SqlError failure) {
+      waits.awaitToTheEnd(channel.release(claims));
+      throw failure;
+    } finally {
+      if (timer != null) timer.cancel();
+    }
+  }
+
+  /** @throws SqlError if another session may have had one of the locks since it was granted */
+  public void confirm() {
+    channel.giveUpAfter(0);
+    if (!channel.isCertain()) ask(List.of(), false);
+  }
+
+  public void keepForTransaction(LockClaim claim) {
+    spare.remove(claim);
+    ofTransaction.add(claim);
+  }
+
+  /** Adds to the number of times that the session holds the lock. False if that would be negative. */
+  public boolean countForSession(LockClaim claim, long added) {
+    long count = ofSession.getOrDefault(claim, 0L);
+    if (count + added < 0) return false;
+    countsBefore.putIfAbsent(claim, count);
+    setCount(claim, count + added);
+    return true;
+  }
+
+  private void setCount(LockClaim claim, long count) {
+    if (count > 0) {
+      ofSession.put(claim, count);
+      spare.remove(claim);
+    } else if (ofSession.remove(claim) != null) spare.add(claim);
+  }
+
+  public void dropSessionLocks() { Map.copyOf(ofSession).forEach((claim, count) -> countForSession(claim, -count)); }
+
+  void noteKeys() { tookKeys = true; }
+
+  int mark() { return ofTransaction.size(); }
+
+  /** What the transaction has locked since the mark becomes spare. */
+  void returnTo(int mark) {
+    while (ofTransaction.size() > mark) spare.add(ofTransaction.removeLast());
+  }
+
+  /** The statement begins again. */
+  public void retry() {
+    tries++;
+    countsBefore.forEach(this::setCount);
+    countsBefore.clear();
+  }
+
+  public void endStatement() {
+    tries = 0;
+    countsBefore.clear();
+    releaseSpare();
+    if (tookKeys && !ofTransaction.isEmpty() && !shared.readCommitted() && !usesAdvisory()) channel.giveUpAfter(IDLE_MILLIS_MAX);
+  }
+
+  public void endTransaction() {
+    tookAdvisory = false;
+    tookKeys = false;
+    returnTo(0);
+    releaseSpare();
+  }
+
+  private void releaseSpare() {
+    if (spare.isEmpty()) return;
+    spare.removeIf(this::isKept);
+    List<LockClaim> released = spare.stream().filter(claim -> !countsBefore.containsKey(claim)).toList();
+    released.forEach(spare::remove);
+    waits.awaitToTheEnd(channel.release(released));
+    if (count() == 0) channel.forgetLoss();
+  }
+
+  public void close() {
+    dropSessionLocks();
+    returnTo(0);
+    endStatement();
+    channel.close();
+  }
+}

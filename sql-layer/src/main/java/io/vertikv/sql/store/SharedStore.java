@@ -1,0 +1,56 @@
+package io.vertikv.sql.store;
+
+import io.vertikv.client.FailureCode;
+import io.vertikv.client.RawClient;
+import io.vertikv.client.Reply;
+import io.vertikv.client.VertikvException;
+import io.vertikv.sql.error.SqlState;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/** What the transactions of one process share. Any thread. */
+public final class SharedStore {
+  /** The cluster version that has named locks. */
+  static final int LOCKS_VERSION = 20;
+  private static final long VERSION_AGE_NANOS_MAX = 1_000_000_000;
+
+  private final boolean readCommitted;
+  private final LongSupplier nanos;
+  private final AtomicLong freeBytes;
+  private final AtomicInteger version = new AtomicInteger();
+  private volatile long askedNanos;
+
+  /** @param pendingBytesMax for the writes that all transactions keep until their commits @param nanos a monotonic clock */
+  public SharedStore(boolean readCommitted, long pendingBytesMax, LongSupplier nanos) {
+    this.readCommitted = readCommitted;
+    this.nanos = nanos;
+    freeBytes = new AtomicLong(pendingBytesMax);
+  }
+
+  boolean readCommitted() { return readCommitted; }
+
+  LongSupplier nanos() { return nanos; }
+
+  /** All versions before {@link #LOCKS_VERSION} may be given as the last of them, and all later ones as that. */
+  int clusterVersion(RawClient raw, Waits waits) {
+    int known = version.get();
+    if (known >= LOCKS_VERSION || (known > 0 && nanos.getAsLong() - askedNanos < VERSION_AGE_NANOS_MAX)) return known;
+    // An older node answers with a syntax error.
+    long told = waits.await(raw.sqlLogin(List.of("VERSION")).map(Reply::integer)
+        .recover(failure -> failure instanceof VertikvException refusal && refusal.code() == FailureCode.ERROR
+            ? Future.succeededFuture(LOCKS_VERSION - 1L) : Future.failedFuture(failure)));
+    askedNanos = nanos.getAsLong();
+    return version.accumulateAndGet((int) told, Math::max);
+  }
+
+  void reserve(long bytes) {
+    if (freeBytes.addAndGet(-bytes) >= 0) return;
+    free(bytes);
+    throw SqlState.OUT_OF_MEMORY.error("out of memory: the writes of open transactions need more than twice sql.memory");
+  }
+
+  void free(long bytes) { freeBytes.addAndGet(bytes); }
+}

@@ -1,0 +1,106 @@
+package io.vertikv.sql.store;
+
+import io.vertikv.client.lock.LockClaim;
+import io.vertikv.client.lock.LockClaim.Mode;
+import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.type.RowLock;
+import io.vertikv.sql.type.RowLock.Strength;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The named locks of one transaction on tables and their keys. A lock on a key comes with a weak one on its table, as in PostgreSQL. */
+public final class TableLocks {
+  /** Beyond so many locks, a transaction locks whole tables instead of their rows. */
+  private static final int KEYS_MAX = 20_000;
+
+  enum Purpose { SELECT, WRITE, INSERT }
+
+  private final SessionLocks locks;
+  /** The id of a table's rows, by the id of each of its indexes. */
+  private final Map<Long, Long> tables = new HashMap<>();
+
+  TableLocks(SessionLocks locks) { this.locks = locks; }
+
+  void use(TableLayout table) { table.all().forEach(index -> tables.put(index.id(), table.rows().id())); }
+
+  boolean hasUsed(TableLayout table) { return tables.containsKey(table.rows().id()); }
+
+  private static LockClaim onRows(long table, Mode mode) { return new LockClaim(table << 2, mode); }
+
+  /** Only LOCK TABLE shares it, so a change of the schema can wait for that without waiting for writers. 0 is the catalog. */
+  private static LockClaim onDefinition(long table, Mode mode) { return new LockClaim((table << 2) | 2, mode); }
+
+  /** LOCK TABLE. False if it would have to wait and may not. */
+  public boolean lockExplicitly(TableLayout table, Mode mode, boolean mayWait) {
+    return keep(List.of(onRows(table.rows().id(), mode), onDefinition(table.rows().id(), Mode.ACCESS_SHARE)), mayWait);
+  }
+
+  /** Changes of the schema take turns, because each replaces the catalog's version. */
+  void lockCatalog() {
+    if (locks.levelsCount()) keep(List.of(onDefinition(0, Mode.ACCESS_EXCLUSIVE)), true);
+  }
+
+  void lockIfLevelsCount(TableLayout table, Mode mode) {
+    if (locks.levelsCount()) keep(List.of(onRows(table.rows().id(), mode)), true);
+  }
+
+  /** Before a change of the table's definition is committed. */
+  public void lockDefinition(TableLayout table) {
+    lockIfLevelsCount(table, Mode.EXCLUSIVE);
+    if (locks.exist()) keep(List.of(onDefinition(table.rows().id(), Mode.ACCESS_EXCLUSIVE)), true);
+  }
+
+  private boolean keep(List<LockClaim> claims, boolean mayWait) {
+    if (!locks.take(claims, mayWait)) return false;
+    claims.forEach(locks::keepForTransaction);
+    return true;
+  }
+
+  /** The locks on the keys are spare until {@link #keepKeys}. False if it would have to wait and may not. */
+  boolean takeKeys(List<Buffer> keys, Strength strength, Purpose purpose, boolean mayWait) {
+    boolean tooMany = locks.count() + keys.size() > KEYS_MAX;
+    // The commit checks new keys and parents too, and they rarely conflict. So large loads need not exclude each other.
+    boolean mayOmit = purpose == Purpose.INSERT || (purpose == Purpose.WRITE && strength == Strength.KEY_SHARE);
+    Mode weak = purpose == Purpose.SELECT || strength == Strength.KEY_SHARE ? Mode.ROW_SHARE : Mode.ROW_EXCLUSIVE;
+    List<LockClaim> whole = keys.stream().map(key -> tables.get(SqlKeys.idOf(key))).distinct().sorted()
+        .map(table -> onRows(table, tooMany && !mayOmit ? Mode.EXCLUSIVE : weak)).toList();
+    List<LockClaim> all = new ArrayList<>(whole);
+    if (!tooMany) keys.stream().sorted(SqlKeys.ORDER).forEach(key -> all.add(onKey(key, strength)));
+    return locks.take(all, mayWait) && keep(whole, false);
+  }
+
+  void keepKeys(List<Buffer> keys, Strength strength) {
+    locks.noteKeys();
+    keys.stream().map(key -> onKey(key, strength)).filter(locks::holds).forEach(locks::keepForTransaction);
+  }
+
+  /** A stronger lock serves too. */
+  private LockClaim onKey(Buffer key, Strength strength) {
+    long name = locks.nameOf(key);
+    for (Strength enough : EnumSet.range(strength, Strength.UPDATE)) if (locks.holds(onName(name, enough))) return onName(name, enough);
+    return onName(name, strength);
+  }
+
+  private static LockClaim onName(long name, Strength strength) {
+    return new LockClaim(name, switch (strength) {
+      case KEY_SHARE -> Mode.ACCESS_SHARE;
+      case SHARE -> Mode.ROW_SHARE;
+      case NO_KEY_UPDATE -> Mode.EXCLUSIVE;
+      case UPDATE -> Mode.ACCESS_EXCLUSIVE;
+    });
+  }
+
+  /** FOR UPDATE and its weaker forms; as {@link #takeKeys}. False if the rows are to be skipped. */
+  boolean select(List<Buffer> keys, RowLock lock) {
+    boolean mayWait = lock.waiting() == RowLock.Waiting.WAIT;
+    // NOWAIT and SKIP LOCKED apply only to rows.
+    if (!mayWait) keep(keys.stream().map(key -> onRows(tables.get(SqlKeys.idOf(key)), Mode.ROW_SHARE)).toList(), true);
+    if (takeKeys(keys, lock.strength(), Purpose.SELECT, mayWait)) return true;
+    if (lock.waiting() == RowLock.Waiting.NOWAIT) throw SqlState.LOCK_NOT_AVAILABLE.error("could not obtain lock on row");
+    return false;
+  }
+}
