@@ -39,6 +39,7 @@ import io.vertikv.proof.roundtrip.RoundTripCommand;
 import io.vertikv.proof.scale.ScaleCommand;
 import io.vertikv.proof.sim.SimCommand;
 import io.vertikv.proof.sql.PgbenchCommand;
+import io.vertikv.proof.sql.SqlDiffCommand;
 import io.vertikv.proof.tidb.TidbCommand;
 import io.vertikv.proof.tikv.TikvBankCommand;
 import io.vertikv.proof.trial.TrialCommand;
@@ -81,7 +82,7 @@ public final class ProofMain {
         new BackupTestCommand(), new KubernetesCommand(),
         new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new ConsoleCommand(),
         new PushDownCommand(), new TikvBankCommand(), new TidbCommand(),
-        new EvictionCommand(), new PgbenchCommand(), new SentinelTrialCommand(), new SickCommand(), new JobsCommand(),
+        new EvictionCommand(), new PgbenchCommand(), new SqlDiffCommand(), new SentinelTrialCommand(), new SickCommand(), new JobsCommand(),
         new DistanceCommand());
   }
 

@@ -30,7 +30,7 @@ final class PostgresProcess implements AutoCloseable {
     PostgresProcess postgres = new PostgresProcess(programs(), Files.createTempDirectory("vertikv-postgres"),
         ChaosPorts.free(1).getFirst().admin());
     if (isRoot()) Executables.output(List.of("chown", "nobody", postgres.folder.toString()));
-    postgres.asOwner("initdb", "--auth=trust", "--username=postgres", "--no-sync");
+    postgres.asOwner("initdb", "--auth=trust", "--username=postgres", "--no-sync", "--locale=C.UTF-8");
     postgres.asOwner("pg_ctl", "--wait", "--log=" + postgres.folder.resolve("log"),
         "--options=-p " + postgres.port
             + " -k '' -h 127.0.0.1 -c default_transaction_isolation=serializable -c log_min_messages=fatal",
@@ -39,13 +39,14 @@ final class PostgresProcess implements AutoCloseable {
   }
 
   private static Path programs() throws IOException {
-    List<Path> folders = new ArrayList<>();
+    // SQL follows version 15, so that is preferred.
+    List<Path> folders = new ArrayList<>(List.of(DEBIAN.resolve("15/bin")));
+    folders.addAll(Executables.searchPath());
     if (Files.isDirectory(DEBIAN)) {
       try (Stream<Path> versions = Files.list(DEBIAN)) {
         versions.sorted(Comparator.reverseOrder()).forEach(version -> folders.add(version.resolve("bin")));
       }
     }
-    folders.addAll(Executables.searchPath());
     return Executables.find(folders, "initdb").stream().findFirst()
         .orElseThrow(() -> new TrialFailed("there is no initdb on the PATH"))
         .getParent();
