@@ -37,6 +37,8 @@ public final class KnownNodes {
   private long ticks;
   private int turn;
   private boolean closed;
+  /** A node has refused the login, so all further connections go to the fallback. */
+  private boolean fallsBack;
 
   /**
    * @param context of a verticle on an event loop, whose end stops the timers
@@ -66,7 +68,7 @@ public final class KnownNodes {
 
   int count() { return unreachable.length; }
 
-  String address(int node) { return options.addresses().get(node); }
+  String address(int node) { return options.addresses().get(fallsBack ? options.loginFallback().getAsInt() : node); }
 
   boolean isClosed() { return closed; }
 
@@ -147,6 +149,7 @@ public final class KnownNodes {
   /** Fails as {@code REFUSED} if no other node would accept either, and else as {@code NOT_SENT}. */
   Future<NodeConnection> connect(int node) {
     if (closed) return Future.failedFuture(TcpFailure.closed());
+    boolean mayFallBack = !fallsBack && options.loginFallback() != null;
     Redis client = Redis.createClient(context.owner(),
         new RedisOptions(redis)
             .setConnectionString((options.net().isSsl() ? "rediss://" : "redis://") + address(node)));
@@ -159,6 +162,10 @@ public final class KnownNodes {
           }
           client.close();
           if (closed) return Future.failedFuture(TcpFailure.closed());
+          if (mayFallBack && isLoginRefused(result.cause())) {
+            fallsBack = true;
+            return connect(node);
+          }
           if (isLoginRefused(result.cause()))
             return Future.failedFuture(TcpFailure.refused(result.cause().getMessage()));
           avoid(node);

@@ -1,10 +1,11 @@
 package io.vertikv.client.tcp;
 
-import io.vertx.core.net.TrustOptions;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.TrustOptions;
 import java.net.URI;
 import java.util.List;
+import java.util.function.IntSupplier;
 
 /** Where a client finds the nodes, and how much it may ask of them at once. Immutable. */
 public final class TcpOptions {
@@ -17,12 +18,14 @@ public final class TcpOptions {
   private final NetClientOptions net;
   private final int sessionsMax;
   private final int waitingMax;
+  private final IntSupplier fallback;
 
-  private TcpOptions(List<String> addresses, NetClientOptions net, int sessionsMax, int waitingMax) {
+  private TcpOptions(List<String> addresses, NetClientOptions net, int sessionsMax, int waitingMax, IntSupplier fallback) {
     if (sessionsMax < 1) throw new IllegalArgumentException("sessionsMax is " + sessionsMax + ", less than 1");
     if (waitingMax < 1) throw new IllegalArgumentException("waitingMax is " + waitingMax + ", less than 1");
     this.addresses = addresses;
     this.net = net;
+    this.fallback = fallback;
     this.sessionsMax = sessionsMax;
     this.waitingMax = waitingMax;
   }
@@ -35,7 +38,7 @@ public final class TcpOptions {
     if (addresses.length == 0) throw new IllegalArgumentException("a client needs the address of a node");
     for (String address : addresses) check(address);
     return new TcpOptions(List.of(addresses), new NetClientOptions().setConnectTimeout(CONNECT_MILLIS)
-        .setTcpKeepAlive(true), SESSIONS_MAX, WAITING_MAX);
+        .setTcpKeepAlive(true), SESSIONS_MAX, WAITING_MAX, null);
   }
 
   /** The message does not repeat an address that may contain a password. */
@@ -60,18 +63,24 @@ public final class TcpOptions {
   public TcpOptions withNet(NetClientOptions options) {
     NetClientOptions own = new NetClientOptions(options);
     if (own.isSsl() && own.getHostnameVerificationAlgorithm() == null) own.setHostnameVerificationAlgorithm("HTTPS");
-    return new TcpOptions(addresses, own, sessionsMax, waitingMax);
+    return new TcpOptions(addresses, own, sessionsMax, waitingMax, fallback);
   }
 
   /** How many transactions and calls of {@code command} may run at once, each on its own connection. Default: 256. */
   public TcpOptions withSessionsMax(int sessionsMax) {
-    return new TcpOptions(addresses, net, sessionsMax, waitingMax);
+    return new TcpOptions(addresses, net, sessionsMax, waitingMax, fallback);
   }
 
   /** How many calls may wait for a session, and how many may be unanswered on the shared connections. Default: 10,000. */
   public TcpOptions withWaitingMax(int waitingMax) {
-    return new TcpOptions(addresses, net, sessionsMax, waitingMax);
+    return new TcpOptions(addresses, net, sessionsMax, waitingMax, fallback);
   }
+
+  /** For a login that one node accepts for longer than the others. @param node its position among the addresses; any thread asks */
+  public TcpOptions withLoginFallback(IntSupplier node) { return new TcpOptions(addresses, net, sessionsMax, waitingMax, node); }
+
+  /** Null if there is none. */
+  IntSupplier loginFallback() { return fallback; }
 
   public List<String> addresses() { return addresses; }
 

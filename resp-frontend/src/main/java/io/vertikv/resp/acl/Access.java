@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -63,6 +64,7 @@ public final class Access {
 
   private final CommandCatalog catalog;
   private final DenialLog denials = new DenialLog();
+  private final SqlTickets sqlTickets = new SqlTickets();
   private final RecentLogins adminLogins = new RecentLogins();
   /** Hears that the users have changed. */
   private final Runnable changed;
@@ -88,6 +90,7 @@ public final class Access {
    */
   public synchronized void configure(String file, byte[] text) {
     configured = new UserTable(0, UserText.read(file, text, name -> User.named(catalog, name, 0)));
+    UserText.passwords(text).forEach((name, given) -> configured.users().computeIfPresent(name, (_, user) -> user.usesSql() ? user.withScramKeys(given) : user));
     adopt(configured);
   }
 
@@ -112,6 +115,8 @@ public final class Access {
   public State state() { return state; }
 
   public CommandCatalog catalog() { return catalog; }
+
+  public SqlTickets sqlTickets() { return sqlTickets; }
 
   public DenialLog denials() { return denials; }
 
@@ -149,15 +154,20 @@ public final class Access {
 
   /** The user, if that is his password; else null, and it is noted. */
   public User authenticate(State now, String name, byte[] password, Attempt attempt) {
-    User user = verify(now, name, password, attempt);
+    return authenticate(now, name, user -> user.accepts(password) || SqlTickets.hasProof(user, password), attempt);
+  }
+
+  /** The same for any other proof. */
+  public User authenticate(State now, String name, Predicate<User> proof, Attempt attempt) {
+    User user = verify(now, name, proof, attempt);
     if (user != null) audit("login", user.shownName(), attempt.client(), Map.of());
     return user;
   }
 
-  private User verify(State now, String name, byte[] password, Attempt attempt) {
+  private User verify(State now, String name, Predicate<User> proof, Attempt attempt) {
     User user = now.user(name);
     // An unknown name takes as long as a wrong password.
-    boolean right = (user == null ? now.byDefault : user).accepts(password) && user != null;
+    boolean right = proof.test(user == null ? now.byDefault : user) && user != null;
     if (!right) note(new DenialLog.Kind(Denial.Reason.AUTH, attempt.context(), "AUTH", RuleText.shown(name)), attempt);
     return right ? user : null;
   }
@@ -244,7 +254,7 @@ public final class Access {
   }
 
   private User authenticateRequest(State now, String name, byte[] password, Attempt attempt) {
-    User user = verify(now, name, password, attempt);
+    User user = verify(now, name, known -> known.accepts(password), attempt);
     if (user != null && adminLogins.isNew(name, attempt.client(), attempt.nowMillis()))
       audit("login", user.shownName(), attempt.client(), Map.of());
     return user;

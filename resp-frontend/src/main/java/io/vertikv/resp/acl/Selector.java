@@ -1,15 +1,18 @@
 package io.vertikv.resp.acl;
 
 import io.vertikv.redis.command.Args;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.replay.ReplayCommand;
 import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.type.Glob;
 import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.txn.ordered.SqlRange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 
 /** Commands, keys and channels that are allowed together. Changed only while its user is being made. */
 final class Selector {
@@ -96,6 +99,11 @@ final class Selector {
   }
 
   boolean allowsSql() { return commands.allows(catalog.named("sql.login")); }
+
+  boolean reachesSqlKeys() {
+    return (allKeys || allowsKey(Args.of(0, SqlRange.versionKey()), 0, 0))
+        && IntStream.range(0, catalog.count()).mapToObj(catalog::at).anyMatch(command -> command.space == KeySpaces.RAW && commands.allows(command));
+  }
 
   boolean allowsEverything() { return allKeys && allChannels && commands.allowsAll(); }
 

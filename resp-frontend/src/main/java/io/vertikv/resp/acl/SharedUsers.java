@@ -58,9 +58,8 @@ public final class SharedUsers implements RecordContent<UserTable> {
 
   @Override
   public byte[] encode(UserTable table) {
-    byte[] encoded = table.encode();
-    if (encoded.length > UserTable.BYTES_MAX) throw UserTable.TOO_LARGE;
-    return encoded;
+    if (table.isTooLarge()) throw UserTable.TOO_LARGE;
+    return table.encode();
   }
 
   @Override

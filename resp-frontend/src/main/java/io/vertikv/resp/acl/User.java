@@ -13,12 +13,17 @@ import io.vertikv.txn.ordered.SqlRange;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Who may log in with which passwords, and what he may do then. Immutable once it is made; any thread.
@@ -30,6 +35,9 @@ import java.util.regex.Pattern;
 public final class User {
   public static final String DEFAULT = "default";
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
+  private static final Pattern SCRAM_RULE = Pattern.compile("\\$([0-9a-f]{64}):((?:[0-9a-f]{128}){1,2})");
+  /** Of one user in one command or file. Further passwords get their keys at their first login to SQL. */
+  private static final int DERIVED_PASSWORDS_MAX = 16;
   private static final BadRule NO_HASH = new BadRule(
       "The password hash must be exactly 64 characters and contain only lowercase hexadecimal characters");
   private static final BadRule NO_SUCH_PASSWORD = new BadRule(
@@ -40,6 +48,8 @@ public final class User {
   private final long since;
   /** SHA-256, in hex. */
   private final Set<String> passwords = new LinkedHashSet<>();
+  /** By the hash of their password. */
+  private final Map<String, ScramKeys> scram = new HashMap<>();
   /** The user's own rules first. */
   private final List<Selector> selectors = new ArrayList<>();
   private boolean enabled;
@@ -49,6 +59,8 @@ public final class User {
   private boolean unrestricted;
   private boolean usesSql;
   private byte[] encoded;
+  /** Null until it is needed. */
+  private volatile User widened;
 
   private User(CommandCatalog catalog, String name, long since) {
     this.catalog = catalog;
@@ -68,13 +80,13 @@ public final class User {
 
   /** The default user as long as nobody has defined him. @param password empty: none */
   public static User ofPassword(CommandCatalog catalog, String password) {
-    return named(catalog, DEFAULT, 0).with(List.of("on", passwordRule(password), "~*", "&*", "+@all"),
-        (rule, bad) -> bad);
+    List<String> rules = List.of("on", passwordRule(password), "~*", "&*", "+@all");
+    return named(catalog, DEFAULT, 0).with(rules).withScramKeys(passwordsIn(rules));
   }
 
   /** The rule that gives a configured password; empty: none. */
   public static String passwordRule(String password) {
-    return password.isEmpty() ? "nopass" : "#" + hash(password.getBytes(StandardCharsets.UTF_8));
+    return password.isEmpty() ? "nopass" : ">" + RuleText.of(password.getBytes(StandardCharsets.UTF_8));
   }
 
   static User readFrom(CommandCatalog catalog, ByteReader in) {
@@ -90,6 +102,7 @@ public final class User {
    */
   public User with(List<String> rules, BiFunction<String, BadRule, RuntimeException> refusal) {
     User next = new User(catalog, name, since);
+    next.scram.putAll(scram);
     for (String rule : words()) next.apply(rule, true);
     for (String rule : rules) {
       try {
@@ -99,6 +112,56 @@ public final class User {
       }
     }
     return next.done();
+  }
+
+  /** For rules that are known to be right. */
+  public User with(List<String> rules) { return with(rules, (_, bad) -> bad); }
+
+  /** The passwords that the rules give as text, and that keys for SCRAM are derived from. */
+  public static List<String> passwordsIn(List<String> rules) {
+    return rules.reversed().stream().filter(rule -> rule.startsWith(">")).limit(DERIVED_PASSWORDS_MAX).map(rule -> rule.substring(1)).toList();
+  }
+
+  User withScramKeys(List<String> given) { return with(given.stream().map(password -> ScramKeys.rule(name, password)).toList()); }
+
+  User withoutScramKeys() { return scram.isEmpty() ? this : readFrom(catalog, new ByteReader(encoded)); }
+
+  void writeScramKeys(ByteWriter out) {
+    for (String hash : passwords) out.sized(scram.containsKey(hash) ? scram.get(hash).encoded() : new byte[0]);
+  }
+
+  /** While the user is being read. */
+  void readScramKeys(ByteReader in) {
+    for (String hash : passwords) {
+      byte[] keys = in.sized();
+      if (keys.length > 0) scram.put(hash, new ScramKeys(keys));
+    }
+  }
+
+  /** ACL LIST leaves these out, so that Redis can read it. */
+  public List<String> scramRules() { return passwords.stream().filter(scram::containsKey).map(hash -> scram.get(hash).rule(hash)).toList(); }
+
+  /** None while the user is off. */
+  Stream<ScramKeys> scramKeys() { return enabled ? scram.values().stream() : Stream.empty(); }
+
+  boolean lacksScramKeys() { return scram.size() < passwords.size(); }
+
+  public boolean lacksScramKeys(String password) {
+    String hash = hash(RuleText.bytes(password));
+    return passwords.contains(hash) && !scram.containsKey(hash);
+  }
+
+  boolean hasSqlPassword() { return enabled && usesSql && !passwords.isEmpty(); }
+
+  public boolean usesSql() { return usesSql; }
+
+  /** No rule lets it use the raw keys of tables. */
+  public boolean isConfinedToSql() { return selectors.stream().noneMatch(Selector::reachesSqlKeys); }
+
+  /** With the rights that the node's SQL layer needs to work for this user. */
+  public User widened() {
+    if (widened == null) widened = usesSql ? with(List.of("(~* +@all)")) : this;
+    return widened;
   }
 
   /** A selector may be spread over several words: each becomes one. @param unclosed makes what is thrown of the word that begins one without an end */
@@ -114,6 +177,7 @@ public final class User {
   }
 
   private User done() {
+    scram.keySet().retainAll(passwords);
     unrestricted = selectors.getFirst().allowsEverything();
     usesSql = selectors.stream().anyMatch(Selector::allowsSql);
     List<String> words = words();
@@ -139,6 +203,7 @@ public final class User {
             .forEach(each -> apply(each, trusted));
       default -> {
         if ("><#!".indexOf(rule.charAt(0)) >= 0) password(rule.charAt(0), rule.substring(1));
+        else if (rule.startsWith("$")) addScramKeys(SCRAM_RULE.matcher(rule));
         else if (rule.startsWith("(") && rule.endsWith(")")) addSelector(rule.substring(1, rule.length() - 1), trusted);
         else selectors.getFirst().apply(rule, trusted);
       }
@@ -154,6 +219,11 @@ public final class User {
     } else if (!passwords.remove(hash)) {
       throw NO_SUCH_PASSWORD;
     }
+  }
+
+  private void addScramKeys(Matcher rule) {
+    if (!rule.matches()) throw BadRule.SYNTAX;
+    scram.put(rule.group(1), new ScramKeys(HexFormat.of().parseHex(rule.group(2))));
   }
 
   private void addSelector(String rules, boolean trusted) {

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
  *
  * <pre>
  * version u8 = 1 | number varint | count varint | {@link User}*
+ * version u8 = 2 | number varint | count varint | ({@link User} | for each password: {@link ScramKeys} sized)*
  * </pre>
  *
  * @param number rises with each change. 0: there was none, and each node goes by its configuration
@@ -25,6 +26,7 @@ public record UserTable(long number, SortedMap<String, User> users) {
   public static final CommandError TOO_LARGE = new CommandError(
       "ERR the rules of all users together may take " + BYTES_MAX + " bytes");
   private static final int VERSION = 1;
+  private static final int WITH_SCRAM_KEYS = 2;
 
   /** Without reading the users. */
   static long numberOf(byte[] record) { return begin(record).varint(); }
@@ -35,6 +37,7 @@ public record UserTable(long number, SortedMap<String, User> users) {
     SortedMap<String, User> users = new TreeMap<>();
     for (long left = in.varint(); left > 0; left--) {
       User user = User.readFrom(catalog, in);
+      if (record[0] == WITH_SCRAM_KEYS) user.readScramKeys(in);
       users.put(user.name(), user);
     }
     in.expectEnd();
@@ -43,13 +46,31 @@ public record UserTable(long number, SortedMap<String, User> users) {
 
   private static ByteReader begin(byte[] record) {
     ByteReader in = new ByteReader(record);
-    if (in.u8() != VERSION) throw new MalformedBytes("not users of version " + VERSION);
+    int version = in.u8();
+    if (version != VERSION && version != WITH_SCRAM_KEYS) throw new MalformedBytes("users of the unknown version " + version);
     return in;
   }
 
-  byte[] encode() {
-    ByteWriter out = new ByteWriter().u8(VERSION).varint(number).varint(users.size());
-    for (User user : users.values()) out.raw(user.encoded());
+  public boolean hasScramKeys() { return users.values().stream().anyMatch(user -> !user.scramRules().isEmpty()); }
+
+  /** As nodes before cluster version 20 can read it. */
+  public UserTable withoutScramKeys() {
+    SortedMap<String, User> plain = new TreeMap<>(users);
+    plain.replaceAll((_, user) -> user.withoutScramKeys());
+    return new UserTable(number, plain);
+  }
+
+  byte[] encode() { return encode(hasScramKeys()); }
+
+  /** Keys for SCRAM do not count, so that all users still fit once they have them. */
+  boolean isTooLarge() { return encode(false).length > BYTES_MAX; }
+
+  private byte[] encode(boolean withKeys) {
+    ByteWriter out = new ByteWriter().u8(withKeys ? WITH_SCRAM_KEYS : VERSION).varint(number).varint(users.size());
+    for (User user : users.values()) {
+      out.raw(user.encoded());
+      if (withKeys) user.writeScramKeys(out);
+    }
     return out.toByteArray();
   }
 

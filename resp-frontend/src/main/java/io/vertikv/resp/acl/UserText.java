@@ -3,6 +3,7 @@ package io.vertikv.resp.acl;
 import io.vertikv.redis.reply.CommandError;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -32,7 +33,7 @@ public final class UserText {
         .toList();
     SortedMap<String, User> users = new TreeMap<>();
     for (int i = 0; i < lines.size(); i++) {
-      List<String> words = Stream.of(lines.get(i).split("\\s+")).filter(word -> !word.isEmpty()).toList();
+      List<String> words = words(lines.get(i));
       if (words.isEmpty() || words.getFirst().startsWith("#")) continue;
       String place = "ERR " + file + ":" + (i + 1) + ": ";
       if (words.size() < 2 || !words.getFirst().equalsIgnoreCase("user"))
@@ -46,6 +47,16 @@ public final class UserText {
     }
     return users;
   }
+
+  /** The passwords that the file gives as text, by user. */
+  public static Map<String, List<String>> passwords(byte[] bytes) {
+    Map<String, List<String>> passwords = new TreeMap<>();
+    RuleText.of(bytes).lines().map(UserText::words).filter(words -> words.size() > 2 && !words.getFirst().startsWith("#"))
+        .forEach(words -> passwords.put(words.get(1), User.passwordsIn(words)));
+    return passwords;
+  }
+
+  private static List<String> words(String line) { return Stream.of(line.split("\\s+")).filter(word -> !word.isEmpty()).toList(); }
 
   /** A word that does not look like a permission may be a password without its sign, or the rest of one with a space. */
   private static String naming(String rule, BadRule bad, List<String> rules) {

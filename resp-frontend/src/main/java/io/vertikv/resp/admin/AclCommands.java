@@ -23,6 +23,7 @@ import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.version.Feature;
 import java.util.BitSet;
 import java.util.HexFormat;
@@ -33,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -114,7 +116,7 @@ public final class AclCommands {
   }
 
   /**
-   * The code of {@link #COMMAND}.
+   * The code of {@link #COMMAND}, and of the commands for the users of SQL.
    *
    * @param file   null: none is configured
    * @param random for passwords; any thread
@@ -122,6 +124,8 @@ public final class AclCommands {
   public static Map<String, SessionCommand> all(AclFile file, RandomGenerator random) {
     AclCommands commands = new AclCommands(file, random);
     return Map.ofEntries(
+        Map.entry("SQL.SESSION", new SqlSessionCommand(random)),
+        Map.entry("SQL.USERS", AclCommands::listWithKeys),
         Map.entry("ACL|CAT", AclCommands::categories),
         Map.entry("ACL|DELUSER", AclCommands::delete),
         Map.entry("ACL|DRYRUN", AclCommands::dryRun),
@@ -141,6 +145,14 @@ public final class AclCommands {
 
   private static RespReply each(Session session, Function<User, String> shown) {
     return RespReply.array(access(session).state().all().stream().map(shown).map(RuleText::bulk).toList());
+  }
+
+  /** Older rules that deny ACL LIST do not name this command. */
+  private static RespReply listWithKeys(Session session, Args args) {
+    Args list = Args.of(0, Bytes.utf8("ACL").array(), Bytes.utf8("LIST").array());
+    CommandError refusal = session.login().refusal(access(session).catalog().find(list), list, false);
+    if (refusal != null) throw refusal;
+    return each(session, user -> user.line() + user.scramRules().stream().map(rule -> " " + rule).collect(Collectors.joining()));
   }
 
   private static RespReply describe(Session session, Args args) {
@@ -209,11 +221,11 @@ public final class AclCommands {
   private static void set(Session session, ReplyPromise answer, String name, List<String> rules) {
     Access access = access(session);
     String told = rules.stream()
-        .map(rule -> !rule.isEmpty() && "><#!".indexOf(rule.charAt(0)) >= 0
+        .map(rule -> !rule.isEmpty() && "><#!$".indexOf(rule.charAt(0)) >= 0
             ? rule.charAt(0) + "(redacted)"
             : RuleText.shown(rule))
         .collect(Collectors.joining(" "));
-    change(session, answer, Map.of("command", "setuser", "object", RuleText.shown(name), "rules", told),
+    change(session, answer, Map.of("command", "setuser", "object", RuleText.shown(name), "rules", told), Map.of(name, User.passwordsIn(rules)),
         () -> RespReply.OK, table -> {
           User before = table.users().get(name);
           if (before == null)
@@ -230,7 +242,7 @@ public final class AclCommands {
     List<String> names = IntStream.range(2, args.count()).mapToObj(at -> RuleText.of(args, at)).toList();
     if (names.contains(User.DEFAULT)) throw DEFAULT_STAYS;
     int[] removed = {0};
-    change(session, session.later(), Map.of("command", "deluser", "object", RuleText.shown(String.join(" ", names))),
+    change(session, session.later(), Map.of("command", "deluser", "object", RuleText.shown(String.join(" ", names))), Map.of(),
         () -> RespReply.integer(removed[0]), table -> {
           removed[0] = 0;
           for (String name : names) if (table.users().remove(name) != null) removed[0]++;
@@ -243,12 +255,13 @@ public final class AclCommands {
     ReplyPromise answer = session.later();
     CommandCatalog catalog = access(session).catalog();
     whenDone(session, answer, file.read(),
-        text -> change(session, answer, Map.of("command", "load", "object", file.name()), () -> RespReply.OK, table -> {
+        text -> change(session, answer, Map.of("command", "load", "object", file.name()), UserText.passwords(text), () -> RespReply.OK, table -> {
           // Who stays keeps his connections.
           SortedMap<String, User> read = UserText.read(file.name(), text, name -> User.named(catalog, name,
               table.users().containsKey(name)
                   ? table.users().get(name).since()
                   : name.equals(User.DEFAULT) ? 0 : table.number()));
+          read.replaceAll((name, user) -> user.with(table.users().getOrDefault(name, user).scramRules()));
           table.users().clear();
           table.users().putAll(read);
         }));
@@ -270,15 +283,22 @@ public final class AclCommands {
     }));
   }
 
-  private static void change(Session session, ReplyPromise answer, Map<String, String> told, Supplier<RespReply> reply,
+  private static void change(Session session, ReplyPromise answer, Map<String, String> told, Map<String, List<String>> passwords, Supplier<RespReply> reply,
       Consumer<UserTable> change) {
     Access access = access(session);
     String user = session.login().user().shownName();
-    access.shared().change(table -> table.next(change), session.loop(), failure -> {
+    ScramDerivation keys = new ScramDerivation(session, passwords);
+    UnaryOperator<UserTable> changed = table -> {
+      UserTable next = table.next(change.andThen(keys::addTo));
+      // Another node may have learnt of the cluster's version first.
+      boolean storesKeys = session.frontEnd().supports(Feature.SQL_READ_COMMITTED) || (table.number() > 0 && table.hasScramKeys());
+      return storesKeys ? next : next.withoutScramKeys();
+    };
+    keys.run(() -> access.shared().change(changed, session.loop(), failure -> {
       if (failure == null) access.audit("change", user, session.peerAddress(), told);
       else if (failure.is(ErrorKind.UNKNOWN))
         access.audit("change-of-unknown-outcome", user, session.peerAddress(), told);
       answer.reply(failure == null ? reply.get() : RespReply.error(failure.text()));
-    });
+    }));
   }
 }

@@ -16,7 +16,7 @@ public final class InProcessConnection implements Connection {
 
   /** The way in; CLIENT LIST shows its address. */
   public enum Kind {
-    EVENT_BUS("event-bus:0"), CONSOLE("console:0"), INTERNAL("internal:0");
+    EVENT_BUS("event-bus:0"), CONSOLE("console:0"), INTERNAL("internal:0"), SQL("sql:0");
 
     private final String address;
 
@@ -124,6 +124,9 @@ public final class InProcessConnection implements Connection {
 
   @Override
   public boolean isInternal() { return kind == Kind.INTERNAL; }
+
+  @Override
+  public boolean isOfSqlLayer() { return kind == Kind.SQL; }
 
   @Override
   public boolean isLocal() { return local; }

@@ -324,7 +324,7 @@ public final class FrontLoop {
       long now = loop.nanoTime();
       for (Session session : List.copyOf(sessions.values())) {
         if (now - session.client().activeNanos() > idleSeconds * NANOS_PER_SECOND && session.isIdle()
-            && !session.state().listens())
+            && !session.state().listens() && !session.login().isSqlSession())
           session.close(CloseReason.IDLE);
       }
     }

@@ -10,12 +10,14 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.acl.Denial;
 import io.vertikv.resp.acl.RuleText;
+import io.vertikv.resp.acl.SqlTickets;
 import io.vertikv.resp.acl.User;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.client.Subscriptions;
 import io.vertikv.resp.table.BoundCommand;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Who a connection is. It follows changes of its user before each command; on its session's loop. */
@@ -39,6 +41,9 @@ public final class Login {
   private Access.State seen;
   private User user;
   private boolean authenticated;
+  /** See {@link User#widened}. */
+  private boolean widened;
+  private SqlClient sql;
 
   public Login(Session session, Access access) {
     this.session = session;
@@ -61,6 +66,8 @@ public final class Login {
   public void reset() { become(seen.byDefault(), seen.byDefault().isOpen()); }
 
   private void become(User next, boolean proven) {
+    standFor(null);
+    widened = false;
     user = next;
     authenticated = proven;
     session.intake().decoder().trust(proven);
@@ -78,11 +85,13 @@ public final class Login {
     }
     User next = now.user(user.name());
     if (next == null || next.since() != user.since() || !hearsOnlyAllowed(next)) {
+      dismissSqlClient();
       if (session.isBlocked()) session.close(CloseReason.USER_CHANGED);
       else session.closeAfterReplies(CloseReason.USER_CHANGED);
       return false;
     }
-    user = next;
+    user = widened ? next.widened() : next;
+    if (sql != null) sql.follow(next);
     if (session.blocking() != null) session.blocking().checkAgain();
     return true;
   }
@@ -114,13 +123,42 @@ public final class Login {
    * @throws CommandError WRONGPASS; the connection stays who it was, unless it logs in blindly
    */
   public void authenticate(byte[] name, byte[] password) {
-    User proven = access.authenticate(seen, name == null ? User.DEFAULT : RuleText.of(name), password,
-        attempt(session.isInExec()));
+    String named = name == null ? User.DEFAULT : RuleText.of(name);
+    SqlTickets.Holder holder = access.sqlTickets().holder(seen.user(named), password);
+    if (holder == null) {
+      admit(access.authenticate(seen, named, password, attempt(session.isInExec())));
+    } else {
+      admit(holder.widened() ? seen.user(named).widened() : seen.user(named));
+      widened = holder.widened();
+    }
+  }
+
+  void authenticate(String name, Predicate<User> proof) { admit(access.authenticate(seen, name, proof, attempt(false))); }
+
+  private void admit(User proven) {
     // What follows would run as the default user, if that is open.
     if (proven == null && session.logsInBlindly()) authenticated = false;
     if (proven == null) throw WRONG_PASSWORD;
     become(proven, true);
   }
+
+  /** Null if the connection stands for no client of SQL. */
+  public SqlClient sql() { return sql; }
+
+  /** @param client null: for none */
+  public void standFor(SqlClient client) {
+    if (sql != null) sql.close();
+    sql = client;
+  }
+
+  boolean isSqlSession() { return sql != null && sql.isOpen(); }
+
+  public void dismissSqlClient() { if (sql != null) sql.dismiss(); }
+
+  /** As CLIENT LIST shows it. */
+  public String peerAddress() { return sql == null ? session.peerAddress() : sql.peerAddress(); }
+
+  public String localAddress() { return sql == null ? session.localAddress() : sql.localAddress(); }
 
   /** Null: the user may. A refusal is noted. @param inBlock it is being queued, or its block is about to run */
   public CommandError refusal(BoundCommand command, Args args, boolean inBlock) {
@@ -155,7 +193,7 @@ public final class Login {
   }
 
   private Access.Attempt attempt(boolean inBlock) {
-    return new Access.Attempt(inBlock ? "multi" : "toplevel", session.peerAddress(), () -> ClientInfo.of(session),
+    return new Access.Attempt(inBlock ? "multi" : "toplevel", (sql == null ? "" : sql.peerAddress() + " via ") + session.peerAddress(), () -> ClientInfo.of(session),
         session.loop().wallMillis());
   }
 }

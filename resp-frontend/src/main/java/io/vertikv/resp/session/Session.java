@@ -485,6 +485,7 @@ public final class Session implements ReplicaConnection.Link {
     closed = true;
     if (isPaused()) frontLoop.frontEnd().clients().blocked(-1);
     if (blocking != null) blocking.leave();
+    login.standFor(null);
     frontLoop.closed(this);
     stopListening();
     delivery.end();
@@ -559,6 +560,9 @@ public final class Session implements ReplicaConnection.Link {
 
   /** See {@link Connection#unixSocket}. */
   public String unixSocket() { return connection.unixSocket(); }
+
+  /** See {@link Connection#isOfSqlLayer}. */
+  public boolean isOfSqlLayer() { return connection.isOfSqlLayer(); }
 
   public boolean usesTls() { return connection.usesTls(); }
 

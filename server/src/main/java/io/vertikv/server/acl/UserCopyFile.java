@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 public final class UserCopyFile implements SharedRecord.Copy {
   static final String NAME = "USERS";
   private static final Logger LOG = LoggerFactory.getLogger(UserCopyFile.class);
-  private static final long BYTES_MAX = 2 << 20;
+  private static final long BYTES_MAX = 4 << 20;
 
   private final Vertx vertx;
   private final Path file;

@@ -31,7 +31,7 @@ class SimulatedCommandsTest {
       "only the copy of WholeCopy gets them, which has no faults", names("REPLAY RESTORE-PART"),
       "no workload has a check for them yet", names("""
           ALLOW-LONG-ARGUMENTS ALLOW-OOM EVALSHA EVALSHA_RO FCALL_RO LOCK MONITOR PUBSUB PUNSUBSCRIBE QUIT RESET
-          RESTORE-KEYS SCRIPT SQL.LOGIN SUNSUBSCRIBE UNSUBSCRIBE"""));
+          RESTORE-KEYS SCRIPT SQL.LOGIN SQL.SESSION SQL.USERS SUNSUBSCRIBE UNSUBSCRIBE"""));
 
   private final CommandLines table = new CommandLines();
 

@@ -1,5 +1,6 @@
 package io.vertikv.transfer.backup;
 
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.acl.User;
@@ -16,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,14 +36,32 @@ final class RestoredUsers {
     present = lines(link);
     Set<String> staying = new HashSet<>(List.of(User.DEFAULT, ReplyParts.text(link.call("ACL", "WHOAMI"))));
     Set<String> same = Set.copyOf(present);
-    for (String line : backedUp) if (!same.contains(line)) (staying.contains(name(line)) ? kept : changed).add(line);
+    Set<String> sameRules = present.stream().map(RestoredUsers::withoutKeys).collect(Collectors.toSet());
+    boolean takesKeys = withKeys(link) != null;
+    for (String full : backedUp) {
+      String line = takesKeys && !staying.contains(name(full)) ? full : withoutKeys(full);
+      if (!same.contains(line) && !sameRules.contains(line)) (staying.contains(name(line)) ? kept : changed).add(line);
+    }
   }
 
   static List<String> lines(ClusterLink link) throws IOException {
+    RespReply all = withKeys(link);
     List<String> users = new ArrayList<>();
-    for (RespReply line : ReplyParts.items(link.call("ACL", "LIST"))) users.add(ReplyParts.text(line));
+    for (RespReply line : ReplyParts.items(all != null ? all : link.call("ACL", "LIST"))) users.add(ReplyParts.text(line));
     return users;
   }
+
+  /** The users with their keys for SCRAM; null from an older release, or for a user who may only run ACL LIST. */
+  private static RespReply withKeys(ClusterLink link) throws IOException {
+    try {
+      return link.call("SQL.USERS");
+    } catch (Refusal refusal) {
+      if (refusal.is(ErrorKind.UNKNOWN_COMMAND) || refusal.is(ErrorKind.NO_PERMISSION)) return null;
+      throw refusal;
+    }
+  }
+
+  private static String withoutKeys(String line) { return line.replaceAll(" \\$\\p{XDigit}{64}:\\p{XDigit}+", ""); }
 
   private static String name(String line) { return line.split(" ", 3)[1]; }
 
@@ -51,7 +71,7 @@ final class RestoredUsers {
   List<String> obstacles() throws IOException {
     if (changed.isEmpty()) return List.of();
     Map<String, Integer> lengths = new HashMap<>();
-    for (List<String> lines : List.of(present, changed)) lines.forEach(line -> lengths.put(name(line), line.length()));
+    for (List<String> lines : List.of(present, changed)) lines.forEach(line -> lengths.put(name(line), withoutKeys(line).length()));
     if (lengths.values().stream().mapToLong(Integer::longValue).sum() > UserTable.BYTES_MAX)
       return List.of("the users of the cluster and of the backup together exceed " + UserTable.BYTES_MAX + " bytes");
     String trial = LeaseKeeper.newName("restore-check");

@@ -24,6 +24,9 @@ public final class SqlRange {
     return new KeyRange(start, end);
   }
 
+  /** The key that every transaction of SQL reads. */
+  public static byte[] versionKey() { return VERSION.clone(); }
+
   /** True for the keys that DROP and TRUNCATE must set before they can delete rows. */
   public static boolean isOfSchema(byte[] key) {
     return Arrays.equals(key, VERSION) || Arrays.equals(key, ID_COUNTER) || CATALOG.contains(key)

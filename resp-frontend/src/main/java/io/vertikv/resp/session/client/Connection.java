@@ -56,6 +56,9 @@ public interface Connection {
     return null;
   }
 
+  /** True: the client is this node's SQL layer, which checks privileges itself. */
+  default boolean isOfSqlLayer() { return false; }
+
   default boolean usesTls() { return false; }
 
   /** False: the client may be on another machine. */

@@ -72,7 +72,7 @@ record ClientFilter(String address, String localAddress, ClientType type, long i
     return type.has(session) && (id == 0 || id == session.id()) && (selfToo || session.id() != caller)
         && ClientInfo.ageSeconds(session) >= ageSecondsMin
         && (user == null || session.login().isNamed(user))
-        && (address == null || address.equals(session.peerAddress()))
-        && (localAddress == null || localAddress.equals(session.localAddress()));
+        && (address == null || address.equals(session.peerAddress()) || address.equals(session.login().peerAddress()))
+        && (localAddress == null || localAddress.equals(session.localAddress()) || localAddress.equals(session.login().localAddress()));
   }
 }

@@ -138,6 +138,7 @@ public final class ClientHandlers {
   /** The caller is closed later, by himself: he still has to get his reply. */
   private static Long killed(Session each, ClientFilter filter, Session caller) {
     if (!filter.matches(each, caller.id())) return null;
+    each.login().dismissSqlClient();
     if (each != caller) each.close(CloseReason.KILLED);
     return each.id();
   }
