@@ -21,6 +21,7 @@ import io.vertikv.server.insight.InsightService;
 import io.vertikv.server.lease.LeaseLimit;
 import io.vertikv.server.metrics.ServerMetrics;
 import io.vertikv.server.metrics.ServerReadings;
+import io.vertikv.server.metrics.SqlMeters;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.Service;
 import io.vertikv.server.node.StartRefused;
@@ -127,7 +128,8 @@ public final class NodeAssembly implements NodeServices {
       services.add(new LocalBusService(context.vertx(), clients));
     if (context.config().server().eventBus() && cluster != null)
       services.add(new EventBusService(cluster, clients, member.store(), context.config().listen().onlyThisMachine()));
-    if (context.config().sql().isOn()) services.add(new SqlService(context));
+    SqlMeters sql = SqlService.meters(context, frontEnd);
+    if (context.config().sql().isOn()) services.add(new SqlService(context, clients, sql));
     return services;
   }
 

@@ -1,12 +1,18 @@
 package io.vertikv.tools;
 
-import io.vertikv.client.VertikvClient;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.vertikv.client.ClientOptions;
 import io.vertikv.client.tcp.TcpOptions;
+import io.vertikv.server.config.Variables;
+import io.vertikv.server.metrics.SqlMeters;
 import io.vertikv.server.node.Ports;
 import io.vertikv.server.node.StartRefused;
 import io.vertikv.server.shell.ExitCode;
+import io.vertikv.sql.login.RemoteCluster;
 import io.vertikv.sql.pg.SqlOptions;
 import io.vertikv.sql.pg.SqlServer;
+import io.vertikv.store.bytes.Printable;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
@@ -16,9 +22,11 @@ import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.ServerSSLOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -70,6 +78,20 @@ final class SqlServerCommand implements Callable<Integer> {
   private int statementSeconds;
   @Option(names = "--read-committed", description = "READ COMMITTED is the default, and requested isolation levels count. Else all transactions are serializable.")
   private boolean readCommitted;
+  @Option(names = "--user", paramLabel = "NAME", defaultValue = "",
+      description = "The server's own user, with which it works for users without a right to raw keys. Its password is " + Variables.CTL_PASSWORD + ".")
+  private String user;
+
+  @Option(names = "--no-clear-text-passwords", description = "Use SCRAM even for a password that is known only by its hash, which then cannot log in.")
+  private boolean onlyScram;
+
+  @Option(names = "--admin-port", paramLabel = "PORT", description = "Port for /metrics; by default none. 0: any free one.")
+  private Integer adminPort;
+
+  @Option(names = "--slow-millis", paramLabel = "N", defaultValue = "1000",
+      description = "Print statements that take this long, by default ${DEFAULT-VALUE}. Negative: none.")
+  private int slowMillis;
+
   @ArgGroup(exclusive = false)
   private OwnCertificate own;
   @Option(names = "--tls", description = "Connect to the nodes over TLS. --cacert and --cert imply it.")
@@ -85,6 +107,7 @@ final class SqlServerCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (port < 0 || port > PORT_MAX) throw refused("--port = " + port + ": must be from 0 to " + PORT_MAX);
+    if (adminPort != null && (adminPort < 0 || adminPort > PORT_MAX)) throw refused("--admin-port must be from 0 to " + PORT_MAX);
     if (connectionsMax < 1 || statementSeconds < 1)
       throw refused("--connections-max and --statement-timeout must be at least 1");
     TcpOptions cluster = cluster();
@@ -95,19 +118,34 @@ final class SqlServerCommand implements Callable<Integer> {
         : new ServerSSLOptions().setKeyCertOptions(identity(vertx, own.certificate, own.key));
     TcpOptions secured = cluster.withNet(towardsNodes(vertx, cluster.net()));
     SqlOptions options = new SqlOptions(bind, port, connectionsMax, TimeUnit.SECONDS.toMillis(statementSeconds),
-        Runtime.getRuntime().maxMemory() / SqlOptions.HEAP_PARTS, own == null ? null : () -> certificate, own != null, readCommitted, System::nanoTime);
-    SqlServer server = new SqlServer(options, user -> VertikvClient.connect(vertx, secured, user), new SecureRandom());
+        Runtime.getRuntime().maxMemory() / SqlOptions.HEAP_PARTS, own == null ? null : () -> certificate, own != null, !onlyScram, readCommitted);
+    PrintWriter out = spec.commandLine().getOut();
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    SqlMeters meters = new SqlMeters(registry, () -> TimeUnit.MILLISECONDS.toMicros(slowMillis), slow -> {
+      out.println(Printable.line(Instant.now() + " slow statement, " + TimeUnit.MICROSECONDS.toMillis(slow.micros()) + " ms, " + slow.peerAddress() + ": " + slow.text()));
+      out.flush();
+    });
+    ClientOptions account = ClientOptions.defaults().withUser(user).withPassword(System.getenv().getOrDefault(Variables.CTL_PASSWORD, ""));
+    SqlServer server = new SqlServer(options, new RemoteCluster(vertx, secured, account), meters, new SecureRandom());
+    meters.watch(server);
+    String metrics = adminPort == null ? "" : "; metrics on " + Ports.reachable(bind, serveMetrics(vertx, registry));
     String deployment = Ports.explain(vertx.deployVerticle(server), "port", bind, port).await();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> {
       vertx.undeploy(deployment).await();
       Runtime.getRuntime().halt(ExitCode.OK);
     }));
-    PrintWriter out = spec.commandLine().getOut();
-    out.println("SQL on " + Ports.reachable(bind, server.port()) + ", for the cluster at " + String.join(", ", nodes));
+    out.println("SQL on " + Ports.reachable(bind, server.port()) + ", for the cluster at " + String.join(", ", nodes) + metrics);
     out.flush();
     // Only a signal ends it.
     new CountDownLatch(1).await();
     return ExitCode.OK;
+  }
+
+  private int serveMetrics(Vertx vertx, PrometheusMeterRegistry registry) {
+    return Ports.explain(vertx.createHttpServer().requestHandler(request -> {
+      if (request.path().equals("/metrics")) request.response().putHeader("Content-Type", "text/plain; version=0.0.4; charset=utf-8").end(registry.scrape());
+      else request.response().setStatusCode(HttpURLConnection.HTTP_NOT_FOUND).end();
+    }).listen(adminPort, bind), "admin-port", bind, adminPort).await().actualPort();
   }
 
   private CommandLine.ParameterException refused(String why) {

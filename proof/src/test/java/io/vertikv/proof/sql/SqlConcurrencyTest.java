@@ -8,12 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.client.RawRange;
-import io.vertikv.client.VertikvClient;
-import io.vertikv.client.tcp.TcpOptions;
 import io.vertikv.client.tuple.Tuple;
-import io.vertikv.sql.pg.SqlOptions;
-import io.vertikv.sql.pg.SqlServer;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.StringReader;
 import java.security.SecureRandom;
@@ -48,12 +43,7 @@ class SqlConcurrencyTest {
 
   @BeforeEach
   void connect() throws SQLException {
-    Vertx vertx = node.node().vertx();
-    SqlServer second = new SqlServer(new SqlOptions("127.0.0.1", 0, 20, 60_000, 1 << 28, null, false, false, System::nanoTime),
-        user -> VertikvClient.connect(vertx, TcpOptions.of("127.0.0.1:" + node.node().port()), user),
-        new SecureRandom());
-    vertx.deployVerticle(second).await();
-    secondPort = second.port();
+    secondPort = node.startServer(new SecureRandom());
     here = node.connect();
     there = SqlNode.connect(secondPort, "");
     run(here, "create table t (id int primary key, v int)", "insert into t values (1, 0), (2, 0)");

@@ -1,10 +1,18 @@
 package io.vertikv.proof.sql;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertikv.client.BlockingClient;
+import io.vertikv.client.ClientOptions;
 import io.vertikv.client.VertikvClient;
+import io.vertikv.client.tcp.TcpOptions;
 import io.vertikv.embedded.Vertikv;
 import io.vertikv.embedded.VertikvOptions;
 import io.vertikv.proof.run.ChaosPorts;
+import io.vertikv.server.metrics.SqlMeters;
+import io.vertikv.sql.login.RemoteCluster;
+import io.vertikv.sql.pg.SqlOptions;
+import io.vertikv.sql.pg.SqlServer;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.Connection;
@@ -18,6 +26,7 @@ import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.random.RandomGenerator;
 
 /** A node with SQL in this process, and JDBC connections to it. */
 final class SqlNode implements AutoCloseable {
@@ -42,6 +51,16 @@ final class SqlNode implements AutoCloseable {
   }
 
   int port() { return port; }
+
+  /** Starts a server that reaches this node over TCP, as sql-server does, and returns its port. */
+  int startServer(RandomGenerator random) { return startServer(node.vertx(), ClientOptions.defaults(), random, "127.0.0.1:" + node.port()); }
+
+  static int startServer(Vertx vertx, ClientOptions account, RandomGenerator random, String... nodes) {
+    SqlServer server = new SqlServer(new SqlOptions("127.0.0.1", 0, 20, 60_000, 1 << 28, null, false, true, false),
+        new RemoteCluster(vertx, TcpOptions.of(nodes), account), new SqlMeters(new SimpleMeterRegistry(), () -> -1, _ -> {}), random);
+    vertx.deployVerticle(server).await();
+    return server.port();
+  }
 
   Vertikv node() { return node; }
 

@@ -7,12 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawRange;
 import io.vertikv.client.Scan;
-import io.vertikv.client.VertikvClient;
-import io.vertikv.client.tcp.TcpOptions;
 import io.vertikv.client.tuple.Tuple;
 import io.vertikv.proof.copy.BackupRun;
-import io.vertikv.sql.pg.SqlOptions;
-import io.vertikv.sql.pg.SqlServer;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -43,12 +39,8 @@ class SqlRestoreTest {
   @BeforeEach
   void start() throws SQLException {
     node = new SqlNode();
-    SqlServer second = new SqlServer(new SqlOptions("127.0.0.1", 0, 20, 60_000, 1 << 28, null, false, false, System::nanoTime),
-        user -> VertikvClient.connect(node.node().vertx(), TcpOptions.of("127.0.0.1:" + node.node().port()), user),
-        new Random(1));
-    node.node().vertx().deployVerticle(second).await();
     one = node.connect();
-    other = SqlNode.connect(second.port(), "");
+    other = SqlNode.connect(node.startServer(new Random(1)), "");
     run(one, SCHEMA);
   }
 

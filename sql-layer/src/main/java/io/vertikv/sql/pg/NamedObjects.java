@@ -5,53 +5,50 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
-/** The prepared statements or the portals of a connection, within a limit on the size of the messages that have made them. */
+/** The prepared statements or the portals of a connection. */
 final class NamedObjects<T> {
-  /** Each counts as at least so large. */
-  private static final int OVERHEAD_BYTES = 512;
-  private static final long BYTES_MAX = 2 << 20;
+  private static final int COUNT_MAX = 10_000;
 
-  private record Held<T>(T object, int bytes) {}
-
-  private final Map<String, Held<T>> held = new HashMap<>();
+  private final Map<String, T> held = new HashMap<>();
   private final String kind;
   private final SqlState unknown;
   private final SqlState duplicate;
-  private final Consumer<T> onRemoval;
-  private long bytes;
+  private final Consumer<T> close;
 
-  NamedObjects(String kind, SqlState unknown, SqlState duplicate, Consumer<T> onRemoval) {
+  NamedObjects(String kind, SqlState unknown, SqlState duplicate, Consumer<T> close) {
     this.kind = kind;
     this.unknown = unknown;
     this.duplicate = duplicate;
-    this.onRemoval = onRemoval;
+    this.close = close;
   }
 
-  /** The one without a name is replaced, and is limited only as its message is. */
-  void put(String name, T object, int messageBytes) {
+  /** The one without a name is replaced. An object that is refused is closed. */
+  void put(String name, T object) {
     if (name.isEmpty()) remove(name);
-    if (held.containsKey(name)) throw duplicate.error(kind + " \"" + name + "\" already exists");
-    int size = name.isEmpty() ? 0 : Math.max(OVERHEAD_BYTES, messageBytes);
-    if (bytes + size > BYTES_MAX)
-      throw SqlState.PROGRAM_LIMIT_EXCEEDED
-          .error("the named " + kind + "s of a connection may take " + BYTES_MAX + " bytes");
-    bytes += size;
-    held.put(name, new Held<>(object, size));
+    if ((name.isEmpty() || held.size() < COUNT_MAX) && held.putIfAbsent(name, object) == null) return;
+    close.accept(object);
+    throw held.containsKey(name) ? duplicate.error(kind + " \"" + name + "\" already exists")
+        : SqlState.PROGRAM_LIMIT_EXCEEDED.error("a connection may have " + COUNT_MAX + " " + kind + "s");
   }
 
   T get(String name) {
-    Held<T> found = held.get(name);
+    T found = held.get(name);
     if (found == null) throw unknown.error(kind + " \"" + name + "\" does not exist");
-    return found.object;
+    return found;
   }
 
   void remove(String name) {
-    Held<T> removed = held.remove(name);
-    if (removed == null) return;
-    bytes -= removed.bytes;
-    onRemoval.accept(removed.object);
+    if (held.containsKey(name)) removeExisting(name);
   }
 
-  void clear() { List.copyOf(held.keySet()).forEach(this::remove); }
+  void removeExisting(String name) {
+    close.accept(get(name));
+    held.remove(name);
+  }
+
+  void removeIf(Predicate<T> unwanted) {
+    for (String name : List.copyOf(held.keySet())) if (unwanted.test(held.get(name))) removeExisting(name);
+  }
 }

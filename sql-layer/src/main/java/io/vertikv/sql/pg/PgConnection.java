@@ -3,10 +3,11 @@ package io.vertikv.sql.pg;
 import io.vertikv.client.VertikvClient;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.login.ClusterLogin;
+import io.vertikv.sql.login.ListedSession;
+import io.vertikv.sql.memory.ConnectionMemory;
 import io.vertikv.sql.runtime.SqlContext;
 import io.vertikv.sql.runtime.SqlNotices;
-import io.vertikv.sql.runtime.SqlRole;
-import io.vertikv.sql.runtime.SqlRoles;
 import io.vertikv.sql.session.SqlSession;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.Waits;
@@ -19,7 +20,6 @@ import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +32,7 @@ final class PgConnection {
   private static final int GSS_REQUEST = 80_877_104;
   private static final long LOGIN_MILLIS_MAX = 10_000;
   private static final long KEEP_ALIVE_MILLIS = 10_000;
+  private static final long LISTING_MILLIS = 1_000;
 
   private final SqlServer server;
   private final SqlServer.Shared shared;
@@ -40,6 +41,7 @@ final class PgConnection {
   private final Waits waits;
   private final MessageInbox in;
   private final MessageOutbox out;
+  private final ConnectionMemory memory;
   private final int secret;
   private final Promise<Void> ended = Promise.promise();
   private long loginTimer;
@@ -55,6 +57,7 @@ final class PgConnection {
     this.loop = loop;
     this.socket = socket;
     waits = new Waits(loop.owner());
+    memory = new ConnectionMemory(shared.memory());
     in = new MessageInbox(socket, loop, shared.messageBudget(), this::opens);
     out = new MessageOutbox(socket, waits);
     secret = shared.random().nextInt();
@@ -89,7 +92,10 @@ final class PgConnection {
   }
 
   private void close(SqlError why) {
-    if (why != null) out.last(why);
+    if (why != null) {
+      if (why.state() != SqlState.CONNECTION_FAILURE) shared.monitor().failed(why.state());
+      out.last(why);
+    }
     socket.close();
   }
 
@@ -107,13 +113,17 @@ final class PgConnection {
     else {
       if (shared.options().requiresTls() && !socket.isSsl())
         throw SqlState.INVALID_AUTHORIZATION_SPECIFICATION.error("this server accepts only connections with TLS");
-      login = new PgLogin(code, message, !isLocal(socket.remoteAddress()));
+      login = new PgLogin(code, message);
       server.startThread(this);
       return true;
     }
     if (code == GSS_REQUEST && askedForTls) throw PgMessage.violation("a request for encryption was repeated");
     askedForTls |= code == TLS_REQUEST;
     return false;
+  }
+
+  private static String address(SocketAddress address) {
+    return (address.hostAddress().contains(":") ? "[" + address.hostAddress() + "]" : address.hostAddress()) + ":" + address.port();
   }
 
   private static boolean isLocal(SocketAddress peer) {
@@ -126,6 +136,7 @@ final class PgConnection {
       try {
         serve(id);
       } finally {
+        memory.close();
         loop.runOnContext(_ -> {
           watch.remove(watched);
           in.release();
@@ -133,27 +144,31 @@ final class PgConnection {
         });
       }
     });
-    watched = watch.add(thread, waits);
+    watched = watch.add(thread, waits, this::end);
     thread.start();
     return ended.future();
   }
 
   private void serve(int id) {
     SqlError reason = null;
-    VertikvClient client = null;
+    String peer = address(socket.remoteAddress());
+    ListedSession listed = new ListedSession(loop, shared.cluster(), shared.preferredNode(),
+        new ListedSession.Applicant(login.user(), peer, address(socket.localAddress()), !isLocal(socket.remoteAddress()), shared.options().clearText()), this::end);
+    ClusterLogin user = new ClusterLogin(listed, waits);
+    long listing = loop.owner().setPeriodic(LISTING_MILLIS, _ -> loop.runOnContext(_ -> listed.tick()));
     SqlSession session = null;
     try {
-      SessionSettings settings = new SessionSettings(login.settings(), Map.of("session_authorization", login.user(), "default_transaction_isolation", shared.options().readCommitted() ? "read committed" : "serializable"));
-      client = login.authenticate(in, out, waits, shared.store());
+      VertikvClient client = login.authenticate(in, out, user, shared.random());
+      SessionSettings settings = new SessionSettings(login.settings(), Map.of("session_authorization", login.user(),
+          "default_transaction_isolation", shared.options().readCommitted() ? "read committed" : "serializable",
+          "is_superuser", user.current().isAdministrator() ? "on" : "off", "max_connections", Integer.toString(shared.options().connectionsMax())));
+      user.name(settings.get("application_name"));
       loop.owner().cancelTimer(loginTimer);
       out.send('K', body -> body.appendInt(id).appendInt(secret));
       SqlContext context = new SqlContext(login.user(), id, settings, shared.counters().through(client.raw(), waits),
-          waits, shared.options().memoryBytes(), new LinkedHashMap<>(), InstantSource.system(), shared.random(), new SqlRoles() { // SKELETON
- @Override public SqlRole current() { return new SqlRole(login.user(), login.user().equals("default"), false); }
- @Override public List<SqlRole> all() { return List.of(current(), new SqlRole("default", true, false)).stream().distinct().toList(); }
-}, new SqlNotices(settings, out::notice));
+          waits, memory, new LinkedHashMap<>(), InstantSource.system(), shared.random(), user, new SqlNotices(settings, out::notice));
       session = new SqlSession(context, client.raw(), shared.catalogs(), shared.transactions(), context.notices()::warning);
-      serve(session);
+      serve(session, new StatementMeter(shared.monitor(), context, user, peer));
     } catch (ConnectionEnded end) {
       reason = end.reason();
     } catch (SqlError failure) {
@@ -162,14 +177,15 @@ final class PgConnection {
       in.end(SqlState.CONNECTION_FAILURE.error("the session has ended"));
       close(reason);
       if (session != null) session.close();
-      if (client != null) client.close();
+      loop.owner().cancelTimer(listing);
+      user.close();
     }
   }
 
-  private void serve(SqlSession session) {
+  private void serve(SqlSession session, StatementMeter meter) {
     long timer = loop.owner().setPeriodic(KEEP_ALIVE_MILLIS, _ -> session.keepAlive());
     try {
-      new QueryProtocol(in, out, session, watched).serve();
+      new QueryProtocol(in, out, session, watched, meter).serve();
     } finally {
       loop.owner().cancelTimer(timer);
     }

@@ -2,6 +2,7 @@ package io.vertikv.sql.pg;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.memory.ConnectionMemory;
 import io.vertikv.sql.session.SqlSession;
 import io.vertikv.sql.session.StatementResult;
 import io.vertikv.sql.text.SqlParser;
@@ -11,6 +12,7 @@ import io.vertikv.sql.type.BoundParameters;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.Description;
 import io.vertikv.sql.type.ResultColumn;
+import io.vertikv.sql.type.SqlValues;
 import io.vertikv.sql.type.TextForm;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,72 +25,32 @@ import org.slf4j.LoggerFactory;
 final class QueryProtocol {
   private static final Logger LOG = LoggerFactory.getLogger(QueryProtocol.class);
 
-  private static final class Prepared {
-    private final SqlStatement statement;
-    /** Once the client has been told types, they hold. */
-    private List<ColumnType> types;
-    private List<ResultColumn> toldColumns;
-
-    Prepared(SqlStatement statement, List<ColumnType> types) {
-      this.statement = statement;
-      this.types = types;
-    }
-  }
-
-  private final class Portal implements BoundParameters {
-    private final Prepared prepared;
-    private final List<byte[]> values;
-    private final Formats valueFormats;
-    private final Formats formats;
-    /** The client waits for the description, which is sent with the result. */
-    private boolean describes;
-    private List<ResultColumn> expected;
-    private StatementResult result;
-
-    Portal(Prepared prepared, List<byte[]> values, Formats valueFormats, Formats formats) {
-      this.prepared = prepared;
-      this.values = values;
-      this.valueFormats = valueFormats;
-      this.formats = formats;
-    }
-
-    @Override
-    public List<ColumnType> declaredTypes() { return prepared.types; }
-
-    @Override
-    public List<ResultColumn> expectedColumns() { return expected; }
-
-    @Override
-    public Object value(int index, ColumnType type) {
-      if (index >= values.size()) throw SqlState.UNDEFINED_PARAMETER.error("there is no parameter $" + (index + 1));
-      byte[] bytes = values.get(index);
-      if (bytes == null) return null;
-      return valueFormats.isBinary(index)
-          ? BinaryForm.read(type, bytes)
-          : TextForm.read(type, TextForm.utf8(bytes), session.settings().zone());
-    }
-  }
+  /** Of a message while it is handled: its text, a literal, the statement's own text, and what they are built in. */
+  private static final long MESSAGE_COPIES = 5;
+  private static final long OBJECT_BYTES = 256;
 
   private final MessageInbox in;
   private final MessageOutbox out;
   private final SqlSession session;
   private final StatementWatch.Watched watched;
-  private final NamedObjects<Prepared> statements = new NamedObjects<>("prepared statement",
-      SqlState.INVALID_SQL_STATEMENT_NAME,
-      SqlState.DUPLICATE_PREPARED_STATEMENT, _ -> {});
-  private final NamedObjects<Portal> portals = new NamedObjects<>("portal", SqlState.INVALID_CURSOR_NAME,
-      SqlState.DUPLICATE_CURSOR,
-      portal -> {
-        if (portal.result != null) portal.result.close();
-      });
+  private final StatementMeter meter;
+  private final ConnectionMemory memory;
+  private final NamedStatements named;
+  private final NamedObjects<PreparedQuery> statements;
+  private final NamedObjects<Portal> portals;
   /** After an error in an extended query, messages are dropped until Sync. */
   private boolean skips;
 
-  QueryProtocol(MessageInbox in, MessageOutbox out, SqlSession session, StatementWatch.Watched watched) {
+  QueryProtocol(MessageInbox in, MessageOutbox out, SqlSession session, StatementWatch.Watched watched, StatementMeter meter) {
     this.in = in;
     this.out = out;
     this.session = session;
     this.watched = watched;
+    this.meter = meter;
+    memory = meter.context().memory();
+    named = new NamedStatements(session, memory);
+    statements = named.statements;
+    portals = named.portals;
   }
 
   /** Returns when the client says goodbye. */
@@ -103,29 +65,37 @@ final class QueryProtocol {
         fail(failure);
       } catch (ConnectionEnded ended) {
         throw ended;
-      } catch (RuntimeException | StackOverflowError defect) {
+      } catch (StackOverflowError _) {
+        fail(SqlState.STATEMENT_TOO_COMPLEX.error("stack depth limit exceeded"));
+      } catch (RuntimeException defect) {
         fail(new SqlError(SqlState.INTERNAL_ERROR, "internal error: " + defect, defect));
       }
+      memory.current().close();
       watched.end();
       if (endsExchange) ready();
     }
   }
 
   private void fail(SqlError failure) {
-    if (failure.state() == SqlState.CONNECTION_FAILURE || failure.state() == SqlState.ADMIN_SHUTDOWN)
+    if (failure.state() == SqlState.CONNECTION_FAILURE || failure.state() == SqlState.ADMIN_SHUTDOWN || failure.state() == SqlState.INVALID_PASSWORD)
       throw new ConnectionEnded(failure);
     if (failure.state() == SqlState.INTERNAL_ERROR) LOG.error("a SQL statement has failed", failure);
     watched.end();
     session.fail();
     skips = true;
+    memory.current().close();
+    portals.remove("");
+    meter.monitor().failed(failure.state());
     out.error(failure);
     // A client that sends COPY data, or has sent Flush, waits for nothing else.
     out.flush();
   }
 
   private void ready() {
+    boolean isIdle = session.status() == SqlSession.Status.IDLE;
+    if (isIdle) named.idle(!skips);
     skips = false;
-    if (session.status() == SqlSession.Status.IDLE) portals.clear();
+    watched.idle(session.settings().millis(isIdle ? "idle_session_timeout" : "idle_in_transaction_session_timeout"), !isIdle);
     session.settings()
         .report((name, value) -> out.send('S', body -> MessageOutbox.string(MessageOutbox.string(body, name), value)));
     out.send('Z', body -> body.appendByte((byte) session.status().code()));
@@ -134,6 +104,7 @@ final class QueryProtocol {
 
   private void handle(PgMessage message) {
     watched.begin(session.settings().timeoutMillis());
+    if (message.type() != 'd') memory.current().hold(OBJECT_BYTES + MESSAGE_COPIES * message.size());
     switch (message.type()) {
       case 'Q' -> query(message);
       case 'P' -> parse(message);
@@ -156,32 +127,50 @@ final class QueryProtocol {
     message.end();
     statements.remove("");
     portals.remove("");
-    List<SqlStatement> all = SqlParser.parse(text);
+    List<SqlStatement> all = parse(text);
     for (int i = 0; i < all.size(); i++) {
       if (i > 0) watched.begin(session.settings().timeoutMillis());
       boolean last = i == all.size() - 1;
-      StatementResult result = run(all.get(i), BoundParameters.NONE, last);
+      SqlStatement statement = all.get(i);
+      long parsedBytes = memory.current().held();
+      meter.time(statement, () -> answer(statement, last));
+      memory.current().resize(parsedBytes);
+    }
+  }
+
+  private void answer(SqlStatement statement, boolean last) {
+    StatementResult result = run(statement, BoundParameters.NONE, last);
+    try {
       if (result.columns() != null) out.rowDescription(result.columns(), Formats.TEXT);
       sendRows(result, Formats.TEXT, 0);
-      if (last) session.sync();
-      out.complete(result.tag());
+    } finally {
+      result.discard();
     }
+    if (last) session.sync();
+    out.complete(result.tag());
+  }
+
+  private List<SqlStatement> parse(String text) {
+    List<SqlStatement> all = SqlParser.parse(text, memory.current()::hold);
+    // The builders are gone.
+    memory.current().release(2L * text.length());
+    return all;
   }
 
   private void parse(PgMessage message) {
     String name = message.string();
-    List<SqlStatement> all = SqlParser.parse(message.string());
+    List<SqlStatement> all = parse(message.string());
     if (all.size() > 1) throw SqlState.SYNTAX_ERROR.error("cannot insert multiple commands into a prepared statement");
     List<ColumnType> types = new ArrayList<>();
     for (int left = message.count(); left > 0; left--) types.add(ColumnType.ofOid(message.integer()));
     message.end();
-    statements.put(name, new Prepared(all.getFirst(), types), message.size());
+    statements.put(name, new PreparedQuery(all.getFirst(), types, memory.current().handOver()));
     out.send('1');
   }
 
   private void bind(PgMessage message) {
     String name = message.string();
-    Prepared prepared = statements.get(message.string());
+    PreparedQuery prepared = statements.get(message.string());
     Formats valueFormats = Formats.read(message);
     List<byte[]> values = new ArrayList<>();
     for (int left = message.count(); left > 0; left--) {
@@ -191,13 +180,22 @@ final class QueryProtocol {
     valueFormats.requireFor(values.size());
     Formats formats = Formats.read(message);
     message.end();
-    int needed = Math.max(prepared.types.size(),
-        prepared.statement instanceof SqlStatement.Data data ? data.parameters() : 0);
+    SqlStatement query = prepared.statement instanceof SqlStatement.Declare declare ? declare.query() : prepared.statement;
+    int needed = Math.max(prepared.types.size(), query instanceof SqlStatement.Data data ? data.parameters() : 0);
     if (values.size() != needed)
       throw PgMessage.violation(
           "bind message supplies " + values.size() + " parameters, but the prepared statement requires " + needed);
-    portals.put(name, new Portal(prepared, values, valueFormats, formats), message.size());
+    // A named portal may outlast its statement.
+    memory.current().resize(OBJECT_BYTES + 2 * SqlValues.bytes(values) + name.length() + (name.isEmpty() ? 0 : prepared.memory.held()));
+    portals.put(name, new Portal(prepared, (index, type) -> value(values, valueFormats, index, type), formats, memory.current().handOver()));
     out.send('2');
+  }
+
+  private Object value(List<byte[]> values, Formats formats, int index, ColumnType type) {
+    if (index >= values.size()) throw SqlState.UNDEFINED_PARAMETER.error("there is no parameter $" + (index + 1));
+    byte[] bytes = values.get(index);
+    if (bytes == null) return null;
+    return formats.isBinary(index) ? BinaryForm.read(type, bytes) : TextForm.read(type, TextForm.utf8(bytes), session.settings().zone());
   }
 
   private void describe(PgMessage message) {
@@ -209,8 +207,8 @@ final class QueryProtocol {
     else throw PgMessage.violation("invalid DESCRIBE message subtype " + (int) kind);
   }
 
-  private void describe(Prepared prepared) {
-    Description description = session.describe(prepared.statement, prepared.types);
+  private void describe(PreparedQuery prepared) {
+    Description description = named.describe(prepared.statement, prepared.types);
     prepared.types = description.parameters();
     prepared.toldColumns = description.columns();
     out.send('t', body -> {
@@ -222,13 +220,13 @@ final class QueryProtocol {
 
   /** If the portal runs next, its result describes it, which saves a look at the catalog's version. */
   private void describe(Portal portal, String name) {
-    Prepared prepared = portal.prepared;
+    PreparedQuery prepared = portal.prepared;
     PgMessage next = in.peek();
     portal.describes = portal.result == null && prepared.statement instanceof SqlStatement.Data && next != null
         && next.executes(name);
     if (portal.describes) return;
     prepared.toldColumns = portal.result == null
-        ? session.describe(prepared.statement, prepared.types).columns()
+        ? named.describe(prepared.statement, prepared.types).columns()
         : portal.result.columns();
     out.rowDescription(prepared.toldColumns, portal.formats);
   }
@@ -237,18 +235,32 @@ final class QueryProtocol {
     Portal portal = portals.get(message.string());
     int rowsMax = message.integer();
     message.end();
-    if (portal.result == null) start(portal);
-    else session.requireNotFailed();
-    if (sendRows(portal.result, portal.formats, rowsMax)) out.complete(portal.result.tag());
-    else out.send('s');
+    if (portal.result == null) {
+      // The wait for the next message is not the statement's.
+      in.peek();
+      meter.time(portal.prepared.statement, () -> {
+        start(portal);
+        send(portal, rowsMax);
+      });
+    } else {
+      session.requireNotFailed();
+      send(portal, rowsMax);
+    }
+  }
+
+  private void send(Portal portal, int rowsMax) {
+    if (sendRows(portal.result, portal.formats, rowsMax)) {
+      portal.memory.resize(portal.boundBytes);
+      out.complete(portal.result.tag());
+    } else out.send('s');
   }
 
   private void start(Portal portal) {
-    Prepared prepared = portal.prepared;
+    PreparedQuery prepared = portal.prepared;
     // A client cannot wait for this result before it has sent Sync or Flush.
     PgMessage next = in.peek();
     portal.expected = portal.describes ? null : prepared.toldColumns;
-    portal.result = run(prepared.statement, portal, next != null && next.type() == 'S');
+    portal.result = memory.within(portal.memory, () -> run(prepared.statement, portal, next != null && next.type() == 'S'));
     if (portal.result.columns() != null) portal.formats.requireFor(portal.result.columns().size());
     if (!portal.describes) return;
     prepared.toldColumns = portal.result.columns();
@@ -273,20 +285,8 @@ final class QueryProtocol {
   }
 
   private StatementResult run(SqlStatement statement, BoundParameters parameters, boolean last) {
-    return switch (statement) {
-      case SqlStatement.Copy copy ->
-        new StatementResult(
-            "COPY " + (copy.table() == null ? copyOut(copy, last) : session.copyIn(copy, this::beginCopyIn)));
-      case SqlStatement.Deallocate(String name, boolean discards) -> {
-        session.requireNotFailed();
-        if (name == null) statements.clear();
-        else statements.remove(name);
-        if (discards) session.settings().reset();
-        if (discards) session.unlockAll();
-        yield new StatementResult(discards ? "DISCARD ALL" : name == null ? "DEALLOCATE ALL" : "DEALLOCATE");
-      }
-      default -> session.run(statement, parameters, last);
-    };
+    if (!(statement instanceof SqlStatement.Copy copy)) return named.run(statement, parameters, last);
+    return new StatementResult("COPY " + (copy.table() == null ? copyOut(copy, last) : session.copyIn(copy, this::beginCopyIn)));
   }
 
   private void announceCopy(char type, int columns) {

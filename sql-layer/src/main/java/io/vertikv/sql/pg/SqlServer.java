@@ -1,9 +1,9 @@
 package io.vertikv.sql.pg;
 
-import io.vertikv.client.ClientOptions;
-import io.vertikv.client.VertikvClient;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.login.ClusterAccess;
+import io.vertikv.sql.memory.SqlMemory;
 import io.vertikv.sql.session.CatalogCache;
 import io.vertikv.sql.store.SharedStore;
 import io.vertikv.sql.store.StoredCounters;
@@ -11,11 +11,11 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 
 /**
@@ -25,28 +25,27 @@ import java.util.random.RandomGenerator;
 public final class SqlServer extends VerticleBase {
   /** H2 parses and computes by recursion. */
   private static final long STACK_BYTES = 4 << 20;
+  /** Large messages may take this part of the memory limit while they arrive, on top of it. */
+  private static final int MESSAGES_PART = 3;
 
   /** What the connections share. */
-  record Shared(SqlOptions options, Function<ClientOptions, Future<VertikvClient>> store, RandomGenerator random,
+  record Shared(SqlOptions options, ClusterAccess cluster, SqlMonitor monitor, RandomGenerator random,
       CatalogCache catalogs, SharedStore transactions,
-      StoredCounters counters, Semaphore messageBudget) {}
+      StoredCounters counters, Semaphore messageBudget, SqlMemory memory, AtomicInteger preferredNode) {}
 
   private final Shared shared;
   /** Those that have a thread, by the number that clients know them by. */
-  private final Map<Integer, PgConnection> connections = new HashMap<>();
+  private final Map<Integer, PgConnection> connections = new ConcurrentHashMap<>();
   private StatementWatch watch;
   private NetServer server;
   private int lastId;
   private boolean stopping;
 
-  /**
-   * @param store connects to the cluster as a user
-   * @param random one that nobody can foretell; any thread
-   */
-  public SqlServer(SqlOptions options, Function<ClientOptions, Future<VertikvClient>> store, RandomGenerator random) {
-    int budget = Math.clamp(options.memoryBytes(), MessageInbox.MESSAGE_BYTES_MAX, Integer.MAX_VALUE);
-    shared = new Shared(options, store, random, new CatalogCache(), new SharedStore(options.readCommitted(), 2 * options.memoryBytes(), options.nanos()), new StoredCounters(random),
-        new Semaphore(budget));
+  /** @param random an unpredictable one; any thread */
+  public SqlServer(SqlOptions options, ClusterAccess cluster, SqlMonitor monitor, RandomGenerator random) {
+    int budget = Math.clamp(options.memoryBytes() / MESSAGES_PART, MessageInbox.MESSAGE_BYTES_MAX, Integer.MAX_VALUE);
+    shared = new Shared(options, cluster, monitor, random, new CatalogCache(), new SharedStore(options.readCommitted(), options.memoryBytes(), monitor::nanoTime), new StoredCounters(random),
+        new Semaphore(budget), new SqlMemory(options.memoryBytes()), new AtomicInteger());
   }
 
   @Override
@@ -57,6 +56,11 @@ public final class SqlServer extends VerticleBase {
     return server.connectHandler(socket -> new PgConnection(this, shared, context, socket).begin())
         .listen(shared.options.port(), shared.options.host());
   }
+
+  /** Any thread. */
+  public int connections() { return connections.size(); }
+
+  public SqlMemory memory() { return shared.memory; }
 
   /** Once it has started. */
   public int port() { return server.actualPort(); }

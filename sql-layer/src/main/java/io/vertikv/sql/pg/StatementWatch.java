@@ -10,6 +10,7 @@ import java.lang.management.MemoryType;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Stops statements that take too long or too much memory. H2 does not count what it holds, so the watch goes by the heap: it stops
@@ -25,6 +26,8 @@ final class StatementWatch {
   final class Watched {
     private final Thread thread;
     private final Waits waits;
+    private final Consumer<SqlError> end;
+    private boolean inTransaction;
     /** Odd while a statement runs. */
     private volatile long phase;
     private volatile long limitMillis;
@@ -34,7 +37,8 @@ final class StatementWatch {
     private long heapAtLeast;
     private long allocatedAtStart;
 
-    private Watched(Thread thread, Waits waits) {
+    private Watched(Thread thread, Waits waits, Consumer<SqlError> end) {
+      this.end = end;
       this.thread = thread;
       this.waits = waits;
     }
@@ -47,7 +51,14 @@ final class StatementWatch {
 
     synchronized void end() {
       phase += phase & 1;
+      limitMillis = 0;
       waits.resume();
+    }
+
+    /** The connection ends unless a message comes in time. @param millisMax 0: no limit */
+    synchronized void idle(long millisMax, boolean hasTransaction) {
+      limitMillis = millisMax;
+      inTransaction = hasTransaction;
     }
 
     /** Any thread. Does nothing between statements. */
@@ -56,13 +67,20 @@ final class StatementWatch {
     }
 
     private synchronized void look() {
-      if ((phase & 1) == 0) return;
+      if (limitMillis == 0) return;
       if (phase != seenPhase) {
         seenPhase = phase;
         millis = 0;
         heapAtLeast = Long.MAX_VALUE;
         allocatedAtStart = threads.getThreadAllocatedBytes(thread.threadId());
       } else millis += TICK_MILLIS;
+      if ((phase & 1) == 1) lookAtStatement();
+      else if (millis >= limitMillis) end.accept(inTransaction
+          ? SqlState.IDLE_IN_TRANSACTION_SESSION_TIMEOUT.error("terminating connection due to idle-in-transaction timeout")
+          : SqlState.IDLE_SESSION_TIMEOUT.error("terminating connection due to idle-session timeout"));
+    }
+
+    private void lookAtStatement() {
       long heap = heap();
       heapAtLeast = Math.min(heapAtLeast, heap);
       if (millis >= limitMillis) stop(SqlState.QUERY_CANCELED.error("canceling statement due to statement timeout"));
@@ -90,9 +108,9 @@ final class StatementWatch {
 
   private long heap() { return longLived.stream().mapToLong(pool -> pool.getUsage().getUsed()).sum(); }
 
-  Watched add(Thread thread, Waits waits) {
+  Watched add(Thread thread, Waits waits, Consumer<SqlError> end) {
     if (all.isEmpty()) timer = vertx.setPeriodic(TICK_MILLIS, _ -> all.forEach(Watched::look));
-    Watched watched = new Watched(thread, waits);
+    Watched watched = new Watched(thread, waits, end);
     all.add(watched);
     return watched;
   }

@@ -1,5 +1,6 @@
 package io.vertikv.sql.runtime;
 
+import io.vertikv.sql.memory.ConnectionMemory;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.StoredCounters;
 import io.vertikv.sql.store.Waits;
@@ -10,8 +11,10 @@ import java.util.random.RandomGenerator;
 /**
  * What statements need of their connection.
  *
- * @param memoryBytes what one statement may take
  * @param currentValues the last number that each sequence has given, by the id of its counter; the latest is the last
  */
 public record SqlContext(String user, int processId, SessionSettings settings, StoredCounters.Access counters, Waits waits,
-    long memoryBytes, LinkedHashMap<Long, Long> currentValues, InstantSource clock, RandomGenerator random, SqlRoles roles, SqlNotices notices) {}
+    ConnectionMemory memory, LinkedHashMap<Long, Long> currentValues, InstantSource clock, RandomGenerator random, SqlRoles roles, SqlNotices notices) {
+  /** What all connections together may take. */
+  public long memoryBytes() { return memory.limit(); }
+}

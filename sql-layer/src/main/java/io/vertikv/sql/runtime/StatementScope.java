@@ -2,6 +2,7 @@ package io.vertikv.sql.runtime;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.memory.MemoryLease;
 import io.vertikv.sql.schema.CatalogObject;
 import io.vertikv.sql.schema.Privilege;
 import io.vertikv.sql.schema.Relation;
@@ -28,12 +29,14 @@ public final class StatementScope {
   private final Instant transactionStart;
   private final Instant statementStart;
   private final Map<Object, Object> shared = new HashMap<>();
+  private final MemoryLease memory;
   private SqlCatalog catalog;
   private long heldBytes;
 
   public StatementScope(SqlContext context, SqlEngine engine, SqlCatalog catalog, StoreTransaction transaction, Instant transactionStart) {
     this.context = context;
     this.engine = engine;
+    memory = context.memory().current();
     this.catalog = catalog;
     this.transaction = transaction;
     this.transactionStart = transactionStart;
@@ -115,12 +118,15 @@ public final class StatementScope {
 
   /** Before memory is kept for longer than one row. It counts until it is released, or the statement ends. */
   public void hold(long bytes) {
+    memory.hold(bytes);
     heldBytes += bytes;
-    if (heldBytes > context.memoryBytes()) throw SqlState.OUT_OF_MEMORY.error("out of memory: the statement needs more than sql.memory");
   }
 
-  public void release(long bytes) { heldBytes -= bytes; }
+  public void release(long bytes) {
+    memory.release(bytes);
+    heldBytes -= bytes;
+  }
 
   /** Whether memory that only saves time may be held. */
-  public boolean canSpare(long bytes) { return heldBytes + bytes < context.memoryBytes() / 2; }
+  public boolean canSpare(long bytes) { return context.memory().canSpare(bytes); }
 }

@@ -124,7 +124,7 @@ final class SqlTransaction {
   StatementResult run(SqlStatement.Data statement, BoundParameters parameters) {
     if (statement.changes()) finishResults();
     StatementResult result = statement(false, scope -> {
-      StatementResult rows = new StatementResult(statement.verb(), engine.statements().run(scope, statement, parameters));
+      StatementResult rows = new StatementResult(statement.verb(), engine.statements().run(scope, statement, parameters), context.memory().current());
       if (statement.changes() || statement.locks()) rows.readAll();
       else rows.readAhead();
       if (!rows.isComplete()) rows.goOnLater(store);

@@ -2,8 +2,10 @@ package io.vertikv.sql.session;
 
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.execution.Statements;
+import io.vertikv.sql.memory.MemoryLease;
 import io.vertikv.sql.store.StoreTransaction;
 import io.vertikv.sql.type.ResultColumn;
+import io.vertikv.sql.type.SqlValues;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -12,7 +14,6 @@ import java.util.function.Supplier;
 /** What a statement returns. Its rows may still be in the store, and can then be read only while its transaction lasts. */
 public final class StatementResult {
   private static final int AHEAD_BYTES_MAX = 256 << 10;
-  private static final int VALUE_BYTES = 32;
 
   private final String verb;
   private final boolean counts;
@@ -20,6 +21,8 @@ public final class StatementResult {
   private final Deque<Object[]> ahead = new ArrayDeque<>();
   private Supplier<Object[]> source;
   private Runnable atEnd = () -> {};
+  /** Null if the rows were given at once. */
+  private MemoryLease memory;
   private boolean lost;
   private long count;
 
@@ -33,7 +36,9 @@ public final class StatementResult {
     ahead.addAll(rows);
   }
 
-  StatementResult(String verb, Statements.Outcome source) {
+  /** @param memory counts the rows that are read before the client takes them */
+  public StatementResult(String verb, Statements.Outcome source, MemoryLease memory) {
+    this.memory = memory;
     this.verb = verb;
     counts = !verb.equals("EXPLAIN");
     columns = source.columns();
@@ -49,41 +54,52 @@ public final class StatementResult {
 
   /** Null after the last. */
   public Object[] next() {
-    if (ahead.isEmpty()) readOne();
     Object[] row = ahead.poll();
+    if (row == null) row = read();
+    else if (memory != null) memory.release(SqlValues.bytes(row));
     if (row != null) count++;
     return row;
   }
 
-  private boolean readOne() {
-    if (lost) throw SqlState.INVALID_CURSOR_NAME.error("the transaction of this portal has ended");
-    Object[] row = source == null ? null : source.get();
+  private Object[] read() {
+    if (lost) throw SqlState.INVALID_CURSOR_NAME.error("this portal has failed, or its transaction has ended");
+    if (source == null) return null;
+    // A failure leaves it lost, so that no row is skipped after a return to a savepoint.
+    lost = true;
+    Object[] row = source.get();
+    lost = false;
     if (row == null) end();
-    else ahead.add(row);
-    return row != null;
+    return row;
   }
 
-  /** Reads the first rows, so that a short result is known before the client sees any of it. */
-  void readAhead() {
-    for (long bytes = 0; bytes < AHEAD_BYTES_MAX && readOne(); bytes += VALUE_BYTES) {
-      for (Object value : ahead.getLast())
-        bytes += value instanceof String text
-            ? VALUE_BYTES + text.length()
-            : value instanceof byte[] raw ? raw.length : VALUE_BYTES;
+  private void readAhead(long bytesMax) {
+    Object[] row;
+    for (long total = 0; total < bytesMax && (row = read()) != null;) {
+      long bytes = SqlValues.bytes(row);
+      ahead.add(row);
+      memory.hold(bytes);
+      total += bytes;
     }
   }
 
-  void readAll() {
-    while (readOne()) continue;
+  /** Reads the first rows, so that a short result is known before the client sees any of it. */
+  void readAhead() { readAhead(AHEAD_BYTES_MAX); }
+
+  public void readAll() { readAhead(Long.MAX_VALUE); }
+
+  /** No further row is wanted. */
+  public void discard() {
+    close();
+    ahead.clear();
   }
 
-  boolean isComplete() { return source == null; }
+  boolean isComplete() { return source == null || lost; }
 
   
 
   /** The rows that have not been read are not wanted, or can be read no more. */
   public void close() {
-    lost = source != null;
+    lost |= source != null;
     end();
   }
 

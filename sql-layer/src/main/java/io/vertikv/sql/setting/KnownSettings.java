@@ -37,7 +37,7 @@ final class KnownSettings {
       new Known("application_name", "", KnownSettings::printable),
       choice("client_min_messages", "notice", "debug[1-5]?|log|info|notice|warning|error"),
       new Known("search_path", "\"$user\", public", UnaryOperator.identity()),
-      new Known("TimeZone", "UTC", SessionSettings::zoneName),
+      new Known("TimeZone", "UTC", ZoneSetting::normal),
       time("statement_timeout", "0"), time("idle_in_transaction_session_timeout", "0"), time("idle_session_timeout", "0"),
       flag("default_transaction_read_only", "off"), flag("transaction_read_only", "off"),
       choice("default_transaction_isolation", "serializable", LEVELS),

@@ -3,9 +3,8 @@ package io.vertikv.sql.setting;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.setting.KnownSettings.Known;
-import java.time.DateTimeException;
+import io.vertikv.sql.type.SqlValues;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The settings of one connection. Only for its thread. */
 public final class SessionSettings {
@@ -24,8 +22,6 @@ public final class SessionSettings {
   private static final Set<String> MODES = Set.of(LEVEL, "transaction_read_only", "transaction_deferrable");
   private static final int VALUE_LENGTH_MAX = 8_192;
   private static final int CUSTOM_SETTINGS_MAX = 100;
-  private static final Map<String, String> ZONES = ZoneId.getAvailableZoneIds().stream()
-      .collect(Collectors.toUnmodifiableMap(name -> name.toLowerCase(Locale.ROOT), name -> name));
   private static final Pattern SCHEMA = Pattern.compile("\"((?:[^\"]|\"\")*+)\"|[^,\\s]+");
 
   /** What a rollback returns to. */
@@ -53,27 +49,6 @@ public final class SessionSettings {
     levelsCount = !atStart.get("default_transaction_isolation").equals("serializable");
     given.forEach((name, value) -> atStart.put(defined(name).name(), normal(known(name), value)));
     changed();
-  }
-
-  /** @throws SqlError if there is none */
-  public static ZoneId zoneNamed(String name) { return zoneOf(zoneName(name)); }
-
-  static String zoneName(String value) {
-    String name = ZONES.getOrDefault(value.toLowerCase(Locale.ROOT), value);
-    try {
-      zoneOf(name);
-      return name;
-    } catch (DateTimeException unknown) {
-      throw new SqlError(SqlState.INVALID_PARAMETER_VALUE, "time zone \"" + value + "\" not recognized", unknown);
-    }
-  }
-
-  /** As in POSIX, an offset with a prefix or with minutes counts westward. */
-  private static ZoneId zoneOf(String name) {
-    String offset = name.replaceFirst("^(GMT|UTC)(?=[-+])", "");
-    if (!offset.startsWith("+") && !offset.startsWith("-")) return ZoneId.of(name);
-    int seconds = ZoneOffset.of(offset).getTotalSeconds();
-    return ZoneOffset.ofTotalSeconds(offset.equals(name) && !name.contains(":") ? seconds : -seconds);
   }
 
   private static Known known(String name) {
@@ -154,6 +129,9 @@ public final class SessionSettings {
     changed();
   }
 
+  /** An estimate of what {@link #save} keeps. */
+  public long heapBytes() { return SqlValues.bytes(ofSession.values().toArray()) + SqlValues.bytes(ofTransaction.values().toArray()); }
+
   public Saved save() { return new Saved(Map.copyOf(ofSession), Map.copyOf(ofTransaction)); }
 
   public void restore(Saved saved) {
@@ -175,7 +153,7 @@ public final class SessionSettings {
 
   private void changed() {
     untold = true;
-    zone = zoneOf(get("timezone"));
+    zone = ZoneSetting.zone(get("timezone"));
     searchPath = SCHEMA.matcher(get("search_path")).results()
         .map(name -> name.group(1) == null ? name.group().toLowerCase(Locale.ROOT) : name.group(1).replace("\"\"", "\""))
         .map(name -> name.equals("$user") ? user() : name).distinct().toList();

@@ -20,6 +20,7 @@ public final class RetryPauses {
   /** Returns when it is time for another try. @throws SqlError the given one, if there is none */
   public void after(SqlError failure) {
     if (!failure.isWorthRepeating() || ++tries == TRIES_MAX) throw failure;
+    waits.retried();
     if (tries > 1) waits.sleep(random.nextLong(Math.min(PAUSE_MILLIS_MAX, 1L << tries)));
   }
 }

@@ -14,6 +14,7 @@ public final class Waits {
   private volatile Thread waiter;
   private volatile SqlError stop;
   private boolean forGood;
+  private int retries;
   private volatile Runnable onStop = () -> {};
 
   public Waits(Vertx vertx) { this.vertx = vertx; }
@@ -46,6 +47,16 @@ public final class Waits {
     if (why != null) throw why;
   }
 
+  /** The statement runs again after a conflict. */
+  public void retried() { retries++; }
+
+  /** Since the last call. */
+  public int takeRetries() {
+    int taken = retries;
+    retries = 0;
+    return taken;
+  }
+
   public void sleep(long millis) {
     Timer timer = vertx.timer(Math.max(1, millis));
     try {
@@ -74,6 +85,7 @@ public final class Waits {
       LockSupport.park();
     }
     if (future.succeeded()) return future.result();
+    if (future.cause() instanceof SqlError failure) throw failure;
     if (future.cause() instanceof VertikvException failure) throw translate(failure, !stoppable);
     throw new SqlError(SqlState.CONNECTION_FAILURE, "the connection is lost", future.cause());
   }

@@ -34,7 +34,8 @@ public final class DataStatements {
       if (list.get(at).isParameter()) parameters[0] = Math.max(parameters[0], list.get(at).parameter());
       locks[0] |= list.get(at).is("for") && Tokens.at(list, at + 1).isOneOf(LOCK_WORDS);
     });
-    return new SqlStatement.Data(explains ? "EXPLAIN" : verb(syntax), syntax, Tokens.sql(tokens), parameters[0], runs, runs && changes(syntax), runs && locks[0]);
+    String text = Tokens.sql(tokens);
+    return new SqlStatement.Data(explains ? "EXPLAIN" : verb(syntax), syntax, text, parameters[0], runs, runs && changes(syntax), runs && locks[0], 2L * text.length() + SqlLexer.TOKEN_BYTES * Tokens.count(tokens, _ -> true));
   }
 
   /** True for ANALYZE. */

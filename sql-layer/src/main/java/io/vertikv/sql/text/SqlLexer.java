@@ -6,12 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.IntPredicate;
+import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Cuts a text into tokens by PostgreSQL's rules. */
 public final class SqlLexer {
   static final int TOKENS_MAX = 500_000;
+  /** With its share of the syntax tree. */
+  static final long TOKEN_BYTES = 100;
   static final int NESTING_MAX = 200;
   private static final int PARAMETERS_MAX = 65_535;
   private static final int NUMBER_LENGTH_MAX = 100_000;
@@ -24,12 +27,19 @@ public final class SqlLexer {
   private static final Pattern NUMBER = Pattern.compile("\\d*+(\\.\\d*+)?([eE][-+]?\\d+)?");
 
   private final String text;
+  private final LongConsumer hold;
   private int at;
   private int count;
 
-  private SqlLexer(String text) { this.text = text; }
+  private SqlLexer(String text, LongConsumer hold) {
+    this.text = text;
+    this.hold = hold;
+  }
 
-  public static List<SqlToken> tokens(String text) { return new SqlLexer(text).until('\0', 0); }
+  public static List<SqlToken> tokens(String text) { return tokens(text, _ -> {}); }
+
+  /** @param hold is told the bytes of each token before it is made */
+  public static List<SqlToken> tokens(String text, LongConsumer hold) { return new SqlLexer(text, hold).until('\0', 0); }
 
   public static SqlError syntaxErrorAt(String text) {
     return SqlState.SYNTAX_ERROR.error("syntax error at or near \"" + text + "\"");
@@ -45,6 +55,7 @@ public final class SqlLexer {
       if (at == text.length()) throw SqlState.SYNTAX_ERROR.error("syntax error at end of input");
       if (++count > TOKENS_MAX)
         throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("the query has more than " + TOKENS_MAX + " tokens");
+      hold.accept(TOKEN_BYTES);
       tokens.add(token(depth));
     }
     at++;

@@ -5,21 +5,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.LongConsumer;
 
 /** Sorts statements into kinds, and parses those that the engine does not run. */
 public final class SqlParser {
   private static final Set<String> OF_CODE_OR_FILES = Set.of("runscript", "script", "backup", "load", "call",
       "shutdown", "checkpoint");
-  private static final Set<String> NOT_SUPPORTED = Set.of("do", "listen", "notify", "unlisten", "declare",
-      "fetch", "move", "close", "prepare", "execute",  "reindex", "cluster", "refresh", "reassign", "import");
+  private static final Set<String> NOT_SUPPORTED = Set.of("do", "listen", "notify", "unlisten", "reindex", "cluster", "refresh", "reassign", "import");
   
 
   private SqlParser() {}
 
   /** At least one statement. @throws SqlError if any is malformed or refused */
-  public static List<SqlStatement> parse(String text) {
+  public static List<SqlStatement> parse(String text, LongConsumer hold) {
     List<SqlStatement> statements = new ArrayList<>();
-    for (List<SqlToken> tokens : Tokens.split(SqlLexer.tokens(text), ";"))
+    for (List<SqlToken> tokens : Tokens.split(SqlLexer.tokens(text, hold), ";"))
       if (!tokens.isEmpty()) statements.add(statement(tokens));
     return statements.isEmpty() ? List.of(new SqlStatement.Empty()) : statements;
   }
@@ -61,9 +61,14 @@ public final class SqlParser {
         yield new SqlStatement.Deallocate(in.skip("all") ? null : in.name(), false);
       }
       case "discard" -> {
-        in.expect("all");
+        if (!in.skip("all")) throw SqlError.unsupported("DISCARD " + in.name());
         yield new SqlStatement.Deallocate(null, true);
       }
+      case "prepare" -> CursorStatements.prepare(in);
+      case "execute" -> CursorStatements.execute(in);
+      case "declare" -> CursorStatements.declare(in);
+      case "fetch", "move" -> CursorStatements.fetch(in, verb.equals("move"));
+      case "close" -> new SqlStatement.CloseCursor(in.skip("all") ? null : in.name());
       case "copy" -> copy(in);
       default -> throw refusal(verb);
     };

@@ -1,6 +1,7 @@
 package io.vertikv.sql.text;
 
 import io.vertikv.client.lock.LockClaim;
+import io.vertikv.sql.type.ColumnType;
 import java.util.List;
 
 /** One statement. Names of tables are text that the engine can read. */
@@ -32,7 +33,22 @@ public sealed interface SqlStatement {
   record Show(String name) implements SqlStatement {}
 
   /** @param name of a prepared statement; null: all @param discards the settings are reset too */
-  record Deallocate(String name, boolean discards) implements SqlStatement {}
+  record Deallocate(String name, boolean discards) implements OfName {}
+
+  /** Works on the prepared statements or cursors of the connection. */
+  sealed interface OfName extends SqlStatement {}
+
+  record Prepare(String name, List<ColumnType> types, Data query) implements OfName {}
+
+  record Execute(String name, List<List<SqlToken>> arguments) implements OfName {}
+
+  record Declare(String name, Data query, boolean held) implements OfName {}
+
+  /** @param absolute the count is from the first row @param onlyLast the rows before the last are skipped @param moves all are */
+  record Fetch(String name, long count, boolean absolute, boolean onlyLast, boolean moves) implements OfName {}
+
+  /** @param name null: all */
+  record CloseCursor(String name) implements OfName {}
 
   /** VACUUM or ANALYZE. */
   record Maintenance(String tag) implements SqlStatement {}
@@ -51,6 +67,7 @@ public sealed interface SqlStatement {
    * @param runs false for EXPLAIN without ANALYZE
    * @param changes it may change rows, also within WITH
    * @param locks it has FOR UPDATE or a weaker form
+   * @param heapBytes an estimate of its own size
    */
-  record Data(String verb, QuerySyntax syntax, String text, int parameters, boolean runs, boolean changes, boolean locks) implements SqlStatement {}
+  record Data(String verb, QuerySyntax syntax, String text, int parameters, boolean runs, boolean changes, boolean locks, long heapBytes) implements SqlStatement {}
 }

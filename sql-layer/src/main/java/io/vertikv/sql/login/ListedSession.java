@@ -1,0 +1,127 @@
+package io.vertikv.sql.login;
+
+import io.vertikv.client.ClientOptions;
+import io.vertikv.client.VertikvClient;
+import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/**
+ * A session as the cluster knows it: one connection to one node stands for it in CLIENT LIST, and hears of CLIENT KILL and of changes
+ * of its user. If that node fails, the session moves to another one, which needs a password that is still valid.
+ */
+public final class ListedSession {
+  static final String COMMAND = "SQL.SESSION";
+  private static final long FIRST_ANSWER_MILLIS = 3_000;
+  /** Longer than a usual CLIENT PAUSE. */
+  private static final long ANSWER_MILLIS = 60_000;
+
+  /** @param clearText the client may be asked for its password */
+  public record Applicant(String user, String peerAddress, String localAddress, boolean isRemote, boolean clearText) {}
+
+  private final Context loop;
+  private final ClusterAccess cluster;
+  private final AtomicInteger preferred;
+  private final Applicant applicant;
+  private final Consumer<SqlError> end;
+  private volatile ControlLink link;
+  private volatile int node;
+  private volatile String rights = "ordinary";
+  private volatile String token;
+  /** Null until it is open. */
+  private volatile String proof;
+  /** The application's name, if a statement has run since the last tick. */
+  private volatile String activeAs;
+  /** These belong to the loop. */
+  private Future<?> busy = Future.succeededFuture();
+  private boolean closed;
+
+  /** @param preferred the node that has last answered any session @param end is called on the loop */
+  public ListedSession(Context loop, ClusterAccess cluster, AtomicInteger preferred, Applicant applicant, Consumer<SqlError> end) {
+    this.loop = loop;
+    this.cluster = cluster;
+    this.preferred = preferred;
+    this.applicant = applicant;
+    this.end = end;
+  }
+
+  Applicant applicant() { return applicant; }
+
+  String rights() { return rights; }
+
+  /** Gives the method of the login. With a node of an older release it fails as not supported, and the link stays open. */
+  Future<String> start() {
+    Promise<String> method = Promise.promise();
+    loop.runOnContext(_ -> start(preferred.get(), cluster.nodes()).onComplete(method));
+    return method.future();
+  }
+
+  private Future<String> start(int tried, int left) {
+    if (link != null) link.close();
+    return ControlLink.open(loop, cluster, tried, this::hear).compose(opened -> {
+      link = opened;
+      node = tried;
+      if (closed) opened.close();
+      return opened.ask(left == 1 ? ANSWER_MILLIS : FIRST_ANSWER_MILLIS, COMMAND, "START", applicant.user, applicant.peerAddress, applicant.localAddress, applicant.clearText ? "ANY" : "SCRAM");
+    }).onSuccess(_ -> preferred.set(tried)).recover(failure ->
+        left > 1 && !closed && (proof != null || is(failure, SqlState.CANNOT_CONNECT_NOW)) ? start((tried + 1) % cluster.nodes(), left - 1) : Future.failedFuture(failure));
+  }
+
+  private static boolean is(Throwable failure, SqlState state) { return failure instanceof SqlError error && error.state() == state; }
+
+  Future<String> ask(String... words) { return link.ask(ANSWER_MILLIS, words); }
+
+  Future<String> requireSql() { return applicant.isRemote ? ask("SQL.LOGIN", "REMOTE") : ask("SQL.LOGIN"); }
+
+  /** After the login. True if the nodes take a ticket in place of the password. */
+  Future<Boolean> open(String chosenToken, String provenBy) {
+    return requireSql().compose(_ -> ask(COMMAND, "OPEN", chosenToken)).map(reply -> {
+      rights = reply.split(" ", -1)[0];
+      token = chosenToken;
+      proof = provenBy;
+      return reply.endsWith(" tickets");
+    });
+  }
+
+  Future<VertikvClient> connect(ClientOptions user, boolean confined) { return cluster.connect(user, confined, () -> node); }
+
+  private void hear(String news) {
+    if (news.equals("ended")) end.accept(SqlState.ADMIN_SHUTDOWN.error("terminating connection due to administrator command"));
+    else rights = news;
+  }
+
+  /** Any thread. */
+  public void active(String application) { activeAs = application; }
+
+  /** On the loop, once a second. */
+  public void tick() {
+    if (closed || proof == null || !busy.isComplete()) return;
+    if (link.isLost()) {
+      busy = start(preferred.get(), cluster.nodes()).compose(_ -> ask(COMMAND, "PROVE", proof)).compose(_ -> open(token, proof)).onFailure(this::notMoved);
+    } else if (activeAs != null) {
+      String application = activeAs;
+      activeAs = null;
+      busy = name(application);
+    }
+  }
+
+  Future<String> name(String application) { return ask(COMMAND, "ACTIVE", application.replace(' ', '_')); }
+
+  private void notMoved(Throwable failure) {
+    link.close();
+    if (is(failure, SqlState.INVALID_PASSWORD) || is(failure, SqlState.INVALID_AUTHORIZATION_SPECIFICATION))
+      end.accept(SqlState.ADMIN_SHUTDOWN.error("terminating connection: its node is lost, and its login is no longer valid"));
+  }
+
+  /** Any thread. */
+  public void close() {
+    loop.runOnContext(_ -> {
+      closed = true;
+      if (link != null) link.close();
+    });
+  }
+}

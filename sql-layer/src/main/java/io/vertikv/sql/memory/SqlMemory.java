@@ -1,0 +1,30 @@
+package io.vertikv.sql.memory;
+
+import io.vertikv.sql.error.SqlState;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The account that all connections of a server share, in bytes. Any thread. */
+public final class SqlMemory {
+  /** This part of the limit is kept for connections that hold less than it. */
+  private static final int RESERVED_PART = 16;
+
+  private final long limit;
+  private final AtomicLong used = new AtomicLong();
+
+  public SqlMemory(long limit) { this.limit = limit; }
+
+  public long limit() { return limit; }
+
+  public long used() { return used.get(); }
+
+  /** @param own what the connection has already @throws SqlError if there is no room */
+  public void take(long bytes, long own) {
+    long reserved = limit / RESERVED_PART;
+    long room = (own + bytes > reserved ? limit - reserved : limit) - bytes;
+    if (used.getAndUpdate(before -> before > room ? before : before + bytes) > room)
+      throw SqlState.OUT_OF_MEMORY.error("out of memory: " + (own > room ? "this connection needs" : "all connections together need")
+          + " more than sql.memory, " + limit + " bytes");
+  }
+
+  public void give(long bytes) { used.addAndGet(-bytes); }
+}
