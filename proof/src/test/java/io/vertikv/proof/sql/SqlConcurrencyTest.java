@@ -90,13 +90,17 @@ class SqlConcurrencyTest {
   }
 
   @Test
-  void anIdleTransactionLastsUnlessItHoldsLocks() throws SQLException {
+  void anIdleTransactionLastsUnlessItHoldsOnlyRowLocks() throws SQLException {
     Connection holder = node.connect();
     run(holder, "begin", "update t set v = 1 where id = 1");
+    Connection migrator = node.connect();
+    run(migrator, "begin", "select pg_advisory_xact_lock(1)", "update t set v = 0 where id = 2");
     run(here, "begin", "insert into t values (3, 0)");
     run(there, "select pg_sleep(31)", "update t set v = 2 where id = 1");
     run(here, "commit");
     assertEquals("ERROR 40001", ask(holder, "commit"));
+    assertEquals("f", ask(there, "select pg_try_advisory_lock(1)"));
+    run(migrator, "commit");
     assertEquals("3|2", ask(there, "select count(*), sum(v) from t"));
   }
 

@@ -1,0 +1,147 @@
+package io.vertikv.proof.sql;
+
+import static io.vertikv.proof.sql.SqlNode.ask;
+import static io.vertikv.proof.sql.SqlNode.run;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.vertikv.client.RawRange;
+import io.vertikv.client.VertikvClient;
+import io.vertikv.client.VertikvException;
+import io.vertikv.client.lock.LockOwner;
+import io.vertikv.client.tcp.TcpOptions;
+import io.vertikv.client.tuple.Tuple;
+import io.vertikv.sql.pg.SqlOptions;
+import io.vertikv.sql.pg.SqlServer;
+import io.vertx.core.Vertx;
+import java.security.SecureRandom;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** READ COMMITTED where locks do not suffice: beside a server without the setting, beyond their limit, and after their loss. */
+@Tag("slow")
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class SqlLockSafetyTest {
+  private SqlNode node;
+  private SqlServer second;
+  private Connection here;
+  /** Its inserts and changes of the schema wait for no writer. */
+  private Connection there;
+
+  @BeforeAll
+  void start() {
+    node = new SqlNode("sql.read-committed", "true");
+    Vertx vertx = node.node().vertx();
+    second = new SqlServer(new SqlOptions("127.0.0.1", 0, 20, 60_000, 1 << 28, null, false, false, System::nanoTime),
+        user -> VertikvClient.connect(vertx, TcpOptions.of("127.0.0.1:" + node.node().port()), user), new SecureRandom());
+    vertx.deployVerticle(second).await();
+  }
+
+  @AfterAll
+  void stop() throws SQLException { node.close(); }
+
+  @BeforeEach
+  void connect() throws SQLException {
+    here = node.connect();
+    there = SqlNode.connect(second.port(), "");
+    run(here, "drop table if exists other, child, t", "create table t (id int primary key, v int)",
+        "create table child (id int primary key, parent int references t)", "insert into t values (1, 0), (2, 0)");
+  }
+
+  @AfterEach
+  void disconnect() throws SQLException {
+    here.close();
+    there.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      insert into t values (3, 0)          | insert into t values (3, 1)
+      delete from t where id = 1           | insert into child values (1, 1)
+      insert into child values (1, 1)      | delete from t where id + 0 = 1
+      alter table t alter v set not null   | insert into t values (3, null)
+      create index on t (v)                | insert into t values (3, 0)
+      update t set v = 1                   | create index on t (v)
+      delete from t                        | create table other (id int references t)
+      create view shown as select 1 as one | create table other (id int)
+      """)
+  void aWriterThatTakesNoLockFailsTheCommit(String own, String rival) throws SQLException {
+    run(here, "begin", own);
+    run(there, rival);
+    assertEquals("ERROR 40001", ask(here, "commit"));
+  }
+
+  @Test
+  void aLockedRowThatHasChangedFailsTheCommit() throws SQLException {
+    run(here, "begin", "update t set v = v + 1 where id = 1");
+    node.store().deleteRange(new RawRange(Tuple.of("sql", 0).pack(), Tuple.of("sql").packEnd()));
+    assertEquals("ERROR 40001", ask(here, "commit"));
+  }
+
+  @Test
+  void aTransactionWithAnAdvisoryLockFollowsAMigration() throws SQLException {
+    for (Connection holder : List.of(here, there)) {
+      Connection migrator = holder == here ? there : here;
+      run(holder, "begin", "select pg_advisory_xact_lock(1)", "update t set v = v + 1");
+      assertEquals("f", ask(migrator, "select pg_try_advisory_lock(1)"));
+      run(migrator, "create table other (id int)");
+      assertEquals("1", ask(holder, "select count(*) from pg_class where relname = 'other'"));
+      run(migrator, "drop table other");
+      run(holder, "commit");
+    }
+    assertEquals("4", ask(here, "select sum(v) from t"));
+  }
+
+  @Test
+  void locksEndWithTheirConnection() throws SQLException {
+    run(here, "select pg_advisory_lock(1)", "begin", "delete from t");
+    here.abort(Runnable::run);
+    run(there, "set lock_timeout = '4s'", "select pg_advisory_lock(1)");
+    assertEquals("OK 1", ask(there, "delete from t where id = 1"));
+  }
+
+  @Test
+  void aPortalKeepsItsSnapshotAndALargeChangeLocksItsTable() throws SQLException {
+    run(here, "insert into t select g, 0 from generate_series(3, 22000) g");
+    here.setAutoCommit(false);
+    try (Statement statement = here.createStatement()) {
+      statement.setFetchSize(1_000);
+      ResultSet rows = statement.executeQuery("select v from t");
+      run(there, "update t set v = 1 where id = 22000");
+      assertEquals("1", ask(here, "select v from t where id = 22000"));
+      assertEquals(Collections.nCopies(22_000, "0"), SqlNode.lines(rows));
+    }
+    run(here, "update t set v = 2 where id > 1");
+    run(there, "set lock_timeout = '20ms'");
+    assertEquals("ERROR 55P03", ask(there, "delete from t where id = 22000"));
+  }
+
+  @Test
+  void aReaderMayTakeOnlyLocksThatStopNoWriter() throws SQLException {
+    VertikvClient admin = VertikvClient.create(node.node().vertx());
+    String reader = "ACL SETUSER shop on >secret ~* +@transaction +@read +@connection +sql.login";
+    admin.command(reader.split(" ", -1)).await();
+    Connection shop = node.connect("&user=shop&password=secret");
+    run(shop, "select pg_advisory_xact_lock(1); lock t in access share mode");
+    for (String sql : List.of("select 1; lock t", "select * from t for share", "delete from t")) assertEquals("ERROR 42501", ask(shop, sql), sql);
+    admin.command((reader + " +raw.set +raw.del +raw.lock +raw.cas +raw.delrange").split(" ", -1)).await();
+    run(node.connect("&user=shop&password=secret"), "lock t; update t set v = 1; insert into child values (1, 1); create index on t (v)");
+    for (String locks : List.of("0", "0".repeat(16) + "8", "x".repeat(17), "0".repeat(17 * (LockOwner.LOCKS_MAX + 1))))
+      assertThrows(VertikvException.class, () -> admin.command("SQL.LOGIN", "LOCKS", "1", "1", "0", "TRY", locks).await());
+  }
+}
