@@ -16,7 +16,7 @@ public final class VertikvException extends RuntimeException {
   }
 
   /** @param text an error reply: a word that says what it is, then what happened */
-  static VertikvException of(String text) {
+  public static VertikvException of(String text) {
     return of(text, null);
   }
 

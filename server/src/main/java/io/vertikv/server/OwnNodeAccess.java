@@ -4,7 +4,6 @@ import io.netty.buffer.Unpooled;
 import io.vertikv.client.ClientOptions;
 import io.vertikv.client.VertikvClient;
 import io.vertikv.resp.server.InProcessConnection;
-import io.vertikv.resp.server.Wire;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.Session;
 import io.vertikv.sql.login.ClusterAccess;
@@ -18,7 +17,7 @@ import java.util.function.IntSupplier;
 record OwnNodeAccess(Vertx vertx, FrontLoop loop) implements ClusterAccess {
   private static final int REPLY_BYTES_MAX = 64 << 10;
 
-  private final class SessionWire implements Wire, InProcessConnection.Owner {
+  private final class SessionWire implements NodeWire, InProcessConnection.Owner {
     private final InProcessConnection connection = new InProcessConnection(InProcessConnection.Kind.SQL, null, true, REPLY_BYTES_MAX, this);
     private final Consumer<Buffer> received;
     private final Runnable closed;
@@ -53,7 +52,7 @@ record OwnNodeAccess(Vertx vertx, FrontLoop loop) implements ClusterAccess {
   public int nodes() { return 1; }
 
   @Override
-  public Future<Wire> open(int node, Consumer<Buffer> received, Runnable closed) {
+  public Future<NodeWire> open(int node, Consumer<Buffer> received, Runnable closed) {
     SessionWire wire = new SessionWire(received, closed);
     loop.loop().execute(() -> wire.session = wire.connection.open(loop));
     return Future.succeededFuture(wire);

@@ -3,6 +3,7 @@ package io.vertikv.resp.acl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +12,7 @@ import io.vertikv.redis.command.Caller;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.resp.server.TestServer;
 import io.vertikv.resp.server.Wire;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -118,5 +120,21 @@ class PermissionsTest {
 
   private static Args args(String command) {
     return Args.of(0, Stream.of(command.split(" ")).map(word -> word.getBytes(UTF_8)).toArray(byte[][]::new));
+  }
+
+  /** The keys and the proof were computed with Python's hashlib. */
+  @Test
+  void keysForScramAreStoredBehindTheirUserAndAProofFitsOneChallenge() {
+    User user = read("user u on >pencil").withScramKeys(List.of("pencil"));
+    UserTable table = UserTable.NONE.next(next -> next.users().put("u", user));
+    HexFormat hex = HexFormat.of();
+    String plain = hex.formatHex(read("user u on >pencil").encoded());
+    assertEquals("010101" + plain, hex.formatHex(table.withoutScramKeys().encode()));
+    assertEquals("020101" + plain + "4035f82c2655249b3b1e43250b49564215b9d74a7e2ea9d26fce7b7d33ce78e3e1"
+        + "68493344a1391891188840ed847c7112b2f9c3e4437bebfa323c7a0471b7bc2e", hex.formatHex(table.encode()));
+    User stored = UserTable.decode(catalog, table.encode()).users().get("u");
+    String last = "c=biws,r=xAAAA,p=PeC+7W3DQFd8S+MenaRc3Oh815MssMElCV4i6OLv5jI=";
+    assertEquals("bF/1H6TMWZY640xOQG2zXcWNaCc21Y6nG9uj0KyFoiM=", new ScramExchange("u", "n,,n=,r=x", new byte[3]).verify(stored, last).serverSignature());
+    assertNull(new ScramExchange("u", "n,,n=,r=x", new byte[]{1, 2, 3}).verify(stored, last));
   }
 }

@@ -10,7 +10,7 @@ import java.util.function.IntSupplier;
 /** How a SQL server reaches the nodes. Any thread may call it, and it never blocks. */
 public interface ClusterAccess {
   /** One connection in Redis' protocol. Bytes arrive in order, until it is lost. */
-  interface Wire {
+  interface NodeWire {
     void write(Buffer bytes);
 
     void close();
@@ -20,7 +20,7 @@ public interface ClusterAccess {
   int nodes();
 
   /** Both callbacks may run on any thread, and {@code closed} more than once. */
-  Future<Wire> open(int node, Consumer<Buffer> received, Runnable closed);
+  Future<NodeWire> open(int node, Consumer<Buffer> received, Runnable closed);
 
   /**
    * For the reads and writes of one session.

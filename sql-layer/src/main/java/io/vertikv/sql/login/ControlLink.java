@@ -1,6 +1,6 @@
 package io.vertikv.sql.login;
 
-import io.vertikv.client.tcp.FailureKind;
+import io.vertikv.client.VertikvException;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertx.core.Context;
@@ -20,7 +20,7 @@ final class ControlLink {
   private final Context loop;
   private final Consumer<String> news;
   private final Deque<Promise<String>> unanswered = new ArrayDeque<>();
-  private ClusterAccess.Wire wire;
+  private ClusterAccess.NodeWire wire;
   private SqlError lost;
 
   private ControlLink(Context loop, Consumer<String> news) {
@@ -70,7 +70,7 @@ final class ControlLink {
   }
 
   private static SqlError refusal(String text) {
-    return switch (FailureKind.of(text)) {
+    return switch (VertikvException.of(text).kind()) {
       case LOGIN_REFUSED -> SqlState.INVALID_PASSWORD.error(text);
       case NO_PERMISSION, PROTECTED_MODE -> SqlState.INVALID_AUTHORIZATION_SPECIFICATION.error(text);
       case UNKNOWN_COMMAND -> SqlError.unsupported("SCRAM with a node of an older release");

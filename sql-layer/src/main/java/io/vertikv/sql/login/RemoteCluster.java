@@ -3,7 +3,6 @@ package io.vertikv.sql.login;
 import io.vertikv.client.ClientOptions;
 import io.vertikv.client.VertikvClient;
 import io.vertikv.client.tcp.TcpOptions;
-import io.vertikv.resp.server.Wire;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -31,11 +30,11 @@ public final class RemoteCluster implements ClusterAccess {
   public int nodes() { return tcp.addresses().size(); }
 
   @Override
-  public Future<Wire> open(int node, Consumer<Buffer> received, Runnable closed) {
+  public Future<NodeWire> open(int node, Consumer<Buffer> received, Runnable closed) {
     URI address = URI.create("redis://" + tcp.addresses().get(node));
     return sockets.connect(address.getPort(), address.getHost()).map(socket -> {
       socket.handler(received::accept).closeHandler(_ -> closed.run()).exceptionHandler(_ -> socket.close());
-      return new Wire() {
+      return new NodeWire() {
         @Override
         public void write(Buffer bytes) { socket.write(bytes); }
 
