@@ -9,11 +9,7 @@ import io.vertikv.client.RawRange;
 import io.vertikv.client.VertikvClient;
 import io.vertikv.client.VertikvException;
 import io.vertikv.client.lock.LockOwner;
-import io.vertikv.client.tcp.TcpOptions;
 import io.vertikv.client.tuple.Tuple;
-import io.vertikv.sql.pg.SqlOptions;
-import io.vertikv.sql.pg.SqlServer;
-import io.vertx.core.Vertx;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -38,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SqlLockSafetyTest {
   private SqlNode node;
-  private SqlServer second;
+  private int second;
   private Connection here;
   /** Its inserts and changes of the schema wait for no writer. */
   private Connection there;
@@ -46,10 +42,7 @@ class SqlLockSafetyTest {
   @BeforeAll
   void start() {
     node = new SqlNode("sql.read-committed", "true");
-    Vertx vertx = node.node().vertx();
-    second = new SqlServer(new SqlOptions("127.0.0.1", 0, 20, 60_000, 1 << 28, null, false, false, System::nanoTime),
-        user -> VertikvClient.connect(vertx, TcpOptions.of("127.0.0.1:" + node.node().port()), user), new SecureRandom());
-    vertx.deployVerticle(second).await();
+    second = node.startServer(new SecureRandom());
   }
 
   @AfterAll
@@ -58,7 +51,7 @@ class SqlLockSafetyTest {
   @BeforeEach
   void connect() throws SQLException {
     here = node.connect();
-    there = SqlNode.connect(second.port(), "");
+    there = SqlNode.connect(second, "");
     run(here, "drop table if exists other, child, t", "create table t (id int primary key, v int)",
         "create table child (id int primary key, parent int references t)", "insert into t values (1, 0), (2, 0)");
   }
