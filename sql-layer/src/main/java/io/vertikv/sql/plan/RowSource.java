@@ -7,7 +7,7 @@ import io.vertikv.sql.type.RowLock;
 import java.util.List;
 
 /** What gives rows. Its reader binds the variables of the columns to each row's values. */
-public sealed interface RowSource permits SelectBlock, RowChange, RowSource.Stored, RowSource.Listed, RowSource.Values, RowSource.Calls,
+public sealed interface RowSource permits SelectBlock, ChangePlan, RowSource.Stored, RowSource.Listed, RowSource.Values, RowSource.Calls,
     RowSource.Combined, RowSource.Shared, RowSource.Recursive, RowSource.Working, RowSource.Locked {
   RowSource ONE_ROW = new Values(List.of(), List.of(List.of()));
 

@@ -1,0 +1,161 @@
+package io.vertikv.sql.analysis;
+
+import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.plan.Applied;
+import io.vertikv.sql.plan.Term;
+import io.vertikv.sql.runtime.CallArguments;
+import io.vertikv.sql.runtime.FunctionTable.Coercion;
+import io.vertikv.sql.runtime.FunctionTable.Conversion;
+import io.vertikv.sql.runtime.SqlFunction;
+import io.vertikv.sql.runtime.StatementScope;
+import io.vertikv.sql.type.ColumnType;
+import io.vertikv.sql.type.PgType;
+import io.vertikv.sql.type.TextForm;
+import io.vertikv.sql.type.TypeModifiers;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Gives terms the types that their places need, and so finds the types of literals and parameters. */
+final class Coercions {
+  private static final Conversion UNCHANGED = new Conversion(Coercion.IMPLICIT, null);
+  private static final Pattern MOMENT = Pattern.compile("(?i)now|today|tomorrow|yesterday");
+
+  private final StatementScope scope;
+  private final ColumnType[] parameters;
+
+  Coercions(StatementScope scope, ColumnType[] parameters) {
+    this.scope = scope;
+    this.parameters = parameters;
+  }
+
+  static boolean isUnknown(Term term) { return term.type().is(PgType.UNKNOWN); }
+
+  static char category(ColumnType type) { return type.array() ? 'A' : type.element().category(); }
+
+  static boolean isPreferred(ColumnType type) { return !type.array() && type.element().isPreferred(); }
+
+  Term parameter(int index) {
+    if (index >= parameters.length) throw SqlState.UNDEFINED_PARAMETER.error("there is no parameter $" + (index + 1));
+    return new Term.Parameter(parameters[index] == null ? PgType.UNKNOWN.single() : parameters[index], index);
+  }
+
+  /** Where any type will do. */
+  Term known(Term term) {
+    Term newest = term instanceof Term.Parameter parameter ? parameter(parameter.index()) : term;
+    return isUnknown(newest) ? implicit(newest, PgType.TEXT.single()) : newest;
+  }
+
+  boolean isImplicit(ColumnType from, ColumnType to) { return allows(from, to, Coercion.IMPLICIT); }
+
+  private boolean allows(ColumnType from, ColumnType to, Coercion coercion) {
+    Conversion conversion = from.is(PgType.UNKNOWN) ? UNCHANGED : conversion(from, to);
+    return conversion != null && conversion.coercion().compareTo(coercion) <= 0;
+  }
+
+  Term implicit(Term term, ColumnType type) {
+    if (isImplicit(term.type(), type)) return converted(term, type, false);
+    throw SqlState.CANNOT_COERCE.error("could not convert type " + term.type().sqlName() + " to " + type.sqlName());
+  }
+
+  Term explicit(Term term, ColumnType type) {
+    if (!allows(term.type(), type, Coercion.EXPLICIT)) throw SqlState.CANNOT_COERCE.error("cannot cast type " + term.type().sqlName() + " to " + type.sqlName());
+    Term converted = converted(term, type, true);
+    return converted.type().equals(type) ? converted : cast(converted, type, true, null);
+  }
+
+  Term assigned(Term term, ColumnType type, String column) {
+    if (allows(term.type(), type, Coercion.ASSIGNMENT)) return converted(term, type, false);
+    throw SqlState.DATATYPE_MISMATCH.error("column \"" + column + "\" is of type " + type.sqlName() + " but expression is of type " + term.type().sqlName());
+  }
+
+  Term argument(Term term, PgType type, String construct) {
+    if (allows(term.type(), type.single(), Coercion.ASSIGNMENT)) return converted(term, type.single(), false);
+    throw SqlState.DATATYPE_MISMATCH.error("argument of " + construct + " must be type " + type.sqlName() + ", not type " + term.type().sqlName());
+  }
+
+  private Term converted(Term term, ColumnType type, boolean explicit) {
+    Term value = isUnknown(term) ? typed(term, type.plain()) : term;
+    if (!value.type().isSameAs(type)) {
+      Conversion conversion = conversion(value.type(), type);
+      if (conversion == null) throw SqlState.AMBIGUOUS_PARAMETER.error("inconsistent types deduced for a parameter");
+      value = cast(value, type.plain(), explicit, conversion.function());
+    }
+    if (type.modifier() < 0 || type.modifier() == value.type().modifier()) return value;
+    ColumnType single = type.array() ? type.item() : type;
+    SqlFunction fit = Applied.function(single, true, SqlFunction.Volatility.IMMUTABLE, one -> TypeModifiers.fit(single, one.get(0), explicit));
+    return cast(value, type, explicit, type.array() ? forItems(fit) : fit);
+  }
+
+  private static Term cast(Term value, ColumnType type, boolean explicit, SqlFunction function) {
+    return new Applied(Applied.Form.CAST, explicit ? "explicit" : "implicit", type, function, List.of(value));
+  }
+
+  private Term typed(Term unknown, ColumnType type) {
+    if (unknown instanceof Term.Parameter(_, int index)) {
+      // The protocol cannot look up the name of an object.
+      if (parameters[index] == null) parameters[index] = namesObjects(type) ? new ColumnType(PgType.TEXT, type.array()) : type;
+      return parameter(index);
+    }
+    if (!(unknown instanceof Term.Constant(_, Object text))) return cast(unknown, PgType.TEXT.single(), false, null);
+    if (text == null) return new Term.Constant(type, null);
+    // A plan may run again on another day.
+    if (category(type) == 'D' && MOMENT.matcher((String) text).find()) return new Term.Constant(PgType.TEXT.single(), text);
+    if (!namesObjects(type)) return new Term.Constant(type, TextForm.read(type, (String) text, scope.zone()));
+    ColumnType names = new ColumnType(PgType.TEXT, type.array());
+    return new Term.Constant(type, conversion(names, type).function().body()
+        .apply(new CallArguments(scope, List.of(names), new Object[]{TextForm.read(names, (String) text, null)})));
+  }
+
+  static boolean namesObjects(ColumnType type) { return type.element().name().startsWith("REG"); }
+
+  /** Null if there is none. */
+  private Conversion conversion(ColumnType from, ColumnType to) {
+    if (from.isSameAs(to)) return UNCHANGED;
+    if (to.array() && from.item() != null) {
+      Conversion each = conversion(from.item(), to.item());
+      return each == null || each.function() == null ? each : new Conversion(each.coercion(), forItems(each.function()));
+    }
+    Conversion listed = from.array() || to.array() ? null : scope.engine().functions().cast(from.element(), to.element());
+    if (listed != null || (category(from) != 'S' && category(to) != 'S')) return listed;
+    boolean usesSettings = "DT".indexOf(from.element().category()) >= 0 || "DT".indexOf(to.element().category()) >= 0;
+    return new Conversion(category(to) == 'S' ? Coercion.ASSIGNMENT : Coercion.EXPLICIT,
+        Applied.function(to, true, usesSettings ? SqlFunction.Volatility.STABLE : SqlFunction.Volatility.IMMUTABLE,
+            one -> TextForm.read(to.plain(), TextForm.write(from, one.get(0), one.scope().zone()), one.scope().zone())));
+  }
+
+  private static SqlFunction forItems(SqlFunction each) {
+    return Applied.function(each.result().asArray(), true, each.volatility(), array -> array.list(0).stream()
+        .map(item -> item == null ? null : each.body().apply(new CallArguments(array.scope(), List.of(array.type(0).item()), new Object[]{item}))).toList());
+  }
+
+  /** As for UNION and CASE; null if the types are of different categories. */
+  ColumnType common(List<ColumnType> types) {
+    ColumnType best = null;
+    for (ColumnType type : types) {
+      if (type.is(PgType.UNKNOWN)) continue;
+      if (best != null && category(best) != category(type)) return null;
+      if (best != null && !Composites.haveSameFields(best, type)) throw SqlError.unsupported("mixing rows whose fields have different types");
+      if (best == null || (!isPreferred(best) && isImplicit(best, type) && !isImplicit(type, best))) best = type;
+    }
+    if (best == null) return PgType.TEXT.single();
+    return types.stream().allMatch(best::equals) ? best : best.plain();
+  }
+
+  ColumnType common(List<? extends Term> terms, String construct) {
+    ColumnType type = common(terms.stream().map(Term::type).toList());
+    if (type != null) return type;
+    throw SqlState.DATATYPE_MISMATCH.error(construct + terms.stream().filter(term -> !isUnknown(term)).map(term -> term.type().sqlName()).distinct()
+        .collect(Collectors.joining(" and ", " types ", " cannot be matched")));
+  }
+
+  List<Term> implicit(List<Term> terms, ColumnType type) { return terms.stream().map(term -> implicit(term, type)).toList(); }
+
+  /** As a key to sort or group by. */
+  Term comparable(Term term) {
+    Term typed = known(term);
+    if (typed.type().element() != PgType.JSON) return typed;
+    throw SqlState.UNDEFINED_FUNCTION.error("could not identify an equality operator for type json");
+  }
+}

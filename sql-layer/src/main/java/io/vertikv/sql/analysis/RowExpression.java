@@ -1,0 +1,59 @@
+package io.vertikv.sql.analysis;
+
+import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.plan.Term;
+import io.vertikv.sql.runtime.SqlFunction;
+import io.vertikv.sql.runtime.StatementScope;
+import io.vertikv.sql.schema.Relation;
+import io.vertikv.sql.text.Expression;
+import io.vertikv.sql.text.ExpressionParser;
+import io.vertikv.sql.text.SqlLexer;
+import io.vertikv.sql.text.TokenReader;
+import io.vertikv.sql.type.ColumnType;
+import io.vertikv.sql.type.NamedOid;
+import io.vertikv.sql.type.PgType;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+
+/**
+ * An expression on one row of a table: a default, a check, or what a column is computed from.
+ *
+ * @param row the variables of the table's columns, whose slots are their positions
+ */
+public record RowExpression(Term term, List<Term.Variable> row, int slots) {
+  public static RowExpression of(StatementScope scope, Relation table, String text, ColumnType assignedTo) {
+    return of(scope, table, new TokenReader(SqlLexer.tokens(text)).whole(ExpressionParser::expression), assignedTo);
+  }
+
+  public static RowExpression of(StatementScope scope, Relation table, Expression expression, ColumnType assignedTo) {
+    StatementAnalyzer analyzer = new StatementAnalyzer(scope);
+    List<Term.Variable> row = analyzer.variables(table);
+    NameScope.Range range = new NameScope.Range(table.name(), NameScope.labelled(row), null, table);
+    Term term = new TermAnalyzer(new NameScope(analyzer, null).inner(List.of(range), range.columns())).term(expression);
+    if (term.inputs().hasSubquery()) throw SqlError.unsupported("a subquery in a default or a constraint");
+    return new RowExpression(analyzer.coercions.assigned(term, assignedTo, "of " + table.name()), row, analyzer.slots());
+  }
+
+  /** The positions of those that it uses. */
+  public Set<Integer> columns() { return term.inputs().variables().stream().map(Term.Variable::slot).collect(Collectors.toCollection(TreeSet::new)); }
+
+  public SqlFunction.Volatility volatility() { return term.inputs().volatility(); }
+
+  /** The OIDs of those that it names. */
+  public Set<Long> relations() {
+    Set<Long> found = new TreeSet<>();
+    term.replaced(part -> {
+      if (part instanceof Term.Constant(ColumnType type, NamedOid relation) && type.is(PgType.REGCLASS)) found.add(relation.oid());
+      return null;
+    });
+    return found;
+  }
+
+  /** As pg_get_expr shows it. */
+  public String text(List<String> columnNames, LongFunction<String> relationName, boolean pretty) {
+    throw SqlError.unsupported("SKELETON");
+  }
+}

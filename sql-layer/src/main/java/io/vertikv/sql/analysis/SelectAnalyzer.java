@@ -1,0 +1,114 @@
+package io.vertikv.sql.analysis;
+
+import io.vertikv.sql.analysis.NameScope.Labelled;
+import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.plan.Inputs;
+import io.vertikv.sql.plan.JoinedRows;
+import io.vertikv.sql.plan.RowSource;
+import io.vertikv.sql.plan.SelectBlock.Arrangement;
+import io.vertikv.sql.plan.SortTerm;
+import io.vertikv.sql.plan.Term;
+import io.vertikv.sql.text.Expression;
+import io.vertikv.sql.text.QuerySyntax;
+import io.vertikv.sql.type.PgType;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** One SELECT, with its order, limit and locks. */
+final class SelectAnalyzer {
+  private final NameScope outer;
+  private final StatementAnalyzer analyzer;
+  private final QuerySyntax.Select select;
+  private final QuerySyntax.Ordered tail;
+  private final NameScope names;
+  private final QueryStages stages;
+  private final TermAnalyzer terms;
+  private final List<Labelled> targets;
+
+  SelectAnalyzer(NameScope outer, QuerySyntax.Select select, QuerySyntax.Ordered tail) {
+    this.outer = outer;
+    analyzer = outer.analyzer;
+    this.select = select;
+    this.tail = tail;
+    FromAnalyzer.Part from = new FromAnalyzer(outer, tail.locks()).all(select.from());
+    names = from.within(outer);
+    JoinedRows rows = select.from().isEmpty() ? new JoinedRows(RowSource.ONE_ROW) : from.rows();
+    stages = new QueryStages(names, rows, select.windows());
+    terms = new TermAnalyzer(names, stages);
+    targets = terms.targets(select.targets());
+  }
+
+  /** Literals and parameters among the outputs may still lack a type. */
+  RowSource rows() {
+    Term where = new TermAnalyzer(names).condition(select.where(), "WHERE");
+    Term having = terms.condition(select.having(), "HAVING");
+    List<SortTerm> order = tail.order().stream().map(key -> new SortTerm(key(key.expression(), false), key.descending(), key.nullsFirst())).toList();
+    List<Term> distinct = distinct(order);
+    if (select.distinct() != null && !select.distinct().isEmpty())
+      order = QueryStages.both(order, distinct.stream().map(key -> new SortTerm(key, false, false)).toList());
+    stages.groupBy(select.groupingSets().stream().map(set -> set.stream().map(key -> key(key, true)).toList()).toList(), select.having() != null);
+    Arrangement arrangement = new Arrangement(distinct, order, count(tail.limit(), "LIMIT"), tail.withTies(), count(tail.offset(), "OFFSET")).withEach(stages::ofGroup);
+    List<Term> outputs = targets.stream().map(target -> stages.ofGroup(target.term())).toList();
+    Inputs needed = Inputs.of(outputs);
+    JoinedRows rows = stages.rows(where, having, needed.and(Inputs.of(arrangement.keys())));
+    List<Term.Variable> columns = targets.stream().map(target -> analyzer.variable(target.name(), target.term().type())).toList();
+    boolean isCostly = needed.isVolatile() || (needed.hasSubquery() && arrangement.isLimited());
+    if (tail.locks().isEmpty() && (order.isEmpty() || !isCostly)) return rows.select(columns, outputs, arrangement);
+    return sortedFirst(rows, columns, outputs, arrangement);
+  }
+
+  private Term count(Expression count, String clause) {
+    return count == null ? null : analyzer.coercions.argument(new TermAnalyzer(outer).term(count), PgType.INT8, clause);
+  }
+
+  /** A position, the name of an output, or an expression. */
+  private Term key(Expression key, boolean prefersInput) {
+    Term term = null;
+    if (key instanceof Expression.Literal(_, Long position)) {
+      if (position < 1 || position > targets.size()) throw SqlState.INVALID_COLUMN_REFERENCE.error("position " + position + " is not in select list");
+      term = targets.get((int) (position - 1)).term();
+    } else if (key instanceof Expression.Name(List<String> parts) && parts.size() == 1) {
+      if (!prefersInput || names.find(names.columns, parts.getFirst()) == null) term = names.find(targets, parts.getFirst());
+    }
+    return analyzer.coercions.comparable(term == null ? terms.term(key) : term);
+  }
+
+  private List<Term> distinct(List<SortTerm> order) {
+    if (select.distinct() == null) return List.of();
+    if (!select.distinct().isEmpty()) return select.distinct().stream().map(key -> key(key, false)).toList();
+    targets.replaceAll(target -> new Labelled(target.name(), analyzer.coercions.comparable(target.term())));
+    List<Term> all = targets.stream().map(Labelled::term).toList();
+    if (order.stream().allMatch(key -> all.contains(key.term()) || all.containsAll(key.term().inputs().variables()))) return all;
+    throw SqlState.INVALID_COLUMN_REFERENCE.error("for SELECT DISTINCT, ORDER BY expressions must appear in select list");
+  }
+
+  /** Rows are locked, and costly outputs are computed, in their order and only up to the limit. */
+  private RowSource sortedFirst(JoinedRows rows, List<Term.Variable> columns, List<Term> outputs, Arrangement arrangement) {
+    Map<Term, Term.Variable> passed = new LinkedHashMap<>();
+    for (Term key : arrangement.keys()) if (!(key instanceof Term.Variable)) passed.put(key, analyzer.columnFor(key));
+    List<Term> later = outputs.stream().map(output -> passed.containsKey(output) ? passed.get(output) : output).toList();
+    rows.variablesOf(Inputs.of(later)).forEach(column -> passed.put(column, column));
+    List<RowSource.Stored> locked = lockedTables();
+    locked.forEach(table -> passed.put(table.handle(), table.handle()));
+    RowSource sorted = rows.select(List.copyOf(passed.values()), List.copyOf(passed.keySet()),
+        locked.isEmpty() ? arrangement : new Arrangement(List.of(), arrangement.order(), null, false, null));
+    if (locked.isEmpty()) return new JoinedRows(sorted).select(columns, later);
+    return new JoinedRows(new RowSource.Locked(sorted, locked)).select(columns, later, new Arrangement(List.of(), List.of(), arrangement.limit(), false, arrangement.offset()));
+  }
+
+  private List<RowSource.Stored> lockedTables() {
+    for (QuerySyntax.Locking lock : tail.locks()) {
+      if (!stages.isEmpty() || select.distinct() != null || tail.withTies()) throw SqlError.unsupported("FOR UPDATE with groups, windows, sets, DISTINCT or ties");
+      for (String table : lock.tables())
+        if (names.ranges.stream().noneMatch(range -> range.name().equals(table)))
+          throw SqlState.UNDEFINED_TABLE.error("relation \"" + table + "\" in FOR UPDATE clause not found in FROM clause");
+    }
+    List<RowSource.Stored> locked = new ArrayList<>();
+    for (NameScope.Range range : names.ranges)
+      if (range.joined() != null && range.joined().source() instanceof RowSource.Stored table && table.intended() != null) locked.add(table);
+    return locked;
+  }
+}
