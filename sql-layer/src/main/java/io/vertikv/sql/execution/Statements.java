@@ -1,17 +1,125 @@
 package io.vertikv.sql.execution;
 
+import io.vertikv.sql.analysis.RowExpression;
+import io.vertikv.sql.analysis.StatementAnalyzer;
 import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.h2.H2Session;
+import io.vertikv.sql.runtime.SqlEngine;
 import io.vertikv.sql.runtime.StatementScope;
+import io.vertikv.sql.schema.ColumnDefinition;
+import io.vertikv.sql.schema.SqlCatalog;
+import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.type.BoundParameters;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.Description;
 import io.vertikv.sql.type.ResultColumn;
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
+/** Plans and runs the queries and changes of one connection, on its thread, and keeps their plans. */
 public final class Statements {
+  private static final int PLANS_MAX = 64;
+  private static final int KEPT_TEXT_LENGTH_MAX = 4_096;
+  private static final int KEPT_SLOTS_MAX = 1_000;
+
+  /**
+   * What a statement gives. Its changes are finished.
+   *
+   * @param columns null if it returns no rows
+   * @param rows gives row after row, and then null; a query reads them when they are asked for
+   * @param changed how many rows, if it returns none
+   */
   public record Outcome(List<ResultColumn> columns, Supplier<Object[]> rows, long changed) {}
-  public Description describe(StatementScope scope, SqlStatement.Data statement, List<ColumnType> declared) { throw SqlError.unsupported("SKELETON"); }
-  public Outcome run(StatementScope scope, SqlStatement.Data statement, BoundParameters parameters) { throw SqlError.unsupported("SKELETON"); }
+
+  /** What plans depend on besides their text. */
+  private record Circumstances(SqlCatalog catalog, List<String> searchPath, ZoneId zone) {}
+
+  private record PlanKey(Circumstances circumstances, String text, List<ColumnType> declared) {}
+
+  private record FormulaKey(List<ColumnDefinition> columns, String text, ColumnType type) {}
+
+  private final H2Session session = new H2Session();
+  /** A plan that is in use is not among them. The oldest is the first. */
+  private final LinkedHashMap<PlanKey, StatementPlan> plans = new LinkedHashMap<>();
+  private final Map<FormulaKey, RowExpression> formulas = new HashMap<>();
+  private Circumstances circumstances;
+
+  private Circumstances adaptTo(StatementScope scope) {
+    Circumstances present = new Circumstances(scope.catalog(), scope.context().settings().searchPath(), scope.zone());
+    if (!present.equals(circumstances)) {
+      plans.clear();
+      formulas.clear();
+      circumstances = present;
+    }
+    return circumstances;
+  }
+
+  private StatementPlan take(PlanKey key, StatementScope scope, SqlStatement.Data statement) {
+    StatementPlan kept = plans.remove(key);
+    return kept != null ? kept : new StatementPlan(session, StatementAnalyzer.analyze(scope, statement, key.declared), statement.verb().equals("EXPLAIN"));
+  }
+
+  private void keep(PlanKey key, StatementPlan plan) {
+    if (plan.analyzed.parameters().isEmpty() || key.text.length() > KEPT_TEXT_LENGTH_MAX || plan.analyzed.slots() > KEPT_SLOTS_MAX) return;
+    plan.close();
+    plans.put(key, plan);
+    if (plans.size() > PLANS_MAX) plans.pollFirstEntry();
+  }
+
+  public Description describe(StatementScope scope, SqlStatement.Data statement, List<ColumnType> declared) {
+    PlanKey key = new PlanKey(adaptTo(scope), statement.text(), declared);
+    StatementPlan plan = take(key, scope, statement);
+    keep(key, plan);
+    return plan.description;
+  }
+
+  public Outcome run(StatementScope scope, SqlStatement.Data statement, BoundParameters parameters) {
+    PlanKey key = new PlanKey(adaptTo(scope), statement.text(), parameters.declaredTypes());
+    StatementPlan plan = take(key, scope, statement);
+    List<ResultColumn> columns = plan.description.columns();
+    if (parameters.expectedColumns() != null && !parameters.expectedColumns().equals(columns))
+      throw SqlState.FEATURE_NOT_SUPPORTED.error(SqlError.RESULT_TYPE_CHANGED);
+    for (StatementAnalyzer.Right right : plan.analyzed.rights()) scope.require(right.privilege(), right.relation(), right.through());
+    Object[] values = new Object[statement.parameters()];
+    Arrays.setAll(values, i -> parameters.value(i, plan.description.parameters().get(i)));
+    StatementRun run = new StatementRun(scope, plan, values);
+    List<Object[]> changed = statement.changes() ? run.change() : List.of();
+    Supplier<Object[]> rows = statement.changes() || !statement.runs() ? run.each(changed.iterator()) : run.open(plan.analyzed.rows(), 0);
+    if (statement.verb().equals("EXPLAIN")) {
+      while (rows.get() != null) scope.check();
+      return new Outcome(columns, run.each(PlanText.of(plan).iterator()), 0);
+    }
+    if (columns == null) keep(key, plan);
+    return columns == null ? new Outcome(null, () -> null, changed.size()) : new Outcome(columns, ending(rows, () -> keep(key, plan)), 0);
+  }
+
+  private static Supplier<Object[]> ending(Supplier<Object[]> rows, Runnable end) {
+    boolean[] ended = {false};
+    return () -> {
+      if (ended[0]) return null;
+      Object[] row = rows.get();
+      ended[0] = row == null;
+      if (ended[0]) end.run();
+      return row;
+    };
+  }
+
+  /** See {@link SqlEngine#formula}. */
+  public Function<Object[], Object> formula(StatementScope scope, TableDefinition table, String text, ColumnType type) {
+    adaptTo(scope);
+    RowExpression expression = formulas.computeIfAbsent(new FormulaKey(table.columns(), text, type), _ -> RowExpression.of(scope, table, text, type));
+    TermEvaluator terms = new TermEvaluator(scope, expression.slots(), null, null);
+    return row -> {
+      if (!expression.term().inputs().variables().isEmpty()) terms.bind(expression.row(), row);
+      return terms.value(expression.term());
+    };
+  }
 }

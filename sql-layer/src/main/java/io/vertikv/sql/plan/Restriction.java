@@ -24,6 +24,13 @@ public record Restriction(Term own, String symbol, Term value) {
   /** More than the offset of any zone. */
   private static final int SLACK_DAYS = 1;
 
+  public boolean isList() { return symbol.equals("in"); }
+
+  public boolean isBound() { return symbol.startsWith("<") || symbol.startsWith(">"); }
+
+  /** Its value depends on the row of another source. */
+  public boolean varies() { return !value.inputs().variables().isEmpty(); }
+
   public static List<Restriction> of(Term condition, Joined source) {
     if (condition.inputs().isVolatile() && !isFixedSubquery(condition)) return List.of();
     List<Term.Variable> all = source.variables();

@@ -56,12 +56,16 @@ public final class SelectBlock implements RowSource {
 
   @Override
   public Inputs inputs() {
-    if (inputs != null) return inputs;
+    if (inputs == null) inputs = used().without(input.variables());
+    return inputs;
+  }
+
+  /** With the variables of its own sources. */
+  public Inputs used() {
     Inputs all = Inputs.of(outputs).and(Inputs.of(input.where())).and(Inputs.of(arrangement.keys()));
     for (GroupCall call : calls) all = all.and(call.inputs());
     for (Term count : Arrays.asList(arrangement.limit, arrangement.offset)) if (count != null) all = all.and(count.inputs());
     for (Joined each : input.sources()) all = all.and(each.source().inputs()).and(each.on() == null ? Inputs.NONE : Inputs.of(each.on()));
-    inputs = all.without(input.variables());
-    return inputs;
+    return all;
   }
 }

@@ -1,6 +1,5 @@
 package io.vertikv.sql.session;
 
-import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.execution.Statements;
 import io.vertikv.sql.runtime.FunctionTable;
 import io.vertikv.sql.runtime.SqlEngine;
@@ -25,6 +24,6 @@ public final class ConnectionEngine implements SqlEngine {
 
   @Override
   public Function<Object[], Object> formula(StatementScope scope, TableDefinition table, String expression, ColumnType type) {
-    throw SqlError.unsupported("SKELETON");
+    return statements.formula(scope, table, expression, type);
   }
 }

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.OffsetDateTime;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 
 /** The order and the size of values of any {@link PgType}. */
@@ -33,6 +34,23 @@ public final class SqlValues {
   private static long[] halves(UUID id) { return new long[]{id.getMostSignificantBits(), id.getLeastSignificantBits()}; }
 
   public static int compareRows(Object[] one, Object[] other) { return Arrays.compare(one, other, SqlValues::compare); }
+
+  /** The same for values that compare as equal. */
+  public static int hash(Object value) {
+    return switch (value) {
+      case null -> 0;
+      case Number number -> Double.hashCode(number.doubleValue() + 0.0);
+      case byte[] bytes -> Arrays.hashCode(bytes);
+      case PaddedText text -> text.trimmed().hashCode();
+      case OffsetDateTime time -> time.toInstant().hashCode();
+      case PgInterval interval -> Objects.hash(interval.wholeDays(), interval.microsOfDay());
+      // Equal numbers differ only in trailing zeros.
+      case Jsonb json -> json.toString().replaceAll("[0.]", "").hashCode();
+      case List<?> items -> Arrays.hashCode(items.stream().mapToInt(SqlValues::hash).toArray());
+      case RecordValue row -> hash(row.values());
+      default -> value.hashCode();
+    };
+  }
 
   /** An estimate of the heap that a value or a row takes. */
   public static long bytes(Object value) {

@@ -1,0 +1,53 @@
+package io.vertikv.sql.execution;
+
+import io.vertikv.sql.plan.GroupCall;
+import io.vertikv.sql.runtime.AggregateState;
+import io.vertikv.sql.runtime.CallArguments;
+import io.vertikv.sql.runtime.StatementScope;
+import io.vertikv.sql.type.SqlValues;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.TreeSet;
+
+/** Gives an aggregate its rows as the call asks for them: without nulls, sorted, or distinct. Sort keys follow the arguments. */
+final class ArrangedAggregate implements AggregateState {
+  private final StatementScope scope;
+  private final GroupCall call;
+  private final int count;
+  /** Null if the rows must be collected first. */
+  private final AggregateState direct;
+  private final Collection<Object[]> rows;
+
+  ArrangedAggregate(StatementScope scope, GroupCall call) {
+    this.scope = scope;
+    this.call = call;
+    count = call.call().arguments().size();
+    direct = call.distinct() || !call.order().isEmpty() ? null : newState();
+    rows = call.distinct() ? new TreeSet<>((one, other) -> Arrays.compare(one, 0, count, other, 0, count, SqlValues::compare)) : new ArrayList<>();
+  }
+
+  private AggregateState newState() { return (AggregateState) call.call().function().body().apply(null); }
+
+  @Override
+  public void add(CallArguments row) {
+    scope.check();
+    if (call.call().function().strict()) for (int i = 0; i < count; i++) if (row.get(i) == null) return;
+    if (direct != null) direct.add(row);
+    else rows.add(row.values());
+  }
+
+  @Override
+  public Object result() {
+    if (direct != null) return direct.result();
+    AggregateState state = newState();
+    rows.stream().sorted(this::compare).forEachOrdered(row -> state.add(new CallArguments(scope, call.call().argumentTypes(), Arrays.copyOf(row, count))));
+    return state.result();
+  }
+
+  private int compare(Object[] one, Object[] other) {
+    int order = 0;
+    for (int i = 0; order == 0 && i < call.order().size(); i++) order = call.order().get(i).compare(one[count + i], other[count + i]);
+    return order;
+  }
+}
