@@ -101,6 +101,18 @@ class SqlLockSafetyTest {
   }
 
   @Test
+  void aSessionLearnsThatItsLeaseHasEnded() throws SQLException {
+    run(here, "begin", "select * from t for update");
+    run(there, "select pg_advisory_lock(1)");
+    VertikvClient admin = VertikvClient.create(node.node().vertx());
+    admin.command("CLIENT", "PAUSE", "6000").await();
+    admin.command("PING").await();
+    assertEquals("ERROR 40001", ask(here, "commit"));
+    assertEquals("ERROR 08006", ask(there, "select 1"));
+    assertEquals("t", ask(here, "select pg_try_advisory_lock(1)"));
+  }
+
+  @Test
   void locksEndWithTheirConnection() throws SQLException {
     run(here, "select pg_advisory_lock(1)", "begin", "delete from t");
     here.abort(Runnable::run);
