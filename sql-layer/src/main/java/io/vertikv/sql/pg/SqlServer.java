@@ -5,7 +5,7 @@ import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.login.ClusterAccess;
 import io.vertikv.sql.memory.SqlMemory;
 import io.vertikv.sql.session.CatalogCache;
-import io.vertikv.sql.store.SharedStore;
+import io.vertikv.sql.store.ProcessTransactions;
 import io.vertikv.sql.store.StoredCounters;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -30,7 +30,7 @@ public final class SqlServer extends VerticleBase {
 
   /** What the connections share. */
   record Shared(SqlOptions options, ClusterAccess cluster, SqlMonitor monitor, RandomGenerator random,
-      CatalogCache catalogs, SharedStore transactions,
+      CatalogCache catalogs, ProcessTransactions transactions,
       StoredCounters counters, Semaphore messageBudget, SqlMemory memory, AtomicInteger preferredNode) {}
 
   private final Shared shared;
@@ -44,7 +44,7 @@ public final class SqlServer extends VerticleBase {
   /** @param random an unpredictable one; any thread */
   public SqlServer(SqlOptions options, ClusterAccess cluster, SqlMonitor monitor, RandomGenerator random) {
     int budget = Math.clamp(options.memoryBytes() / MESSAGES_PART, MessageInbox.MESSAGE_BYTES_MAX, Integer.MAX_VALUE);
-    shared = new Shared(options, cluster, monitor, random, new CatalogCache(), new SharedStore(options.readCommitted(), options.memoryBytes(), monitor::nanoTime), new StoredCounters(random),
+    shared = new Shared(options, cluster, monitor, random, new CatalogCache(), new ProcessTransactions(options.readCommitted(), options.memoryBytes(), monitor::nanoTime), new StoredCounters(random),
         new Semaphore(budget), new SqlMemory(options.memoryBytes()), new AtomicInteger());
   }
 

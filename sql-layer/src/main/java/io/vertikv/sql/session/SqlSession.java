@@ -11,10 +11,10 @@ import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.CatalogUpkeep;
 import io.vertikv.sql.store.IndexBuild;
+import io.vertikv.sql.store.ProcessTransactions;
 import io.vertikv.sql.store.Restart;
 import io.vertikv.sql.store.RetryPauses;
 import io.vertikv.sql.store.SessionLocks;
-import io.vertikv.sql.store.SharedStore;
 import io.vertikv.sql.store.StoreTransaction;
 import io.vertikv.sql.store.StoredCatalog;
 import io.vertikv.sql.table.ForeignKeys;
@@ -64,7 +64,7 @@ public final class SqlSession {
   /** Null until a statement needs it. */
   private volatile SqlTransaction current;
 
-  public SqlSession(SqlContext context, RawClient raw, CatalogCache catalogs, SharedStore store, 
+  public SqlSession(SqlContext context, RawClient raw, CatalogCache catalogs, ProcessTransactions store, 
       Consumer<SqlError> warnings) {
     this.context = context;
     this.raw = raw;

@@ -6,7 +6,6 @@ import io.vertikv.client.RawRange;
 import io.vertikv.client.RawTransaction;
 import io.vertikv.client.Scan;
 import io.vertikv.client.lock.LockClaim;
-import io.vertikv.placement.rule.Isolation;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.type.RowLock;
 import io.vertikv.sql.type.RowLock.Strength;

@@ -4,7 +4,6 @@ import io.vertikv.client.RawMode;
 import io.vertikv.client.RawRange;
 import io.vertikv.client.RawTransaction;
 import io.vertikv.client.Scan;
-import io.vertikv.placement.rule.Isolation;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.type.RowLock;
 import io.vertx.core.Future;

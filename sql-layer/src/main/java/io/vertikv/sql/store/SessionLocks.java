@@ -31,7 +31,7 @@ public final class SessionLocks {
   /** Where all transactions are serializable, and so are retried, an idle one loses its locks on rows. */
   private static final long IDLE_MILLIS_MAX = 30_000;
 
-  private final SharedStore shared;
+  private final ProcessTransactions shared;
   private final RawClient raw;
   private final Waits waits;
   private final RandomGenerator random;
@@ -49,7 +49,7 @@ public final class SessionLocks {
   private boolean tookKeys;
 
   /** @param timeoutMillis of a wait; 0: none */
-  public SessionLocks(SharedStore shared, RawClient raw, Waits waits, RandomGenerator random, LongSupplier timeoutMillis) {
+  public SessionLocks(ProcessTransactions shared, RawClient raw, Waits waits, RandomGenerator random, LongSupplier timeoutMillis) {
     this.shared = shared;
     this.raw = raw;
     this.random = random;
@@ -58,7 +58,7 @@ public final class SessionLocks {
     channel = new LockChannel(waits.vertx(), raw, random.nextLong(), shared.nanos());
   }
 
-  SharedStore shared() { return shared; }
+  ProcessTransactions shared() { return shared; }
 
   RandomGenerator random() { return random; }
 
@@ -66,13 +66,13 @@ public final class SessionLocks {
 
   Waits waits() { return waits; }
 
-  public boolean exist() { return shared.clusterVersion(raw, waits) >= SharedStore.LOCKS_VERSION; }
+  public boolean exist() { return shared.clusterVersion(raw, waits) >= ProcessTransactions.LOCKS_VERSION; }
 
   /** True if requested isolation levels count. Then all writes and changes of the schema take locks. */
   public boolean levelsCount() { return shared.readCommitted() && exist(); }
 
   public void require(String what) {
-    if (!exist()) throw SqlError.unsupported(what + " below cluster version " + SharedStore.LOCKS_VERSION);
+    if (!exist()) throw SqlError.unsupported(what + " below cluster version " + ProcessTransactions.LOCKS_VERSION);
   }
 
   /** Two keys with the same hash would only wait for each other. */

@@ -1,6 +1,5 @@
 package io.vertikv.txn.region.lock;
 
-import io.vertikv.redis.command.Wait;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Participant;

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /** What the transactions of one process share. Any thread. */
-public final class SharedStore {
+public final class ProcessTransactions {
   /** The cluster version that has named locks. */
   static final int LOCKS_VERSION = 20;
   private static final long VERSION_AGE_NANOS_MAX = 1_000_000_000;
@@ -24,7 +24,7 @@ public final class SharedStore {
   private volatile long askedNanos;
 
   /** @param pendingBytesMax for the writes that all transactions keep until their commits @param nanos a monotonic clock */
-  public SharedStore(boolean readCommitted, long pendingBytesMax, LongSupplier nanos) {
+  public ProcessTransactions(boolean readCommitted, long pendingBytesMax, LongSupplier nanos) {
     this.readCommitted = readCommitted;
     this.nanos = nanos;
     freeBytes = new AtomicLong(pendingBytesMax);
