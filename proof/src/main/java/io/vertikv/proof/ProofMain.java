@@ -38,6 +38,7 @@ import io.vertikv.proof.pushdown.PushDownCommand;
 import io.vertikv.proof.roundtrip.RoundTripCommand;
 import io.vertikv.proof.scale.ScaleCommand;
 import io.vertikv.proof.sim.SimCommand;
+import io.vertikv.proof.sql.PgDumpCommand;
 import io.vertikv.proof.sql.PgbenchCommand;
 import io.vertikv.proof.sql.SqlDiffCommand;
 import io.vertikv.proof.tidb.TidbCommand;
@@ -82,7 +83,7 @@ public final class ProofMain {
         new BackupTestCommand(), new KubernetesCommand(),
         new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new ConsoleCommand(),
         new PushDownCommand(), new TikvBankCommand(), new TidbCommand(),
-        new EvictionCommand(), new PgbenchCommand(), new SqlDiffCommand(), new SentinelTrialCommand(), new SickCommand(), new JobsCommand(),
+        new EvictionCommand(), new PgbenchCommand(), new PgDumpCommand(), new SqlDiffCommand(), new SentinelTrialCommand(), new SickCommand(), new JobsCommand(),
         new DistanceCommand());
   }
 

@@ -59,6 +59,7 @@ final class CallAnalyzer {
       throw SqlState.WRONG_OBJECT_TYPE.error(call.name() + " is not an aggregate function");
     if (kind == SqlFunction.Kind.SCALAR) return result;
     if (stages == null) throw SqlError.unsupported("a function that returns a set, in this place,");
+    analyzer.note(meanings -> meanings.calls.put(call, result));
     return stages.set(result);
   }
 
@@ -101,6 +102,7 @@ final class CallAnalyzer {
   }
 
   private Term grouped(Expression.Call call, Applied function, List<SortTerm> order) {
+    analyzer.note(meanings -> meanings.calls.put(call, function));
     boolean isAggregate = function.function() != null || ENGINE_AGGREGATES.contains(call.name());
     if (!isAggregate && (call.over() == null || call.filter() != null || call.distinct()))
       throw SqlState.WRONG_OBJECT_TYPE.error("window function " + call.name() + " requires an OVER clause, and no other");

@@ -60,7 +60,7 @@ final class FromAnalyzer {
 
   /** @param before what a lateral item sees */
   private Part part(QuerySyntax.From item, Part before) {
-    return switch (item) {
+    Part part = switch (item) {
       case QuerySyntax.Table table -> table(table);
       case QuerySyntax.Derived(QuerySyntax query, boolean lateral, QuerySyntax.Alias alias) -> {
         RowSource rows = new QueryAnalyzer(lateral ? before.within(outer) : outer).typed(locked(query, alias == null ? "" : alias.name()));
@@ -75,6 +75,8 @@ final class FromAnalyzer {
         yield new Part(inner.rows, List.of(new Range(alias.name(), columns, null, null)), columns);
       }
     };
+    analyzer.note(meanings -> meanings.parts.put(item, part));
+    return part;
   }
 
   /** Null if the range is not locked. */
@@ -184,6 +186,7 @@ final class FromAnalyzer {
       columns = both(merged, columns.stream().filter(column -> !shared.contains(column.name())).toList());
     }
     Term on = Predicates.and(conditions);
+    analyzer.note(meanings -> meanings.terms.put(join, on));
     return new Part(switch (join.kind()) {
       case "left" -> left.rows.leftJoin(right.rows, on);
       case "right" -> right.rows.leftJoin(left.rows, on);

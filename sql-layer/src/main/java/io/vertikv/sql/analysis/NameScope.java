@@ -9,6 +9,7 @@ import io.vertikv.sql.plan.Term;
 import io.vertikv.sql.schema.Relation;
 import io.vertikv.sql.schema.ViewDefinition;
 import io.vertikv.sql.text.Tokens;
+import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.PgType;
 import java.util.HashMap;
 import java.util.List;
@@ -74,8 +75,14 @@ final class NameScope {
       if (found != null && !found.equals(column.term)) throw SqlState.AMBIGUOUS_COLUMN.error("column reference \"" + name + "\" is ambiguous");
       found = column.term;
     }
-    if (found != null) analyzer.used.addAll(found.inputs().variables());
+    if (found != null) use(found);
     return found;
+  }
+
+  private void use(Term column) {
+    // A system table has no type for a column whose values only PostgreSQL knows.
+    if (column instanceof Term.Variable(ColumnType type, _, String name) && type.is(PgType.UNKNOWN)) throw SqlError.unsupported("the catalog's column " + name);
+    analyzer.used.addAll(column.inputs().variables());
   }
 
   private Range range(List<String> name) {
@@ -99,7 +106,7 @@ final class NameScope {
     List<Labelled> all = table.isEmpty() ? columns : existingRange(table).columns;
     for (Labelled column : all) {
       analyzer.step();
-      analyzer.used.addAll(column.term.inputs().variables());
+      use(column.term);
     }
     return all;
   }

@@ -53,7 +53,7 @@ final class Overloads {
     return overloads.applied(overloads.choose());
   }
 
-  private static boolean isOperator(String name) { return !name.isEmpty() && !Character.isJavaIdentifierPart(name.charAt(0)); }
+  static boolean isOperator(String name) { return !name.isEmpty() && !Character.isJavaIdentifierPart(name.charAt(0)); }
 
   static SqlError undefined(String name, List<ColumnType> types) {
     String call = signature(name, types);

@@ -44,7 +44,7 @@ final class QueryAnalyzer {
     return switch (query) {
       case QuerySyntax.Select _ -> ordered(new QuerySyntax.Ordered(query, List.of(), null, false, null, List.of()));
       case QuerySyntax.Ordered ordered -> ordered(ordered);
-      case QuerySyntax.Values values -> values(values.rows());
+      case QuerySyntax.Values values -> values(values);
       case QuerySyntax.Combined both -> combined(both, untyped(both.left()), untyped(both.right()));
       case QuerySyntax.With with -> inner(with, false).untyped(with.query());
       case QuerySyntax.Insert insert -> new ChangeAnalyzer(names, insert.table(), null).insert(insert);
@@ -85,10 +85,12 @@ final class QueryAnalyzer {
     throw SqlState.SYNTAX_ERROR.error("VALUES lists must all be the same length");
   }
 
-  private RowSource values(List<List<Expression>> written) {
+  private RowSource values(QuerySyntax.Values values) {
+    List<List<Expression>> written = values.rows();
     List<List<Term>> rows = written.stream().map(new TermAnalyzer(names)::terms).toList();
     List<Term.Variable> columns = IntStream.range(0, width(written))
         .mapToObj(i -> analyzer.variable("column" + (i + 1), coercions.common(rows.stream().map(row -> row.get(i)).toList(), "VALUES"))).toList();
+    analyzer.note(meanings -> meanings.columns.put(values, columns));
     return new RowSource.Values(columns, rows.stream()
         .map(row -> IntStream.range(0, row.size()).mapToObj(i -> coercions.implicit(row.get(i), columns.get(i).type())).toList()).toList());
   }
@@ -104,6 +106,7 @@ final class QueryAnalyzer {
 
   private RowSource combined(QuerySyntax.Combined both, RowSource left, RowSource right) {
     List<Term.Variable> columns = commonColumns(both.operator(), left, right);
+    analyzer.note(meanings -> meanings.columns.put(both, columns));
     boolean unites = both.operator().equals("union");
     RowSource first = as(columns, left);
     RowSource all = new RowSource.Combined(columns, both.operator(), both.all() || unites ? first : distinct(first), as(columns, right));
@@ -151,6 +154,7 @@ final class QueryAnalyzer {
       if (!columns.get(i).type().isSameAs(start.columns().get(i).type()))
         throw SqlState.DATATYPE_MISMATCH.error("recursive query \"" + alias.name() + "\" column " + (i + 1) + " has type "
             + start.columns().get(i).type().sqlName() + " in non-recursive term but type " + columns.get(i).type().sqlName() + " overall");
+    analyzer.note(meanings -> meanings.columns.put(both, columns));
     return new RowSource.Recursive(columns, start, as(columns, step), previous, !both.all());
   }
 }

@@ -129,6 +129,7 @@ final class QueryStages {
         if (!determined.contains(column))
           throw SqlState.GROUPING_ERROR.error("column \"" + column.name() + "\" must appear in the GROUP BY clause or be used in an aggregate function");
         keys.put(column, column);
+        analyzer.note(meanings -> meanings.determined.add(column));
       }
       return term;
     });

@@ -5,8 +5,10 @@ import io.vertikv.sql.plan.Term;
 import io.vertikv.sql.runtime.SqlFunction;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.Relation;
+import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.text.Expression;
 import io.vertikv.sql.text.ExpressionParser;
+import io.vertikv.sql.text.Keywords;
 import io.vertikv.sql.text.SqlLexer;
 import io.vertikv.sql.text.TokenReader;
 import io.vertikv.sql.type.ColumnType;
@@ -15,6 +17,7 @@ import io.vertikv.sql.type.PgType;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
@@ -52,8 +55,17 @@ public record RowExpression(Term term, List<Term.Variable> row, int slots) {
     return found;
   }
 
-  /** As pg_get_expr shows it. */
+  /** As the catalog stores it. */
   public String text(List<String> columnNames, LongFunction<String> relationName, boolean pretty) {
-    throw SqlError.unsupported("SKELETON");
+    return text(null, columnNames, term.replaced(part -> part instanceof Term.Constant(ColumnType type, NamedOid(long oid, String name)) && type.is(PgType.REGCLASS)
+        ? new Term.Constant(type, new NamedOid(oid, oid < SqlCatalog.FIRST_OID ? name : relationName.apply(oid))) : null), pretty);
+  }
+
+  /** As pg_get_expr shows it. @param scope the one that it was analyzed in */
+  public String shown(StatementScope scope, boolean pretty) { return text(scope, row.stream().map(Term.Variable::name).toList(), term, pretty); }
+
+  private static String text(StatementScope reader, List<String> columnNames, Term whole, boolean pretty) {
+    Function<Term, TermText.Piece> columns = part -> part instanceof Term.Variable column ? new TermText.Piece(Keywords.quotedIfNeeded(columnNames.get(column.slot()))) : null;
+    return TermText.finished(new TermText(reader, columns, pretty).text(TermText.uncast(whole)));
   }
 }

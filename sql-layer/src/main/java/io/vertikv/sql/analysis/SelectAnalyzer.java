@@ -39,6 +39,7 @@ final class SelectAnalyzer {
     stages = new QueryStages(names, rows, select.windows());
     terms = new TermAnalyzer(names, stages);
     targets = terms.targets(select.targets());
+    analyzer.note(meanings -> List.of(select, tail).forEach(each -> meanings.targets.put(each, targets)));
   }
 
   /** Literals and parameters among the outputs may still lack a type. */
@@ -73,7 +74,9 @@ final class SelectAnalyzer {
     } else if (key instanceof Expression.Name(List<String> parts) && parts.size() == 1) {
       if (!prefersInput || names.find(names.columns, parts.getFirst()) == null) term = names.find(targets, parts.getFirst());
     }
-    return analyzer.coercions.comparable(term == null ? terms.term(key) : term);
+    Term typed = analyzer.coercions.comparable(term == null ? terms.term(key) : term);
+    analyzer.note(meanings -> meanings.terms.put(key, typed));
+    return typed;
   }
 
   private List<Term> distinct(List<SortTerm> order) {

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** The analysis of one statement: its variables and parameters, and the relations that it uses. */
@@ -54,6 +55,8 @@ public final class StatementAnalyzer {
   final Set<Term.Variable> used = new HashSet<>();
 
   private final List<Mention> mentions = new ArrayList<>();
+  /** Null unless the text of a view is wanted. */
+  Meanings meanings;
   private int slots;
   private int steps;
 
@@ -93,6 +96,8 @@ public final class StatementAnalyzer {
   }
 
   void mention(QuerySyntax.Table name, Relation relation, List<Term.Variable> columns) { mentions.add(new Mention(name, relation, columns)); }
+
+  void note(Consumer<Meanings> entry) { if (meanings != null) entry.accept(meanings); }
 
   void step() {
     scope.check();

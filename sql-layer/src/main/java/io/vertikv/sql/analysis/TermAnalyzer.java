@@ -78,6 +78,7 @@ final class TermAnalyzer {
           ? comparisons.withQuery(fields(left), symbol, all, query(items))
           : comparisons.withArray(term(left), symbol, all, term(items));
     };
+    analyzer.note(meanings -> meanings.add(expression, term));
     // Only new variables make the terms of equal expressions differ.
     return slots == analyzer.slots() || term.inputs().isVolatile() ? term : known.computeIfAbsent(expression, _ -> term);
   }

@@ -6,6 +6,7 @@ import io.vertikv.sql.function.number.NumberFunctions;
 import io.vertikv.sql.function.text.TextFunctions;
 import io.vertikv.sql.function.time.TimeFunctions;
 import io.vertikv.sql.runtime.FunctionTable;
+import io.vertikv.sql.system.SystemTables;
 import io.vertikv.sql.table.Sequences;
 
 /** Assembles the functions of all packages. */
@@ -28,7 +29,7 @@ public final class BuiltIns {
 
     AdvisoryLocks.addTo(table);
 
-    // SKELETON system
+    SystemTables.register(table);
 
     SessionFunctions.addTo(table);
     return table;

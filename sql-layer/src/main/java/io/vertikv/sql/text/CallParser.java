@@ -26,7 +26,7 @@ final class CallParser {
       case "exists" -> Expression.special(name, new Expression.Subquery(in.inside(QueryParser::query)));
       case "extract" -> in.inside(CallParser::extract);
       case "position" -> in.inside(CallParser::position);
-      case "substring" -> in.inside(CallParser::substring);
+      case "substring" -> in.peek().inner().stream().anyMatch(token -> token.is(",")) ? plain(name, in) : new Expression.Keyword(name, in.inside(CallParser::substring));
       case "overlay" -> in.inside(CallParser::overlay);
       case "trim" -> in.inside(CallParser::trim);
       default -> plain(name, in);
@@ -69,7 +69,7 @@ final class CallParser {
     in.skip("from");
     List<Expression> arguments = in.list(ExpressionParser::expression);
     if (in.skip("from")) arguments.addFirst(expression(in));
-    return call(name, arguments);
+    return new Expression.Keyword(name, call(name, arguments));
   }
 
   private static Expression plain(String name, TokenReader in) {

@@ -152,7 +152,7 @@ public final class ExpressionParser {
   }
 
   private Expression zoneOrCollation(Expression left) {
-    if (in.skip("at", "time", "zone")) return call("timezone", above(Level.ZONE), left);
+    if (in.skip("at", "time", "zone")) return new Expression.Keyword("timezone", call("timezone", above(Level.ZONE), left));
     in.expect("collate");
     String name = in.nameParts().getLast();
     if (!COLLATIONS.contains(name)) throw SqlError.unsupported("the collation " + name);
