@@ -118,6 +118,7 @@ final class Coercions {
       return each == null || each.function() == null ? each : new Conversion(each.coercion(), forItems(each.function()));
     }
     Conversion listed = from.array() || to.array() ? null : scope.engine().functions().cast(from.element(), to.element());
+    if (from.equals(ColumnType.EITHER_JSON) && to.is(PgType.JSONB)) return new Conversion(Coercion.IMPLICIT, listed.function());
     if (listed != null || (category(from) != 'S' && category(to) != 'S')) return listed;
     boolean usesSettings = "DT".indexOf(from.element().category()) >= 0 || "DT".indexOf(to.element().category()) >= 0;
     return new Conversion(category(to) == 'S' ? Coercion.ASSIGNMENT : Coercion.EXPLICIT,
@@ -140,7 +141,7 @@ final class Coercions {
       if (best == null || (!isPreferred(best) && isImplicit(best, type) && !isImplicit(type, best))) best = type;
     }
     if (best == null) return PgType.TEXT.single();
-    return types.stream().allMatch(best::equals) ? best : best.plain();
+    return types.stream().allMatch(best::equals) || best.equals(ColumnType.EITHER_JSON) ? best : best.plain();
   }
 
   ColumnType common(List<? extends Term> terms, String construct) {
@@ -155,6 +156,7 @@ final class Coercions {
   /** As a key to sort or group by. */
   Term comparable(Term term) {
     Term typed = known(term);
+    if (typed.type().equals(ColumnType.EITHER_JSON)) return implicit(typed, PgType.JSONB.single());
     if (typed.type().element() != PgType.JSON) return typed;
     throw SqlState.UNDEFINED_FUNCTION.error("could not identify an equality operator for type json");
   }

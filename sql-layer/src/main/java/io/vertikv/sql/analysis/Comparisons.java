@@ -33,6 +33,7 @@ final class Comparisons {
     ColumnType other = right.is(PgType.UNKNOWN) ? left : right;
     Predicate<PgType> either = type -> one.is(type) || other.is(type);
     ColumnType type = coercions.common(List.of(one, other));
+    if (ColumnType.EITHER_JSON.equals(type)) type = PgType.JSONB.single();
     if (!one.isSameAs(other)) {
       if (either.test(PgType.FLOAT4)) type = PgType.FLOAT8.single();
       else if (either.test(PgType.TEXT) || either.test(PgType.NAME) || either.test(PgType.CHAR)) type = PgType.TEXT.single();

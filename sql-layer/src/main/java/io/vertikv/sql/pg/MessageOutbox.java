@@ -93,7 +93,7 @@ final class MessageOutbox {
         // No table and no column number.
         string(body, columns.get(i).name()).appendInt(0).appendShort((short) 0).appendInt(type.oid())
             .appendShort((short) type.length())
-            .appendInt(type.modifier()).appendShort((short) (formats.isBinary(i) ? 1 : 0));
+            .appendInt(Math.max(-1, type.modifier())).appendShort((short) (formats.isBinary(i) ? 1 : 0));
       }
     });
   }

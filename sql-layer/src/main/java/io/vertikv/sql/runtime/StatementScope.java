@@ -10,6 +10,7 @@ import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.schema.ViewDefinition;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.StoreTransaction;
+import io.vertikv.sql.store.StoredCatalog;
 import io.vertikv.sql.type.BoundedText;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -53,6 +54,11 @@ public final class StatementScope {
   public void use(SqlCatalog changed) { catalog = changed; }
 
   public StoreTransaction transaction() { return transaction; }
+
+  /** Whether nodes that know only format 1 of the catalog and its rows must be able to read what is written. */
+  public boolean writesFirstFormat() {
+    return catalog.stored().isReleasedFormat() && shared(StoredCatalog.class, () -> transaction.clusterVersion() < StoredCatalog.SECOND_FORMAT_VERSION);
+  }
 
   public Instant transactionStart() { return transactionStart; }
 

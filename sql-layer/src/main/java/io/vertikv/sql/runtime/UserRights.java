@@ -23,6 +23,9 @@ public record UserRights(SqlCatalog catalog, String user, boolean isAdministrato
     if (own != null || (common != null && !isAdministrator && !owns(oid))) return false;
     boolean isOpen = catalog.object(oid) == null || (privilege == Privilege.USAGE && oid == SchemaDefinition.PUBLIC.oid());
     if (isConfined && !isOpen && !owns(oid)) return false;
+    // These would undo what else was revoked: they delete rows, show keys, or set a table's counter.
+    if (privilege == Privilege.TRUNCATE || privilege == Privilege.REFERENCES || (privilege == Privilege.UPDATE && catalog.sequence(oid) != null))
+      return mayChange(oid);
     // Without a GRANT, a view shows only what the user may read anyway.
     return !(catalog.object(oid) instanceof ViewDefinition view) || !seen.add(oid)
         || view.uses().stream().allMatch(use -> reaches(use.oid()) && has(privilege, use.oid(), seen));

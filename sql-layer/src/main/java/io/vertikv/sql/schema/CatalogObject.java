@@ -1,7 +1,7 @@
 package io.vertikv.sql.schema;
 
 /** What the catalog stores under a key of its own. Indexes and constraints are parts of their tables. */
-public sealed interface CatalogObject permits SchemaDefinition, ExtensionDefinition, SequenceDefinition, TableDefinition, ViewDefinition {
+public sealed interface CatalogObject permits DatabaseDefinition, SchemaDefinition, ExtensionDefinition, SequenceDefinition, TableDefinition, ViewDefinition {
   long oid();
 
   /** Of a schema, its own name. */
@@ -12,6 +12,7 @@ public sealed interface CatalogObject permits SchemaDefinition, ExtensionDefinit
   /** As statements and messages call it, in lower case. */
   default String kind() {
     return switch (this) {
+      case DatabaseDefinition _ -> "database";
       case SchemaDefinition _ -> "schema";
       case ExtensionDefinition _ -> "extension";
       case SequenceDefinition _ -> "sequence";

@@ -32,6 +32,9 @@ public record IndexDefinition(long oid, String name, IndexLayout layout, boolean
     return wanted.size() <= layout.parts().size() && columns().subList(0, wanted.size()).containsAll(wanted);
   }
 
+  /** Whether it has exactly these columns, in any order. */
+  public boolean isOn(List<Integer> numbers) { return numbers.size() == layout.parts().size() && Set.copyOf(numbers).equals(Set.copyOf(columns())); }
+
   public IndexDefinition named(String other) { return new IndexDefinition(oid, other, layout, hidden, method, operatorClasses); }
 
   public IndexDefinition withLayout(IndexLayout other) { return new IndexDefinition(oid, name, other, hidden, method, operatorClasses); }

@@ -10,6 +10,7 @@ public enum Privilege {
   /** What ALL means for a {@linkplain CatalogObject#kind kind} of object. */
   public static Set<Privilege> allOn(String kind) {
     return switch (kind) {
+      case "database" -> EnumSet.of(CREATE);
       case "schema" -> EnumSet.of(USAGE, CREATE);
       case "sequence" -> EnumSet.of(SELECT, UPDATE, USAGE);
       default -> EnumSet.range(SELECT, TRIGGER);

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 public final class SqlCatalog {
   /** The lower ones are the system's. */
   public static final long FIRST_OID = 16_384;
-  public static final SqlCatalog EMPTY = of(Map.of(SchemaDefinition.PUBLIC, ObjectTraits.NONE), StoredCatalog.EMPTY);
+  public static final SqlCatalog EMPTY = of(Map.of(DatabaseDefinition.ONLY, ObjectTraits.NONE, SchemaDefinition.PUBLIC, ObjectTraits.NONE), StoredCatalog.EMPTY);
 
   public record TableIndex(TableDefinition table, IndexDefinition index) {}
 
@@ -84,7 +84,7 @@ public final class SqlCatalog {
   /** Of a relation or an index; 0 if the name is free. */
   public long oidOf(String schema, String name) { return oids.getOrDefault(new Name(schema, name), 0L); }
 
-  public long lastOid() { return Math.max(FIRST_OID - 1, objects.isEmpty() ? 0 : objects.lastKey()); }
+  public long lastOid() { return objects.lastKey(); }
 
   /** @param kind such as {@link Relation} or {@link SchemaDefinition} */
   public <T> List<T> all(Class<T> kind) {
@@ -132,7 +132,7 @@ public final class SqlCatalog {
 
   /** @param held null removes the object */
   private void enter(CatalogObject object, Held held) {
-    enter(object.oid(), object instanceof ExtensionDefinition ? null : new Name(object.schema(), object instanceof Relation ? object.name() : null), held);
+    enter(object.oid(), object instanceof ExtensionDefinition || object instanceof DatabaseDefinition ? null : new Name(object.schema(), object instanceof Relation ? object.name() : null), held);
     if (!(object instanceof TableDefinition table)) return;
     for (IndexDefinition index : table.indexes()) enter(index.oid(), index.hidden() ? null : new Name(table.schema(), index.name()), held);
     for (TableConstraint constraint : table.constraints()) enter(constraint.oid(), null, held);

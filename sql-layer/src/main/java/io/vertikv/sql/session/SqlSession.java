@@ -210,8 +210,7 @@ public final class SqlSession {
         built.add(id);
         return id;
       };
-      IndexBuild.run(upkeep(), needed.tableId(), needed.shape(), ids,
-          (_, _) -> SqlState.UNIQUE_VIOLATION.error("could not create unique index: the table has duplicate keys"));
+      IndexBuild.run(upkeep(), needed.tableId(), needed.shape(), ids, needed.duplicate());
       return null;
     }
   }

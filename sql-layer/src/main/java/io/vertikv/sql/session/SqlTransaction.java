@@ -196,8 +196,7 @@ final class SqlTransaction {
   /** Returns the new catalog, or null if that has not changed. */
   SqlCatalog commit() {
     if (!store.deferred().isEmpty()) perform(ForeignKeys::checkDeferred);
-    // A catalog that cannot be loaded would stop SQL everywhere, so it is loaded before it is committed.
-    SqlCatalog changed = catalog.stored().isSameAs(shared.stored()) ? null : SchemaStatements.load(catalog.stored(), context, engine);
+    SqlCatalog changed = catalog.stored().isSameAs(shared.stored()) ? null : catalog;
     for (int follows = 0; follows < FOLLOWS_MAX; follows++) {
       try {
         store.commit();

@@ -6,45 +6,41 @@ import io.vertikv.client.RawMode;
 import io.vertikv.client.RawRange;
 import io.vertikv.client.RawTransaction;
 import io.vertikv.client.Scan;
-import io.vertikv.client.tuple.Tuple;
 import io.vertikv.sql.error.SqlState;
 import io.vertx.core.buffer.Buffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** All objects of the database, as they are stored. Immutable. */
+/** All objects of the database, as they are stored. All entries have one format. Immutable. */
 public final class StoredCatalog {
-  public static final StoredCatalog EMPTY = new StoredCatalog(List.of());
+  public static final StoredCatalog EMPTY = new StoredCatalog(new TreeMap<>());
+  /** The cluster version from which format 2 is written. */
+  public static final int SECOND_FORMAT_VERSION = 20;
   private static final int VERSION_BYTES = 16;
 
-  private final List<CatalogEntry> entries;
-  private final Map<Buffer, Buffer> stored = new LinkedHashMap<>();
+  private final NavigableMap<CatalogEntry.Place, CatalogEntry> entries;
   private final Buffer version;
 
-  public StoredCatalog(List<CatalogEntry> unordered) {
-    entries = unordered.stream()
-        .sorted(Comparator.comparing(CatalogEntry::kind).thenComparing(CatalogEntry::schema)
-            .thenComparing(CatalogEntry::name))
-        .toList();
-    entries.forEach(entry -> stored.put(entry.key(), entry.value()));
-    version = entries.isEmpty() ? null : hash(stored);
-  }
-
-  /** Unlike a counter, it does not repeat for another catalog after a restore. */
-  private static Buffer hash(Map<Buffer, Buffer> stored) {
+  private StoredCatalog(NavigableMap<CatalogEntry.Place, CatalogEntry> entries) {
+    this.entries = entries;
+    // Unlike a counter, a hash does not repeat for another catalog after a restore.
     MessageDigest digest = sha256();
-      stored.forEach((key, value) -> digest.update(Tuple.of(key, value).pack().getBytes()));
-      return Buffer.buffer(Arrays.copyOf(digest.digest(), VERSION_BYTES));
+    for (CatalogEntry entry : entries.values()) digest.update(entry.hashed());
+    version = entries.isEmpty() ? null : Buffer.buffer(Arrays.copyOf(digest.digest(), VERSION_BYTES));
   }
 
   static MessageDigest sha256() {
@@ -55,12 +51,22 @@ public final class StoredCatalog {
     }
   }
 
+  public static StoredCatalog of(List<CatalogEntry> entries) { return EMPTY.with(List.of(), entries); }
+
+  public StoredCatalog with(List<CatalogEntry.Place> removed, List<CatalogEntry> written) {
+    if (removed.isEmpty() && written.isEmpty()) return this;
+    NavigableMap<CatalogEntry.Place, CatalogEntry> changed = new TreeMap<>(entries);
+    removed.forEach(changed::remove);
+    for (CatalogEntry entry : written) changed.put(entry.place(), entry);
+    return new StoredCatalog(changed);
+  }
+
   public static StoredCatalog load(RawClient raw, Waits waits) {
     RawTransaction snapshot = raw.begin(RawMode.READ_ONLY);
     try {
       Buffer version = waits.await(snapshot.get(SqlKeys.VERSION));
       List<KeyValue> found = waits.await(snapshot.scan(Scan.of(RawRange.prefix(SqlKeys.CATALOG))));
-      StoredCatalog catalog = new StoredCatalog(found.stream().map(CatalogEntry::read).toList());
+      StoredCatalog catalog = of(found.stream().map(CatalogEntry::read).toList());
       if (Objects.equals(version, catalog.version)) return catalog;
       throw SqlState.DATA_CORRUPTED.error("the catalog does not match its version: is a restore under way?");
     } finally {
@@ -69,7 +75,10 @@ public final class StoredCatalog {
   }
 
   /** Ordered by kind. */
-  public List<CatalogEntry> entries() { return entries; }
+  public Collection<CatalogEntry> entries() { return Collections.unmodifiableCollection(entries.values()); }
+
+  /** Whether programs from before cluster version 20 can read it. */
+  public boolean isReleasedFormat() { return entries.isEmpty() || entries.firstEntry().getValue().isOfFirstFormat(); }
 
   /** Null for the empty catalog. */
   Buffer version() { return version; }
@@ -77,34 +86,43 @@ public final class StoredCatalog {
   public boolean isSameAs(StoredCatalog other) { return Objects.equals(version, other.version); }
 
   StoredCatalog withLayouts(UnaryOperator<TableLayout> change) {
-    return new StoredCatalog(entries.stream().map(entry -> entry.layout() == null
-        ? entry
-        : new CatalogEntry(entry.kind(), entry.schema(), entry.name(), entry.sql(), entry.id(),
-            change.apply(entry.layout())))
-        .toList());
+    List<CatalogEntry> changed = new ArrayList<>();
+    for (CatalogEntry entry : entries.values()) {
+      TableLayout layout = entry.layout() == null ? null : change.apply(entry.layout());
+      if (!Objects.equals(layout, entry.layout())) changed.add(new CatalogEntry(entry.place(), entry.definition(), entry.id(), layout));
+    }
+    return with(List.of(), changed);
   }
 
-  Stream<TableLayout> layouts() { return entries.stream().map(CatalogEntry::layout).filter(Objects::nonNull); }
+  Stream<TableLayout> layouts() { return entries.values().stream().map(CatalogEntry::layout).filter(Objects::nonNull); }
 
   /** Whether it has the rows, or any of the indexes. */
-  public boolean has(TableLayout table) { return table.all().stream().map(IndexLayout::id).anyMatch(ids()::contains); }
-
-  Set<Long> ids() {
-    return Stream
-        .concat(entries.stream().map(CatalogEntry::id),
-            layouts().flatMap(table -> table.all().stream()).map(IndexLayout::id))
-        .filter(id -> id != 0).collect(Collectors.toSet());
+  public boolean has(TableLayout table) {
+    List<Long> ids = table.all().stream().map(IndexLayout::id).toList();
+    return entries.values().stream().anyMatch(entry -> !Collections.disjoint(entry.ids(), ids));
   }
+
+  Set<Long> ids() { return entries.values().stream().flatMap(entry -> entry.ids().stream()).collect(Collectors.toSet()); }
 
   /** Writes what differs from the catalog that the transaction sees, and marks the keys that nothing uses any more. */
   public void replace(StoredCatalog old, StoreTransaction transaction) {
     if (isSameAs(old)) return;
-    for (Buffer key : old.stored.keySet()) if (!stored.containsKey(key)) transaction.put(key, null);
-    stored.forEach((key, value) -> {
-      if (!value.equals(old.stored.get(key))) transaction.put(key, value);
-    });
-    Set<Long> used = ids();
-    for (long id : old.ids()) if (!used.contains(id)) transaction.put(SqlKeys.garbage(id), Buffer.buffer());
+    Set<Long> unused = new TreeSet<>();
+    for (CatalogEntry gone : old.notIn(this)) {
+      if (!entries.containsKey(gone.place())) transaction.put(gone.place().key(), null);
+      // An index's keys belong to the layout of its table.
+      if (gone.place().kind() != CatalogEntry.Kind.INDEX) gone.ids().forEach(unused::add);
+    }
+    for (CatalogEntry entry : notIn(old)) {
+      transaction.put(entry.place().key(), entry.value());
+      entry.ids().forEach(unused::remove);
+    }
+    for (long id : unused) transaction.put(SqlKeys.garbage(id), Buffer.buffer());
     transaction.put(SqlKeys.VERSION, version);
+  }
+
+  private List<CatalogEntry> notIn(StoredCatalog other) {
+    Set<CatalogEntry> shared = new HashSet<>(other.entries.values());
+    return entries.values().stream().filter(entry -> !shared.contains(entry) && !entry.isSameAs(other.entries.get(entry.place()))).toList();
   }
 }

@@ -151,7 +151,15 @@ public final class StoredCounters {
     }
 
     /** No number that was given is beyond the last value. It is exact if this process has the newest block, and else the end of that. */
-    public CounterState state(Counter counter) {
+    public CounterState state(Counter counter) { return state(counter, false); }
+
+    /** For a transaction that replaces the counter. It does not commit if a later number is given meanwhile. */
+    public CounterState finalState(Counter counter, StoreTransaction transaction) {
+      transaction.get(SqlKeys.counter(counter.id));
+      return state(counter, true);
+    }
+
+    private CounterState state(Counter counter, boolean endsBlock) {
       Block block = blocks.getOrDefault(counter.id, new Block());
       giveUpIfRevoked(counter, block);
       Buffer stored = waits.await(raw.get(SqlKeys.counter(counter.id)));
@@ -162,6 +170,7 @@ public final class StoredCounters {
       if (!inRange || !next.toString().equals(stored.toString())) return new CounterState(next.longValue(), false);
       synchronized (block) {
         boolean isNewest = block.left > 0 && block.next + block.left * counter.step == next.longValue();
+        if (endsBlock) block.left = 0;
         return new CounterState(isNewest ? block.next - counter.step : last.longValue(), true);
       }
     }

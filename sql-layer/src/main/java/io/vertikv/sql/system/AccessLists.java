@@ -164,7 +164,7 @@ final class AccessLists {
   private static void forNewTables(SystemRows rows) {
     for (SchemaDefinition schema : rows.catalog().all(SchemaDefinition.class)) {
       ObjectTraits traits = rows.catalog().traits(schema.oid());
-      List<String> items = items(traits.forNewTables(), traits.owner());
+      List<String> items = items(traits.forNew("table"), traits.owner());
       if (!items.isEmpty()) rows.add("oid defaclrole defaclnamespace defaclobjtype defaclacl", DerivedOid.RULE.of(schema.oid()), RoleRows.oid(traits.owner()), schema.oid(), "r", items);
     }
   }

@@ -95,7 +95,7 @@ final class RelationRows {
   }
 
   private static void attribute(SystemRows rows, ColumnDefinition column) {
-    rows.set("attname atttypmod attndims attnotnull atthasdef", column.name(), column.type().modifier(), column.type().array() ? 1 : 0, column.notNull(), column.expression() != null);
+    rows.set("attname atttypmod attndims attnotnull atthasdef", column.name(), Math.max(-1, column.type().modifier()), column.type().array() ? 1 : 0, column.notNull(), column.expression() != null);
     if (column.isGenerated()) rows.set("attgenerated", "s");
     if (column.isIdentity()) rows.set("attidentity", column.generation() == ColumnDefinition.Generation.IDENTITY_ALWAYS ? "a" : "d");
   }

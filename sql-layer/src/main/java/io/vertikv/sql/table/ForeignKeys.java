@@ -40,6 +40,7 @@ public final class ForeignKeys {
 
   /** After the changes are written. */
   void note(TableDefinition table, List<RowChange> changes) {
+    if (scope.catalog().traits(table.oid()).skipsForeignKeys()) return;
     for (SqlCatalog.Referrer referrer : scope.catalog().referrers(table.oid())) {
       KeyLink link = new KeyLink(scope, referrer.table(), referrer.key());
       noteParents(link, changes, true);

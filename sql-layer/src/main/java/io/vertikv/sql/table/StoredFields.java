@@ -50,7 +50,7 @@ public final class StoredFields {
   }
 
   public static Object field(StatementScope scope, ColumnType type, Object value) {
-    return field(type, value, false);
+    return field(type, value, scope.writesFirstFormat());
   }
 
   /** @param firstFormat programs that know only the first format of the catalog must be able to read it */

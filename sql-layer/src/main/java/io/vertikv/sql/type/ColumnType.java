@@ -13,6 +13,8 @@ import java.util.List;
 public record ColumnType(PgType element, boolean array, int modifier, List<ResultColumn> fields) {
   /** PostgreSQL adds the size of a length word to the modifiers of strings and numerics. */
   public static final int MODIFIER_OFFSET = 4;
+  /** A column of format 1 of the catalog, which was declared as json or as jsonb. It is json that becomes jsonb where that is needed. */
+  public static final ColumnType EITHER_JSON = new ColumnType(PgType.JSON, false, -2, List.of());
 
   public ColumnType(PgType element, boolean array) { this(element, array, -1, List.of()); }
 
