@@ -156,8 +156,7 @@ final class Coercions {
   /** As a key to sort or group by. */
   Term comparable(Term term) {
     Term typed = known(term);
-    if (typed.type().equals(ColumnType.EITHER_JSON)) return implicit(typed, PgType.JSONB.single());
-    if (typed.type().element() != PgType.JSON) return typed;
+    if (typed.type().element() != PgType.JSON || typed.type().equals(ColumnType.EITHER_JSON)) return typed;
     throw SqlState.UNDEFINED_FUNCTION.error("could not identify an equality operator for type json");
   }
 }

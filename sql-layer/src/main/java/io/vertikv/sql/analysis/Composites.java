@@ -57,7 +57,7 @@ final class Composites {
   static Term subscript(StatementAnalyzer analyzer, List<Term> operands) {
     Term container = operands.getFirst();
     ColumnType type = container.type();
-    if (type.is(PgType.JSONB) && operands.size() == 2) {
+    if ((type.is(PgType.JSONB) || type.equals(ColumnType.EITHER_JSON)) && operands.size() == 2) {
       Term step = analyzer.coercions.explicit(operands.getLast(), PgType.TEXT.single());
       return Overloads.call(analyzer, "#>", List.of(container, Predicates.array(step.type(), List.of(step))), List.of());
     }

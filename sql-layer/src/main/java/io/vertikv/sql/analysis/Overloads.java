@@ -73,7 +73,8 @@ final class Overloads {
       if (candidate != null) left.add(candidate);
     }
     if (left.isEmpty()) throw undefined(name, types);
-    List<ColumnType> known = types.stream().filter(type -> !type.is(PgType.UNKNOWN)).map(ColumnType::plain).distinct().toList();
+    List<ColumnType> known = types.stream().filter(type -> !type.is(PgType.UNKNOWN))
+        .map(type -> type.equals(ColumnType.EITHER_JSON) ? PgType.JSONB.single() : type.plain()).distinct().toList();
     if (isOperator(name) && known.size() == 1)
       left = narrowed(left, each -> each.function.parameters().stream().allMatch(parameter -> parameter.type().isSameAs(known.getFirst())));
     left = most(left, ColumnType::isSameAs);
@@ -169,7 +170,8 @@ final class Overloads {
       boolean stays = parameter.type().is(PgType.ANY) || (parameter.type().element() == PgType.ANYELEMENT && !Coercions.isUnknown(value));
       values.add(stays ? coercions.known(value) : coercions.implicit(value, actual(parameter.type(), chosen.element)));
     }
-    return new Applied(Applied.Form.CALL, name, actual(chosen.function.result(), chosen.element), chosen.function, values);
+    boolean isPartOfEither = chosen.function.result().is(PgType.JSON) && isOperator(name) && types.contains(ColumnType.EITHER_JSON);
+    return new Applied(Applied.Form.CALL, name, isPartOfEither ? ColumnType.EITHER_JSON : actual(chosen.function.result(), chosen.element), chosen.function, values);
   }
 
   private static ColumnType actual(ColumnType declared, ColumnType element) {
