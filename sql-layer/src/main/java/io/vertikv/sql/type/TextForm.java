@@ -44,7 +44,7 @@ public final class TextForm {
     return switch (type) {
       case BOOL -> (Boolean) value ? "t" : "f";
       case BYTEA -> "\\x" + HexFormat.of().formatHex((byte[]) value);
-      case FLOAT4, FLOAT8 -> NumberText.write((Double) value, type == PgType.FLOAT4);
+      case FLOAT4, FLOAT8 -> NumberForms.write((Double) value, type == PgType.FLOAT4);
       case NUMERIC -> ((BigDecimal) value).toPlainString();
       case INT2VECTOR, OIDVECTOR -> ((List<?>) value).stream().map(String::valueOf).collect(Collectors.joining(" "));
       case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> TimeText.write(value, zone);
@@ -72,9 +72,9 @@ public final class TextForm {
         case VOID -> "";
         case BOOL -> truth(trimmed(text).toLowerCase(Locale.ROOT));
         case BYTEA -> text.startsWith("\\x") ? ByteText.hex(text.substring(2)) : ByteText.escaped(text);
-        case INT2, INT4, INT8, OID -> NumberText.integer(type, trimmed(text));
-        case FLOAT4, FLOAT8 -> NumberText.floating(type, trimmed(text));
-        case NUMERIC -> NumberText.numeric(trimmed(text));
+        case INT2, INT4, INT8, OID -> NumberForms.integer(type, trimmed(text));
+        case FLOAT4, FLOAT8 -> NumberForms.floating(type, trimmed(text));
+        case NUMERIC -> NumberForms.numeric(trimmed(text));
         case INT2VECTOR, OIDVECTOR -> vector(type.single().item().element(), trimmed(text));
         case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> TimeInput.read(type, text, zone);
         case INTERVAL -> IntervalText.read(text);
@@ -111,7 +111,7 @@ public final class TextForm {
 
   private static List<Long> vector(PgType item, String text) {
     if (text.length() > VECTOR_LENGTH_MAX) throw SqlError.unsupported("a vector of more than " + VECTOR_LENGTH_MAX + " characters");
-    return text.isEmpty() ? List.of() : Arrays.stream(text.split("\\s+", -1)).map(each -> NumberText.integer(item, each)).toList();
+    return text.isEmpty() ? List.of() : Arrays.stream(text.split("\\s+", -1)).map(each -> NumberForms.integer(item, each)).toList();
   }
 
   private static UUID uuid(String text) {

@@ -55,7 +55,7 @@ final class IntegerFunctions {
     }
   }
 
-  private static long gcd(long one, long other) { return NumberCasts.integer(PgType.INT8, BigInteger.valueOf(one).gcd(BigInteger.valueOf(other))); }
+  private static long gcd(long one, long other) { return NumberConversions.integer(PgType.INT8, BigInteger.valueOf(one).gcd(BigInteger.valueOf(other))); }
 
   private static Iterator<Long> series(long first, long last, long step) {
     if (step == 0) throw NumberFunctions.zeroStep();

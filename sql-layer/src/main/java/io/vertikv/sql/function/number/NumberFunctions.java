@@ -15,7 +15,7 @@ public final class NumberFunctions {
   private NumberFunctions() {}
 
   public static void addTo(FunctionTable table) {
-    NumberCasts.addTo(table);
+    NumberConversions.addTo(table);
     IntegerFunctions.addTo(table);
     FloatFunctions.addTo(table);
     Numerics.addTo(table);

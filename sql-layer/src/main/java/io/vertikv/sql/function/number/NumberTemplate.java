@@ -64,8 +64,8 @@ final class NumberTemplate {
     for (String type : List.of("int4", "int8", "numeric"))
       table.add("to_char(" + type + ", text) text stable",
           call -> new NumberTemplate(call.text(1)).writeExact(call.get(0) instanceof Long number ? BigDecimal.valueOf(number) : call.numeric(0)));
-    table.add("to_char(float4, text) text stable", call -> new NumberTemplate(call.text(1)).writeFloat(call.real(0), NumberCasts.FLOAT4_DIGITS));
-    table.add("to_char(float8, text) text stable", call -> new NumberTemplate(call.text(1)).writeFloat(call.real(0), NumberCasts.FLOAT8_DIGITS));
+    table.add("to_char(float4, text) text stable", call -> new NumberTemplate(call.text(1)).writeFloat(call.real(0), NumberConversions.FLOAT4_DIGITS));
+    table.add("to_char(float8, text) text stable", call -> new NumberTemplate(call.text(1)).writeFloat(call.real(0), NumberConversions.FLOAT8_DIGITS));
     table.add("to_number(text, text) numeric stable", call -> call.text(1).isEmpty() ? null : new NumberTemplate(call.text(1)).new Reading(call.text(0)).number());
   }
 

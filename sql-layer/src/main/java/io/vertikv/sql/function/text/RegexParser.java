@@ -84,7 +84,7 @@ final class RegexParser {
   private void skipSpace() {
     for (boolean comment = false; expanded && at < pattern.length(); at++) {
       comment = sees("#") || (comment && !sees("\n"));
-      if (!comment && !CharacterClasses.isSpace(pattern.charAt(at))) return;
+      if (!comment && !PosixClasses.isSpace(pattern.charAt(at))) return;
     }
   }
 
@@ -119,7 +119,7 @@ final class RegexParser {
 
   /** Null if none is next. */
   private BiPredicate<Integer, Integer> boundary() {
-    IntPredicate word = each -> each >= 0 && CharacterClasses.isWord(each);
+    IntPredicate word = each -> each >= 0 && PosixClasses.isWord(each);
     if (take("^")) return (before, _) -> before < 0 || (anchorsAtLines && before == '\n');
     if (take("$")) return (_, after) -> after < 0 || (anchorsAtLines && after == '\n');
     if (take("\\A")) return (before, _) -> before < 0;
@@ -198,9 +198,9 @@ final class RegexParser {
 
   private IntPredicate characterClass() {
     String name = token.group(1);
-    if (name != null) return CharacterClasses.named(ignoresCase && (name.equals("lower") || name.equals("upper")) ? "alpha" : name);
+    if (name != null) return PosixClasses.named(ignoresCase && (name.equals("lower") || name.equals("upper")) ? "alpha" : name);
     char letter = token.group(2).charAt(0);
-    IntPredicate named = CharacterClasses.named(List.of("digit", "space", "word").get("dsw".indexOf(Character.toLowerCase(letter))));
+    IntPredicate named = PosixClasses.named(List.of("digit", "space", "word").get("dsw".indexOf(Character.toLowerCase(letter))));
     return Character.isUpperCase(letter) ? named.negate() : named;
   }
 
@@ -210,7 +210,7 @@ final class RegexParser {
     int letter = next();
     int known = "abBefnrtv".indexOf(letter);
     if (known >= 0) return "\007\b\\\033\f\n\r\t\013".charAt(known);
-    if (letter == 'c' || CharacterClasses.isDigit(letter)) throw SqlError.unsupported("this use of \\" + (char) letter + " in a regular expression");
+    if (letter == 'c' || PosixClasses.isDigit(letter)) throw SqlError.unsupported("this use of \\" + (char) letter + " in a regular expression");
     if (letter <= Byte.MAX_VALUE && Character.isLetter(letter)) throw invalid("invalid escape \\ sequence");
     return letter;
   }

@@ -77,7 +77,7 @@ public final class TextFunctions {
   private static String capitalized(String text) {
     StringBuilder out = new StringBuilder(text.length());
     text.codePoints().forEach(each -> out.appendCodePoint(
-        !out.isEmpty() && CharacterClasses.isAlphanumeric(out.codePointBefore(out.length())) ? Character.toLowerCase(each) : Character.toUpperCase(each)));
+        !out.isEmpty() && PosixClasses.isAlphanumeric(out.codePointBefore(out.length())) ? Character.toLowerCase(each) : Character.toUpperCase(each)));
     return out.toString();
   }
 

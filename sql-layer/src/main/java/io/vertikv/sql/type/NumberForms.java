@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Numbers as text. A malformed text is an IllegalArgumentException. */
-final class NumberText {
+final class NumberForms {
   /** Reading a number takes quadratic time. */
   private static final int LENGTH_MAX = 150_000;
   private static final int PLAIN_EXPONENT_MIN = -4;
@@ -21,7 +21,7 @@ final class NumberText {
   private static final Pattern DECIMAL = Pattern.compile("[-+]?(\\d++\\.?\\d*+|\\.\\d++)([eE][-+]?\\d++)?");
   private static final Pattern HEXADECIMAL = Pattern.compile("(?i)[-+]?0x[\\da-f.]++(p[-+]?\\d++)?");
 
-  private NumberText() {}
+  private NumberForms() {}
 
   static String write(double value, boolean single) {
     if (!Double.isFinite(value)) return Double.toString(value);

@@ -14,12 +14,12 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 
 /** The casts among numbers, OIDs and booleans. */
-final class NumberCasts {
+final class NumberConversions {
   /** The decimal digits that the type always keeps. */
   static final int FLOAT4_DIGITS = 6;
   static final int FLOAT8_DIGITS = 15;
 
-  private NumberCasts() {}
+  private NumberConversions() {}
 
   static void addTo(FunctionTable table) {
     for (PgType type : NumberFunctions.INTEGERS) {

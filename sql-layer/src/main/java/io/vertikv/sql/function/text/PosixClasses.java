@@ -4,24 +4,24 @@ import java.util.HexFormat;
 import java.util.function.IntPredicate;
 
 /** POSIX's classes of characters, as PostgreSQL has them in the locale C.UTF-8. */
-final class CharacterClasses {
-  private CharacterClasses() {}
+final class PosixClasses {
+  private PosixClasses() {}
 
   static IntPredicate named(String name) {
     return switch (name) {
-      case "alnum" -> CharacterClasses::isAlphanumeric;
+      case "alnum" -> PosixClasses::isAlphanumeric;
       case "alpha" -> each -> isAlphanumeric(each) && !isDigit(each);
       case "ascii" -> each -> each <= Byte.MAX_VALUE;
       case "blank" -> each -> each == ' ' || each == '\t';
       case "cntrl" -> Character::isISOControl;
-      case "digit" -> CharacterClasses::isDigit;
+      case "digit" -> PosixClasses::isDigit;
       case "graph" -> each -> isPrintable(each) && !isSpace(each);
       case "lower" -> each -> Character.isLowerCase(each) || Character.toUpperCase(each) != each;
-      case "print" -> CharacterClasses::isPrintable;
+      case "print" -> PosixClasses::isPrintable;
       case "punct" -> each -> isPrintable(each) && !isSpace(each) && !isAlphanumeric(each);
-      case "space" -> CharacterClasses::isSpace;
+      case "space" -> PosixClasses::isSpace;
       case "upper" -> each -> Character.isUpperCase(each) || Character.toLowerCase(each) != each;
-      case "word" -> CharacterClasses::isWord;
+      case "word" -> PosixClasses::isWord;
       case "xdigit" -> HexFormat::isHexDigit;
       default -> throw RegexParser.invalid("invalid character class");
     };
