@@ -123,7 +123,7 @@ final class Coercions {
     boolean usesSettings = "DT".indexOf(from.element().category()) >= 0 || "DT".indexOf(to.element().category()) >= 0;
     return new Conversion(category(to) == 'S' ? Coercion.ASSIGNMENT : Coercion.EXPLICIT,
         Applied.function(to, true, usesSettings ? SqlFunction.Volatility.STABLE : SqlFunction.Volatility.IMMUTABLE,
-            one -> TextForm.read(to.plain(), TextForm.write(from, one.get(0), one.scope().zone()), one.scope().zone())));
+            one -> TextForm.read(to.plain(), TextForm.write(from, one.get(0), one.scope().style()), one.scope().zone())));
   }
 
   private static SqlFunction forItems(SqlFunction each) {

@@ -7,10 +7,10 @@ import io.vertikv.sql.type.BinaryForm;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.ResultColumn;
 import io.vertikv.sql.type.TextForm;
+import io.vertikv.sql.type.TextStyle;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -98,14 +98,14 @@ final class MessageOutbox {
     });
   }
 
-  void row(Object[] row, List<ResultColumn> columns, Formats formats, ZoneId zone) {
+  void row(Object[] row, List<ResultColumn> columns, Formats formats, TextStyle style) {
     send('D', body -> {
       int first = body.appendShort((short) row.length).length();
       for (int i = 0; i < row.length; i++) {
         int start = body.appendInt(-1).length();
         if (row[i] == null) continue;
         if (formats.isBinary(i)) BinaryForm.write(columns.get(i).type(), row[i], body);
-        else body.appendString(TextForm.write(columns.get(i).type(), row[i], zone));
+        else body.appendString(TextForm.write(columns.get(i).type(), row[i], style));
         body.setInt(start - Integer.BYTES, body.length() - start);
         if (body.length() - first > ROW_BYTES_MAX)
           throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a row of the result is longer than " + ROW_BYTES_MAX + " bytes");

@@ -272,7 +272,7 @@ final class QueryProtocol {
     for (long sent = 0; rowsMax <= 0 || sent < rowsMax || result.columns() == null; sent++) {
       Object[] row = result.next();
       if (row == null) return true;
-      out.row(row, result.columns(), formats, session.settings().zone());
+      out.row(row, result.columns(), formats, session.settings().style());
     }
     return false;
   }
@@ -321,7 +321,7 @@ final class QueryProtocol {
       List<String> fields = new ArrayList<>();
       for (Object value : row)
         fields.add(
-            value == null ? null : TextForm.write(columns.get(fields.size()).type(), value, session.settings().zone()));
+            value == null ? null : TextForm.write(columns.get(fields.size()).type(), value, session.settings().style()));
       copyLine(fields, copy);
     }
     out.send('c');

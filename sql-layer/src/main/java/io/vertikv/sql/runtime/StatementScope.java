@@ -12,6 +12,7 @@ import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.StoreTransaction;
 import io.vertikv.sql.store.StoredCatalog;
 import io.vertikv.sql.type.BoundedText;
+import io.vertikv.sql.type.TextStyle;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -63,6 +64,8 @@ public final class StatementScope {
   public Instant transactionStart() { return transactionStart; }
 
   public Instant statementStart() { return statementStart; }
+
+  public TextStyle style() { return context.settings().style(); }
 
   public ZoneId zone() { return context.settings().zone(); }
 

@@ -43,7 +43,7 @@ final class KnownSettings {
       choice("default_transaction_isolation", "serializable", LEVELS),
       choice("transaction_isolation", "serializable", LEVELS),
       time("lock_timeout", "0"),
-      fixed("IntervalStyle", "postgres", "postgres|iso_8601"));
+      new Known("IntervalStyle", "postgres", value -> value.matches("(?i)postgres|iso_8601") ? value.toLowerCase(Locale.ROOT) : null));
 
   private static final List<Known> OF_ONE_VALUE = List.of(
       fixed("client_encoding", "UTF8", "'?(utf-?8|unicode|sql_ascii)'?"),

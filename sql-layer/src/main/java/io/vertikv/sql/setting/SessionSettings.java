@@ -4,6 +4,7 @@ import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.setting.KnownSettings.Known;
 import io.vertikv.sql.type.SqlValues;
+import io.vertikv.sql.type.TextStyle;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class SessionSettings {
   /** Else every transaction is serializable, whichever level it asks for. */
   private final boolean levelsCount;
   private boolean hasQueried;
-  private ZoneId zone;
+  private TextStyle style;
   private List<String> searchPath;
   private long timeoutMillis;
 
@@ -153,7 +154,7 @@ public final class SessionSettings {
 
   private void changed() {
     untold = true;
-    zone = ZoneSetting.zone(get("timezone"));
+    style = new TextStyle(ZoneSetting.zone(get("timezone")), get("intervalstyle").equals("iso_8601"));
     searchPath = SCHEMA.matcher(get("search_path")).results()
         .map(name -> name.group(1) == null ? name.group().toLowerCase(Locale.ROOT) : name.group(1).replace("\"\"", "\""))
         .map(name -> name.equals("$user") ? user() : name).distinct().toList();
@@ -174,7 +175,9 @@ public final class SessionSettings {
     return get("transaction_read_only").equals("on");
   }
 
-  public ZoneId zone() { return zone; }
+  public ZoneId zone() { return style.zone(); }
+
+  public TextStyle style() { return style; }
 
   public List<String> searchPath() { return searchPath; }
 

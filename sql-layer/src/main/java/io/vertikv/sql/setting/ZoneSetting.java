@@ -3,7 +3,7 @@ package io.vertikv.sql.setting;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.type.IntervalText;
 import io.vertikv.sql.type.PgInterval;
-import io.vertikv.sql.type.TimeZones;
+import io.vertikv.sql.type.ZoneNames;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -42,5 +42,5 @@ final class ZoneSetting {
   }
 
   /** Here a name such as CET is the region with its summer time, and no abbreviation. */
-  static ZoneId zone(String normal) { return REGIONS.containsKey(normal.toLowerCase(Locale.ROOT)) ? ZoneId.of(normal) : TimeZones.named(normal); }
+  static ZoneId zone(String normal) { return REGIONS.containsKey(normal.toLowerCase(Locale.ROOT)) ? ZoneId.of(normal) : ZoneNames.named(normal); }
 }

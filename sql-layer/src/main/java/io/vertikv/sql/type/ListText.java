@@ -2,7 +2,6 @@ package io.vertikv.sql.type;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -44,23 +43,23 @@ public final class ListText {
     return items;
   }
 
-  static String writeArray(ColumnType item, List<?> items, ZoneId zone) {
+  static String writeArray(ColumnType item, List<?> items, TextStyle style) {
     BoundedText out = new BoundedText().add('{');
     for (Object value : items) {
       if (out.length() > 1) out.add(',');
-      String text = value == null ? "NULL" : TextForm.write(item, value, zone);
+      String text = value == null ? "NULL" : TextForm.write(item, value, style);
       if (value != null && (text.equalsIgnoreCase("null") || needsQuotes(text, "{},\"\\" + BLANKS))) quote(text, '\\', out);
       else out.add(text);
     }
     return out.add('}').toString();
   }
 
-  static String writeRecord(RecordValue row, ZoneId zone) {
+  static String writeRecord(RecordValue row, TextStyle style) {
     BoundedText out = new BoundedText().add('(');
     for (int i = 0; i < row.values().size(); i++) {
       if (i > 0) out.add(',');
       if (row.values().get(i) == null) continue;
-      String text = TextForm.write(row.fields().get(i).type(), row.values().get(i), zone);
+      String text = TextForm.write(row.fields().get(i).type(), row.values().get(i), style);
       if (needsQuotes(text, "(),\"\\" + BLANKS)) quote(text, '"', out);
       else out.add(text);
     }

@@ -36,20 +36,22 @@ public final class TextForm {
   }
 
   /** @param value not null */
-  public static String write(ColumnType type, Object value, ZoneId zone) {
-    return type.array() ? ListText.writeArray(type.item(), (List<?>) value, zone) : write(type.element(), value, zone);
+  public static String write(ColumnType type, Object value, ZoneId zone) { return write(type, value, new TextStyle(zone, false)); }
+
+  public static String write(ColumnType type, Object value, TextStyle style) {
+    return type.array() ? ListText.writeArray(type.item(), (List<?>) value, style) : write(type.element(), value, style);
   }
 
-  private static String write(PgType type, Object value, ZoneId zone) {
+  private static String write(PgType type, Object value, TextStyle style) {
     return switch (type) {
       case BOOL -> (Boolean) value ? "t" : "f";
       case BYTEA -> "\\x" + HexFormat.of().formatHex((byte[]) value);
       case FLOAT4, FLOAT8 -> NumberForms.write((Double) value, type == PgType.FLOAT4);
       case NUMERIC -> ((BigDecimal) value).toPlainString();
       case INT2VECTOR, OIDVECTOR -> ((List<?>) value).stream().map(String::valueOf).collect(Collectors.joining(" "));
-      case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> TimeText.write(value, zone);
-      case INTERVAL -> IntervalText.write((PgInterval) value);
-      case RECORD -> ListText.writeRecord((RecordValue) value, zone);
+      case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> TimeText.write(value, style.zone());
+      case INTERVAL -> style.isoIntervals() ? IntervalText.writeIso((PgInterval) value) : IntervalText.write((PgInterval) value);
+      case RECORD -> ListText.writeRecord((RecordValue) value, style);
       default -> value.toString();
     };
   }

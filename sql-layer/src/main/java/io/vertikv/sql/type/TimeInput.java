@@ -94,10 +94,10 @@ public final class TimeInput {
   private static ZoneId zone(Matcher parts, PgType type, String text, ZoneId byDefault) {
     String name = parts.group("zone");
     if (name == null) return byDefault;
-    if (name.chars().allMatch(Character::isLetter) && !TimeZones.mayExist(name)) throw unread(type, text);
+    if (name.chars().allMatch(Character::isLetter) && !ZoneNames.mayExist(name)) throw unread(type, text);
     // Such as the h10 of a time with labelled fields, which has the form of a POSIX zone.
     if (KEYWORD.matcher(name.replaceFirst("[-+\\d].*", "")).matches()) throw unread(type, text);
-    return TimeZones.ofLiteral(name);
+    return ZoneNames.ofLiteral(name);
   }
 
   private static LocalDate date(Matcher parts, String text) {
@@ -138,7 +138,7 @@ public final class TimeInput {
     boolean incomplete = type == PgType.TIME ? lower.length() <= 2 : INCOMPLETE.matcher(lower).matches();
     boolean numbered = lower.chars().anyMatch(Character::isDigit);
     boolean known = WORD.matcher(lower).results().map(MatchResult::group)
-        .allMatch(word -> KEYWORD.matcher(word).matches() || (numbered && TimeZones.mayExist(word)));
+        .allMatch(word -> KEYWORD.matcher(word).matches() || (numbered && ZoneNames.mayExist(word)));
     return incomplete || !known ? invalid(type, text) : SqlError.unsupported("the form \"" + text + "\" of a date or time");
   }
 

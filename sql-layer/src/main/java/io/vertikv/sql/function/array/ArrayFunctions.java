@@ -81,7 +81,7 @@ public final class ArrayFunctions {
     String separator = "";
     for (Object item : call.list(0)) {
       if (item == null && forNull == null) continue;
-      out.add(separator).add(item == null ? forNull : TextForm.write(call.type(0).item(), item, call.scope().zone()));
+      out.add(separator).add(item == null ? forNull : TextForm.write(call.type(0).item(), item, call.scope().style()));
       separator = call.text(1);
     }
     return out.toString();

@@ -13,7 +13,7 @@ import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.RecordValue;
 import io.vertikv.sql.type.ResultColumn;
 import io.vertikv.sql.type.TextForm;
-import java.time.ZoneId;
+import io.vertikv.sql.type.TextStyle;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -46,7 +46,7 @@ final class JsonBuilding {
 
   private static String toJson(CallArguments call) {
     BoundedText out = new BoundedText();
-    write(call.type(0), call.get(0), call.count() > 1 && call.truth(1) ? ",\n " : ",", call.scope().zone(), out);
+    write(call.type(0), call.get(0), call.count() > 1 && call.truth(1) ? ",\n " : ",", call.scope().style(), out);
     return JsonSpan.validated(out.toString());
   }
 
@@ -62,41 +62,41 @@ final class JsonBuilding {
     ColumnType type = call.type(index);
     if (call.get(index) == null) throw SqlState.INVALID_PARAMETER_VALUE.error("the key of a JSON object must not be null");
     if (isComposite(type) || isJson(type)) throw SqlState.INVALID_PARAMETER_VALUE.error("key value must be scalar, not array, composite, or json");
-    return scalarText(type, call.get(index), call.scope().zone());
+    return scalarText(type, call.get(index), call.scope().style());
   }
 
   private static boolean isComposite(ColumnType type) { return type.item() != null || type.is(PgType.RECORD); }
 
   private static boolean isJson(ColumnType type) { return type.is(PgType.JSON) || type.is(PgType.JSONB); }
 
-  private static void write(CallArguments call, int index, BoundedText out) { write(call.type(index), call.get(index), ",", call.scope().zone(), out); }
+  private static void write(CallArguments call, int index, BoundedText out) { write(call.type(index), call.get(index), ",", call.scope().style(), out); }
 
-  private static void write(ColumnType type, Object value, String comma, ZoneId zone, BoundedText out) {
+  private static void write(ColumnType type, Object value, String comma, TextStyle style, BoundedText out) {
     switch (value) {
       case null -> out.add("null");
       case List<?> items -> {
         JsonJoiner joiner = new JsonJoiner(out, false, "", comma, ":");
-        for (Object item : items) write(type.item(), item, ",", zone, joiner.next(null));
+        for (Object item : items) write(type.item(), item, ",", style, joiner.next(null));
         joiner.close();
       }
       case RecordValue(List<ResultColumn> fields, List<Object> values) -> {
         JsonJoiner joiner = new JsonJoiner(out, true, "", comma, ":");
-        for (int i = 0; i < fields.size(); i++) write(fields.get(i).type(), values.get(i), ",", zone, joiner.next(fields.get(i).name()));
+        for (int i = 0; i < fields.size(); i++) write(fields.get(i).type(), values.get(i), ",", style, joiner.next(fields.get(i).name()));
         joiner.close();
       }
       default -> {
         boolean number = value instanceof Double real ? Double.isFinite(real) : value instanceof Number && !type.is(PgType.OID);
-        if (number || isJson(type) || type.is(PgType.BOOL)) out.add(scalarText(type, value, zone));
-        else JsonSpan.quote(scalarText(type, value, zone), out);
+        if (number || isJson(type) || type.is(PgType.BOOL)) out.add(scalarText(type, value, style));
+        else JsonSpan.quote(scalarText(type, value, style), out);
       }
     }
   }
 
-  private static String scalarText(ColumnType type, Object value, ZoneId zone) {
+  private static String scalarText(ColumnType type, Object value, TextStyle style) {
     return switch (type.element()) {
       case BOOL -> value.toString();
-      case TIMESTAMP, TIMESTAMPTZ -> OFFSET_IN_HOURS.matcher(TextForm.write(type, value, zone).replaceFirst(" ", "T")).replaceFirst("$1:00$2");
-      default -> TextForm.write(type, value, zone);
+      case TIMESTAMP, TIMESTAMPTZ -> OFFSET_IN_HOURS.matcher(TextForm.write(type, value, style).replaceFirst(" ", "T")).replaceFirst("$1:00$2");
+      default -> TextForm.write(type, value, style);
     };
   }
 

@@ -54,7 +54,7 @@ final class TextAssembly {
   }
 
   private static String written(CallArguments call, int index) {
-    return call.get(index) == null ? null : TextForm.write(call.type(index), call.get(index), call.scope().zone());
+    return call.get(index) == null ? null : TextForm.write(call.type(index), call.get(index), call.scope().style());
   }
 
   private static String cast(CallArguments call, int index) {

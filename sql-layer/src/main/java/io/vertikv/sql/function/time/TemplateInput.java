@@ -3,8 +3,8 @@ package io.vertikv.sql.function.time;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.type.TimeText;
-import io.vertikv.sql.type.TimeZones;
 import io.vertikv.sql.type.Times;
+import io.vertikv.sql.type.ZoneNames;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -114,7 +114,7 @@ final class TemplateInput {
 
   Object instant(ZoneId zone) {
     String offset = (zoneSign < 0 ? "-" : "+") + field("TZH") + ":" + TimeText.padded(field("TZM"), 2);
-    return Times.rounded(Times.instant(local(), hasAny("TZH", "TZM") ? TimeZones.ofLiteral(offset) : zone), precision);
+    return Times.rounded(Times.instant(local(), hasAny("TZH", "TZM") ? ZoneNames.ofLiteral(offset) : zone), precision);
   }
 
   private LocalDateTime local() {

@@ -3,8 +3,8 @@ package io.vertikv.sql.function.time;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.type.PgInterval;
 import io.vertikv.sql.type.TimeText;
-import io.vertikv.sql.type.TimeZones;
 import io.vertikv.sql.type.Times;
+import io.vertikv.sql.type.ZoneNames;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -61,7 +61,7 @@ final class TemplateOutput {
     if (!(value instanceof OffsetDateTime time)) return "";
     String name = DateTimeFormatter.ofPattern("zzz", Locale.US).format(time.atZoneSameInstant(zone));
     if (name.equals("UTC") || (date.getYear() >= COMMON_ZONE_YEAR_MIN && COMMON_ZONE.matcher(name).matches()
-        && TimeZones.named(name).equals(zone.getRules().getOffset(time.toInstant())))) return name;
+        && ZoneNames.named(name).equals(zone.getRules().getOffset(time.toInstant())))) return name;
     throw SqlError.unsupported("the abbreviation of the time zone " + zone);
   }
 

@@ -8,8 +8,8 @@ import io.vertikv.sql.type.IntervalText;
 import io.vertikv.sql.type.PgInterval;
 import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.TimeInput;
-import io.vertikv.sql.type.TimeZones;
 import io.vertikv.sql.type.Times;
+import io.vertikv.sql.type.ZoneNames;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -96,7 +96,7 @@ public final class TimeFunctions {
     add("make_timestamp(" + fields + ") timestamp", TimeFunctions::makeTimestamp);
     add("make_timestamptz(" + fields + ") timestamptz stable", call -> Times.instant(makeTimestamp(call), zone(call)));
     add("make_timestamptz(" + fields + ", timezone text) timestamptz stable",
-        call -> Times.instant(makeTimestamp(call), TimeZones.ofLiteral(call.text(6))));
+        call -> Times.instant(makeTimestamp(call), ZoneNames.ofLiteral(call.text(6))));
     add("make_interval(years int4 = 0, months int4 = 0, weeks int4 = 0, days int4 = 0, hours int4 = 0, mins int4 = 0, "
         + "secs float8 = 0) interval", TimeFunctions::makeInterval);
     add("interval_literal(text, text, text) interval",
@@ -193,7 +193,7 @@ public final class TimeFunctions {
   }
 
   private static ZoneId zoneOf(Object zone) {
-    if (!(zone instanceof PgInterval span)) return TimeZones.named((String) zone);
+    if (!(zone instanceof PgInterval span)) return ZoneNames.named((String) zone);
     if (span.months() != 0 || span.days() != 0) throw SqlState.INVALID_PARAMETER_VALUE.error("interval time zone must not include months or days");
     long seconds = span.micros() / Times.MICROS_PER_SECOND;
     if (Math.abs(seconds) > ZoneOffset.MAX.getTotalSeconds()) throw SqlError.unsupported("an offset of more than 18 hours");

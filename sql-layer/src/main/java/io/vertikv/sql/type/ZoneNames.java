@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Time zones by PostgreSQL's names for them, in any case of letters. */
-public final class TimeZones {
+public final class ZoneNames {
   private static final Map<String, String> REGIONS = ZoneId.getAvailableZoneIds().stream()
       .collect(Collectors.toUnmodifiableMap(name -> name.toLowerCase(Locale.ROOT), name -> name));
   private static final Pattern POSIX = Pattern.compile("(?:[a-z]*|<[^>]*>)([-+]?)(\\d\\d?)(?::(\\d\\d?)(?::(\\d\\d?))?)?");
@@ -19,7 +19,7 @@ public final class TimeZones {
   private static final Pattern RARE = Pattern.compile("[a-z]{2,5}t|bra|msd|msk|factory|roc|posix.*|localtime|.*\\d.*");
   private static final int OFFSET_HOURS_MAX = 15;
 
-  private TimeZones() {}
+  private ZoneNames() {}
 
   /** As in AT TIME ZONE, where an offset counts westwards, as in POSIX. @throws SqlError if it is unknown */
   public static ZoneId named(String name) {
