@@ -155,8 +155,21 @@ public final class StoredCounters {
 
     /** For a transaction that replaces the counter. It does not commit if a later number is given meanwhile. */
     public CounterState finalState(Counter counter, StoreTransaction transaction) {
+      giveBack(counter);
       transaction.get(SqlKeys.counter(counter.id));
       return state(counter, true);
+    }
+
+    /** The rest of this process's block, if that is the newest. A transaction that then fails leaves no gap. */
+    private void giveBack(Counter counter) {
+      Block block = blocks.getOrDefault(counter.id, new Block());
+      giveUpIfRevoked(counter, block);
+      synchronized (block) {
+        if (block.left == 0) return;
+        long end = block.next + block.left * counter.step;
+        block.left = 0;
+        advance(counter, Buffer.buffer(Long.toString(end)), Buffer.buffer(Long.toString(block.next)), null);
+      }
     }
 
     private CounterState state(Counter counter, boolean endsBlock) {
