@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
 
 /** {@code vertikv trial pgbench}. */
 @Command(name = "pgbench", header = "Measure pgbench's loads on one node beside PostgreSQL.",
-    description = "Needs PostgreSQL's programs, on the PATH or where Debian has them. Both servers sync every commit and are "
-        + "serializable, and a transaction is tried until it commits. Prints medians and ratios. Fails if a load or a sum is wrong.")
+    description = "Needs PostgreSQL's programs, on the PATH or where Debian has them. Both servers sync every commit and have "
+        + "the same isolation level, and a transaction is tried until it commits. Prints medians and ratios. Fails if a load or a sum is wrong.")
 public final class PgbenchCommand extends TrialCommand {
   private static final Pattern RATE = Pattern.compile("tps = ([\\d.]+)");
   private static final String SUMS_AGREE = """
@@ -41,6 +41,8 @@ public final class PgbenchCommand extends TrialCommand {
   @Option(names = "--warm-up", paramLabel = "SECONDS", defaultValue = "30",
       description = "Of each load on VertiKV, for its compiler. Default: ${DEFAULT-VALUE}.")
   private int warmUpSeconds;
+  @Option(names = "--read-committed", description = "Use READ COMMITTED on both servers, instead of SERIALIZABLE.")
+  private boolean readCommitted;
 
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
@@ -53,8 +55,9 @@ public final class PgbenchCommand extends TrialCommand {
       int port = ChaosPorts.free(1).getFirst().admin();
       try (PostgresProcess postgres = PostgresProcess.start();
           NodeProcess node = NodeProcess.launch(Main.class, folder.resolve("data"), folder.resolve("node.log"),
-              List.of("--sync", "always", "--sql-port", Integer.toString(port)))) {
+              List.of("--sync", "always", "--sql-port", Integer.toString(port), "--sql.read-committed", Boolean.toString(readCommitted)))) {
         node.awaitPort();
+        postgres.run("psql", "-X", "-c", "alter database postgres set default_transaction_isolation = '" + level() + "'", postgres.url());
         compare(postgres, "postgresql://default@127.0.0.1:" + port + "/vertikv", out);
         node.kill();
       }
@@ -62,13 +65,16 @@ public final class PgbenchCommand extends TrialCommand {
     });
   }
 
+  private String level() { return readCommitted ? "read committed" : "serializable"; }
+
   private void compare(PostgresProcess postgres, String ours, PrintWriter out)
       throws IOException, InterruptedException {
-    out.printf(Locale.ROOT, "%s; %d processors, scale %d, %d clients. Medians of %d turns of %d s.%n",
+    out.printf(Locale.ROOT, "%s; %d processors, scale %d, %d clients, %s. Medians of %d turns of %d s.%n",
         postgres.run("postgres", "--version"),
-        Runtime.getRuntime().availableProcessors(), scale, clients, rounds, seconds);
+        Runtime.getRuntime().availableProcessors(), scale, clients, level(), rounds, seconds);
     out.printf("%-30s%12s%12s%8s%n", "", "VertiKV", "PostgreSQL", "ratio");
     row(out, "pgbench -i, seconds", initialize(postgres, ours), initialize(postgres, postgres.url()));
+    row(out, "pgbench -i again, seconds", initialize(postgres, ours), initialize(postgres, postgres.url()));
     for (String script : List.of("select-only", "tpcb-like")) {
       for (String protocol : List.of("simple", "prepared")) {
         rate(postgres, ours, script, protocol,

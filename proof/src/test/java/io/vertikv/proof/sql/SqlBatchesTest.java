@@ -5,15 +5,20 @@ import static io.vertikv.proof.sql.SqlNode.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.client.bus.Request;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Look-ups share requests, and no request grows beyond what a node answers. */
 @Timeout(120)
@@ -39,6 +44,69 @@ class SqlBatchesTest {
         }
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, serializable", "true, serializable", "true, read committed"})
+  void tenRowsTakeTheRoundTripsOfOne(String levelsCount, String level) throws SQLException {
+    try (SqlNode node = new SqlNode("sql.read-committed", levelsCount)) {
+      Connection sql = node.connect();
+      run(sql, "create table shop (id int primary key); insert into shop select generate_series(0, 999);"
+          + "create table item (id serial primary key, code int unique, shop int references shop, n int default 0)",
+          "set default_transaction_isolation = '" + level + "'");
+      AtomicInteger trips = new AtomicInteger();
+      node.node().vertx().eventBus().addOutboundInterceptor(delivery -> {
+        if (delivery.body() instanceof Request) trips.incrementAndGet();
+        delivery.next();
+      });
+      int first = 0;
+      for (String clause : List.of("", "on conflict do nothing", "on conflict (code) do update set n = item.n + 1")) {
+        // The second time, all rows conflict.
+        for (int time = 0; time < (clause.isEmpty() ? 1 : 2); time++) {
+          int one = roundTrips(sql, trips, first, 1, clause);
+          assertTrue(one > 0);
+          assertEquals(one, roundTrips(sql, trips, first + 100, 10, clause), clause);
+        }
+        first += 200;
+      }
+    }
+  }
+
+  /** The median of several inserts, because some reserve the sequence's next block. */
+  private static int roundTrips(Connection sql, AtomicInteger trips, int first, int rows, String clause) throws SQLException {
+    int[] taken = new int[9];
+    for (int i = 0; i < taken.length; i++) {
+      trips.set(0);
+      run(sql, IntStream.range(first + i * rows, first + (i + 1) * rows).mapToObj(code -> "(" + code + ", " + code + ")")
+          .collect(Collectors.joining(", ", "insert into item (code, shop) values ", " " + clause)));
+      taken[i] = trips.get();
+    }
+    Arrays.sort(taken);
+    return taken[taken.length / 2];
+  }
+
+  @Test
+  void anEqualityJoinWithoutAnIndexIsLinear() throws SQLException {
+    try (SqlNode node = new SqlNode()) {
+      Connection sql = node.connect();
+      run(sql, "create sequence pairs; create table a as select generate_series(1, 2000) as k; create table b as select k::bigint from a");
+      // The first condition counts the pairs of rows that are looked at, as a join without an equality shows.
+      String counted = "nextval('pairs') + a.k + b.k > 0 and ";
+      assertEquals(10_000, pairs(sql, "(select * from a limit 100) a, (select * from b limit 100) b where " + counted + "a.k - b.k = 0", 100));
+      for (String join : List.of("a join b on %s a.k = b.k", "a left join b on %s a.k + 1 = b.k + 1", "a, b where %s b.k = a.k",
+          "a where exists (select from b where %s a.k = b.k)")) {
+        long before = requests(node);
+        long pairs = pairs(sql, join.formatted(counted), 2_000);
+        assertTrue(pairs >= 2_000 && pairs <= 4_000, pairs + " pairs for " + join);
+        assertTrue(requests(node) - before < 100, join);
+      }
+    }
+  }
+
+  private static long pairs(Connection sql, String join, int rows) {
+    long before = Long.parseLong(ask(sql, "select nextval('pairs')"));
+    assertEquals(Integer.toString(rows), ask(sql, "select count(*) from " + join));
+    return Long.parseLong(ask(sql, "select lastval()")) - before;
   }
 
   private static long requests(SqlNode node) {

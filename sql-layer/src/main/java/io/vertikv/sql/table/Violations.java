@@ -7,7 +7,7 @@ import io.vertikv.sql.schema.IndexDefinition;
 import io.vertikv.sql.schema.Privilege;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.store.IndexLayout;
-import io.vertikv.sql.text.Tokens;
+import io.vertikv.sql.text.Keywords;
 import io.vertikv.sql.type.TextForm;
 import java.util.List;
 import java.util.StringJoiner;
@@ -68,7 +68,7 @@ record Violations(StatementScope scope, TableDefinition table) {
 
   private String key(IndexLayout index, Object[] fields) {
     List<Integer> positions = index.parts().stream().map(part -> table.layout().fields().indexOf(part.field())).toList();
-    return key(positions, StoredRow.of(table, fields).at(positions), Tokens::quoted);
+    return key(positions, StoredRow.of(table, fields).at(positions), Keywords::quotedIfNeeded);
   }
 
   /** The beginning of a detail. */
