@@ -14,12 +14,12 @@ import io.vertikv.sql.text.TokenReader;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.NamedOid;
 import io.vertikv.sql.type.PgType;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import java.util.stream.Collectors;
 
 /**
  * An expression on one row of a table: a default, a check, or what a column is computed from.
@@ -40,8 +40,15 @@ public record RowExpression(Term term, List<Term.Variable> row, int slots) {
     return new RowExpression(analyzer.coercions.assigned(term, assignedTo, "of " + table.name()), row, analyzer.slots());
   }
 
-  /** The positions of those that it uses. */
-  public Set<Integer> columns() { return term.inputs().variables().stream().map(Term.Variable::slot).collect(Collectors.toCollection(TreeSet::new)); }
+  /** The positions of those that it uses, in the order of their first use. */
+  public Set<Integer> columns() {
+    Set<Integer> found = new LinkedHashSet<>();
+    term.replaced(part -> {
+      if (part instanceof Term.Variable column && column.slot() < row.size()) found.add(column.slot());
+      return null;
+    });
+    return found;
+  }
 
   public SqlFunction.Volatility volatility() { return term.inputs().volatility(); }
 

@@ -79,8 +79,9 @@ final class TermText {
   String list(List<Term> terms) { return terms.stream().map(this::text).collect(Collectors.joining(", ")); }
 
   /** @param weakest the last shape that needs no parentheses here */
-  String within(Term term, Shape weakest) {
-    Piece piece = piece(term);
+  String within(Term term, Shape weakest) { return within(piece(term), weakest); }
+
+  private String within(Piece piece, Shape weakest) {
     if (piece.text.length() > StatementScope.VALUE_LENGTH_MAX) throw SqlState.STATEMENT_TOO_COMPLEX.error("the text of an expression is too long");
     return piece.shape.compareTo(pretty ? weakest : Shape.ATOM) <= 0 ? piece.text : "(" + piece.text + ")";
   }
@@ -96,7 +97,7 @@ final class TermText {
     return switch (applied.form()) {
       case CALL -> call(applied);
       case SPECIAL -> special(applied);
-      case CAST -> new Piece(cast(applied));
+      case CAST -> cast(applied);
       case KEYWORD -> new Piece(keyword(applied));
       case AND -> junction(applied, Shape.AND);
       case OR -> junction(applied, Shape.OR);
@@ -119,12 +120,14 @@ final class TermText {
     return !isPlainNumber ? literal(text) + label : type.modifier() < 0 ? text : text + label;
   }
 
-  private String cast(Applied cast) {
+  private Piece cast(Applied cast) {
     Term value = cast.argument(0);
     // A cast with a length is two steps.
     if (isCast(value) && value.type().equals(cast.type().plain())) value = operandOf(value);
-    if (value instanceof Term.Constant constant && value.type().equals(cast.type().plain())) return constant(constant, cast.type());
-    return cast(atom(value), cast.type());
+    if (value instanceof Term.Constant constant && value.type().equals(cast.type().plain())) return new Piece(constant(constant, cast.type()));
+    Piece operand = piece(value);
+    boolean throughText = Coercions.category(value.type()) == 'S' || Coercions.category(cast.type()) == 'S';
+    return new Piece(cast(within(operand, Shape.ATOM), cast.type()), pretty && throughText && operand.shape != Shape.ATOM ? Shape.QUANTIFIED : Shape.ATOM);
   }
 
   private String cast(String value, ColumnType type) { return (pretty ? value : "(" + value + ")") + "::" + type.declaration(); }

@@ -57,6 +57,8 @@ public final class ViewText {
   /** Of the queries that are being written: the present name of each range, and the one in the stored query. */
   private final LinkedHashMap<String, String> ranges = new LinkedHashMap<>();
   private final Set<String> commonNames = new HashSet<>();
+  /** The queries whose outputs need no names. */
+  private final Set<QuerySyntax> unlabelled = Collections.newSetFromMap(new IdentityHashMap<>());
   private boolean columnsHaveChanged;
 
   private ViewText(StatementScope scope, ViewDefinition view, LongFunction<String> relationName, boolean pretty) {
@@ -105,6 +107,7 @@ public final class ViewText {
       case QuerySyntax.Ordered tail -> operand(tail.query(), labels, null, true) + tail(tail, key -> position(tail, key));
       case QuerySyntax.Values values -> values(values, labels);
       case QuerySyntax.Combined both -> {
+        unlabelled.add(both.right());
         boolean continues = both.left() instanceof QuerySyntax.Combined left && left.operator().equals(both.operator()) && left.all() == both.all();
         List<Term.Variable> columns = meanings.columns.get(both);
         yield operand(both.left(), labels, columns, continues) + BREAK + both.operator().toUpperCase(Locale.ROOT) + (both.all() ? " ALL" : "") + BREAK + operand(both.right(), labels, columns, false);
@@ -146,7 +149,7 @@ public final class ViewText {
       Term term = targets.get(i).term();
       String value = nested(terms.text(united == null ? analyzer.coercions.known(term) : typed(term, united.get(i))));
       String label = labels == null ? targets.get(i).name() : labels.get(i);
-      boolean isImplied = columnTexts.containsKey(term) ? value.endsWith("." + quotedIfNeeded(label)) : labels == null && label.equals("?column?") && !value.contains("::");
+      boolean isImplied = columnTexts.containsKey(term) ? value.endsWith("." + quotedIfNeeded(label)) : unlabelled.contains(select) && label.equals("?column?");
       text.append(i == 0 ? " " : value.startsWith(BREAK) ? "," : "," + BREAK + "    ").append(value).append(isImplied ? "" : " AS " + quotedIfNeeded(label));
     }
     if (!select.from().isEmpty()) text.append(BREAK + "   FROM ").append(each(select.from(), "," + BREAK + "    ", this::from));
@@ -285,7 +288,11 @@ public final class ViewText {
     throw SqlError.unsupported("the text of a whole row of a join");
   }
 
-  private String subquery(Expression query) { return "(" + query(((Expression.Subquery) query).query(), null, null) + ")"; }
+  private String subquery(Expression subquery) {
+    QuerySyntax query = ((Expression.Subquery) subquery).query();
+    unlabelled.add(query instanceof QuerySyntax.Ordered ordered ? ordered.query() : query);
+    return "(" + query(query, null, null) + ")";
+  }
 
   private String row(Expression value) {
     return value instanceof Expression.Special row && row.is("row") ? "(" + each(row.operands(), ", ", this::text) + ")" : terms.within(meanings.terms.get(value), TermText.Shape.ATOM);

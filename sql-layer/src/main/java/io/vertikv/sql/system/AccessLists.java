@@ -7,6 +7,7 @@ import io.vertikv.sql.runtime.FunctionTable;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.runtime.UserRights;
 import io.vertikv.sql.schema.CatalogObject;
+import io.vertikv.sql.schema.DatabaseDefinition;
 import io.vertikv.sql.schema.ObjectGrants;
 import io.vertikv.sql.schema.ObjectTraits;
 import io.vertikv.sql.schema.Privilege;
@@ -36,7 +37,7 @@ final class AccessLists {
   private AccessLists() {}
 
   static Map<String, Consumer<SystemRows>> sources() {
-    return Map.of("table_privileges", AccessLists::tablePrivileges, "role_table_grants", AccessLists::tablePrivileges, "pg_default_acl", AccessLists::forNewTables);
+    return Map.of("table_privileges", AccessLists::tablePrivileges, "role_table_grants", AccessLists::tablePrivileges, "pg_default_acl", AccessLists::forNewObjects);
   }
 
   static void register(FunctionTable table) {
@@ -84,7 +85,7 @@ final class AccessLists {
     if (!kind.equals("database")) {
       for (Privilege privilege : Privilege.allOn(kind)) if (privilege.name().equals(name)) return rights.has(privilege, oid);
     } else if (Set.of("CONNECT", "CREATE", "TEMP", "TEMPORARY").contains(name)) {
-      return !name.equals("CREATE") || !rights.isConfined();
+      return !name.equals("CREATE") || rights.has(Privilege.CREATE, DatabaseDefinition.ONLY.oid());
     }
     throw SqlState.INVALID_PARAMETER_VALUE.error("unrecognized privilege type: \"" + name + "\"");
   }
@@ -127,8 +128,7 @@ final class AccessLists {
 
   /** With those that an object has from the start in PostgreSQL. */
   private static ObjectGrants grants(SqlCatalog catalog, CatalogObject object) {
-    ObjectGrants first = ObjectGrants.NONE;
-    for (Privilege privilege : Privilege.allOn(object.kind())) first = first.with(RoleRows.owner(catalog, object.oid()), privilege, true);
+    ObjectGrants first = allTo(RoleRows.owner(catalog, object.oid()), object.kind());
     if (object.oid() == SchemaDefinition.PUBLIC.oid()) first = first.with(ObjectGrants.PUBLIC, Privilege.USAGE, true);
     return first.with(catalog.traits(object.oid()).grants());
   }
@@ -161,11 +161,21 @@ final class AccessLists {
     }
   }
 
-  private static void forNewTables(SystemRows rows) {
-    for (SchemaDefinition schema : rows.catalog().all(SchemaDefinition.class)) {
-      ObjectTraits traits = rows.catalog().traits(schema.oid());
-      List<String> items = items(traits.forNew("table"), traits.owner());
-      if (!items.isEmpty()) rows.add("oid defaclrole defaclnamespace defaclobjtype defaclacl", DerivedOid.RULE.of(schema.oid()), RoleRows.oid(traits.owner()), schema.oid(), "r", items);
+  private static void forNewObjects(SystemRows rows) {
+    for (CatalogObject place : rows.catalog().all(CatalogObject.class)) {
+      ObjectTraits traits = rows.catalog().traits(place.oid());
+      boolean everywhere = place instanceof DatabaseDefinition;
+      for (String kind : List.of("table", "sequence")) {
+        if (items(traits.forNew(kind), traits.owner()).isEmpty()) continue;
+        rows.add("oid defaclrole defaclnamespace", DerivedOid.DEFAULT.of(rows.all().size()), RoleRows.oid(traits.owner()), everywhere ? 0 : place.oid());
+        rows.set("defaclobjtype defaclacl", kind.equals("table") ? "r" : "S", items((everywhere ? allTo(traits.owner(), kind) : ObjectGrants.NONE).with(traits.forNew(kind)), traits.owner()));
+      }
     }
+  }
+
+  private static ObjectGrants allTo(String owner, String kind) {
+    ObjectGrants all = ObjectGrants.NONE;
+    for (Privilege privilege : Privilege.allOn(kind)) all = all.with(owner, privilege, true);
+    return all;
   }
 }

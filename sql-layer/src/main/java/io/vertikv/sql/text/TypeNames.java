@@ -28,6 +28,9 @@ public final class TypeNames {
 
   public static ColumnType read(TokenReader in) {
     in.skip("pg_catalog", ".");
+    // The catalog's names of arrays, such as _int4.
+    if (in.peek().isName() && in.peek().text().startsWith("_") && PgType.named(in.peek().text().substring(1)) != null)
+      return read(new TokenReader(SqlLexer.tokens(Tokens.quoted(in.name().substring(1))))).asArray();
     boolean hasLengthOne = in.has("char") || in.has("character");
     boolean isFloat = in.has("float");
     PgType type = name(in);
