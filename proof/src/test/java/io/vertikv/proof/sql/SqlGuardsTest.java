@@ -14,9 +14,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.client.BlockingClient;
 import io.vertikv.client.VertikvException;
 import io.vertikv.proof.run.NodeProcess;
+import io.vertikv.sql.ddl.SchemaStatements;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
-import io.vertikv.sql.h2.H2Database;
 import io.vertikv.sql.store.CatalogEntry;
 import io.vertikv.sql.store.StoredCatalog;
 import io.vertikv.sql.store.TableLayout;
@@ -78,7 +78,7 @@ class SqlGuardsTest {
       set database_event_listener = 'java.lang.Object'
       alter user sql admin true
       create user u password '' admin
-      grant all on kept to public
+      grant alter any schema to public
       drop all objects delete files
       select nextval('(select * from csvread(''FILE''))')
       select 1 // ' \\n, file_read('FILE') -- '
@@ -114,9 +114,9 @@ class SqlGuardsTest {
   void aStoredStatementGetsNoMoreRightsThanAClient() {
     for (String sql : List.of("create alias f for 'java.lang.System.currentTimeMillis'", "script to 'FILE'",
         "create table t as select * from csvread('FILE')")) {
-      CatalogEntry entry = new CatalogEntry(CatalogEntry.Kind.TABLE, "public", "t", withFile(sql), 0,
+      CatalogEntry entry = new CatalogEntry(new CatalogEntry.Place(CatalogEntry.Kind.TABLE, "public", "t"), withFile(sql), 0,
           TableLayout.empty(1));
-      SqlState state = assertThrows(SqlError.class, () -> new H2Database(new StoredCatalog(List.of(entry)))).state();
+      SqlState state = assertThrows(SqlError.class, () -> SchemaStatements.load(StoredCatalog.of(List.of(entry)), null, null)).state();
       assertTrue(state == SqlState.FEATURE_NOT_SUPPORTED || state == SqlState.INSUFFICIENT_PRIVILEGE,
           sql + ": " + state);
     }

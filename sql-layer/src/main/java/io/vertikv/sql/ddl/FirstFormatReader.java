@@ -60,14 +60,15 @@ final class FirstFormatReader {
     for (CatalogEntry entry : stored.entries())
       if (entry.layout() != null || entry.place().kind() == CatalogEntry.Kind.VIEW) taken.add(List.of(entry.place().schema(), entry.place().name()));
     for (CatalogEntry entry : stored.entries()) {
-      TokenReader in = new TokenReader(SqlLexer.tokens((String) entry.definition()));
+      String[] parts = ((String) entry.definition()).split(" AS\n", entry.place().kind() == CatalogEntry.Kind.VIEW ? 2 : 1);
+      TokenReader in = new TokenReader(SqlLexer.tokens(parts[0]));
       CatalogObject object = switch (entry.place().kind()) {
         case SCHEMA -> new SchemaDefinition(oid, entry.place().schema());
         case SEQUENCE -> sequence(entry, in);
         case TABLE -> table(entry, in);
         case INDEX -> index(entry, in);
         case UNIQUE_CONSTRAINT, CONSTRAINT -> constraint(entry, in);
-        case VIEW -> view(entry, in);
+        case VIEW -> view(entry, in, parts[1]);
         case EXTENSION, DATABASE -> throw in.unexpected();
       };
       objects.put(object instanceof TableDefinition ? CatalogCodec.place(object) : entry.place(), object);
@@ -91,8 +92,10 @@ final class FirstFormatReader {
   /** A view that cannot be analysed fails when it is used, and depends on all columns of the relations that it names. */
   private static void analyse(StatementScope scope, ViewDefinition view, Set<Long> done) {
     if (!done.add(view.oid())) return;
-    List<SqlToken> query = SqlLexer.tokens(view.query());
     List<ViewDefinition.Use> named = new ArrayList<>();
+    ViewDefinition analysed;
+    try {
+    List<SqlToken> query = SqlLexer.tokens(view.query());
     Tokens.visit(query, (list, at) -> {
       Relation used = Tokens.has(list, at + 1, ".") ? scope.catalog().relation(list.get(at).text(), Tokens.at(list, at + 2).text()) : null;
       if (used == null) return;
@@ -100,8 +103,6 @@ final class FirstFormatReader {
       Map<Integer, String> columns = used.columns().stream().collect(Collectors.toMap(ColumnDefinition::number, ColumnDefinition::name));
       named.add(new ViewDefinition.Use(List.of(used.schema(), used.name()), used.oid(), columns, columns.keySet()));
     });
-    ViewDefinition analysed;
-    try {
       analysed = ViewStatements.define(scope, view.oid(), view.schema(), view.name(), StoredExpressions.columnNames(view), query);
     } catch (SqlError failure) {
       scope.check();
@@ -229,12 +230,11 @@ final class FirstFormatReader {
     return Tokens.split(in.next().inner(), ",").stream().map(part -> CatalogChange.column(table, part.getFirst().text()).number()).toList();
   }
 
-  private ViewDefinition view(CatalogEntry entry, TokenReader in) {
+  private ViewDefinition view(CatalogEntry entry, TokenReader in, String query) {
     nameAfter("view", in);
     comment(in, oid, oid);
     List<ColumnDefinition> columns = new ArrayList<>();
     if (in.peek().isGroup()) for (String name : in.names()) columns.add(ColumnDefinition.of(columns.size() + 1, name, PgType.TEXT.single()));
-    in.expect("as");
-    return new ViewDefinition(oid, entry.place().schema(), entry.place().name(), columns, Tokens.sql(in.rest()), List.of());
+    return new ViewDefinition(oid, entry.place().schema(), entry.place().name(), columns, query, List.of());
   }
 }

@@ -2,6 +2,7 @@ package io.vertikv.sql.text;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +25,7 @@ public final class SqlLexer {
   /** Strings on successive lines are one. */
   private static final Pattern CONTINUATION = Pattern.compile("[ \\t]*+[\\r\\n]\\s*+(?=')");
   private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$([\\p{L}_][\\p{L}\\w]*)?\\$");
+  private static final Pattern CODE_POINT = Pattern.compile("\\\\(\\\\|\\p{XDigit}{4}|\\+\\p{XDigit}{6})?");
   private static final Pattern NUMBER = Pattern.compile("\\d*+(\\.\\d*+)?([eE][-+]?\\d+)?");
 
   private final String text;
@@ -113,7 +115,7 @@ public final class SqlLexer {
     if (peek(0) == '\'' && word.equals("e")) return string(true);
     if (peek(0) == '\'' && word.equals("n")) return SqlToken.of(SqlToken.Kind.WORD, "bpchar");
     if (peek(0) == '\'' && word.equals("b")) throw SqlError.unsupported("a bit string");
-    if (word.equals("u") && (text.startsWith("&'", at) || text.startsWith("&\"", at))) throw SqlError.unsupported("U&");
+    if (word.equals("u") && (text.startsWith("&'", at) || text.startsWith("&\"", at))) return withCodePoints();
     if (peek(0) == '\'' && word.equals("x"))
       return SqlToken.of(SqlToken.Kind.NUMBER,
           "x" + Tokens.sql(List.of(SqlToken.of(SqlToken.Kind.STRING, quoted(false)))));
@@ -121,6 +123,21 @@ public final class SqlLexer {
     for (int i = 0; i < word.length(); i++)
       if (word.charAt(i) > 127) return SqlToken.of(SqlToken.Kind.QUOTED_NAME, word);
     return SqlToken.of(SqlToken.Kind.WORD, word);
+  }
+
+  /** From the ampersand of U&. H2 has stored all names and strings beyond ASCII in this form. */
+  private SqlToken withCodePoints() {
+    at++;
+    SqlToken written = token(0);
+    skipBlanks();
+    if (text.regionMatches(true, at, "uescape", 0, "uescape".length())) throw SqlError.unsupported("UESCAPE");
+    String resolved = CODE_POINT.matcher(written.text()).replaceAll(escape -> {
+      int point = escape.group(1) == null ? 0 : escape.group(1).equals("\\") ? '\\' : Integer.parseInt(escape.group(1), 16);
+      if (point == 0 || !Character.isValidCodePoint(point)) throw SqlState.SYNTAX_ERROR.error("invalid Unicode escape");
+      return Matcher.quoteReplacement(Character.toString(point));
+    });
+    if (!StandardCharsets.UTF_8.newEncoder().canEncode(resolved)) throw SqlState.SYNTAX_ERROR.error("invalid Unicode surrogate pair");
+    return SqlToken.of(written.kind(), resolved);
   }
 
   private SqlToken number() {
