@@ -42,7 +42,7 @@ p ada.reviews.pluck(:stars), Author.where.missing(:books).pluck(:name), Book.fin
   p Book.where(condition).order(:title).pluck(:title)
 end
 p Book.joins(:author).group(:name).order(:name).average(:price), Book.group("date(published_at)").count.keys.min.to_s
-p Book.joins(:author).where(authors: { name: "Grace" }).update_all("details = jsonb_set(details, '{pages}', '1')")
+p Book.joins(:author).where(authors: { name: "Grace" }).update_all("details = jsonb_set(books.details, '{pages}', '1')")
 
 Book.transaction do
   refused { Author.create!(name: "ADA") }

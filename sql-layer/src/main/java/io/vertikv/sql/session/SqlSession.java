@@ -102,6 +102,7 @@ public final class SqlSession {
     return switch (statement) {
       case SqlStatement.Data data -> data(data, parameters, alone);
       case SqlStatement.Definition definition -> define(definition, alone);
+      case SqlStatement.CaughtInsert caught -> CaughtInserts.run(this, caught.insert());
       case SqlStatement.Show show -> show(show);
       case SqlStatement.LockTables _ when alone -> throw SqlState.NO_ACTIVE_SQL_TRANSACTION.error("LOCK TABLE can only be used in transaction blocks");
       default -> new StatementResult(control(statement));

@@ -18,8 +18,11 @@ public final class SqlParser {
 
   /** At least one statement. @throws SqlError if any is malformed or refused */
   public static List<SqlStatement> parse(String text, LongConsumer hold) {
+    List<SqlToken> all = SqlLexer.tokens(text, hold);
+    List<SqlStatement> wrapped = SequelizeInsert.recognize(all, hold);
+    if (wrapped != null) return wrapped;
     List<SqlStatement> statements = new ArrayList<>();
-    for (List<SqlToken> tokens : Tokens.split(SqlLexer.tokens(text, hold), ";"))
+    for (List<SqlToken> tokens : Tokens.split(all, ";"))
       if (!tokens.isEmpty()) statements.add(statement(tokens));
     return statements.isEmpty() ? List.of(new SqlStatement.Empty()) : statements;
   }

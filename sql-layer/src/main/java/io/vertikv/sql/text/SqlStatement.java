@@ -50,11 +50,14 @@ public sealed interface SqlStatement {
   /** @param name null: all */
   record CloseCursor(String name) implements OfName {}
 
-  /** VACUUM or ANALYZE. */
+  /** VACUUM, or a statement that has nothing to do, such as ANALYZE. */
   record Maintenance(String tag) implements SqlStatement {}
 
   /** @param rows reads what is copied out; null for a copy in @param table null for a copy out @param columns none: all */
   record Copy(Data rows, List<String> table, List<String> columns, CopyFormat format) implements SqlStatement {}
+
+  /** An INSERT of one row whose last result column gets the detail of a duplicate key, in place of the error. */
+  record CaughtInsert(Data insert) implements SqlStatement {}
 
   /** Changes the catalog. @param tokens all of the statement, which is parsed when it runs */
   record Definition(List<SqlToken> tokens) implements SqlStatement {}
