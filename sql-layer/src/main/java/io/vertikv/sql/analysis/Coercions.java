@@ -117,6 +117,8 @@ final class Coercions {
       Conversion each = conversion(from.item(), to.item());
       return each == null || each.function() == null ? each : new Conversion(each.coercion(), forItems(each.function()));
     }
+    if (from.array() && to.is(PgType.OIDVECTOR) && conversion(from, to.item().asArray()) instanceof Conversion items)
+      return new Conversion(Coercion.EXPLICIT, items.function());
     Conversion listed = from.array() || to.array() ? null : scope.engine().functions().cast(from.element(), to.element());
     if (from.equals(ColumnType.EITHER_JSON) && to.is(PgType.JSONB)) return new Conversion(Coercion.IMPLICIT, listed.function());
     if (listed != null || (category(from) != 'S' && category(to) != 'S')) return listed;

@@ -5,12 +5,10 @@ import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.schema.ExtensionDefinition;
 import io.vertikv.sql.text.TokenReader;
 import java.util.List;
-import java.util.Map;
 
 /** The extensions that frameworks create for their UUIDs, and plpgsql, which every PostgreSQL has. Creating one loads no code. */
 final class Extensions {
   static final String ALWAYS_THERE = "plpgsql";
-  private static final Map<String, String> VERSIONS = Map.of("uuid-ossp", "1.1", "pgcrypto", "1.3");
 
   private Extensions() {}
 
@@ -22,7 +20,7 @@ final class Extensions {
     SchemaStatements.refuse(in, "version");
     in.skip("cascade");
     if (name.equals(ALWAYS_THERE) || named(change, name) != null) change.failUnless(ifNotExists, SqlState.DUPLICATE_OBJECT, "extension \"" + name + "\" already exists");
-    else if (VERSIONS.containsKey(name)) change.create(new ExtensionDefinition(change.newOid(), ObjectNames.schemaFor(change, place), name, VERSIONS.get(name)));
+    else if (ExtensionDefinition.VERSIONS.containsKey(name)) change.create(new ExtensionDefinition(change.newOid(), ObjectNames.schemaFor(change, place), name, ExtensionDefinition.VERSIONS.get(name)));
     else throw SqlError.unsupported("the extension " + name);
   }
 

@@ -8,13 +8,15 @@ import io.vertikv.sql.runtime.MissingFunctions;
 import io.vertikv.sql.runtime.SqlFunction;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.type.NamedOid;
+import io.vertikv.sql.type.PgType;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** pg_proc: the built-in functions, and by name those that pg_type refers to, since drivers recognize arrays by them. */
+/** pg_cast and pg_proc, which has the built-in functions, and by name those that pg_type refers to, since drivers recognize arrays by them. */
 final class FunctionRows {
   /** Above the functions of pg_type. */
   private static final long FIRST_OID = 7_000;
@@ -24,10 +26,15 @@ final class FunctionRows {
 
   private FunctionRows() {}
 
-  static Map<String, Consumer<SystemRows>> sources() { return Map.of("pg_proc", FunctionRows::functions); }
+  static Map<String, Consumer<SystemRows>> sources() { return Map.of("pg_proc", FunctionRows::functions, "pg_cast", FunctionRows::casts); }
 
   static void register(FunctionTable table) {
     table.add("pg_function_is_visible(oid) bool stable", call -> all(call.scope()).containsKey(call.integer(0)) ? true : null);
+    table.add("oidvectortypes(oidvector) text stable", call -> {
+      StringJoiner names = new StringJoiner(", ");
+      for (Object type : call.list(0)) call.scope().allow(names.add(type == null ? "-" : OidNames.TYPE.value(call.scope(), (Long) type).name()).length());
+      return names.toString();
+    });
     for (String name : List.of("function_result", "function_arguments", "function_identity_arguments", "functiondef", "function_sqlbody"))
       table.add("pg_get_" + name + "(oid) text stable", call -> {
         if (all(call.scope()).containsKey(call.integer(0))) throw SqlError.unsupported("the declaration of a built-in function");
@@ -53,10 +60,22 @@ final class FunctionRows {
       if (function == null) continue;
       boolean set = function.kind() == SqlFunction.Kind.SET;
       rows.set("prokind proretset proisstrict prorettype", set || function.kind() == SqlFunction.Kind.SCALAR ? "f" : "a", set, function.strict(), function.result().oid());
-      rows.set("provolatile", function.volatility().name().substring(0, 1).toLowerCase(Locale.ROOT));
+      rows.set("provolatile", letter(function.volatility()));
       rows.set("pronargs proargtypes", function.parameters().size(), function.parameters().stream().map(each -> each.type().oid()).toList());
     }
   }
+
+  /** Rails looks here whether {@code lower} takes a column's type. No cast has a function that SQL could call. */
+  private static void casts(SystemRows rows) {
+    for (PgType from : PgType.values()) {
+      for (PgType to : PgType.values()) {
+        FunctionTable.Conversion cast = rows.scope().engine().functions().cast(from, to);
+        if (cast != null) rows.add("oid castsource casttarget castcontext castmethod", FIRST_OID + rows.all().size(), from.oid(), to.oid(), letter(cast.coercion()), cast.function() == null ? "b" : "f");
+      }
+    }
+  }
+
+  private static String letter(Enum<?> value) { return value.name().substring(0, 1).toLowerCase(Locale.ROOT); }
 
   /** 0 if there is none. */
   static long oid(StatementScope scope, List<String> name) {

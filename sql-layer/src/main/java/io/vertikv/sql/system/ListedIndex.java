@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** An index as the relation that pg_class shows. */
 record ListedIndex(TableDefinition table, IndexDefinition index) implements Relation {
   private static final long BTREE = 403;
-  private static final long HASH = 405;
+  static final long HASH = 405;
 
   static List<ListedIndex> all(SqlCatalog catalog) { return catalog.all(TableDefinition.class).stream().flatMap(ListedIndex::of).toList(); }
 

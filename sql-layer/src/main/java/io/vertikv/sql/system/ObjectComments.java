@@ -34,6 +34,7 @@ final class ObjectComments {
 
   private static String comment(SqlCatalog catalog, long oid) {
     String given = catalog.comment(oid, 0);
+    if (given == null && catalog.object(oid) instanceof ExtensionDefinition extension) return ExtensionRows.COMMENTS.get(extension.name());
     return given == null && oid == SchemaDefinition.PUBLIC.oid() ? OF_PUBLIC : given;
   }
 

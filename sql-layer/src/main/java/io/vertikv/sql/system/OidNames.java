@@ -23,9 +23,12 @@ enum OidNames {
   CLASS(PgType.REGCLASS, "relation", SqlState.UNDEFINED_TABLE),
   TYPE(PgType.REGTYPE, "type", SqlState.UNDEFINED_OBJECT),
   PROC(PgType.REGPROC, "function", SqlState.UNDEFINED_FUNCTION),
+  PROCEDURE(PgType.REGPROCEDURE, "function", SqlState.UNDEFINED_FUNCTION),
   NAMESPACE(PgType.REGNAMESPACE, "schema", SqlState.INVALID_SCHEMA_NAME),
   ROLE(PgType.REGROLE, "role", SqlState.UNDEFINED_OBJECT);
 
+  /** The only regprocedure. Rails finds the types of arrays by it. */
+  private static final NamedOid ARRAY_INPUT = new NamedOid(750, "array_in(cstring,oid,integer)");
   private static final int TEXT_LENGTH_MAX = 1_024;
   private static final Pattern DIGITS = Pattern.compile("\\d+");
   /** Unlike in a statement, a part without quotes may have any characters. */
@@ -46,7 +49,9 @@ enum OidNames {
     for (OidNames kind : values()) kind.addCasts(table, kind.type.catalogName());
     table.add("pg_table_is_visible(oid) bool stable", call -> isVisible(call.scope(), call.integer(0)));
     table.add("pg_type_is_visible(oid) bool stable", call -> TypeRows.isBuiltIn(call.integer(0)) ? Boolean.TRUE : isVisible(call.scope(), TypeRows.relationOf(call.integer(0))));
-    table.add("pg_collation_is_visible(oid) bool stable", call -> TableShapes.named("pg_collation").fixedRows().stream().anyMatch(row -> row[0].equals(call.get(0))) ? true : null);
+    table.add("pg_statistics_obj_is_visible(oid) bool stable", _ -> null);
+    for (String fixed : List.of("pg_collation", "pg_opclass", "pg_opfamily", "pg_operator"))
+      table.add(fixed + "_is_visible(oid) bool stable", call -> TableShapes.named(fixed).fixedRows().stream().anyMatch(row -> row[0].equals(call.get(0))) ? true : null);
   }
 
   private static Object isVisible(StatementScope scope, long oid) {
@@ -90,6 +95,7 @@ enum OidNames {
       case CLASS -> RelationNames.oid(scope, parts(text));
       case TYPE -> TypeRows.oid(scope, text);
       case PROC -> FunctionRows.oid(scope, parts(text));
+      case PROCEDURE -> arrayInput(text.equals(ARRAY_INPUT.name())).oid();
       case NAMESPACE -> RelationNames.schemaOid(scope.catalog(), onlyPart(text));
       case ROLE -> RoleRows.names(scope).containsValue(onlyPart(text)) ? RoleRows.oid(onlyPart(text)) : 0;
     };
@@ -100,10 +106,16 @@ enum OidNames {
       case CLASS -> RelationNames.shown(scope, oid);
       case TYPE -> TypeRows.shown(scope, oid, null);
       case PROC -> FunctionRows.shown(scope, oid);
+      case PROCEDURE -> arrayInput(oid == ARRAY_INPUT.oid()).name();
       case NAMESPACE -> quoted(RelationNames.schemaName(scope.catalog(), oid));
       case ROLE -> quoted(RoleRows.names(scope).get(oid));
     };
     return new NamedOid(oid, name == null ? Long.toString(oid) : name);
+  }
+
+  private static NamedOid arrayInput(boolean isMeant) {
+    if (!isMeant) throw SqlError.unsupported("a regprocedure other than " + ARRAY_INPUT);
+    return ARRAY_INPUT;
   }
 
   private static String quoted(String name) { return name == null ? null : quotedIfNeeded(name); }

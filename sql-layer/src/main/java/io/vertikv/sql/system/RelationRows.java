@@ -2,7 +2,6 @@ package io.vertikv.sql.system;
 
 import io.vertikv.sql.runtime.UserRights;
 import io.vertikv.sql.schema.ColumnDefinition;
-import io.vertikv.sql.schema.ExtensionDefinition;
 import io.vertikv.sql.schema.Privilege;
 import io.vertikv.sql.schema.Relation;
 import io.vertikv.sql.schema.SchemaDefinition;
@@ -14,6 +13,7 @@ import io.vertikv.sql.schema.ViewDefinition;
 import io.vertikv.sql.store.StoredCounters;
 import io.vertikv.sql.table.TableRows;
 import io.vertikv.sql.type.NamedOid;
+import io.vertikv.sql.type.PgType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,18 +36,13 @@ final class RelationRows {
   static Map<String, Consumer<SystemRows>> sources() {
     return Map.of("pg_namespace", RelationRows::schemas, "pg_class", RelationRows::classes, "pg_attribute", RelationRows::attributes,
         "pg_attrdef", RelationRows::defaults, "pg_sequence", RelationRows::sequences, "pg_sequences", RelationRows::sequenceStates,
-        "pg_tables", RelationRows::tables, "pg_views", RelationRows::views, "pg_rewrite", RelationRows::rules, "pg_extension", RelationRows::extensions);
+        "pg_tables", RelationRows::tables, "pg_views", RelationRows::views, "pg_rewrite", RelationRows::rules);
   }
 
   private static void schemas(SystemRows rows) {
     SqlCatalog catalog = rows.catalog();
     for (SchemaDefinition schema : RelationNames.schemas(catalog))
       rows.add("oid nspname nspowner nspacl", schema.oid(), schema.name(), RoleRows.ownerOid(catalog, schema.oid()), AccessLists.of(catalog, schema.oid()));
-  }
-
-  private static void extensions(SystemRows rows) {
-    for (ExtensionDefinition extension : rows.catalog().all(ExtensionDefinition.class))
-      rows.add("oid extname extnamespace extrelocatable extversion", extension.oid(), extension.name(), RelationNames.schemaOid(rows.catalog(), extension.schema()), true, extension.version());
   }
 
   private static void classes(SystemRows rows) {
@@ -87,8 +82,10 @@ final class RelationRows {
         if (byNumber[number] == null) {
           rows.set("attname attisdropped attstattarget attalign attstorage", "........pg.dropped." + number + "........", true, 0, "i", "p");
         } else {
-          attribute(rows, byNumber[number]);
-          setType.accept(byNumber[number].type().oid());
+          boolean isHash = relation instanceof ListedIndex index && index.method() == ListedIndex.HASH;
+          ColumnDefinition column = isHash ? byNumber[number].withType(PgType.INT4.single()) : byNumber[number];
+          attribute(rows, column);
+          setType.accept(column.type().oid());
         }
       }
     }

@@ -14,6 +14,8 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -28,6 +30,12 @@ final class RelationSizes {
   private static final BigDecimal UNIT_LIMIT = BigDecimal.valueOf(10 << UNIT_BITS);
 
   private RelationSizes() {}
+
+  /** There are no statistics, but programs use these as lists of tables. */
+  static Map<String, Consumer<SystemRows>> sources() {
+    Consumer<SystemRows> names = rows -> rows.catalog().all(TableDefinition.class).forEach(table -> rows.add("relid schemaname relname", table.oid(), table.schema(), table.name()));
+    return Map.of("pg_statio_all_tables", names, "pg_statio_user_tables", names, "pg_stat_user_tables", names);
+  }
 
   static void register(FunctionTable table) {
     for (String name : List.of("pg_relation_size", "pg_table_size")) table.add(name + "(regclass) int8 volatile", call -> size(call, true, false));

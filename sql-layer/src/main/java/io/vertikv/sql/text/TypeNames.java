@@ -27,7 +27,10 @@ public final class TypeNames {
   }
 
   public static ColumnType read(TokenReader in) {
-    in.skip("pg_catalog", ".");
+    if (in.peek(1).is(".") && in.peek().isName() && in.peek().text().equals("pg_catalog")) {
+      in.next();
+      in.expect(".");
+    }
     // The catalog's names of arrays, such as _int4.
     if (in.peek().isName() && in.peek().text().startsWith("_") && PgType.named(in.peek().text().substring(1)) != null)
       return read(new TokenReader(SqlLexer.tokens(Tokens.quoted(in.name().substring(1))))).asArray();

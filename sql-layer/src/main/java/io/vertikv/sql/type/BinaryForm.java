@@ -61,7 +61,7 @@ public final class BinaryForm {
       case BOOL -> out.appendByte((byte) ((Boolean) value ? 1 : 0));
       case BYTEA -> out.appendBytes((byte[]) value);
       case INT2 -> out.appendShort(((Long) value).shortValue());
-      case REGCLASS, REGTYPE, REGPROC, REGNAMESPACE, REGROLE -> out.appendInt((int) ((NamedOid) value).oid());
+      case REGCLASS, REGTYPE, REGPROC, REGPROCEDURE, REGNAMESPACE, REGROLE -> out.appendInt((int) ((NamedOid) value).oid());
       case CHAR -> out.appendByte((byte) (value.equals("") ? 0 : ((String) value).charAt(0)));
       case INT2VECTOR, OIDVECTOR -> writeVector(type.single().item().element(), (List<?>) value, out);
       case INT4, OID -> out.appendInt(((Long) value).intValue());

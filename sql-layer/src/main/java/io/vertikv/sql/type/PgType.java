@@ -47,10 +47,11 @@ public enum PgType {
   UUID(2950, 2951, 16, "uuid"),
   /** Long. */
   OID(26, 1028, 4, "oid"),
-  /** {@link NamedOid}, as the next four. */
+  /** {@link NamedOid}, as the next five. */
   REGCLASS(2205, 2210, 4, "regclass"),
   REGTYPE(2206, 2211, 4, "regtype"),
   REGPROC(24, 1008, 4, "regproc"),
+  REGPROCEDURE(2202, 2207, 4, "regprocedure"),
   REGNAMESPACE(4089, 4090, 4, "regnamespace"),
   REGROLE(4096, 4097, 4, "regrole"),
   /** A List of Long, as the next. */
@@ -102,7 +103,7 @@ public enum PgType {
   public char category() {
     return switch (this) {
       case BOOL -> 'B';
-      case INT2, INT4, INT8, FLOAT4, FLOAT8, NUMERIC, OID, REGCLASS, REGTYPE, REGPROC, REGNAMESPACE, REGROLE -> 'N';
+      case INT2, INT4, INT8, FLOAT4, FLOAT8, NUMERIC, OID, REGCLASS, REGTYPE, REGPROC, REGPROCEDURE, REGNAMESPACE, REGROLE -> 'N';
       case TEXT, VARCHAR, BPCHAR, NAME -> 'S';
       case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> 'D';
       case INTERVAL -> 'T';
