@@ -94,6 +94,10 @@ final class CallAnalyzer {
       if (i == 1 || name.equals("ntile")) typed.set(i, coercions.argument(each, PgType.INT4, name));
       else typed.set(i, name.equals("count") ? coercions.known(each) : coercions.implicit(each, type));
     }
+    if (name.matches("lag|lead") && typed.size() > 1 && typed.get(1) instanceof Term.Constant(ColumnType integer, Long offset) && offset < 0) {
+      typed.set(1, new Term.Constant(integer, -offset));
+      return ofEngine(name.equals("lag") ? "lead" : "lag", typed);
+    }
     return new Applied(Applied.Form.CALL, name, type, null, typed);
   }
 

@@ -101,6 +101,12 @@ final class QueryStages {
   /** After all clauses were analysed. */
   void groupBy(List<List<Term>> written, boolean hasHaving) {
     groupingSets = written.isEmpty() && (hasHaving || !aggregates.isEmpty() || !groupings.isEmpty()) ? List.of(List.of()) : written;
+    List<Term> early = sets.keySet().stream().filter(call -> written.stream().anyMatch(set -> Inputs.of(set).variables().contains(sets.get(call)))).toList();
+    if (!early.isEmpty()) {
+      requireEarlier(Inputs.of(early), true);
+      input = withSets(input, early.stream().map(sets::remove).toList(), early);
+      local.addAll(input.variables());
+    }
     for (List<Term> set : written) for (Term key : set) keys.computeIfAbsent(key, term -> local.contains(term) ? analyzer.columnFor(term) : analyzer.variable("", term.type()));
     if (keys.isEmpty()) return;
     requireEarlier(Inputs.of(keys.keySet()), true);
@@ -148,8 +154,11 @@ final class QueryStages {
       List<Term.Variable> kept = rows.variablesOf(needed.and(Inputs.of(setCalls)));
       rows = new JoinedRows(new SelectBlock(both(kept, windows.values()), rows, kept, false, windowCalls, orderOf(windowCalls.getLast().over())));
     }
-    if (setCalls.isEmpty()) return rows;
-    return rows.join(new JoinedRows(new RowSource.Calls(both(sets.values(), List.of(analyzer.variable("", PgType.INT8.single()))), setCalls)));
+    return setCalls.isEmpty() ? rows : withSets(rows, sets.values(), setCalls);
+  }
+
+  private JoinedRows withSets(JoinedRows rows, Collection<Term.Variable> results, List<Term> setCalls) {
+    return rows.join(new JoinedRows(new RowSource.Calls(both(results, List.of(analyzer.variable("", PgType.INT8.single()))), setCalls)));
   }
 
   /** Programs are used to rows that come in their window's order. */

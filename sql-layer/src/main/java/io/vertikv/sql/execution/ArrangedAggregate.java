@@ -4,10 +4,13 @@ import io.vertikv.sql.plan.GroupCall;
 import io.vertikv.sql.runtime.AggregateState;
 import io.vertikv.sql.runtime.CallArguments;
 import io.vertikv.sql.runtime.StatementScope;
+import io.vertikv.sql.type.ColumnType;
+import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.SqlValues;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.TreeSet;
 
 /** Gives an aggregate its rows as the call asks for them: without nulls, sorted, or distinct. Sort keys follow the arguments. */
@@ -23,8 +26,15 @@ final class ArrangedAggregate implements AggregateState {
     this.scope = scope;
     this.call = call;
     count = call.call().arguments().size();
-    direct = call.distinct() || !call.order().isEmpty() ? null : newState();
+    direct = comesReversed() || call.distinct() || !call.order().isEmpty() ? null : newState();
     rows = call.distinct() ? new TreeSet<>((one, other) -> Arrays.compare(one, 0, count, other, 0, count, SqlValues::compare)) : new ArrayList<>();
+  }
+
+  /** For such a frame, H2 adds the rows from the last to the first. That matters unless the result is exact. */
+  private boolean comesReversed() {
+    ColumnType type = call.call().type();
+    return call.over() != null && call.over().frame().endsWith("unbounded following") && !call.over().frame().contains("unbounded preceding")
+        && !type.is(PgType.INT8) && !type.is(PgType.NUMERIC);
   }
 
   private AggregateState newState() { return (AggregateState) call.call().function().body().apply(null); }
@@ -41,7 +51,7 @@ final class ArrangedAggregate implements AggregateState {
   public Object result() {
     if (direct != null) return direct.result();
     AggregateState state = newState();
-    rows.stream().sorted(this::compare).forEachOrdered(row -> state.add(new CallArguments(scope, call.call().argumentTypes(), Arrays.copyOf(row, count))));
+    (comesReversed() ? List.copyOf(rows).reversed() : rows).stream().sorted(this::compare).forEachOrdered(row -> state.add(new CallArguments(scope, call.call().argumentTypes(), Arrays.copyOf(row, count))));
     return state.result();
   }
 

@@ -109,7 +109,8 @@ final class PathReader {
       return () -> rows.get() instanceof Object[] row ? needed(row, true) : null;
     }
     for (int i = 0; i < path.prefix().size(); i++) if (selected[i] == null) return NO_ROWS;
-    Supplier<StoredRow> rows = path.index() == null ? run.rowsOf(table).all(wanted) : indexed(table, backwards, wanted);
+    Supplier<StoredRow> found = path.index() == null ? run.rowsOf(table).all(wanted) : indexed(table, backwards, wanted);
+    Supplier<StoredRow> rows = path.givesOrder() ? new CodePointOrder(run.scope, table.table(), path.index(), path.prefix().size(), backwards, found) : found;
     return () -> rows.get() instanceof StoredRow row ? needed(row.values(), row) : null;
   }
 
@@ -156,7 +157,8 @@ final class PathReader {
     String side = path.index().layout().parts().get(column).descending() == start ? "<" : ">";
     List<Object> bound = new ArrayList<>(prefix);
     IntStream.range(0, path.range().size()).filter(i -> path.range().get(i).symbol().startsWith(side)).mapToObj(i -> selected[column + i])
-        .filter(value -> value != null && value != FAILED).max(orderOf(column, !start)).ifPresent(bound::add);
+        .filter(value -> value != null && value != FAILED).max(orderOf(column, !start))
+        .map(value -> CodePointOrder.widened(value, side.equals("<"))).ifPresent(bound::add);
     return bound;
   }
 }

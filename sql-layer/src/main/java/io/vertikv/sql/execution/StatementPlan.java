@@ -36,7 +36,7 @@ final class StatementPlan {
 
   Planned planned(SelectBlock block) {
     return blocks.computeIfAbsent(block, _ -> {
-      JoinedRows input = Pushdown.of(block.input());
+      JoinedRows input = Pushdown.of(block);
       boolean passes = input.sources().size() == 1 && !(input.sources().getFirst().source() instanceof RowSource.Stored) && !block.isGrouped()
           && block.calls().isEmpty() && block.arrangement().keys().isEmpty() && Inputs.of(input.where()).without(input.variables()).variables().isEmpty();
       return new Planned(input, passes ? null : new H2Block(session, block, input));

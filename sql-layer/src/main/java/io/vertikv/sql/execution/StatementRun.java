@@ -172,7 +172,15 @@ final class StatementRun implements BlockHost {
   public long count(RowSource.Stored table) { return rowsOf(table).count(); }
 
   @Override
-  public Object[] end(RowSource.Stored table, IndexDefinition index, boolean first) { return rowsOf(table).end(index, first) instanceof StoredRow row ? row.values() : null; }
+  public Object[] end(RowSource.Stored table, IndexDefinition index, boolean first) {
+    StoredRow row = rowsOf(table).end(index, first);
+    int position = table.table().positionsOf(index).getFirst();
+    if (row != null && CodePointOrder.safePart(row.values()[position]) != null) {
+      List<Object> end = List.of(row.values()[position]);
+      row = new CodePointOrder(scope, table.table(), index, 0, !first, rowsOf(table).range(index, first ? end : List.of(), first ? List.of() : end, !first, 0, null)).get();
+    }
+    return row == null ? null : row.values();
+  }
 
   @Override
   public CallArguments arguments(GroupCall call) {

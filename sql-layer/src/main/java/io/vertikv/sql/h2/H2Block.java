@@ -67,7 +67,7 @@ public final class H2Block {
       SourceTable table = (SourceTable) filter.getTable();
       later.clear(table.getId());
       if (table.missed(later) == null) throw SqlError.unsupported("this combination of joins");
-      table.path = AccessPath.of(table.joined, ((SourceIndex) filter.getIndex()).definition, table.knownWithout(later), select.used(), paths.isEmpty());
+      table.path = AccessPath.of(table.joined, ((SourceIndex) filter.getIndex()).definition, table.knownWithout(later), select.used(), paths.isEmpty(), select.arrangement().order());
       paths.add(table.path);
     }
   }

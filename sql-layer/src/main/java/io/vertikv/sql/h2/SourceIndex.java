@@ -8,14 +8,15 @@ import io.vertikv.sql.schema.IndexDefinition;
 import io.vertikv.sql.store.IndexLayout;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.h2.command.query.AllColumnsForPlan;
 import org.h2.engine.SessionLocal;
 import org.h2.index.Cursor;
+import org.h2.index.Index;
 import org.h2.index.IndexCondition;
 import org.h2.index.IndexType;
 import org.h2.index.SingleRowCursor;
-import org.h2.index.Index;
 import org.h2.message.DbException;
 import org.h2.result.Row;
 import org.h2.result.SearchRow;
@@ -65,7 +66,7 @@ final class SourceIndex extends Index {
     for (int i = filter + 1; i < filters.length; i++) later.set(filters[i].getTable().getId());
     BitSet missed = owner.missed(later);
     return missed == null ? IMPOSSIBLE_COST : costs.computeIfAbsent(new Place(missed, filter == 0),
-        place -> cost(AccessPath.of(owner.joined, definition, owner.knownWithout(missed), Inputs.NONE, place.isFirst), filters));
+        place -> cost(AccessPath.of(owner.joined, definition, owner.knownWithout(missed), Inputs.NONE, place.isFirst, List.of()), filters));
   }
 
   private double cost(AccessPath path, TableFilter[] filters) {

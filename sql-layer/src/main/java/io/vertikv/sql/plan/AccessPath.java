@@ -16,11 +16,12 @@ import java.util.Objects;
  * @param range bound its next column
  * @param keys the other equalities whose values change. If the same rows are read again, they are kept by these.
  * @param needed the positions of the variables that the block uses
+ * @param givesOrder the block may rely on the order of the index
  */
 public record AccessPath(Joined joined, RowSource source, IndexDefinition index, List<Restriction> prefix, List<Restriction> range,
-    List<Restriction> keys, List<Term.Variable> variables, BitSet needed, boolean isFirst) {
+    List<Restriction> keys, List<Term.Variable> variables, BitSet needed, boolean isFirst, boolean givesOrder) {
   /** @param known the restrictions whose values are known at that place */
-  public static AccessPath of(Joined joined, IndexDefinition index, List<Restriction> known, Inputs used, boolean isFirst) {
+  public static AccessPath of(Joined joined, IndexDefinition index, List<Restriction> known, Inputs used, boolean isFirst, List<SortTerm> order) {
     RowSource source = joined.source();
     List<Restriction> prefix = new ArrayList<>();
     List<Restriction> range = List.of();
@@ -43,7 +44,9 @@ public record AccessPath(Joined joined, RowSource source, IndexDefinition index,
     List<Term.Variable> variables = joined.variables();
     BitSet needed = new BitSet();
     for (int i = 0; i < variables.size(); i++) needed.set(i, used.variables().contains(variables.get(i)));
-    return new AccessPath(joined, source, index, prefix, range, keys, variables, needed, isFirst);
+    boolean givesOrder = isFirst && index != null && !order.isEmpty()
+        && ((RowSource.Stored) source).table().positionsOf(index).contains(variables.indexOf(order.getFirst().term().bare()));
+    return new AccessPath(joined, source, index, prefix, range, keys, variables, needed, isFirst, givesOrder);
   }
 
   /** At most one row has each value of the prefix. */

@@ -8,10 +8,12 @@ import java.util.List;
 public final class Pushdown {
   private Pushdown() {}
 
-  /** The same rows, with each condition on a single source within that source, where that is possible. */
-  public static JoinedRows of(JoinedRows rows) {
+  /** The block's input, with each condition on a single source within that source, where that is possible. */
+  public static JoinedRows of(SelectBlock block) {
+    JoinedRows rows = block.input();
     if (rows.sources().stream().allMatch(each -> each.source() instanceof RowSource.Stored)) return rows;
     List<Term.Variable> local = rows.variables();
+    Inputs used = block.used();
     List<Term> where = new ArrayList<>(rows.where());
     List<Joined> sources = new ArrayList<>();
     for (Joined each : rows.sources()) {
@@ -25,9 +27,19 @@ public final class Pushdown {
         source = narrowed;
         rest.remove();
       }
-      sources.add(new Joined(source, each.present(), each.on() == null ? null : conditions));
+      sources.add(new Joined(pruned(source, used), each.present(), each.on() == null ? null : conditions));
     }
     return new JoinedRows(sources, where);
+  }
+
+  /** Outputs that are not used are not computed. */
+  private static RowSource pruned(RowSource source, Inputs used) {
+    if (!(source instanceof SelectBlock block) || block.isGrouped() || !block.calls().isEmpty()) return source;
+    List<Term> outputs = new ArrayList<>(block.outputs());
+    for (int i = 0; i < outputs.size(); i++)
+      if (block.arrangement().distinct().isEmpty() && !used.variables().contains(block.columns().get(i)) && !outputs.get(i).inputs().isVolatile())
+        outputs.set(i, new Term.Constant(outputs.get(i).type(), null));
+    return block.input().select(block.columns(), outputs, block.arrangement());
   }
 
   /** Null if the condition would have another effect within the source. */

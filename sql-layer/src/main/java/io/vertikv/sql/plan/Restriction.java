@@ -88,12 +88,13 @@ public record Restriction(Term own, String symbol, Term value) {
 
   private static String prefix(String pattern) {
     int end = 0;
-    while (end < pattern.length() && "%_\\".indexOf(pattern.charAt(end)) < 0 && pattern.charAt(end) < Character.MIN_SURROGATE - 1) end++;
+    while (end < pattern.length() && "%_\\".indexOf(pattern.charAt(end)) < 0 && pattern.charAt(end) < Character.MIN_SURROGATE) end++;
     return pattern.substring(0, end);
   }
 
-  private static String behind(String prefix) {
-    return prefix.isEmpty() ? null : prefix.substring(0, prefix.length() - 1) + (char) (prefix.charAt(prefix.length() - 1) + 1);
+  /** Greater than all strings with the prefix, which has no character from U+D800 on; may be null. */
+  public static String behind(String prefix) {
+    return prefix.isEmpty() || prefix.charAt(prefix.length() - 1) == Character.MIN_SURROGATE - 1 ? null : prefix.substring(0, prefix.length() - 1) + (char) (prefix.charAt(prefix.length() - 1) + 1);
   }
 
   /** A column that is compared with a value of a wider type lies near that value. */

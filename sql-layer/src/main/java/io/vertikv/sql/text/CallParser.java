@@ -13,6 +13,7 @@ import java.util.Set;
 final class CallParser {
   /** pg_dump names the schema public for the functions of extensions. */
   private static final Set<String> SCHEMAS = Set.of("pg_catalog", "information_schema", "public");
+  private static final Set<String> CASE_FUNCTIONS = Set.of("upper", "lower", "initcap");
   private static final Set<String> FRAME_UNITS = Set.of("rows", "range", "groups");
   private static final Set<String> DIRECTIONS = Set.of("preceding", "following");
 
@@ -73,6 +74,8 @@ final class CallParser {
   }
 
   private static Expression plain(String name, TokenReader in) {
+    // There they would leave all but ASCII as it is.
+    if (CASE_FUNCTIONS.contains(name) && Tokens.count(in.peek().inner(), token -> token.is("collate")) > 0) throw SqlError.unsupported(name + " in another collation");
     TokenReader inner = new TokenReader(in.next().inner());
     boolean distinct = !inner.skip("all") && inner.skip("distinct");
     List<Expression> arguments = inner.skip("*") || inner.atEnd() ? List.of() : inner.list(CallParser::argument);
@@ -109,8 +112,9 @@ final class CallParser {
     String frame = unit + " between " + start + " and " + (between ? bound(in, offsets) : "current row");
     if (frame.matches(".*(unbounded following and|and unbounded preceding|(row|following) and . preceding|following and current).*"))
       throw SqlState.WINDOWING_ERROR.error("a frame cannot end before its start");
-    for (String excluded : List.of("exclude current row", "exclude group", "exclude ties", "exclude no others"))
+    for (String excluded : List.of("exclude current row", "exclude group", "exclude ties"))
       if (in.skip(excluded.split(" "))) return frame + " " + excluded;
+    in.skip("exclude", "no", "others");
     return frame;
   }
 

@@ -46,6 +46,7 @@ public final class ExpressionParser {
         case ZONE -> zoneOrCollation(left);
         default -> binary(left, symbol(), level);
       };
+      while (in.skip("::")) left = new Expression.Cast(left, TypeNames.read(in));
     }
     return left;
   }

@@ -9,7 +9,7 @@ public record PaddedText(String text) implements Comparable<PaddedText> {
   }
 
   @Override
-  public int compareTo(PaddedText other) { return trimmed().compareTo(other.trimmed()); }
+  public int compareTo(PaddedText other) { return SqlValues.compare(trimmed(), other.trimmed()); }
 
   @Override
   public String toString() { return text; }

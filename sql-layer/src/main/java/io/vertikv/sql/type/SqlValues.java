@@ -19,7 +19,7 @@ public final class SqlValues {
     if (one == null || other == null) return Boolean.compare(one == null, other == null);
     if (one instanceof Long number) return number.compareTo((Long) other);
     return switch (one) {
-      case String text -> text.compareTo((String) other);
+      case String text -> byCodePoints(text, (String) other);
       // The addition makes a negative zero positive.
       case Double number -> Double.compare(number + 0.0, (Double) other + 0.0);
       case byte[] bytes -> Arrays.compareUnsigned(bytes, (byte[]) other);
@@ -29,6 +29,12 @@ public final class SqlValues {
       case RecordValue row -> compare(row.values(), ((RecordValue) other).values());
       default -> ((Comparable<Object>) one).compareTo(other);
     };
+  }
+
+  private static int byCodePoints(String one, String other) {
+    int common = Math.min(one.length(), other.length());
+    for (int i = 0; i < common; i++) if (one.charAt(i) != other.charAt(i)) return one.codePointAt(i) - other.codePointAt(i);
+    return one.length() - other.length();
   }
 
   private static long[] halves(UUID id) { return new long[]{id.getMostSignificantBits(), id.getLeastSignificantBits()}; }
