@@ -105,10 +105,12 @@ final class FirstFormatWriter {
   private void addSequence(SequenceDefinition sequence) {
     StoredCounters.Counter counter = sequence.counter();
     require(sequence.table() == 0 || catalog.table(sequence.table()).column(sequence.column()).sequence() == sequence.oid(), "OWNED BY");
-    require(Long.compareUnsigned(Math.abs(counter.step()), counter.max() - counter.min()) <= 0, "a sequence of one number");
+    boolean hasCache = counter.block() != SequenceDefinition.BLOCK;
+    long steps = Long.divideUnsigned(counter.max() - counter.min(), Math.abs(counter.step()));
+    require(Long.compareUnsigned(hasCache ? counter.block() : 1, steps) <= 0, "a sequence of so few numbers");
     entries.add(new CatalogEntry(CatalogCodec.place(sequence), "CREATE SEQUENCE " + name(sequence) + " AS " + sequence.type().sqlName() + " START WITH "
         + counter.start() + " INCREMENT BY " + counter.step() + " MINVALUE " + counter.min() + " MAXVALUE " + counter.max()
-        + (counter.cycles() ? " CYCLE" : "") + " CACHE " + counter.block() + (sequence.table() == 0 ? "" : " BELONGS_TO_TABLE"), counter.id(), null));
+        + (counter.cycles() ? " CYCLE" : "") + (hasCache ? " CACHE " + counter.block() : "") + (sequence.table() == 0 ? "" : " BELONGS_TO_TABLE"), counter.id(), null));
   }
 
   private void addTable(TableDefinition table) {

@@ -1,0 +1,67 @@
+package io.vertikv.proof.sql;
+
+import static io.vertikv.proof.sql.SqlNode.ask;
+import static io.vertikv.proof.sql.SqlNode.run;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.vertikv.client.KeyValue;
+import io.vertikv.client.RawRange;
+import io.vertikv.client.Scan;
+import io.vertikv.client.tuple.Tuple;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** ALTER TABLE that copies a table's rows to new keys. */
+@Timeout(60)
+class SqlRewriteTest {
+  private static final String[] TABLE = {"create table t (id int primary key, n int check (n > 0))", "insert into t select g, g from generate_series(1, 2000) g"};
+
+  @Test
+  void aCopyDoesNotCommitAfterAnotherTransactionHasWritten() throws SQLException {
+    try (SqlNode node = new SqlNode()) {
+      Connection sql = node.connect();
+      run(sql, TABLE);
+      run(sql, "begin", "alter table t alter n type numeric");
+      run(node.connect(), "insert into t values (0, 1)");
+
+      assertEquals("ERROR 40001", ask(sql, "commit"));
+      assertEquals("2001", ask(sql, "select count(n) from t"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"read committed", "repeatable read", "serializable"})
+  void theCopyIsCheckedAndHasWhatItsTransactionHasWritten(String level) throws SQLException {
+    try (SqlNode node = new SqlNode("sql.read-committed", "true")) {
+      Connection sql = node.connect();
+      run(sql, TABLE);
+      run(sql, "begin isolation level " + level, "delete from t where id = 1", "savepoint s");
+      assertEquals("ERROR 23514", ask(sql, "alter table t alter n type numeric using 2000 - n"));
+      run(sql, "rollback to s", "alter table t alter id type text", "delete from t where id = '2'", "alter table t drop constraint t_pkey", "commit");
+
+      assertEquals("1998|999|3", ask(sql, "select count(*), max(id), min(n) from t"));
+    }
+  }
+
+  @Test
+  void aWiderTypeAndAnIndexInThePlaceOfAForeignKeysWriteNoRows() throws SQLException {
+    try (SqlNode node = new SqlNode()) {
+      Connection sql = node.connect();
+      run(sql, "create table t (id int primary key, up int references t, s varchar(3), n numeric(3, 1))", "insert into t values (1, 1, 'a', 1)");
+      Scan rows = Scan.of(new RawRange(Tuple.of("sql", 0).pack(), Tuple.of("sql").packEnd()));
+      List<KeyValue> before = node.store().scan(rows);
+
+      run(sql, "alter table t alter id type bigint using id::bigint, alter s type text, alter n type numeric(9, 1)", "create index i on t (up)");
+      assertEquals(before, node.store().scan(rows));
+      run(sql, "drop index i");
+      assertEquals(before, node.store().scan(rows));
+      run(sql, "alter table t alter n type int, drop constraint t_up_fkey");
+      assertEquals(1, node.store().scan(rows).size());
+    }
+  }
+}
