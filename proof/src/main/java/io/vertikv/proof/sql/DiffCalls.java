@@ -93,10 +93,10 @@ final class DiffCalls {
         return "«?" + rule + "»::«name of " + type + "»";
       }
     return switch (declared.element()) {
-      case ANY, ANYNONARRAY -> "«T=type»«@A»";
-      case ANYELEMENT, ANYCOMPATIBLE -> (declared.array() ? "«T==_@E»" : "«T==@E»") + "«@A»";
+      case ANY, ANYNONARRAY -> "«T=type»«known @A»";
+      case ANYELEMENT, ANYCOMPATIBLE -> (declared.array() ? "«T==_@E»" : "«T==@E»") + (index == 0 ? "«known @A»" : "«@A»");
       case RECORD -> "row(«T=type»«exact», «T=type»«exact»)";
-      default -> types.contains(type) ? "«T==" + type + "»«@A»" : "null::" + declared.sqlName();
+      default -> types.contains(type) ? "«T==" + type + (index == 0 && rules.get("ambiguous").contains(function.name()) ? "»«known @A»" : "»«@A»") : "null::" + declared.sqlName();
     };
   }
 

@@ -152,13 +152,27 @@ final class QueryStages {
     JoinedRows rows = groupingSets.isEmpty() ? input : new JoinedRows(groups()).filtered(condition);
     if (!windowCalls.isEmpty()) {
       List<Term.Variable> kept = rows.variablesOf(needed.and(Inputs.of(setCalls)));
-      rows = new JoinedRows(new SelectBlock(both(kept, windows.values()), rows, kept, false, windowCalls, orderOf(windowCalls.getLast().over())));
+      rows = new JoinedRows(windows(rows, kept, windowCalls));
     }
     return setCalls.isEmpty() ? rows : withSets(rows, sets.values(), setCalls);
   }
 
   private JoinedRows withSets(JoinedRows rows, Collection<Term.Variable> results, List<Term> setCalls) {
     return rows.join(new JoinedRows(new RowSource.Calls(both(results, List.of(analyzer.variable("", PgType.INT8.single()))), setCalls)));
+  }
+
+  /** The engine asks for a row's partition again when it has left the row, and remembers only columns. So the keys become columns first. */
+  private RowSource windows(JoinedRows rows, List<Term.Variable> kept, List<GroupCall> written) {
+    Map<Term, Term.Variable> passed = new LinkedHashMap<>();
+    for (GroupCall call : written)
+      for (Term key : call.over().partition()) if (!(key instanceof Term.Variable)) passed.computeIfAbsent(key, analyzer::columnFor);
+    List<GroupCall> calls = written.stream().map(call -> call.withPartition(key -> passed.containsKey(key) ? passed.get(key) : key)).toList();
+    JoinedRows keyed = rows;
+    if (!passed.isEmpty()) {
+      rows.variablesOf(calls.stream().map(GroupCall::inputs).reduce(Inputs.of(kept), Inputs::and)).forEach(column -> passed.put(column, column));
+      keyed = new JoinedRows(rows.select(List.copyOf(passed.values()), List.copyOf(passed.keySet())));
+    }
+    return new SelectBlock(both(kept, windows.values()), keyed, kept, false, calls, orderOf(calls.getLast().over()));
   }
 
   /** Programs are used to rows that come in their window's order. */

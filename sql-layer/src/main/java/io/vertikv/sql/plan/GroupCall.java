@@ -20,6 +20,10 @@ public record GroupCall(Applied call, boolean distinct, List<SortTerm> order, Te
     return new GroupCall(call.withEach(change), distinct, order.stream().map(key -> key.with(change)).toList(), change.apply(filter), window);
   }
 
+  public GroupCall withPartition(UnaryOperator<Term> change) {
+    return new GroupCall(call, distinct, order, filter, new Window(over.partition.stream().map(change).toList(), over.order, over.frame, over.offsets));
+  }
+
   public Inputs inputs() {
     List<Term> terms = new ArrayList<>();
     withEach(term -> {

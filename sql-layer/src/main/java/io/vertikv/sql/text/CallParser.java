@@ -19,14 +19,14 @@ final class CallParser {
 
   private CallParser() {}
 
-  /** @param in at the arguments */
-  static Expression read(List<String> parts, TokenReader in) {
+  /** @param in at the arguments @param isKeyword the name has neither quotes nor a schema */
+  static Expression read(List<String> parts, boolean isKeyword, TokenReader in) {
     String name = SCHEMAS.contains(parts.getFirst()) ? parts.getLast() : String.join(".", parts);
     return switch (name) {
       case "coalesce", "nullif", "greatest", "least", "row", "grouping" -> new Expression.Special(name, in.inside(ExpressionParser::expressions));
       case "exists" -> Expression.special(name, new Expression.Subquery(in.inside(QueryParser::query)));
-      case "extract" -> in.inside(CallParser::extract);
-      case "position" -> in.inside(CallParser::position);
+      case "extract" -> isKeyword ? in.inside(CallParser::extract) : plain(name, in);
+      case "position" -> isKeyword ? in.inside(CallParser::position) : plain(name, in);
       case "substring" -> in.peek().inner().stream().anyMatch(token -> token.is(",")) ? plain(name, in) : new Expression.Keyword(name, in.inside(CallParser::substring));
       case "overlay" -> in.inside(CallParser::overlay);
       case "trim" -> in.inside(CallParser::trim);
@@ -48,7 +48,7 @@ final class CallParser {
 
   private static Expression substring(TokenReader in) {
     Expression text = ExpressionParser.arithmetic(in);
-    if (in.has("similar")) throw SqlError.unsupported("SUBSTRING with SIMILAR");
+    if (in.has("similar")) return call("substring", separated(in, text, "similar", "escape"));
     if (in.skip("for")) {
       Expression length = expression(in);
       return call("substring", text, in.skip("from") ? expression(in) : Expression.integer(1), length);

@@ -127,12 +127,13 @@ final class OperandParser {
     int after = 1;
     while (in.peek(after).isGroup() || in.peek(after).isOneOf(IN_TYPE_NAMES)) after++;
     if (in.peek(after).isString() && TypeNames.begins(in.peek())) return typedLiteral(in);
+    boolean isWord = in.peek().kind() == SqlToken.Kind.WORD;
     List<String> parts = new ArrayList<>(List.of(in.name()));
     while (in.skip(".")) {
       if (in.skip("*")) return new Expression.Star(parts);
       parts.add(in.name());
     }
-    return in.peek().isGroup() ? CallParser.read(parts, in) : new Expression.Name(parts);
+    return in.peek().isGroup() ? CallParser.read(parts, isWord && parts.size() == 1, in) : new Expression.Name(parts);
   }
 
   private static Expression typedLiteral(TokenReader in) {

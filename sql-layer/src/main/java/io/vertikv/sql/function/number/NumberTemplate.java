@@ -43,6 +43,7 @@ final class NumberTemplate {
     }
     whole = cells.indexOf(".") < 0 ? cells.length() : cells.indexOf(".");
     decimals = Math.max(0, cells.length() - whole - 1);
+    if (cells.isEmpty() && parts.stream().anyMatch(part -> !part.key.isEmpty())) throw SqlError.unsupported("a template with no digit");
     if (whole + 1 == cells.length()) throw SqlError.unsupported("a template with no digit after its point");
   }
 

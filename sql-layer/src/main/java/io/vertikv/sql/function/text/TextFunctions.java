@@ -34,6 +34,9 @@ public final class TextFunctions {
     table.add("bit_length(text) int4", call -> (long) call.text(0).getBytes(UTF_8).length * Byte.SIZE);
     table.add("lower(text) text", call -> mapped(call.text(0), Character::toLowerCase));
     table.add("upper(text) text", call -> mapped(call.text(0), Character::toUpperCase));
+    // A name has the collation C, whose only letters are those of ASCII.
+    table.add("lower(name) text", call -> mapped(call.text(0), each -> each > Byte.MAX_VALUE ? each : Character.toLowerCase(each)));
+    table.add("upper(name) text", call -> mapped(call.text(0), each -> each > Byte.MAX_VALUE ? each : Character.toUpperCase(each)));
     table.add("initcap(text) text", call -> capitalized(call.text(0)));
     table.add("reverse(text) text", call -> new StringBuilder(call.text(0)).reverse().toString());
     table.add("translate(text, text, text) text", TextFunctions::translate);

@@ -187,7 +187,7 @@ public final class TimeFunctions {
     for (String type : List.of("text", "interval")) {
       add("timezone(" + type + ", timestamptz) timestamp", call -> Times.local(call.get(1), zoneOf(call.get(0))));
       add("timezone(" + type + ", timestamp) timestamptz", call -> Times.instant(local(call, 1), zoneOf(call.get(0))));
-      add("timezone(" + type + ", time) time", _ -> { throw SqlError.unsupported("a time with a time zone"); });
+      add("timezone(" + type + ", time) time nullable", _ -> { throw SqlError.unsupported("a time with a time zone"); });
     }
     add("date_trunc(text, timestamptz, text) timestamptz stable", call -> TimeFields.truncate(call.text(0), call.get(1), zoneOf(call.get(2))));
   }
