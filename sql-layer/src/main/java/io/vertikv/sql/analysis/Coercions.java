@@ -10,6 +10,7 @@ import io.vertikv.sql.runtime.FunctionTable.Conversion;
 import io.vertikv.sql.runtime.SqlFunction;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.type.ColumnType;
+import io.vertikv.sql.type.ListText;
 import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.TextForm;
 import io.vertikv.sql.type.TypeModifiers;
@@ -102,7 +103,7 @@ final class Coercions {
     if (text == null) return new Term.Constant(type, null);
     // A plan may run again on another day.
     if (category(type) == 'D' && MOMENT.matcher((String) text).find()) return new Term.Constant(PgType.TEXT.single(), text);
-    if (!namesObjects(type)) return new Term.Constant(type, TextForm.read(type, (String) text, scope.zone()));
+    if (!namesObjects(type)) return new Term.Constant(type, scope.decoded(TextForm.read(type, (String) text, scope.zone())));
     ColumnType names = new ColumnType(PgType.TEXT, type.array());
     return new Term.Constant(type, conversion(names, type).function().body()
         .apply(new CallArguments(scope, List.of(names), new Object[]{TextForm.read(names, (String) text, null)})));
@@ -129,8 +130,8 @@ final class Coercions {
   }
 
   private static SqlFunction forItems(SqlFunction each) {
-    return Applied.function(each.result().asArray(), true, each.volatility(), array -> array.list(0).stream()
-        .map(item -> item == null ? null : each.body().apply(new CallArguments(array.scope(), List.of(array.type(0).item()), new Object[]{item}))).toList());
+    return Applied.function(each.result().asArray(), true, each.volatility(), array -> ListText.collect(array.list(0).stream()
+        .map(item -> item == null ? null : each.body().apply(new CallArguments(array.scope(), List.of(array.type(0).item()), new Object[]{item})))));
   }
 
   /** As for UNION and CASE; null if the types are of different categories. */

@@ -25,6 +25,7 @@ import io.vertikv.sql.text.TokenReader;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.RowLock;
+import io.vertikv.sql.type.SqlValues;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -117,6 +118,8 @@ final class FromAnalyzer {
     String alias = table.alias() == null ? name.getLast() : table.alias().name();
     analyzer.rights.add(new StatementAnalyzer.Right(Privilege.SELECT, relation, outer.view));
     if (lockOf(alias) != null) analyzer.rights.add(new StatementAnalyzer.Right(Privilege.UPDATE, relation, outer.view));
+    // Each use of a view has its own copy of the literals.
+    if (relation instanceof ViewDefinition view) analyzer.scope.hold(SqlValues.bytes(view.query()));
     RowSource source = switch (relation) {
       case TableDefinition stored -> stored(stored, lockOf(alias));
       case ViewDefinition view -> new QueryAnalyzer(new NameScope(analyzer, view))

@@ -36,6 +36,7 @@ import java.util.function.UnaryOperator;
 public final class StatementAnalyzer {
   /** Views and BETWEEN are expanded, so a short statement can have a large plan. */
   private static final int STEPS_MAX = 1_000_000;
+  private static final long STEP_BYTES = 48;
 
   /** @param through the view that names the relation; may be null */
   public record Right(Privilege privilege, Relation relation, ViewDefinition through) {}
@@ -101,6 +102,7 @@ public final class StatementAnalyzer {
 
   void step() {
     scope.check();
+    scope.hold(STEP_BYTES);
     if (++steps > STEPS_MAX) throw SqlState.STATEMENT_TOO_COMPLEX.error("the statement has more than " + STEPS_MAX + " parts");
   }
 

@@ -198,7 +198,11 @@ final class TermAnalyzer {
   }
 
   private List<Labelled> expanded(Expression value, String alias) {
-    if (value instanceof Expression.Star(List<String> table)) return names.star(table);
+    if (value instanceof Expression.Star(List<String> table)) {
+      List<Labelled> all = names.star(table);
+      all.forEach(_ -> analyzer.step());
+      return all;
+    }
     if (value instanceof Expression.Field(Expression row, String name) && name == null) return Composites.labelledFields(term(row));
     Term term = term(value);
     return List.of(new Labelled(alias != null ? alias : label(value), term));

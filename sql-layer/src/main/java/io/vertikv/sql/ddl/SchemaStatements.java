@@ -21,6 +21,9 @@ import java.util.Set;
 
 /** Runs CREATE, ALTER, DROP, COMMENT, TRUNCATE, GRANT and REVOKE, on a connection's thread. */
 public final class SchemaStatements {
+  /** Every server keeps the catalog in its heap, so it may grow to this part of sql.memory, or to the next limit if that is more. */
+  private static final int CATALOG_PART = 16;
+  private static final long CATALOG_BYTES_MIN = 4 << 20;
   private static final Set<String> KINDS = Set.of("table", "index", "view", "sequence", "schema", "extension");
   private static final Set<String> WITHOUT_EFFECT = Set.of("unlogged", "force");
   private static final Set<String> OF_CODE_OR_FILES = Set.of("alias", "linked");
@@ -41,9 +44,11 @@ public final class SchemaStatements {
    * @throws IndexNeeded if there is none to choose
    */
   public static String run(StatementScope scope, Statements statements, SqlStatement.Definition statement, Set<Long> built) {
+    long bytesMax = Math.max(Math.max(CATALOG_BYTES_MIN, scope.context().memoryBytes() / CATALOG_PART), scope.catalog().stored().bytes());
     CatalogChange change = new CatalogChange(scope, built);
     String tag = new TokenReader(statement.tokens()).whole(in -> run(change, statements, in));
     change.finish();
+    if (scope.catalog().stored().bytes() > bytesMax) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("the catalog would be larger than " + bytesMax + " bytes: see sql.memory");
     return tag.toUpperCase(Locale.ROOT);
   }
 

@@ -29,6 +29,10 @@ final class PathReader {
   private static final Object FAILED = new Object();
   private static final Supplier<Object[]> NO_ROWS = () -> null;
 
+  /** A page, its rows, and the page that is read ahead. */
+  private static final long PAGE_COPIES = 3;
+  private static final long KEY_BYTES = 200;
+
   private final StatementRun run;
   private final AccessPath path;
   /** What decides which rows are read. */
@@ -40,6 +44,8 @@ final class PathReader {
   /** Rows whose keys fail. */
   private List<Object[]> unkeyed;
   private boolean isTooLarge;
+  private long pageBytes;
+  private long keyBytes;
 
   PathReader(StatementRun run, AccessPath path) {
     this.run = run;
@@ -99,8 +105,13 @@ final class PathReader {
       run.bind(path.variables(), row);
       Object[] key = tried(keys);
       if (Arrays.asList(key).contains(FAILED)) unkeyed.add(memory.hold(row));
-      else if (!Arrays.asList(key).contains(null)) kept.computeIfAbsent(key, _ -> new ArrayList<>(1)).add(memory.hold(row));
+      else if (!Arrays.asList(key).contains(null)) kept.computeIfAbsent(key, this::newList).add(memory.hold(row));
     }
+  }
+
+  private List<Object[]> newList(Object[] key) {
+    memory.hold(key);
+    return new ArrayList<>(1);
   }
 
   private Supplier<Object[]> open(boolean backwards, int wanted) {
@@ -111,7 +122,16 @@ final class PathReader {
     for (int i = 0; i < path.prefix().size(); i++) if (selected[i] == null) return NO_ROWS;
     Supplier<StoredRow> found = path.index() == null ? run.rowsOf(table).all(wanted) : indexed(table, backwards, wanted);
     Supplier<StoredRow> rows = path.givesOrder() ? new CodePointOrder(run.scope, table.table(), path.index(), path.prefix().size(), backwards, found) : found;
-    return () -> rows.get() instanceof StoredRow row ? needed(row.values(), row) : null;
+    return () -> {
+      long before = run.scope.transaction().bytesRead();
+      StoredRow row = rows.get();
+      long bytes = row == null ? 0 : Math.max(pageBytes, PAGE_COPIES * (run.scope.transaction().bytesRead() - before));
+      run.scope.context().memory().endScratch();
+      if (bytes > pageBytes) run.scope.hold(bytes - pageBytes);
+      else if (bytes < pageBytes) run.scope.release(pageBytes);
+      pageBytes = bytes;
+      return row == null ? null : needed(row.values(), row);
+    };
   }
 
   /** @param next the value of the variable after the columns */
@@ -140,6 +160,9 @@ final class PathReader {
   }
 
   private List<List<Object>> keys(List<Object> prefix, int listAt, boolean backwards) {
+    long bytes = KEY_BYTES * ((List<?>) prefix.get(listAt)).size();
+    run.scope.hold(Math.max(0, bytes - keyBytes));
+    keyBytes = Math.max(keyBytes, bytes);
     Set<Object> items = new TreeSet<>(orderOf(listAt, backwards));
     for (Object item : (List<?>) prefix.get(listAt)) if (item != null) items.add(item);
     List<List<Object>> keys = new ArrayList<>();

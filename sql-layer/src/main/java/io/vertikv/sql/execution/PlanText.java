@@ -1,5 +1,6 @@
 package io.vertikv.sql.execution;
 
+import io.vertikv.sql.memory.RunningWork;
 import io.vertikv.sql.plan.AccessPath;
 import io.vertikv.sql.plan.Applied;
 import io.vertikv.sql.plan.ChangePlan;
@@ -7,6 +8,7 @@ import io.vertikv.sql.plan.Restriction;
 import io.vertikv.sql.plan.RowSource;
 import io.vertikv.sql.plan.SelectBlock;
 import io.vertikv.sql.plan.Term;
+import io.vertikv.sql.type.SqlValues;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -30,6 +32,7 @@ final class PlanText {
 
   private void add(String line, int depth, RowSource... below) {
     lines.add(new Object[]{"  ".repeat(depth) + line});
+    RunningWork.hold(SqlValues.bytes(lines.getLast()));
     for (RowSource source : below) add(source, depth + 1);
   }
 

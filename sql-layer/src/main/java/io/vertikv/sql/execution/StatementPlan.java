@@ -3,6 +3,7 @@ package io.vertikv.sql.execution;
 import io.vertikv.sql.analysis.StatementAnalyzer;
 import io.vertikv.sql.h2.H2Block;
 import io.vertikv.sql.h2.H2Session;
+import io.vertikv.sql.memory.RunningWork;
 import io.vertikv.sql.plan.ChangePlan;
 import io.vertikv.sql.plan.Inputs;
 import io.vertikv.sql.plan.JoinedRows;
@@ -24,6 +25,8 @@ final class StatementPlan {
   final StatementAnalyzer.Analyzed analyzed;
   final Description description;
 
+  /** An estimate. */
+  long heapBytes;
   private final H2Session session;
   private final Map<SelectBlock, Planned> blocks = new HashMap<>();
 
@@ -39,6 +42,9 @@ final class StatementPlan {
       JoinedRows input = Pushdown.of(block);
       boolean passes = input.sources().size() == 1 && !(input.sources().getFirst().source() instanceof RowSource.Stored) && !block.isGrouped()
           && block.calls().isEmpty() && block.arrangement().keys().isEmpty() && Inputs.of(input.where()).without(input.variables()).variables().isEmpty();
+      long bytes = passes ? 0 : H2Block.heapBytes(block, input);
+      RunningWork.hold(bytes);
+      heapBytes += bytes;
       return new Planned(input, passes ? null : new H2Block(session, block, input));
     });
   }

@@ -85,7 +85,7 @@ final class StatementRun implements BlockHost {
       }
       case ChangePlan change -> each(changes.run(change).iterator());
       case RowSource.Listed(_, Relation relation) -> each(systemRows.computeIfAbsent(List.of(relation.schema(), relation.name()),
-          _ -> relation instanceof SystemTable table ? table.rows().apply(scope) : List.<Object[]>of(TableRows.ofSequence(scope, relation))).iterator());
+          _ -> relation instanceof SystemTable table ? new HeldMemory(scope).hold(table.rows().apply(scope)) : List.<Object[]>of(TableRows.ofSequence(scope, relation))).iterator());
       case RowSource.Calls calls -> calls(calls.calls());
       case RowSource.Locked locked -> filtered(open(locked.input(), wanted), row -> lock(row, locked.tables()));
       case RowSource.Combined both -> combined.open(both);
@@ -138,6 +138,7 @@ final class StatementRun implements BlockHost {
       for (int i = 0; i < sets.size(); i++) {
         if (!sets.get(i).hasNext()) continue;
         Object value = sets.get(i).next();
+        terms.results.made(calls.get(i), value);
         row[i] = value instanceof Object[] fields ? new RecordValue(calls.get(i).type().fields(), Arrays.asList(fields)) : value;
         found = true;
       }
@@ -158,6 +159,9 @@ final class StatementRun implements BlockHost {
   }
 
   TableRows rowsOf(RowSource.Stored source) { return tables.computeIfAbsent(source.table().oid(), _ -> TableRows.of(scope, source.table())); }
+
+  @Override
+  public StatementScope scope() { return scope; }
 
   @Override
   public Object value(Term term) { return terms.value(term); }

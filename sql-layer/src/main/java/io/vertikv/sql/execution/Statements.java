@@ -5,10 +5,10 @@ import io.vertikv.sql.analysis.StatementAnalyzer;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.h2.H2Session;
+import io.vertikv.sql.memory.MemoryLease;
 import io.vertikv.sql.runtime.SqlEngine;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.ColumnDefinition;
-import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.type.BoundParameters;
@@ -18,7 +18,6 @@ import io.vertikv.sql.type.ResultColumn;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -26,7 +25,6 @@ import java.util.function.Supplier;
 
 /** Plans and runs the queries and changes of one connection, on its thread, and keeps their plans. */
 public final class Statements {
-  private static final int PLANS_MAX = 64;
   private static final int KEPT_TEXT_LENGTH_MAX = 4_096;
   private static final int KEPT_SLOTS_MAX = 1_000;
 
@@ -40,20 +38,21 @@ public final class Statements {
   public record Outcome(List<ResultColumn> columns, Supplier<Object[]> rows, long changed) {}
 
   /** What plans depend on besides their text. */
-  private record Circumstances(SqlCatalog catalog, List<String> searchPath, ZoneId zone) {}
+  private record Circumstances(Object catalog, List<String> searchPath, ZoneId zone) {}
 
   private record PlanKey(Circumstances circumstances, String text, List<ColumnType> declared) {}
 
   private record FormulaKey(List<ColumnDefinition> columns, String text, ColumnType type) {}
 
   private final H2Session session = new H2Session();
-  /** A plan that is in use is not among them. The oldest is the first. */
-  private final LinkedHashMap<PlanKey, StatementPlan> plans = new LinkedHashMap<>();
+  /** Null before the first statement. */
+  private KeptPlans<PlanKey> plans;
   private final Map<FormulaKey, RowExpression> formulas = new HashMap<>();
   private Circumstances circumstances;
 
   private Circumstances adaptTo(StatementScope scope) {
-    Circumstances present = new Circumstances(scope.catalog(), scope.context().settings().searchPath(), scope.zone());
+    Circumstances present = new Circumstances(scope.catalog().identity(), scope.context().settings().searchPath(), scope.zone());
+    if (plans == null) plans = new KeptPlans<>(scope.context().memory());
     if (!present.equals(circumstances)) {
       plans.clear();
       formulas.clear();
@@ -63,15 +62,22 @@ public final class Statements {
   }
 
   private StatementPlan take(PlanKey key, StatementScope scope, SqlStatement.Data statement) {
-    StatementPlan kept = plans.remove(key);
-    return kept != null ? kept : new StatementPlan(session, StatementAnalyzer.analyze(scope, statement, key.declared), statement.verb().equals("EXPLAIN"));
+    StatementPlan kept = plans.take(key);
+    if (kept != null) {
+      scope.hold(kept.heapBytes);
+      return kept;
+    }
+    MemoryLease memory = scope.context().memory().current();
+    long before = memory.held();
+    StatementPlan plan = new StatementPlan(session, StatementAnalyzer.analyze(scope, statement, key.declared), statement.verb().equals("EXPLAIN"));
+    plan.heapBytes = memory.held() - before + 2L * key.text.length();
+    return plan;
   }
 
   private void keep(PlanKey key, StatementPlan plan) {
     if (plan.analyzed.parameters().isEmpty() || key.text.length() > KEPT_TEXT_LENGTH_MAX || plan.analyzed.slots() > KEPT_SLOTS_MAX) return;
     plan.close();
-    plans.put(key, plan);
-    if (plans.size() > PLANS_MAX) plans.pollFirstEntry();
+    plans.keep(key, plan);
   }
 
   public Description describe(StatementScope scope, SqlStatement.Data statement, List<ColumnType> declared) {
@@ -89,7 +95,7 @@ public final class Statements {
       throw SqlState.FEATURE_NOT_SUPPORTED.error(SqlError.RESULT_TYPE_CHANGED);
     for (StatementAnalyzer.Right right : plan.analyzed.rights()) scope.require(right.privilege(), right.relation(), right.through());
     Object[] values = new Object[statement.parameters()];
-    Arrays.setAll(values, i -> parameters.value(i, plan.description.parameters().get(i)));
+    Arrays.setAll(values, i -> scope.decoded(parameters.value(i, plan.description.parameters().get(i))));
     StatementRun run = new StatementRun(scope, plan, values);
     List<Object[]> changed = statement.changes() ? run.change() : List.of();
     Supplier<Object[]> rows = statement.changes() || !statement.runs() ? run.each(changed.iterator()) : run.open(plan.analyzed.rows(), 0);

@@ -24,6 +24,7 @@ final class TermEvaluator {
   /** A subquery's value, and those of its variables at that time. */
   private record Known(Object[] arguments, Object value, long bytes) {}
 
+  final LargeResults results;
   private final StatementScope scope;
   private final Object[] variables;
   private final Object[] parameters;
@@ -34,6 +35,7 @@ final class TermEvaluator {
   /** @param queries opens a subquery of which so many rows are wanted */
   TermEvaluator(StatementScope scope, int slots, Object[] parameters, BiFunction<RowSource, Integer, Supplier<Object[]>> queries) {
     this.scope = scope;
+    results = new LargeResults(scope);
     variables = new Object[slots];
     this.parameters = parameters;
     this.queries = queries;
@@ -66,6 +68,10 @@ final class TermEvaluator {
     if (last != null) scope.release(last.bytes);
     Object value = term instanceof Applied applied ? computed(applied) : result((Term.Subquery) term);
     Known fresh = new Known(arguments, value, SqlValues.bytes(value));
+    results.forget(term);
+    // A call that is known needs its arguments no more.
+    if (term instanceof Applied applied)
+      for (Term argument : applied.arguments()) if (argument instanceof Applied && known.remove(argument) instanceof Known used) scope.release(used.bytes);
     scope.hold(fresh.bytes);
     known.put(term, fresh);
     return value;
@@ -104,7 +110,10 @@ final class TermEvaluator {
     Object[] arguments = values(call.arguments());
     if (call.function().strict()) for (Object argument : arguments) if (argument == null) return null;
     scope.check();
-    return call.function().body().apply(new CallArguments(scope, call.argumentTypes(), arguments));
+    results.before(arguments);
+    Object result = call.function().body().apply(new CallArguments(scope, call.argumentTypes(), arguments));
+    results.after(call, result);
+    return result;
   }
 
   private Object with(Applied binding, Object bound) {

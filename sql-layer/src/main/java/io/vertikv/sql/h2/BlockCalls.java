@@ -26,7 +26,7 @@ public final class BlockCalls {
     public void add(Object number) { state = GROUPING.get().add(state, ((BigDecimal) number).intValue()); }
 
     @Override
-    public Object getResult() { return state == null ? null : new OpaqueValue(state.result()); }
+    public Object getResult() { return state == null ? null : new OpaqueValue(GROUPING.get().memory.aggregated(state.result())); }
   }
 
   private BlockCalls() {}

@@ -6,12 +6,15 @@ import io.vertikv.sql.plan.RowSource;
 import io.vertikv.sql.plan.Term;
 import io.vertikv.sql.runtime.AggregateState;
 import io.vertikv.sql.runtime.CallArguments;
+import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.IndexDefinition;
 import java.util.List;
 import java.util.function.Supplier;
 
 /** What H2 needs of the statement whose block it runs. */
 public interface BlockHost {
+  StatementScope scope();
+
   /** With the variables as they are bound. */
   Object value(Term term);
 

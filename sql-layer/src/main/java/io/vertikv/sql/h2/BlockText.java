@@ -57,6 +57,9 @@ final class BlockText {
     return sql.toString();
   }
 
+  /** After {@link #write}: the positions of the outputs by which rows are grouped or distinct. */
+  int[] keys() { return (select.isGrouped() ? select.outputs() : select.arrangement().distinct()).stream().mapToInt(positions::get).toArray(); }
+
   private int output(String value) {
     outputs.add(value + " o" + outputs.size());
     return outputs.size() - 1;
@@ -83,7 +86,7 @@ final class BlockText {
   private String measure(Term term) { return "measure(?1, " + block.computation(term) + ")"; }
 
   private String call(GroupCall call) {
-    String text = call.call().function() == null ? ofEngine(call.call(), call.distinct()) : "gather(measure(?1, " + block.gathering(call) + "))";
+    String text = !block.gathers(call) ? ofEngine(call.call(), call.distinct()) : "gather(measure(?1, " + block.gathering(call) + "))";
     if (!call.filter().equals(Term.TRUE)) text += " filter (where holds(?1, " + block.computation(call.filter()) + "))";
     return call.over() == null ? text : text + " over (" + window(call.over(), call.call().name()) + ")";
   }

@@ -31,11 +31,14 @@ import org.h2.value.ValueNull;
 
 /** A block that H2 has planned. It can run any number of times, one after the other, on its connection's thread. */
 public final class H2Block {
-  /** The time to choose an order grows with more than their square, and cannot be stopped. */
+  /** The time to choose an order grows with more than their square. */
   private static final int SOURCES_MAX = 100;
+  private static final long SOURCE_BYTES = 4_000;
+  private static final long COLUMN_BYTES = 400;
 
   private record Gathered(GroupCall call, CallArguments arguments) {}
 
+  final BlockMemory memory;
   private final SelectBlock select;
   private final List<SourceTable> tables = new ArrayList<>();
   private final Map<Term, SourceTable> owners = new HashMap<>();
@@ -58,8 +61,10 @@ public final class H2Block {
       for (Term.Variable variable : tables.getLast().variables) owners.put(variable, tables.getLast());
     }
     precondition = Predicates.and(input.where().stream().filter(term -> !term.inputs().isVolatile() && tablesOf(term.inputs()).isEmpty()).toList());
-    String sql = new BlockText(this, select).write(input);
+    BlockText text = new BlockText(this, select);
+    String sql = text.write(input);
     query = inH2(() -> session.prepare(sql, tables));
+    memory = new BlockMemory(select, query, tables, text.keys());
     setParameter(0, new OpaqueValue(this));
     BitSet later = new BitSet();
     later.set(0, tables.size());
@@ -70,6 +75,18 @@ public final class H2Block {
       table.path = AccessPath.of(table.joined, ((SourceIndex) filter.getIndex()).definition, table.knownWithout(later), select.used(), paths.isEmpty(), select.arrangement().order());
       paths.add(table.path);
     }
+  }
+
+  /** An estimate of the block's plan. */
+  public static long heapBytes(SelectBlock select, JoinedRows input) {
+    return SOURCE_BYTES * input.sources().size() + COLUMN_BYTES * (input.variables().size() + select.columns().size() + select.arrangement().keys().size());
+  }
+
+  /** False if H2 computes the call itself: it then keeps little, and can be stopped. */
+  boolean gathers(GroupCall call) {
+    if (call.call().function() != null || call.distinct()) return true;
+    if (call.over() != null) return call.call().name().equals("count") && !call.over().frame().isEmpty();
+    return !select.outputs().isEmpty() && call.call().type().length() < 0;
   }
 
   /** In the order of the join. */
@@ -116,6 +133,7 @@ public final class H2Block {
       // Only a window adds a row later, or more than once.
       if (call.over() == null) gathered.clear();
       gathered.add(new Gathered(call, host.arguments(call)));
+      memory.computed(gathered.getLast().arguments.values());
       return gathered.size() - 1L;
     });
   }
@@ -123,12 +141,13 @@ public final class H2Block {
   /** @param state null for the first row */
   AggregateState add(AggregateState state, int number) {
     Gathered row = gathered.get(number);
+    if (state == null) memory.newState();
     AggregateState target = state == null ? host.newState(row.call) : state;
     target.add(row.arguments);
     return target;
   }
 
-  Object compute(int number) { return computations.get(number).get(); }
+  Object compute(int number) { return memory.computed(computations.get(number).get()); }
 
   Supplier<Object[]> read(AccessPath path, boolean backwards) {
     if (!path.isFirst()) return host.read(path, backwards, 0);
@@ -150,11 +169,16 @@ public final class H2Block {
     wanted = select.calls().isEmpty() ? rowsWanted : 0;
     setParameter(1, ValueBigint.get(offset));
     setParameter(2, ValueBigint.get(limit));
-    ResultInterface result = inH2(() -> query.query(0));
+    ResultInterface[] result = {memory.collect(host.scope(), () -> inH2(() -> query.query(0)))};
+    gathered = new ArrayList<>();
     Supplier<Object[]> next = () -> {
       // The reader may have bound the same variables to an earlier row.
       for (SourceTable table : tables) host.bind(table.variables, table.current);
-      return result.next() ? row(result.currentRow()) : null;
+      if (result[0] == null) return null;
+      if (result[0].next()) return row(result[0].currentRow());
+      result[0] = null;
+      memory.release();
+      return null;
     };
     return () -> inH2(next);
   }
@@ -163,7 +187,7 @@ public final class H2Block {
     Object[] row = new Object[select.columns().size()];
     for (int i = 0; i < row.length; i++) {
       GroupCall call = i < select.outputs().size() ? null : select.calls().get(i - select.outputs().size());
-      boolean hadNoRows = call != null && call.call().function() != null && values[i] instanceof ValueNull;
+      boolean hadNoRows = call != null && gathers(call) && values[i] instanceof ValueNull;
       row[i] = hadNoRows ? host.newState(call).result() : OpaqueValue.content(values[i]);
     }
     return row;
@@ -171,6 +195,7 @@ public final class H2Block {
 
   /** Forgets the last run. */
   public void close() {
+    memory.release();
     host = null;
     gathered = new ArrayList<>();
     for (SourceTable table : tables) table.forgetRows();

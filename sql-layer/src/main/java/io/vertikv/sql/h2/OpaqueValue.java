@@ -1,5 +1,6 @@
 package io.vertikv.sql.h2;
 
+import io.vertikv.sql.memory.RunningWork;
 import io.vertikv.sql.type.SqlValues;
 import org.h2.engine.CastDataProvider;
 import org.h2.value.CompareMode;
@@ -24,7 +25,11 @@ final class OpaqueValue extends Value {
   }
 
   @Override
-  public int compareTypeSafe(Value other, CompareMode mode, CastDataProvider provider) { return SqlValues.compare(content, content(other)); }
+  public int compareTypeSafe(Value other, CompareMode mode, CastDataProvider provider) {
+    // A sort reads no rows, so only here can it be stopped.
+    RunningWork.check();
+    return SqlValues.compare(content, content(other));
+  }
 
   @Override
   public TypeInfo getType() { return TypeInfo.TYPE_JAVA_OBJECT; }

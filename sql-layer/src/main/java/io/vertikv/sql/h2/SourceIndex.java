@@ -1,5 +1,6 @@
 package io.vertikv.sql.h2;
 
+import io.vertikv.sql.memory.RunningWork;
 import io.vertikv.sql.plan.AccessPath;
 import io.vertikv.sql.plan.Inputs;
 import io.vertikv.sql.plan.Restriction;
@@ -62,6 +63,7 @@ final class SourceIndex extends Index {
 
   @Override
   public double getCost(SessionLocal session, int[] masks, TableFilter[] filters, int filter, SortOrder order, AllColumnsForPlan used, boolean isSelect) {
+    RunningWork.check();
     BitSet later = new BitSet();
     for (int i = filter + 1; i < filters.length; i++) later.set(filters[i].getTable().getId());
     BitSet missed = owner.missed(later);

@@ -1,13 +1,18 @@
 package io.vertikv.sql.memory;
 
+import io.vertikv.sql.error.SqlError;
 import java.util.function.Supplier;
 
 /** What one connection has of the {@link SqlMemory}. Only for its thread. */
 public final class ConnectionMemory {
   /** The first block is not counted, so that short statements always run. */
   private static final long BLOCK_BYTES = 128 << 10;
+  /** Caches outlast their statement, so they grow only while less than this part of the account is used. */
+  private static final int CACHES_PART = 4;
 
   private final SqlMemory shared;
+  private final MemoryLease scratch = newLease();
+  private final MemoryLease reads = newLease();
   private long held;
   private long taken;
   private MemoryLease current = newLease();
@@ -33,7 +38,7 @@ public final class ConnectionMemory {
   }
 
   void change(long bytes) {
-    long needed = (held + bytes) / BLOCK_BYTES * BLOCK_BYTES;
+    long needed = (held + bytes) & -BLOCK_BYTES;
     if (needed > taken) shared.take(needed - taken, taken);
     else if (needed < taken) shared.give(taken - needed);
     taken = needed;
@@ -42,6 +47,31 @@ public final class ConnectionMemory {
 
   /** Whether memory that only saves time may be held. */
   public boolean canSpare(long bytes) { return held + bytes < BLOCK_BYTES || shared.used() + bytes < shared.limit() / 2; }
+
+  /** Adds to the lease of a cache; false if there is no memory to spare. */
+  public boolean cache(MemoryLease lease, long bytes) {
+    if (held + bytes >= taken + BLOCK_BYTES && shared.used() + bytes >= shared.limit() / CACHES_PART) return false;
+    try {
+      lease.hold(bytes);
+      return true;
+    } catch (SqlError _) {
+      // Another connection has just taken the room.
+      return false;
+    }
+  }
+
+  boolean cacheReads(long bytes) { return bytes <= reads.held() || cache(reads, bytes - reads.held()); }
+
+  public void endTransaction() { reads.close(); }
+
+  void scratch(long bytes) {
+    if (bytes > scratch.held()) scratch.resize(bytes);
+  }
+
+  /** The value is made. */
+  public void endScratch() {
+    if (scratch.held() > 0) scratch.close();
+  }
 
   /** No lease is used afterwards. */
   public void close() { change(-held); }

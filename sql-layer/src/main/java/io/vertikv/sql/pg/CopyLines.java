@@ -2,21 +2,14 @@ package io.vertikv.sql.pg;
 
 import io.vertikv.sql.text.Backslashes;
 import io.vertikv.sql.text.CopyFormat;
-import java.util.List;
-import java.util.StringJoiner;
 
-/** Writes the lines of COPY TO. */
+/** Writes the fields in the lines of COPY TO. */
 final class CopyLines {
   private CopyLines() {}
 
-  /** @param fields null for NULL */
-  static String of(List<String> fields, CopyFormat format) {
-    StringJoiner line = new StringJoiner(String.valueOf(format.delimiter()), "", "\n");
-    for (String field : fields)
-      line.add(field == null
-          ? format.nullText()
-          : format.csv() ? csv(field, format) : Backslashes.escape(field, format.delimiter()));
-    return line.toString();
+  /** @param field null for NULL */
+  static String field(String field, CopyFormat format) {
+    return field == null ? format.nullText() : format.csv() ? csv(field, format) : Backslashes.escape(field, format.delimiter());
   }
 
   private static String csv(String field, CopyFormat format) {

@@ -2,10 +2,14 @@ package io.vertikv.sql.pg;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.memory.ConnectionMemory;
+import io.vertikv.sql.memory.MemoryLease;
+import io.vertikv.sql.memory.RunningWork;
 import io.vertikv.sql.store.Waits;
 import io.vertikv.sql.type.BinaryForm;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.ResultColumn;
+import io.vertikv.sql.type.SqlValues;
 import io.vertikv.sql.type.TextForm;
 import io.vertikv.sql.type.TextStyle;
 import io.vertx.core.Future;
@@ -22,10 +26,16 @@ final class MessageOutbox {
 
   private final NetSocket socket;
   private final Waits waits;
+  private final ConnectionMemory memory;
+  private final MemoryLease unsent;
+  /** How much of the buffer the socket has taken. */
+  private int sent;
   private Buffer out = Buffer.buffer();
   private Future<Void> written = Future.succeededFuture();
 
-  MessageOutbox(NetSocket socket, Waits waits) {
+  MessageOutbox(NetSocket socket, Waits waits, ConnectionMemory memory) {
+    this.memory = memory;
+    unsent = memory.newLease();
     this.socket = socket;
     this.waits = waits;
   }
@@ -37,11 +47,12 @@ final class MessageOutbox {
     int start = out.length();
     try {
       body.accept(out.appendByte((byte) type).appendInt(0));
-    } catch (RuntimeException failure) {
+    } catch (RuntimeException | StackOverflowError failure) {
       out = out.getBuffer(0, start);
       throw failure;
     }
     out.setInt(start + 1, out.length() - start - 1);
+    memory.endScratch();
     if (out.length() >= FLUSH_BYTES) flush();
   }
 
@@ -49,20 +60,39 @@ final class MessageOutbox {
 
   void flush() {
     if (out.length() == 0) return;
-    waits.await(written);
-    written = socket.write(out);
+    // The socket copies what it is given into direct memory, of which the node has little.
+    while (sent < out.length()) {
+      waits.await(written);
+      int end = Math.min(out.length(), sent + 2 * FLUSH_BYTES);
+      written = socket.write(end - sent == out.length() ? out : out.getBuffer(sent, end));
+      sent = end;
+    }
     out = Buffer.buffer();
+    sent = 0;
+    unsent.close();
   }
 
-  /** Sends the reason after all else, without waiting for the client. Any thread, once no other writes. */
+  /** Before the value is added to a message. The buffer is copied when it grows, and the value when it is encoded. */
+  void makeRoom(Object value) {
+    long bytes = SqlValues.bytes(value) * (value instanceof byte[] ? 2 : 1);
+    if (bytes + out.length() < 2 * FLUSH_BYTES) return;
+    if (out.length() > ROW_BYTES_MAX + FLUSH_BYTES) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a row of the result is longer than " + ROW_BYTES_MAX + " bytes");
+    unsent.resize(out.length() + bytes);
+    RunningWork.scratch(out.length() + 2 * bytes);
+  }
+
+  /** Sends the reason after all else, unless that is long, without waiting for the client. Any thread, once no other writes. */
   Future<Void> last(SqlError reason) {
-    out.appendBuffer(report('E', "FATAL", reason));
-    return socket.write(out);
+    if (out.length() - sent > 2 * FLUSH_BYTES) return Future.succeededFuture();
+    return socket.write(out.getBuffer(sent, out.length()).appendBuffer(report('E', "FATAL", reason)));
   }
 
   void error(SqlError error) { out.appendBuffer(report('E', "ERROR", error)); }
 
-  void notice(String severity, SqlError notice) { out.appendBuffer(report('N', severity, notice)); }
+  void notice(String severity, SqlError notice) {
+    out.appendBuffer(report('N', severity, notice));
+    if (out.length() >= FLUSH_BYTES) flush();
+  }
 
   /** What follows the first line of the message is its detail. */
   private static Buffer report(char type, String severity, SqlError error) {
@@ -100,15 +130,14 @@ final class MessageOutbox {
 
   void row(Object[] row, List<ResultColumn> columns, Formats formats, TextStyle style) {
     send('D', body -> {
-      int first = body.appendShort((short) row.length).length();
+      body.appendShort((short) row.length);
       for (int i = 0; i < row.length; i++) {
         int start = body.appendInt(-1).length();
         if (row[i] == null) continue;
+        makeRoom(row[i]);
         if (formats.isBinary(i)) BinaryForm.write(columns.get(i).type(), row[i], body);
         else body.appendString(TextForm.write(columns.get(i).type(), row[i], style));
         body.setInt(start - Integer.BYTES, body.length() - start);
-        if (body.length() - first > ROW_BYTES_MAX)
-          throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a row of the result is longer than " + ROW_BYTES_MAX + " bytes");
       }
     });
   }

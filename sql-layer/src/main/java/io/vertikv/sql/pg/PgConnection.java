@@ -6,6 +6,7 @@ import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.login.ClusterLogin;
 import io.vertikv.sql.login.ListedSession;
 import io.vertikv.sql.memory.ConnectionMemory;
+import io.vertikv.sql.memory.RunningWork;
 import io.vertikv.sql.runtime.SqlContext;
 import io.vertikv.sql.runtime.SqlNotices;
 import io.vertikv.sql.session.SqlSession;
@@ -59,7 +60,7 @@ final class PgConnection {
     waits = new Waits(loop.owner());
     memory = new ConnectionMemory(shared.memory());
     in = new MessageInbox(socket, loop, shared.messageBudget(), this::opens);
-    out = new MessageOutbox(socket, waits);
+    out = new MessageOutbox(socket, waits, memory);
     secret = shared.random().nextInt();
   }
 
@@ -134,7 +135,7 @@ final class PgConnection {
   Future<Void> start(int id, Thread.Builder builder, StatementWatch watch) {
     Thread thread = builder.unstarted(() -> {
       try {
-        serve(id);
+        RunningWork.run(memory, waits::check, () -> serve(id));
       } finally {
         memory.close();
         loop.runOnContext(_ -> {

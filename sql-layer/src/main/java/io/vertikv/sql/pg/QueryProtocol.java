@@ -5,18 +5,21 @@ import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.memory.ConnectionMemory;
 import io.vertikv.sql.session.SqlSession;
 import io.vertikv.sql.session.StatementResult;
+import io.vertikv.sql.text.CopyFormat;
 import io.vertikv.sql.text.SqlParser;
 import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.type.BinaryForm;
 import io.vertikv.sql.type.BoundParameters;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.Description;
+import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.ResultColumn;
 import io.vertikv.sql.type.SqlValues;
 import io.vertikv.sql.type.TextForm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,6 +74,7 @@ final class QueryProtocol {
         fail(new SqlError(SqlState.INTERNAL_ERROR, "internal error: " + defect, defect));
       }
       memory.current().close();
+      memory.endScratch();
       watched.end();
       if (endsExchange) ready();
     }
@@ -315,20 +319,21 @@ final class QueryProtocol {
     StatementResult result = session.run(copy.rows(), BoundParameters.NONE, last);
     List<ResultColumn> columns = Objects.requireNonNullElse(result.columns(), List.of());
     announceCopy('H', columns.size());
-    if (copy.format().header()) copyLine(columns.stream().map(ResultColumn::name).toList(), copy);
+    if (copy.format().header()) copyLine(columns.stream().map(ResultColumn::name).toArray(), _ -> PgType.TEXT.single(), copy.format());
     long count = 0;
-    for (Object[] row; (row = result.next()) != null; count++) {
-      List<String> fields = new ArrayList<>();
-      for (Object value : row)
-        fields.add(
-            value == null ? null : TextForm.write(columns.get(fields.size()).type(), value, session.settings().style()));
-      copyLine(fields, copy);
-    }
+    for (Object[] row; (row = result.next()) != null; count++) copyLine(row, i -> columns.get(i).type(), copy.format());
     out.send('c');
     return count;
   }
 
-  private void copyLine(List<String> fields, SqlStatement.Copy copy) {
-    out.send('d', body -> body.appendString(CopyLines.of(fields, copy.format())));
+  private void copyLine(Object[] row, IntFunction<ColumnType> types, CopyFormat format) {
+    out.send('d', body -> {
+      for (int i = 0; i < row.length; i++) {
+        out.makeRoom(row[i]);
+        if (i > 0) body.appendString(String.valueOf(format.delimiter()));
+        body.appendString(CopyLines.field(row[i] == null ? null : TextForm.write(types.apply(i), row[i], session.settings().style()), format));
+      }
+      body.appendByte((byte) '\n');
+    });
   }
 }

@@ -13,14 +13,16 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Stops statements that take too long or too much memory. H2 does not count what it holds, so the watch goes by the heap: it stops
- * a statement that allocates while the long-lived part of the heap grows by more than the limit and is more than half full.
+ * Stops statements that take too long, and ends sessions that are idle for too long. The account of memory rests on estimates, and a
+ * node has other uses for its heap. So the watch also stops a statement that allocates while the long-lived part of the heap fills.
  * It runs on the server's event loop, and only while there are connections.
  */
 final class StatementWatch {
   private static final long TICK_MILLIS = 20;
-  /** A statement that has allocated less than this part of the limit is not the cause. */
-  private static final int SUSPECT_PART = 8;
+  private static final double FULL_SHARE = 0.75;
+  private static final double GROWTH_SHARE = 0.125;
+  /** A statement that has allocated less is not the cause. */
+  private static final long SUSPECT_BYTES = 1 << 20;
 
   /** One connection's statements. */
   final class Watched {
@@ -84,11 +86,9 @@ final class StatementWatch {
       long heap = heap();
       heapAtLeast = Math.min(heapAtLeast, heap);
       if (millis >= limitMillis) stop(SqlState.QUERY_CANCELED.error("canceling statement due to statement timeout"));
-      else if (heap - heapAtLeast > options.memoryBytes() && heap > Runtime.getRuntime().maxMemory() / 2
-          && threads.getThreadAllocatedBytes(thread.threadId()) - allocatedAtStart > options.memoryBytes()
-              / SUSPECT_PART)
-        stop(SqlState.OUT_OF_MEMORY
-            .error("out of memory: the statement needs more than sql.memory, " + options.memoryBytes() + " bytes"));
+      else if (heap > heapMax * FULL_SHARE && heap - heapAtLeast > heapMax * GROWTH_SHARE
+          && threads.getThreadAllocatedBytes(thread.threadId()) - allocatedAtStart > SUSPECT_BYTES)
+        stop(SqlState.OUT_OF_MEMORY.error("out of memory: the server's heap is nearly full"));
     }
   }
 
@@ -98,6 +98,7 @@ final class StatementWatch {
       .getThreadMXBean();
   private final List<MemoryPoolMXBean> longLived = ManagementFactory.getMemoryPoolMXBeans().stream()
       .filter(pool -> pool.getType() == MemoryType.HEAP && !pool.getName().matches(".*(Eden|Young).*")).toList();
+  private final long heapMax = longLived.stream().mapToLong(pool -> pool.getUsage().getMax()).filter(max -> max > 0).max().orElse(Runtime.getRuntime().maxMemory());
   private final Set<Watched> all = new HashSet<>();
   private long timer;
 

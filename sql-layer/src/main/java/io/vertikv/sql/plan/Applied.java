@@ -1,5 +1,7 @@
 package io.vertikv.sql.plan;
 
+import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.memory.RunningWork;
 import io.vertikv.sql.runtime.CallArguments;
 import io.vertikv.sql.runtime.SqlFunction;
 import io.vertikv.sql.type.ColumnType;
@@ -31,6 +33,11 @@ public final class Applied implements Term {
     MEMBER
   }
 
+  /** A term may use another several times, and whatever walks it sees each use. */
+  private static final long PARTS_MAX = 2_000_000;
+  private static final long TERM_BYTES = 250;
+  private static final long INPUT_BYTES = 40;
+
   private final Form form;
   private final String name;
   private final ColumnType type;
@@ -39,6 +46,7 @@ public final class Applied implements Term {
   private final List<ColumnType> argumentTypes;
   private final Inputs inputs;
   private final int hash;
+  private final long parts;
 
   /** @param function may be null */
   public Applied(Form form, String name, ColumnType type, SqlFunction function, List<Term> arguments) {
@@ -52,6 +60,11 @@ public final class Applied implements Term {
     argumentTypes = List.of(types);
     Inputs all = function == null ? Inputs.of(arguments) : Inputs.of(arguments).and(Inputs.of(function.volatility()));
     inputs = form == Form.LET || form == Form.ANY || form == Form.ALL ? all.without(arguments.subList(0, 1)) : all;
+    long count = 1;
+    for (Term argument : arguments) count += argument instanceof Applied inner ? inner.parts : 1;
+    parts = count;
+    if (parts > PARTS_MAX) throw SqlState.STATEMENT_TOO_COMPLEX.error("an expression has more than " + PARTS_MAX + " parts");
+    RunningWork.hold(TERM_BYTES + (long) Long.BYTES * arguments.size() + INPUT_BYTES * inputs.variables().size());
     hash = Objects.hash(name, arguments);
   }
 

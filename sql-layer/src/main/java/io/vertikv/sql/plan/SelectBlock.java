@@ -1,5 +1,6 @@
 package io.vertikv.sql.plan;
 
+import io.vertikv.sql.memory.RunningWork;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -23,6 +24,8 @@ public final class SelectBlock implements RowSource {
     }
   }
 
+  private static final long BLOCK_BYTES = 500;
+
   private final List<Term.Variable> columns;
   private final JoinedRows input;
   private final List<Term> outputs;
@@ -33,6 +36,7 @@ public final class SelectBlock implements RowSource {
 
   /** @param columns for the outputs and then the calls @param grouped by the outputs */
   public SelectBlock(List<Term.Variable> columns, JoinedRows input, List<? extends Term> outputs, boolean grouped, List<GroupCall> calls, Arrangement arrangement) {
+    RunningWork.hold(BLOCK_BYTES + (long) Long.BYTES * outputs.size());
     this.columns = columns;
     this.input = input;
     this.outputs = List.copyOf(outputs);

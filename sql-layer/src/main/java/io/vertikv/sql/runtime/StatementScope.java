@@ -12,6 +12,7 @@ import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.StoreTransaction;
 import io.vertikv.sql.store.StoredCatalog;
 import io.vertikv.sql.type.BoundedText;
+import io.vertikv.sql.type.SqlValues;
 import io.vertikv.sql.type.TextStyle;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -33,7 +34,6 @@ public final class StatementScope {
   private final Map<Object, Object> shared = new HashMap<>();
   private final MemoryLease memory;
   private SqlCatalog catalog;
-  private long heldBytes;
 
   public StatementScope(SqlContext context, SqlEngine engine, SqlCatalog catalog, StoreTransaction transaction, Instant transactionStart) {
     this.context = context;
@@ -128,12 +128,17 @@ public final class StatementScope {
   /** Before memory is kept for longer than one row. It counts until it is released, or the statement ends. */
   public void hold(long bytes) {
     memory.hold(bytes);
-    heldBytes += bytes;
+  }
+
+  /** Holds a literal or a parameter. A string is counted with its message. */
+  public Object decoded(Object value) {
+    context.memory().endScratch();
+    if (!(value instanceof String)) hold(SqlValues.bytes(value));
+    return value;
   }
 
   public void release(long bytes) {
     memory.release(bytes);
-    heldBytes -= bytes;
   }
 
   /** Whether memory that only saves time may be held. */

@@ -32,6 +32,7 @@ public final class SqlCatalog {
   /** The OIDs of foreign keys, by the referenced table. */
   private final Map<Long, List<Long>> references;
   private final StoredCatalog stored;
+  private final Object identity = new Object();
 
   private SqlCatalog(NavigableMap<Long, Held> objects, Map<Name, Long> oids, Map<Long, List<Long>> references, StoredCatalog stored) {
     this.objects = objects;
@@ -47,6 +48,9 @@ public final class SqlCatalog {
   }
 
   /** Within a statement that changes the schema, it is that of the statement's start. */
+  /** Stands for this catalog without keeping it in memory. */
+  public Object identity() { return identity; }
+
   public StoredCatalog stored() { return stored; }
 
   public SqlCatalog storedAs(StoredCatalog other) { return new SqlCatalog(objects, oids, references, other); }

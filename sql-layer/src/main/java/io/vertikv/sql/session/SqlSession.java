@@ -155,7 +155,9 @@ public final class SqlSession {
   private <T> T begin(boolean repeats, StoreTransaction.Isolation wanted, Function<SqlTransaction, T> work) {
     StoreTransaction.Isolation isolation = wanted;
     RetryPauses pauses = new RetryPauses(context.waits(), context.random());
+    long heldBytes = context.memory().current().held();
     for (SqlCatalog outdated = null;; locks.retry()) {
+      context.memory().current().resize(heldBytes);
       try {
         SqlCatalog catalog = outdated == null ? catalogs.newest(this::load) : catalogs.reload(outdated, this::load);
         outdated = null;

@@ -62,6 +62,7 @@ final class SqlTransaction {
 
   /** Runs the work, and again while it asks for that. It keeps its locks meanwhile. */
   private <T> T statement(boolean changesSchema, Function<StatementScope, T> work) {
+    long heldBytes = context.memory().current().held();
     for (StoreTransaction.Point before = store.point();; context.waits().check()) {
       try {
         store.beginStatement(changesSchema);
@@ -70,6 +71,8 @@ final class SqlTransaction {
         return result;
       } catch (Restart restart) {
         if (!restartsStatements) throw restart;
+        context.memory().current().resize(heldBytes);
+        if (restart.why() != Restart.Cause.CATALOG_CHANGED) context.waits().retried();
         store.undo(before);
         store.locks().retry();
         if (restart.why() == Restart.Cause.CATALOG_CHANGED) followCatalog();
@@ -211,6 +214,7 @@ final class SqlTransaction {
   /** Rolls back unless it has committed. */
   void close() {
     unread.forEach(StatementResult::close);
+    context.memory().endTransaction();
     store.rollBack();
     store.locks().endTransaction();
   }

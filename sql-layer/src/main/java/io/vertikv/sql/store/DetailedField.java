@@ -1,6 +1,8 @@
 package io.vertikv.sql.store;
 
 import io.vertikv.client.tuple.Tuple;
+import io.vertikv.sql.type.Sized;
+import io.vertikv.sql.type.SqlValues;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,7 +13,10 @@ import java.util.List;
  * A field of a value that equals others which are written differently, as 10.50 equals 10.5. Keys have only its first part. In a row's
  * tuple it takes three places: false, which no column is stored as, and the two parts.
  */
-public record DetailedField(Object key, Object detail) {
+public record DetailedField(Object key, Object detail) implements Sized {
+  @Override
+  public long heapBytes() { return SqlValues.bytes(key) + SqlValues.bytes(detail); }
+
   public static Object keyOf(Object field) { return field instanceof DetailedField detailed ? detailed.key : field; }
 
   /** @param fields tuple fields and detailed ones */

@@ -96,7 +96,7 @@ final class PendingCommit {
   private static long bytes(KeyValue entry) { return (long) ENTRY_BYTES + entry.key().length() + (entry.value() == null ? 0 : entry.value().length()); }
 
   private void note(long bytes, Runnable undoing) {
-    locks.shared().reserve(bytes);
+    locks.shared().memory().take(bytes, heldBytes);
     heldBytes += bytes;
     undo.add(() -> {
       undoing.run();
@@ -106,7 +106,7 @@ final class PendingCommit {
 
   private void free(long bytes) {
     heldBytes -= bytes;
-    locks.shared().free(bytes);
+    locks.shared().memory().give(bytes);
   }
 
   int mark() { return undo.size(); }

@@ -4,11 +4,10 @@ import io.vertikv.client.FailureCode;
 import io.vertikv.client.RawClient;
 import io.vertikv.client.Reply;
 import io.vertikv.client.VertikvException;
-import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.memory.SqlMemory;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /** What the transactions of one process share. Any thread. */
@@ -19,15 +18,15 @@ public final class ProcessTransactions {
 
   private final boolean readCommitted;
   private final LongSupplier nanos;
-  private final AtomicLong freeBytes;
+  private final SqlMemory memory;
   private final AtomicInteger version = new AtomicInteger();
   private volatile long askedNanos;
 
-  /** @param pendingBytesMax for the writes that all transactions keep until their commits @param nanos a monotonic clock */
-  public ProcessTransactions(boolean readCommitted, long pendingBytesMax, LongSupplier nanos) {
+  /** @param memory for the writes that all transactions keep until their commits @param nanos a monotonic clock */
+  public ProcessTransactions(boolean readCommitted, SqlMemory memory, LongSupplier nanos) {
     this.readCommitted = readCommitted;
     this.nanos = nanos;
-    freeBytes = new AtomicLong(pendingBytesMax);
+    this.memory = memory;
   }
 
   boolean readCommitted() { return readCommitted; }
@@ -46,11 +45,5 @@ public final class ProcessTransactions {
     return version.accumulateAndGet((int) told, Math::max);
   }
 
-  void reserve(long bytes) {
-    if (freeBytes.addAndGet(-bytes) >= 0) return;
-    free(bytes);
-    throw SqlState.OUT_OF_MEMORY.error("out of memory: the writes of open transactions need more than twice sql.memory");
-  }
-
-  void free(long bytes) { freeBytes.addAndGet(bytes); }
+  SqlMemory memory() { return memory; }
 }

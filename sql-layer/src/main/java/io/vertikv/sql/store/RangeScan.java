@@ -25,6 +25,7 @@ final class RangeScan {
   private Supplier<Scan.Page> ahead;
   private int pageSize;
   private int pages;
+  private long allBytes;
 
   /** @param wanted how many entries will probably be used; 0: not known */
   RangeScan(StoreTransaction transaction, RawRange range, boolean backwards, int wanted) {
@@ -50,6 +51,11 @@ final class RangeScan {
       return backwards ? cached.reversed() : cached;
     }
     Scan.Page page = (ahead == null ? request() : ahead).get();
+    long bytes = 0;
+    for (KeyValue entry : page.entries()) bytes += ReadCache.size(entry.key(), entry.value());
+    transaction.noteRead(bytes);
+    allBytes += bytes;
+    if (allBytes > ReadCache.BYTES_MAX) all = null;
     rest = page.rest();
     // A reader that has wanted a second page will probably want a third.
     ahead = rest != null && pages > 1 ? request() : null;

@@ -2,6 +2,7 @@ package io.vertikv.sql.store;
 
 import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawRange;
+import io.vertikv.sql.memory.RunningWork;
 import io.vertx.core.buffer.Buffer;
 import java.util.Arrays;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.TreeMap;
 
 /** What a transaction has read and written, so that a join or a repeated look-up need not ask again. It is emptied when it is full. */
 final class ReadCache {
-  private static final int BYTES_MAX = 2 << 20;
+  static final int BYTES_MAX = 2 << 20;
   private static final int ENTRY_BYTES = 100;
 
   /** A null value says that the key is absent. */
@@ -68,12 +69,12 @@ final class ReadCache {
     grow(added);
   }
 
-  private static long size(Buffer key, Buffer value) {
+  static long size(Buffer key, Buffer value) {
     return ENTRY_BYTES + key.length() + (value == null ? 0 : value.length());
   }
 
   private void grow(long added) {
     bytes += added;
-    if (bytes > BYTES_MAX) clear();
+    if (bytes > BYTES_MAX || !RunningWork.mayCache(bytes)) clear();
   }
 }

@@ -7,7 +7,9 @@ import io.vertikv.client.Scan;
 import io.vertikv.client.lock.LockClaim;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.memory.RunningWork;
 import io.vertikv.sql.type.RowLock;
+import io.vertikv.sql.type.SqlValues;
 import io.vertx.core.buffer.Buffer;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -57,6 +59,7 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   private DeferredChecks deferred = DeferredChecks.NONE;
   private Buffer seenVersion;
   private long keysRead;
+  private long bytesRead;
   private int longestValue = 1;
 
   StoreTransaction(SessionLocks locks, StoredCatalog catalog) {
@@ -158,6 +161,14 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   /** How many keys to read at once. The size of their values is guessed from those that were read. */
   int batchKeys() { return Math.min(Math.clamp(keysRead * 4, FIRST_BATCH_KEYS, BATCH_KEYS_MAX), Math.max(1, BATCH_BYTES / longestValue)); }
 
+  /** An estimate of the heap that all replies so far have taken. */
+  public long bytesRead() { return bytesRead; }
+
+  void noteRead(long bytes) {
+    bytesRead += bytes;
+    RunningWork.scratch(2 * bytes);
+  }
+
   Buffer get(Buffer key) { return getAll(List.of(key)).getFirst(); }
 
   /** Null where a key is absent. */
@@ -175,6 +186,7 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
     List<Buffer> unknown = IntStream.range(0, keys.size()).filter(i -> known.get(i) == null).mapToObj(keys::get).toList();
     List<Buffer> read = unknown.isEmpty() ? List.of() : reader.apply(unknown);
     keysRead += read.size();
+    noteRead(SqlValues.bytes(read));
     for (Buffer value : read) if (value != null) longestValue = Math.max(longestValue, value.length());
     Iterator<Buffer> next = read.iterator();
     return known.stream().map(entry -> entry == null ? next.next() : entry.value()).toList();

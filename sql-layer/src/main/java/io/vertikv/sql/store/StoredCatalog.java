@@ -80,6 +80,9 @@ public final class StoredCatalog {
   /** Whether programs from before cluster version 20 can read it. */
   public boolean isReleasedFormat() { return entries.isEmpty() || entries.firstEntry().getValue().isOfFirstFormat(); }
 
+  /** Of all entries as they are stored. */
+  public long bytes() { return entries.values().stream().mapToLong(entry -> entry.value().length()).sum(); }
+
   /** Null for the empty catalog. */
   Buffer version() { return version; }
 

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.memory.RunningWork;
 import io.vertikv.sql.text.Backslashes;
 import io.vertikv.sql.text.CopyFormat;
+import io.vertikv.sql.type.ListText;
 import io.vertikv.sql.type.TextForm;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.function.Supplier;
 /** Reads the rows of COPY FROM, as text or CSV. Lines may end with LF, CR or both, and the data may begin with a byte order mark. */
 final class CopyReader {
   private static final int LINE_BYTES_MAX = 16 << 20;
+  private static final long LINE_COPIES = 5;
   private static final String BYTE_ORDER_MARK = new String("\uFEFF".getBytes(UTF_8), ISO_8859_1);
 
   private final CopyFormat format;
@@ -58,6 +61,7 @@ final class CopyReader {
     boolean escaped = false;
     for (int next; (next = peek()) >= 0; bytes.append((char) next)) {
       at++;
+      RunningWork.scratch(LINE_COPIES * bytes.length());
       if (bytes.length() == LINE_BYTES_MAX)
         throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a line is longer than " + LINE_BYTES_MAX + " bytes");
       if ((next == '\n' || next == '\r') && !inQuotes && !escaped) {
@@ -78,6 +82,7 @@ final class CopyReader {
     for (int start = 0, end = 0; start <= text.length(); start = ++end) {
       while (end < text.length() && text.charAt(end) != format.delimiter()) end += text.charAt(end) == '\\' ? 2 : 1;
       String field = text.substring(start, Math.min(end, text.length()));
+      ListText.allow(fields.size());
       fields.add(field.equals(format.nullText()) ? null : Backslashes.resolve(field, false));
     }
     return fields;
@@ -98,6 +103,7 @@ final class CopyReader {
         quoted = true;
       } else if (inQuotes || next != format.delimiter()) field.append(next);
       else {
+        ListText.allow(fields.size());
         fields.add(!quoted && format.nullText().contentEquals(field) ? null : field.toString());
         field.setLength(0);
         quoted = false;

@@ -1,11 +1,16 @@
 package io.vertikv.sql.table;
 
 import io.vertikv.sql.schema.TableDefinition;
+import io.vertikv.sql.type.Sized;
+import io.vertikv.sql.type.SqlValues;
 import java.util.ArrayList;
 import java.util.List;
 
 /** A row of a table. @param values of the columns @param fields as they are stored */
-public record StoredRow(Object[] values, Object[] fields) {
+public record StoredRow(Object[] values, Object[] fields) implements Sized {
+  @Override
+  public long heapBytes() { return SqlValues.bytes(fields) + (long) Long.BYTES * values.length; }
+
   /** Null for null. */
   static StoredRow of(TableDefinition table, Object[] fields) {
     if (fields == null) return null;

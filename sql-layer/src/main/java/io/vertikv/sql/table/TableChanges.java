@@ -20,6 +20,9 @@ import java.util.function.BinaryOperator;
  * columns are computed here, in the given array.
  */
 public final class TableChanges {
+  /** Of the row and of each entry of an index, while they are written. */
+  private static final long KEY_BYTES = 100;
+
   private record Pending(TableDefinition table, RowRules rules, List<RowChange> changes) {}
 
   private final StatementScope scope;
@@ -62,7 +65,7 @@ public final class TableChanges {
   }
 
   void add(TableDefinition table, RowChange change) {
-    long bytes = SqlValues.bytes(change.before()) + SqlValues.bytes(change.after());
+    long bytes = KEY_BYTES * table.indexes().size() + KEY_BYTES + SqlValues.bytes(change.before()) + SqlValues.bytes(change.after());
     heldBytes += bytes;
     scope.hold(bytes);
     if (change.before() != null) changedRows.add(table.layout().keyOf(change.before()));

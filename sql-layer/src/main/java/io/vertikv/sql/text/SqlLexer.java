@@ -2,6 +2,7 @@ package io.vertikv.sql.text;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.memory.RunningWork;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,10 @@ public final class SqlLexer {
     this.hold = hold;
   }
 
-  public static List<SqlToken> tokens(String text) { return tokens(text, _ -> {}); }
+  public static List<SqlToken> tokens(String text) { 
+    long[] total = {0};
+    return tokens(text, bytes -> RunningWork.scratch(total[0] += bytes));
+  }
 
   /** @param hold is told the bytes of each token before it is made */
   public static List<SqlToken> tokens(String text, LongConsumer hold) { return new SqlLexer(text, hold).until('\0', 0); }

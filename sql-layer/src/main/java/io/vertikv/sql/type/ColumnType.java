@@ -1,6 +1,7 @@
 package io.vertikv.sql.type;
 
 import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
 import java.util.List;
 
 /**
@@ -13,12 +14,24 @@ import java.util.List;
 public record ColumnType(PgType element, boolean array, int modifier, List<ResultColumn> fields) {
   /** PostgreSQL adds the size of a length word to the modifiers of strings and numerics. */
   public static final int MODIFIER_OFFSET = 4;
+  private static final int FIELDS_MAX = 16_384;
   /** A column of format 1 of the catalog, which was declared as json or as jsonb. It is json that becomes jsonb where that is needed. */
   public static final ColumnType EITHER_JSON = new ColumnType(PgType.JSON, false, -2, List.of());
 
   public ColumnType(PgType element, boolean array) { this(element, array, -1, List.of()); }
 
-  public static ColumnType recordOf(List<ResultColumn> fields) { return new ColumnType(PgType.RECORD, false, -1, fields); }
+  public static ColumnType recordOf(List<ResultColumn> fields) {
+    requireFew(fields, 0);
+    return new ColumnType(PgType.RECORD, false, -1, fields);
+  }
+
+  /** Returns the count so far. A few rows of rows can have a vast number of fields. */
+  private static int requireFew(List<ResultColumn> fields, int before) {
+    int count = before + fields.size();
+    if (count > FIELDS_MAX) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a row may have " + FIELDS_MAX + " fields, with those of its rows");
+    for (ResultColumn field : fields) count = requireFew(field.type().fields, count);
+    return count;
+  }
 
   /** Null if the client leaves the type to the server. */
   public static ColumnType ofOid(int oid) {

@@ -1,6 +1,7 @@
 package io.vertikv.sql.type;
 
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.memory.RunningWork;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
@@ -12,6 +13,7 @@ import java.util.TreeMap;
 public final class Jsonb implements Comparable<Jsonb> {
   /** Of an object together with those around it, because they are sorted in memory at the same time. */
   public static final int KEYS_MAX = 200_000;
+  private static final long KEY_BYTES = 200;
   private static final Comparator<byte[]> KEY_ORDER = Comparator.<byte[]>comparingInt(key -> key.length).thenComparing(Arrays::compareUnsigned);
 
   private final String text;
@@ -47,6 +49,7 @@ public final class Jsonb implements Comparable<Jsonb> {
     TreeMap<byte[], JsonSpan.Child> sorted = new TreeMap<>(KEY_ORDER);
     for (JsonSpan.Child child = object.first(); child != null; child = object.after(child)) {
       if (sorted.size() == keysLeft) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a jsonb object has more than " + KEYS_MAX + " keys");
+      RunningWork.scratch(KEY_BYTES * (KEYS_MAX - keysLeft + sorted.size()));
       sorted.put(child.key().getBytes(StandardCharsets.UTF_8), child);
     }
     int empty = out.add('{').length();

@@ -2,6 +2,7 @@ package io.vertikv.sql.type;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.memory.RunningWork;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -13,6 +14,7 @@ public final class ListText {
   public static final int ITEMS_MAX = 1 << 20;
   /** As {@link SqlValues#bytes} counts them. */
   private static final long ARRAY_BYTES_MAX = 64 << 20;
+  private static final long ITEM_BYTES = 72;
   private static final String BLANKS = " \t\n\r\f\013";
 
   private final String text;
@@ -23,11 +25,14 @@ public final class ListText {
   /** Before an array of so many items is made. */
   public static void allow(long items) {
     if (items > ITEMS_MAX) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("array size exceeds the maximum allowed (" + ITEMS_MAX + ")");
+    RunningWork.scratch(items * ITEM_BYTES);
   }
 
   /** Items may share their memory, but a cast or the binary form copies each. */
   static void allowBytes(long bytes) {
     if (bytes > ARRAY_BYTES_MAX) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("an array would take more than " + ARRAY_BYTES_MAX + " bytes");
+    RunningWork.check();
+    RunningWork.scratch(bytes);
   }
 
   /** Makes an array of items that are computed one by one. @throws SqlError as soon as it exceeds a limit */

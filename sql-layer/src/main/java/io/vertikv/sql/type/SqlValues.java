@@ -1,15 +1,24 @@
 package io.vertikv.sql.type;
 
+import io.vertx.core.buffer.Buffer;
 import java.math.BigDecimal;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
 /** The order and the size of values of any {@link PgType}. */
 public final class SqlValues {
-  private static final int OBJECT_BYTES = 48;
+  private static final int OBJECT_BYTES = 16;
+  /** A BigDecimal keeps so many in a long. */
+  private static final int COMPACT_DIGITS = 18;
+  private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+  private static final int REFERENCE_BYTES = 4;
+  /** G1 gives whole regions, of at least this size, to an array that fills half of one. */
+  private static final long REGION_BYTES = 1 << 20;
 
   private SqlValues() {}
 
@@ -60,22 +69,39 @@ public final class SqlValues {
 
   /** An estimate of the heap that a value or a row takes. */
   public static long bytes(Object value) {
+    if (value == null || value instanceof Boolean) return 0;
+    if (value instanceof Long || value instanceof Double) return OBJECT_BYTES;
+    if (value instanceof String text) return 2 * OBJECT_BYTES + arrayBytes(isLatin1(text) ? text.length() : 2L * text.length());
+    if (value instanceof Object[] row) return OBJECT_BYTES + sum(Arrays.asList(row));
     return OBJECT_BYTES + switch (value) {
-      case String text -> text.length();
-      case byte[] bytes -> bytes.length;
-      case PaddedText text -> text.text().length();
-      case Jsonb json -> json.toString().length();
-      case BigDecimal number -> number.precision();
-      case Object[] row -> sum(Arrays.asList(row));
-      case List<?> items -> sum(items);
-      case RecordValue row -> sum(row.values());
-      case null, default -> 0;
+      case BigDecimal number -> OBJECT_BYTES + Long.BYTES + (number.precision() <= COMPACT_DIGITS ? 0 : 3 * OBJECT_BYTES + number.precision());
+      case OffsetDateTime _, LocalDateTime _ -> 3 * OBJECT_BYTES;
+      case byte[] bytes -> arrayBytes(bytes.length);
+      case Buffer bytes -> 4 * OBJECT_BYTES + arrayBytes(bytes.length());
+      case PaddedText text -> bytes(text.text());
+      case Jsonb json -> bytes(json.toString());
+      case List<?> items -> OBJECT_BYTES + sum(items);
+      case RecordValue row -> bytes(row.values());
+      case Sized other -> other.heapBytes();
+      default -> OBJECT_BYTES;
     };
+  }
+
+  /** Java stores any other string with two bytes for each character. */
+  private static boolean isLatin1(String text) {
+    for (int i = 0; i < text.length(); i++) if (text.charAt(i) > 0xFF) return false;
+    return true;
+  }
+
+  private static long arrayBytes(long length) {
+    long bytes = OBJECT_BYTES + length;
+    return bytes < REGION_BYTES / 2 ? bytes : Math.ceilDiv(bytes, REGION_BYTES) * REGION_BYTES;
   }
 
   private static long sum(List<?> values) {
     long sum = 0;
-    for (Object value : values) sum += bytes(value);
+    // A list may have one long value many times.
+    for (Iterator<?> each = values.iterator(); each.hasNext() && sum < HEAP_BYTES;) sum += REFERENCE_BYTES + bytes(each.next());
     return sum;
   }
 }
