@@ -47,10 +47,10 @@ public final class SqlCatalog {
     return catalog;
   }
 
-  /** Within a statement that changes the schema, it is that of the statement's start. */
   /** Stands for this catalog without keeping it in memory. */
   public Object identity() { return identity; }
 
+  /** Within a statement that changes the schema, it is that of the statement's start. */
   public StoredCatalog stored() { return stored; }
 
   public SqlCatalog storedAs(StoredCatalog other) { return new SqlCatalog(objects, oids, references, other); }

@@ -38,6 +38,7 @@ public final class CatalogEntry {
   private final TableLayout layout;
   private final List<Long> ids;
   private final byte[] hashed;
+  private final int bytes;
 
   /**
    * @param definition in format 1 a String, which is a statement of H2; in format 2 a Buffer
@@ -51,8 +52,11 @@ public final class CatalogEntry {
     this.layout = layout;
     ids = layout != null ? layout.all().stream().map(IndexLayout::id).toList() : id == 0 ? List.of() : List.of(id);
     byte[] whole = Tuple.of(place.key(), value()).toByteArray();
+    bytes = whole.length;
     hashed = isOfFirstFormat() ? whole : StoredCatalog.sha256().digest(whole);
   }
+
+  int bytes() { return bytes; }
 
   public Place place() { return place; }
 

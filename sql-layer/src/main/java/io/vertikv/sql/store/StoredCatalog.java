@@ -81,7 +81,7 @@ public final class StoredCatalog {
   public boolean isReleasedFormat() { return entries.isEmpty() || entries.firstEntry().getValue().isOfFirstFormat(); }
 
   /** Of all entries as they are stored. */
-  public long bytes() { return entries.values().stream().mapToLong(entry -> entry.value().length()).sum(); }
+  public long bytes() { return entries.values().stream().mapToLong(CatalogEntry::bytes).sum(); }
 
   /** Null for the empty catalog. */
   Buffer version() { return version; }
