@@ -10,6 +10,7 @@ import io.vertikv.client.BlockingClient;
 import io.vertikv.client.RawRange;
 import io.vertikv.client.Scan;
 import io.vertikv.client.tuple.Tuple;
+import io.vertikv.server.node.DataFolder;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -73,8 +75,9 @@ class SqlFormatTest {
 
   /** The release before cluster version 20 has been seen to open these keys. Try that again if they change. */
   @Test
-  void formatOneIsWrittenUntilTheClusterIsUpgraded() throws IOException, SQLException {
-    try (SqlNode node = new SqlNode("cluster-version-max", "19")) {
+  void formatOneIsWrittenUntilTheClusterIsUpgraded(@TempDir Path data) throws IOException, SQLException {
+    Files.writeString(data.resolve(DataFolder.VERSION), "vertikv data 19\n");
+    try (SqlNode node = new SqlNode("cluster-version-max", "19", "data", data.toString())) {
       Connection sql = open(node, "format-1");
       run(sql, "create schema n", "create sequence n.few as smallint increment -3 minvalue -5 cycle", "create sequence n.down increment -1 cache 1",
           "create table n.t (id bigserial primary key, p int references p, s varchar(5) default 'é' check (s <> ''), at timestamptz default now(), j jsonb)",
