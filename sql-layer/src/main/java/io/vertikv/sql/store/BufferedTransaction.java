@@ -177,8 +177,11 @@ final class BufferedTransaction extends StoreTransaction {
   @Override
   ReadCache cache() { return checks ? new ReadCache() : view.cache; }
 
+  /** An index that the transaction has made may have rows that are newer than its only snapshot. */
   @Override
-  boolean readsSnapshot() { return !checks && !defines; }
+  boolean readsSnapshot() { return !checksReads() && !(repeatable && storedIds != null); }
+
+  private boolean checksReads() { return checks || defines; }
 
   @Override
   public <T> T checked(Supplier<T> reads) {
@@ -194,7 +197,7 @@ final class BufferedTransaction extends StoreTransaction {
   /** No other transaction knows the key's table, but a {@link BulkLoad} may have written it since the snapshot. */
   private boolean isPrivate(Buffer key) { return storedIds != null && SqlKeys.idOf(key) != 0 && !storedIds.contains(SqlKeys.idOf(key)); }
 
-  private boolean isChecked(Buffer key) { return !readsSnapshot() || SqlKeys.idOf(key) == 0 || unfinished.contains(SqlKeys.idOf(key)); }
+  private boolean isChecked(Buffer key) { return checksReads() || SqlKeys.idOf(key) == 0 || unfinished.contains(SqlKeys.idOf(key)); }
 
   
   @Override
@@ -219,7 +222,7 @@ final class BufferedTransaction extends StoreTransaction {
   @Override
   Supplier<Scan.Page> page(Scan scan) {
     boolean isPrivate = isPrivate(scan.range().from());
-    boolean isChecked = !isPrivate && !readsSnapshot();
+    boolean isChecked = !isPrivate && checksReads();
     boolean exactly = defines;
     Future<Scan.Page> asked = (isPrivate || isChecked ? raw : snapshot()).page(scan);
     return () -> {
@@ -241,7 +244,7 @@ final class BufferedTransaction extends StoreTransaction {
 
   @Override
   long count(RawRange range) {
-    if (readsSnapshot() && pending.written(range).isEmpty()) return await((isPrivate(range.from()) ? raw : snapshot()).count(range));
+    if (!checksReads() && pending.written(range).isEmpty()) return await((isPrivate(range.from()) ? raw : snapshot()).count(range));
     long count = 0;
     for (Scan rest = Scan.of(range); rest != null;) {
       Scan.Page page = page(rest).get();
