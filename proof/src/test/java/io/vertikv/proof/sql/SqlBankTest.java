@@ -70,7 +70,7 @@ class SqlBankTest {
   @Test
   void theSumIsExactAndIndexesEqualTheirTables() throws Exception {
     int rounds = Integer.getInteger("sql.bank.rounds", 1);
-    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "always", "--sql.read-committed", "true"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "always", "--sql-read-committed", "true"))) {
       ports.addAll(cluster.serveSql());
       cluster.start();
       ports.add(SqlNode.freePort());

@@ -49,7 +49,7 @@ class SqlBatchesTest {
   @ParameterizedTest
   @CsvSource({"false, serializable", "true, serializable", "true, read committed"})
   void tenRowsTakeTheRoundTripsOfOne(String levelsCount, String level) throws SQLException {
-    try (SqlNode node = new SqlNode("sql.read-committed", levelsCount)) {
+    try (SqlNode node = new SqlNode("sql-read-committed", levelsCount)) {
       Connection sql = node.connect();
       run(sql, "create table shop (id int primary key); insert into shop select generate_series(0, 999);"
           + "create table item (id serial primary key, code int unique, shop int references shop, n int default 0)",

@@ -37,7 +37,7 @@ class SqlIsolationTest {
 
   @Test
   void theCasesHaveTheirOutcomes() throws Exception {
-    try (SqlNode node = new SqlNode("sql.read-committed", "true")) {
+    try (SqlNode node = new SqlNode("sql-read-committed", "true")) {
       for (int level = 0; level < LEVELS.size(); level++) playAll(node, "anomalies", level);
       playAll(node, "locks", 0);
     }

@@ -41,7 +41,7 @@ class SqlLockSafetyTest {
 
   @BeforeAll
   void start() {
-    node = new SqlNode("sql.read-committed", "true");
+    node = new SqlNode("sql-read-committed", "true");
     second = node.startServer(new SecureRandom());
   }
 

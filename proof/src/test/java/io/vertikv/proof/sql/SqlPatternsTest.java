@@ -66,7 +66,7 @@ class SqlPatternsTest {
   @Test
   void ordinaryTransactionsGetNoErrors() throws Exception {
     List<Connection> clients = new ArrayList<>();
-    try (SqlNode node = SERVERS == null ? new SqlNode("sql.read-committed", "true") : null) {
+    try (SqlNode node = SERVERS == null ? new SqlNode("sql-read-committed", "true") : null) {
       for (int i = 0; i < CLIENTS; i++) clients.add(node == null ? connect(SERVERS.split(",", -1), i) : node.connect());
       List<String> failures = new ArrayList<>();
       for (Usage pattern : PATTERNS) play(pattern, clients).forEach(failure -> failures.add(pattern.name + ": " + failure));

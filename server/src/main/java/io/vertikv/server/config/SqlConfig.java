@@ -21,10 +21,10 @@ public record SqlConfig(int port, int connectionsMax, long statementMillisMax, l
   static final Setting<Boolean> CLEAR_TEXT = Setting.of("sql.clear-text-passwords", SettingType.yesNo(), "true",
       "Ask for a password as clear text if only its hash is known. false: such a password cannot log in.");
 
-  static final Setting<Boolean> READ_COMMITTED = Setting.of("sql.read-committed", SettingType.yesNo(), "false",
-      "READ COMMITTED is the default, and requested isolation levels count, as in PostgreSQL.", "false: all transactions are serializable. Give all nodes the same value.");
-  static final List<Setting<?>> TOP = List.of(PORT);
-  static final List<Setting<?>> SETTINGS = List.of(CONNECTIONS_MAX, STATEMENT_TIMEOUT, MEMORY, CLEAR_TEXT, READ_COMMITTED);
+  static final Setting<Boolean> READ_COMMITTED = Setting.of("sql-read-committed", SettingType.yesNo(), "false",
+      "READ COMMITTED is the default of SQL, and requested isolation levels count, as in PostgreSQL.", "false: all transactions are serializable. Give all nodes the same value.");
+  static final List<Setting<?>> TOP = List.of(PORT, READ_COMMITTED);
+  static final List<Setting<?>> SETTINGS = List.of(CONNECTIONS_MAX, STATEMENT_TIMEOUT, MEMORY, CLEAR_TEXT);
 
   static SqlConfig from(SettingValues values) {
     return new SqlConfig(values.get(PORT), values.get(CONNECTIONS_MAX), values.get(STATEMENT_TIMEOUT),
