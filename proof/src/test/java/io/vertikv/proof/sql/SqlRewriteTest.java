@@ -37,7 +37,7 @@ class SqlRewriteTest {
   @ParameterizedTest
   @ValueSource(strings = {"read committed", "repeatable read", "serializable"})
   void theCopyIsCheckedAndHasWhatItsTransactionHasWritten(String level) throws SQLException {
-    try (SqlNode node = new SqlNode("sql.read-committed", "true")) {
+    try (SqlNode node = new SqlNode("sql-read-committed", "true")) {
       Connection sql = node.connect();
       run(sql, TABLE);
       run(sql, "begin isolation level " + level, "delete from t where id = 1", "savepoint s");
