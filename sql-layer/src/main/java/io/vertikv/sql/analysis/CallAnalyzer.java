@@ -19,6 +19,8 @@ import java.util.Set;
 
 /** Calls of functions, aggregates and window functions. */
 final class CallAnalyzer {
+  /** More rows than a partition can have, and few enough for the engine's 32 bits. */
+  private static final long ROW_OFFSET_MAX = 1 << 30;
   private static final Set<String> ENGINE_AGGREGATES = Set.of("count", "min", "max");
 
   private final TermAnalyzer terms;
@@ -91,7 +93,7 @@ final class CallAnalyzer {
     if (type == null) return null;
     for (int i = 0; i < typed.size(); i++) {
       Term each = given.get(i);
-      if (i == 1 || name.equals("ntile")) typed.set(i, coercions.argument(each, PgType.INT4, name));
+      if (i == 1 || name.equals("ntile")) typed.set(i, position(each, name));
       else typed.set(i, name.equals("count") ? coercions.known(each) : coercions.implicit(each, type));
     }
     if (name.matches("lag|lead") && typed.size() > 1 && typed.get(1) instanceof Term.Constant(ColumnType integer, Long offset) && offset < 0) {
@@ -99,6 +101,12 @@ final class CallAnalyzer {
       return ofEngine(name.equals("lag") ? "lead" : "lag", typed);
     }
     return new Applied(Applied.Form.CALL, name, type, null, typed);
+  }
+
+  /** The engine refuses a negative one, and has no answer to a null. */
+  private Term position(Term given, String function) {
+    Term typed = coercions.argument(given, PgType.INT4, function);
+    return typed instanceof Term.Constant(_, Long _) ? typed : Applied.of(Applied.Form.COALESCE, typed.type(), List.of(typed, new Term.Constant(typed.type(), -1L)));
   }
 
   private static ColumnType extremeType(ColumnType type) {
@@ -111,6 +119,7 @@ final class CallAnalyzer {
     if (!isAggregate && (call.over() == null || call.filter() != null || call.distinct()))
       throw SqlState.WRONG_OBJECT_TYPE.error("window function " + call.name() + " requires an OVER clause, and no other");
     if (call.over() != null && stages == null) throw SqlState.WINDOWING_ERROR.error("window functions are not allowed here");
+    if (stages == null && terms.names.areOuter(function.inputs())) throw SqlError.unsupported("an aggregate of an outer query's columns");
     return stages(call.name()).add(new GroupCall(call.distinct() ? function.withEach(coercions::comparable) : function, call.distinct(), order,
         terms.condition(call.filter(), "FILTER"), call.over() == null ? null : window(stages.complete(call.over()))));
   }
@@ -120,13 +129,18 @@ final class CallAnalyzer {
     List<SortTerm> order = order(window.order());
     List<Term> offsets = terms.terms(window.offsets());
     if (!window.frame().startsWith("range") || offsets.isEmpty())
-      return new GroupCall.Window(partition, order, window.frame(), offsets.stream().map(offset -> coercions.argument(offset, PgType.INT8, "ROWS")).toList());
+      return new GroupCall.Window(partition, order, window.frame(), offsets.stream().map(offset -> rowOffset(offset)).toList());
     if (order.size() != 1) throw SqlState.WINDOWING_ERROR.error("RANGE with offset PRECEDING/FOLLOWING requires exactly one ORDER BY column");
     ColumnType key = order.getFirst().term().type();
     boolean ofTimes = "DT".indexOf(Coercions.category(key)) >= 0;
     if (!ofTimes && !coercions.isImplicit(key, PgType.NUMERIC.single())) throw SqlError.unsupported("RANGE with an offset on " + key.sqlName());
     return new GroupCall.Window(partition, List.of(order.getFirst().with(term -> ofTimes ? seconds(term) : term)), window.frame(),
         offsets.stream().map(offset -> ofTimes ? seconds(evenInterval(offset, key)) : coercions.implicit(offset, PgType.NUMERIC.single())).toList());
+  }
+
+  private Term rowOffset(Term offset) {
+    return Applied.special("offset", PgType.INT8.single(), true, List.of(coercions.argument(offset, PgType.INT8, "ROWS")),
+        one -> Math.clamp(one.integer(0), -1L, ROW_OFFSET_MAX));
   }
 
   /** The engine measures ranges in numbers. */

@@ -3,6 +3,7 @@ package io.vertikv.sql.analysis;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.plan.Applied;
+import io.vertikv.sql.plan.Inputs;
 import io.vertikv.sql.plan.Joined;
 import io.vertikv.sql.plan.RowSource;
 import io.vertikv.sql.plan.Term;
@@ -11,6 +12,7 @@ import io.vertikv.sql.schema.ViewDefinition;
 import io.vertikv.sql.text.Tokens;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.PgType;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,10 +113,18 @@ final class NameScope {
     return all;
   }
 
+  boolean areOuter(Inputs inputs) {
+    return !inputs.variables().isEmpty() && ranges.stream().flatMap(range -> range.columns.stream()).noneMatch(column -> inputs.usesAny(column.term.inputs().variables()));
+  }
+
   Term wholeRow(List<String> table) {
     Range range = existingRange(table);
+    List<Labelled> fields = new ArrayList<>(star(table));
+    // The row has the relation's type, which aliases of columns do not change.
+    if (range.relation != null && range.relation.columns().size() == fields.size())
+      for (int i = 0; i < fields.size(); i++) fields.set(i, new Labelled(range.relation.columns().get(i).name(), fields.get(i).term));
     boolean isFunction = range.joined != null && range.joined.source() instanceof RowSource.Calls;
-    return isFunction && range.columns.size() == 1 ? range.columns.getFirst().term : ifPresent(range, Composites.row(star(table)));
+    return isFunction && range.columns.size() == 1 ? range.columns.getFirst().term : ifPresent(range, Composites.row(fields));
   }
 
   private static Term ifPresent(Range range, Term value) {

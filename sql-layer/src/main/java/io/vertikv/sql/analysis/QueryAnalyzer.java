@@ -80,15 +80,16 @@ final class QueryAnalyzer {
     return outputs.equals(List.<Term>copyOf(typed.columns())) ? typed : new JoinedRows(typed).select(columnsFor(typed, outputs), outputs);
   }
 
-  static int width(List<List<Expression>> rows) {
+  static int width(List<? extends List<?>> rows) {
     if (rows.stream().allMatch(row -> row.size() == rows.getFirst().size())) return rows.getFirst().size();
     throw SqlState.SYNTAX_ERROR.error("VALUES lists must all be the same length");
   }
 
   private RowSource values(QuerySyntax.Values values) {
     List<List<Expression>> written = values.rows();
-    List<List<Term>> rows = written.stream().map(new TermAnalyzer(names)::terms).toList();
-    List<Term.Variable> columns = IntStream.range(0, width(written))
+    TermAnalyzer terms = new TermAnalyzer(names);
+    List<List<Term>> rows = written.stream().map(row -> terms.row(new Expression.Special("row", row))).toList();
+    List<Term.Variable> columns = IntStream.range(0, width(rows))
         .mapToObj(i -> analyzer.variable("column" + (i + 1), coercions.common(rows.stream().map(row -> row.get(i)).toList(), "VALUES"))).toList();
     analyzer.note(meanings -> meanings.columns.put(values, columns));
     return new RowSource.Values(columns, rows.stream()

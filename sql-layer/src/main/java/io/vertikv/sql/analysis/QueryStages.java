@@ -96,6 +96,8 @@ final class QueryStages {
 
   Term grouping(List<Term> asked) { return groupings.computeIfAbsent(asked, _ -> analyzer.variable("", PgType.INT4.single())); }
 
+  boolean hasSets() { return !sets.isEmpty(); }
+
   boolean isEmpty() { return groupingSets.isEmpty() && windows.isEmpty() && sets.isEmpty(); }
 
   /** After all clauses were analysed. */

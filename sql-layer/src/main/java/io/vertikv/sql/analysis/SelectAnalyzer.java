@@ -56,7 +56,8 @@ final class SelectAnalyzer {
     Inputs needed = Inputs.of(outputs);
     JoinedRows rows = stages.rows(where, having, needed.and(Inputs.of(arrangement.keys())));
     List<Term.Variable> columns = targets.stream().map(target -> analyzer.variable(target.name(), target.term().type())).toList();
-    boolean isCostly = needed.isVolatile() || (needed.hasSubquery() && arrangement.isLimited());
+    if (stages.hasSets() && select.distinct() != null && !select.distinct().isEmpty()) throw SqlError.unsupported("DISTINCT ON with a function that returns a set");
+    boolean isCostly = needed.isVolatile() || ((needed.hasSubquery() || stages.hasSets()) && arrangement.isLimited());
     if (tail.locks().isEmpty() && (order.isEmpty() || !isCostly)) return rows.select(columns, outputs, arrangement);
     return sortedFirst(rows, columns, outputs, arrangement);
   }
@@ -96,10 +97,12 @@ final class SelectAnalyzer {
     rows.variablesOf(Inputs.of(later)).forEach(column -> passed.put(column, column));
     List<RowSource.Stored> locked = lockedTables();
     locked.forEach(table -> passed.put(table.handle(), table.handle()));
+    // With a limit the engine's sort is not stable, and would mix the values of a set.
+    boolean limitsLater = !locked.isEmpty() || (stages.hasSets() && !tail.withTies());
     RowSource sorted = rows.select(List.copyOf(passed.values()), List.copyOf(passed.keySet()),
-        locked.isEmpty() ? arrangement : new Arrangement(List.of(), arrangement.order(), null, false, null));
-    if (locked.isEmpty()) return new JoinedRows(sorted).select(columns, later);
-    return new JoinedRows(new RowSource.Locked(sorted, locked)).select(columns, later, new Arrangement(List.of(), List.of(), arrangement.limit(), false, arrangement.offset()));
+        !limitsLater ? arrangement : new Arrangement(arrangement.distinct(), arrangement.order(), null, false, null));
+    if (!limitsLater) return new JoinedRows(sorted).select(columns, later);
+    return new JoinedRows(locked.isEmpty() ? sorted : new RowSource.Locked(sorted, locked)).select(columns, later, new Arrangement(List.of(), List.of(), arrangement.limit(), false, arrangement.offset()));
   }
 
   private List<RowSource.Stored> lockedTables() {
