@@ -53,10 +53,15 @@ final class Comparisons {
   }
 
   Term operator(String symbol, Term left, Term right) {
+    // The operator for any type is only stable, but the text of a number is immutable, as a generated column needs it.
+    if (symbol.equals("||") && isNumberAndText(left, right)) return operator(symbol, coercions.assigned(left, PgType.TEXT.single(), ""), right);
+    if (symbol.equals("||") && isNumberAndText(right, left)) return operator(symbol, left, coercions.assigned(right, PgType.TEXT.single(), ""));
     if (!Predicates.isComparison(symbol)) return Overloads.call(analyzer, symbol, List.of(left, right), List.of());
     List<Term> both = operands(symbol, left, right);
     return Predicates.compare(symbol, both.getFirst(), both.getLast());
   }
+
+  private static boolean isNumberAndText(Term one, Term other) { return Coercions.category(one.type()) == 'N' && "SX".indexOf(Coercions.category(other.type())) >= 0; }
 
   private static void requireSameSize(List<?> left, List<?> right) {
     if (left.size() != right.size() || left.isEmpty()) throw SqlState.SYNTAX_ERROR.error("unequal number of entries in row expressions");

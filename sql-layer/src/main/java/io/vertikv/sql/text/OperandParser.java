@@ -142,6 +142,8 @@ final class OperandParser {
     Expression text = string(in.next(SqlToken::isString).text());
     if (!type.is(PgType.INTERVAL) || !in.peek().isOneOf(TypeNames.INTERVAL_FIELDS)) return new Expression.Cast(text, hasModifier ? type : type.plain());
     String from = in.name();
-    return call("interval_literal", text, string(from), string(in.skip("to") ? in.name() : from));
+    String to = in.skip("to") ? in.name() : from;
+    if (in.peek().isGroup()) throw SqlError.unsupported("a precision after the fields of an interval");
+    return call("interval_literal", text, string(from), string(to));
   }
 }
