@@ -109,7 +109,7 @@ final class TermText {
     };
   }
 
-  static String literal(String text) { return "'" + text.replace("'", "''") + "'"; }
+  private static String literal(String text) { return "'" + text.replace("'", "''") + "'"; }
 
   private String constant(Term.Constant constant, ColumnType type) {
     String label = type.is(PgType.UNKNOWN) ? "" : "::" + type.declaration();
@@ -137,7 +137,7 @@ final class TermText {
   }
 
   /** Without a cast that PostgreSQL does not need, because it has an operator for the mixed types. */
-  static Term mixed(Term operand, boolean compared) {
+  private static Term mixed(Term operand, boolean compared) {
     if (!isImplicitCast(operand)) return operand;
     PgType to = operand.type().element();
     boolean needless = switch (operandOf(operand).type().element()) {
@@ -237,7 +237,7 @@ final class TermText {
       case "overlaps" -> "((" + separated(arguments, ", ", ") OVERLAPS (", ", ") + "))";
       case String name when name.equals("extract") && words.getFirst().matches("\\w+") -> "EXTRACT(" + words.getFirst() + " FROM " + text(uncast(arguments.getLast())) + ")";
       case String name when name.equals("interval_literal") && (words.get(1) + words.get(2)).matches("\\w+") ->
-        "interval " + literal(words.getFirst()) + " " + words.stream().skip(1).distinct().collect(Collectors.joining(" to "));
+        literal(words.getFirst()) + "::interval " + words.stream().skip(1).distinct().collect(Collectors.joining(" to "));
       default -> schemaOf(call.name()) + quotedIfNeeded(call.name()) + "(" + arguments(call) + ")";
     });
   }

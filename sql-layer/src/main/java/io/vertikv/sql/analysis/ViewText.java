@@ -300,7 +300,10 @@ public final class ViewText {
 
   private String call(Expression.Call call) {
     Applied applied = (Applied) meanings.calls.get(call);
-    String order = call.order().isEmpty() ? "" : "ORDER BY " + order(call.order(), this::key);
+    // With DISTINCT, a key must be written as the argument that it is.
+    Function<Expression, String> asArgument = key -> applied.arguments().stream().filter(each -> !call.withinGroup() && TermText.uncast(each).equals(meanings.terms.get(key)))
+        .map(terms::text).findFirst().orElseGet(() -> key(key));
+    String order = call.order().isEmpty() ? "" : "ORDER BY " + order(call.order(), asArgument);
     String inside = call.withinGroup() ? terms.list(applied.arguments().subList(0, call.arguments().size())) + ") WITHIN GROUP (" + order
         : call.name().equals("count") && call.arguments().isEmpty() ? "*" : (terms.arguments(applied) + " " + order).stripTrailing();
     String text = quotedIfNeeded(applied.name()) + (call.distinct() ? "(DISTINCT " : "(") + inside + ")" + (call.filter() == null ? "" : " FILTER (WHERE " + text(call.filter()) + ")");

@@ -22,7 +22,9 @@ final class OperandParser {
 
   static Expression operand(TokenReader in) {
     for (Expression operand = primary(in);;) {
-      if (in.skip("::")) operand = new Expression.Cast(operand, TypeNames.read(in));
+      // As pg_dump writes interval '1' day.
+      if (operand instanceof Expression.Literal(_, String _) && in.peek(2).isOneOf(TypeNames.INTERVAL_FIELDS) && in.skip("::", "interval")) operand = withFields(operand, in);
+      else if (in.skip("::")) operand = new Expression.Cast(operand, TypeNames.read(in));
       else if (in.skip(".")) operand = new Expression.Field(operand, in.skip("*") ? null : in.name());
       else if (in.peek().kind() == SqlToken.Kind.BRACKETS) operand = subscript(operand, new TokenReader(in.next().inner()));
       else return operand;
@@ -141,6 +143,10 @@ final class OperandParser {
     ColumnType type = TypeNames.read(in);
     Expression text = string(in.next(SqlToken::isString).text());
     if (!type.is(PgType.INTERVAL) || !in.peek().isOneOf(TypeNames.INTERVAL_FIELDS)) return new Expression.Cast(text, hasModifier ? type : type.plain());
+    return withFields(text, in);
+  }
+
+  private static Expression withFields(Expression text, TokenReader in) {
     String from = in.name();
     String to = in.skip("to") ? in.name() : from;
     if (in.peek().isGroup()) throw SqlError.unsupported("a precision after the fields of an interval");
