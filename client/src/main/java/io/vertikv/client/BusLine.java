@@ -143,7 +143,8 @@ final class BusLine implements Line {
     boolean greets = conversation == Request.NEW && !greeting.isEmpty();
     Buffer out = Buffer.buffer();
     if (greets) Resp.write(greeting, out);
-    long bytes = commands.stream().flatMap(List::stream).mapToLong(Buffer::length).sum();
+    long bytes = 0;
+    for (List<Buffer> command : commands) bytes += Command.bytes(command);
     if (bytes < BusMessage.BYTES_MAX) for (List<Buffer> command : commands) Resp.write(command, out);
     if (bytes >= BusMessage.BYTES_MAX || out.length() > BusMessage.BYTES_MAX)
       return Future.failedFuture(Command.tooLarge());

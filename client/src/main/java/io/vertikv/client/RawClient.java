@@ -40,6 +40,17 @@ public final class RawClient extends RawReader {
     return line.ask(Command.putAll(entries), Line.Effect.WRITE).mapEmpty();
   }
 
+  /** As {@link #putAll(Map)}. Of entries with one key, the last counts. */
+  public Future<Void> putAll(List<KeyValue> entries) {
+    if (entries.isEmpty()) return Future.succeededFuture();
+    List<Buffer> command = Command.of("RAW.MSET");
+    for (KeyValue entry : entries) {
+      command.add(entry.key());
+      command.add(entry.value());
+    }
+    return line.ask(command, Line.Effect.WRITE).mapEmpty();
+  }
+
   /** True when there was one. */
   public Future<Boolean> delete(Buffer key) {
     return ask("RAW.DEL", key).map(reply -> reply.integer() == 1);

@@ -13,23 +13,46 @@ final class Resp implements ReplyDecoder.Builder<Reply, IllegalArgumentException
   private static final ReplyDecoder.Limits LIMITS = new ReplyDecoder.Limits(ReplyDecoder.RESP3, Integer.MAX_VALUE,
       Integer.MAX_VALUE, DEPTH_MAX);
   private static final String TOO_SHORT = "a reply that ends too early";
-  private static final byte[] CRLF = {'\r', '\n'};
+  private static final int GATHERED_BYTES_MAX = 16 << 10;
+  /** Between two arguments: a length and two ends of lines. */
+  private static final int FRAME_BYTES_MAX = 15;
 
   private final Buffer in;
   private int at;
 
   private Resp(Buffer in) { this.in = in; }
 
+  /** Short arguments are gathered in an array first, because each call of a buffer checks its state and bounds. */
   static void write(List<Buffer> command, Buffer out) {
-    head(out, '*', command.size());
+    byte[] bytes = new byte[(int) Math.min(GATHERED_BYTES_MAX, Command.bytes(command) + (command.size() + 2L) * FRAME_BYTES_MAX)];
+    int at = head(bytes, 0, '*', command.size());
     for (Buffer argument : command) {
-      head(out, '$', argument.length());
-      out.appendBuffer(argument).appendBytes(CRLF);
+      int length = argument.length();
+      at = head(bytes, at, '$', length);
+      if (length > bytes.length - at - FRAME_BYTES_MAX) {
+        out.appendBytes(bytes, 0, at).appendBuffer(argument);
+        at = endLine(bytes, 0);
+      } else {
+        argument.getBytes(0, length, bytes, at);
+        at = endLine(bytes, at + length);
+      }
     }
+    out.appendBytes(bytes, 0, at);
   }
 
-  private static void head(Buffer out, char kind, int number) {
-    out.appendByte((byte) kind).appendString(Integer.toString(number)).appendBytes(CRLF);
+  /** Returns where it ends. */
+  private static int head(byte[] bytes, int at, char kind, int number) {
+    bytes[at] = (byte) kind;
+    int last = at + 1;
+    for (int rest = number; rest >= 10; rest /= 10) last++;
+    for (int i = last, rest = number; i > at; i--, rest /= 10) bytes[i] = (byte) ('0' + rest % 10);
+    return endLine(bytes, last + 1);
+  }
+
+  private static int endLine(byte[] bytes, int at) {
+    bytes[at] = '\r';
+    bytes[at + 1] = '\n';
+    return at + 2;
   }
 
   /** @throws IllegalArgumentException when the bytes are no replies */

@@ -8,9 +8,10 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 
 /**
@@ -35,7 +36,7 @@ public final class BulkLoad implements AutoCloseable {
   /** For each index. A key beyond it is free, so sorted rows need no reads. */
   private final byte[][] greatest;
   private final List<TableWriter.NewKey> doubtful = new ArrayList<>();
-  private Map<Buffer, Buffer> part = new LinkedHashMap<>();
+  private List<KeyValue> part = new ArrayList<>();
   private long partBytes;
   /** The store writes one part while the next is made. The result is the values of the marks. Null before the first part. */
   private Future<List<Buffer>> sent;
@@ -58,12 +59,12 @@ public final class BulkLoad implements AutoCloseable {
     for (int i = 0; i < indexes.size(); i++) {
       IndexLayout index = indexes.get(i);
       KeyValue entry = writer.entry(index, row);
-      if (part.put(entry.key(), entry.value()) != null) throw duplicate.apply(index, row);
+      part.add(entry);
       partBytes += entry.key().length() + entry.value().length();
       if (index.kind() == IndexLayout.Kind.PLAIN) continue;
       byte[] key = entry.key().getBytes();
       if (Arrays.compareUnsigned(key, greatest[i]) > 0) greatest[i] = key;
-      else if (sent != null) doubtful.add(new TableWriter.NewKey(index, index.withOnlyIndexed(row), entry));
+      else doubtful.add(new TableWriter.NewKey(index, index.withOnlyIndexed(row), entry));
     }
     if (partBytes >= PART_BYTES || part.size() >= PART_KEYS) send();
   }
@@ -72,16 +73,25 @@ public final class BulkLoad implements AutoCloseable {
     waits.check();
     if (sent != null) requireMarks(waits.await(sent));
     else waits.await(renewLeases().compose(_ -> mark(Buffer.buffer(LOADING))));
-    List<Buffer> present = waits.await(raw.getAll(doubtful.stream().map(each -> each.entry().key()).toList()));
-    for (int i = 0; i < present.size(); i++) if (present.get(i) != null) throw duplicate.apply(doubtful.get(i).index(), doubtful.get(i).row());
+    if (!doubtful.isEmpty()) requireFree();
     sent = Future.join(renewLeases(), put(part)).compose(_ -> raw.getAll(marks));
     doubtful.clear();
-    part = new LinkedHashMap<>();
+    part = new ArrayList<>();
     partBytes = 0;
   }
 
+  private void requireFree() {
+    Set<Buffer> seen = new HashSet<>();
+    Set<Buffer> repeated = new HashSet<>();
+    for (KeyValue entry : part) if (!seen.add(entry.key())) repeated.add(entry.key());
+    List<Buffer> keys = doubtful.stream().map(each -> each.entry().key()).toList();
+    List<Buffer> stored = sent == null ? Collections.nCopies(keys.size(), null) : waits.await(raw.getAll(keys));
+    for (int i = 0; i < keys.size(); i++)
+      if (stored.get(i) != null || repeated.contains(keys.get(i))) throw duplicate.apply(doubtful.get(i).index(), doubtful.get(i).row());
+  }
+
   /** A user of SQL need not have the right to RAW.MSET. A transaction is also tried again after a passing failure. */
-  private Future<Void> put(Map<Buffer, Buffer> entries) {
+  private Future<Void> put(List<KeyValue> entries) {
     if (!mayPutAll) return putEach(entries);
     return raw.putAll(entries).recover(failure -> {
       if (!(failure instanceof VertikvException known) || !known.code().nothingDone()) return Future.failedFuture(failure);
@@ -90,8 +100,8 @@ public final class BulkLoad implements AutoCloseable {
     });
   }
 
-  private Future<Void> putEach(Map<Buffer, Buffer> entries) {
-    return raw.run(all -> Future.all(entries.entrySet().stream().map(entry -> all.put(entry.getKey(), entry.getValue())).toList()).mapEmpty());
+  private Future<Void> putEach(List<KeyValue> entries) {
+    return raw.run(all -> Future.all(entries.stream().map(entry -> all.put(entry.key(), entry.value())).toList()).mapEmpty());
   }
 
   private Future<?> renewLeases() {
@@ -109,7 +119,8 @@ public final class BulkLoad implements AutoCloseable {
 
   public void finish() {
     if (sent == null && partBytes < LOAD_BYTES_MIN) {
-      part.forEach(owner::put);
+      requireFree();
+      for (KeyValue entry : part) owner.put(entry.key(), entry.value());
       return;
     }
     send();

@@ -21,12 +21,17 @@ public record DetailedField(Object key, Object detail) implements Sized {
 
   /** @param fields tuple fields and detailed ones */
   public static Buffer pack(Object[] fields) {
+    for (Object field : fields) if (field instanceof DetailedField) return Tuple.packed(flat(fields));
+    return Tuple.packed(fields);
+  }
+
+  private static Object[] flat(Object[] fields) {
     List<Object> flat = new ArrayList<>(fields.length);
     for (Object field : fields) {
       if (field instanceof DetailedField detailed) Collections.addAll(flat, false, detailed.key, detailed.detail);
       else flat.add(field);
     }
-    return Tuple.packed(flat.toArray());
+    return flat.toArray();
   }
 
   public static List<Object> unpack(Buffer packed) {

@@ -68,11 +68,11 @@ final class SqlKeys {
   static Buffer build(long id) { return ROOT.with("build", id).pack(); }
 
   static Buffer entry(long id, List<Object> fields) {
-    List<Object> all = new ArrayList<>(fields.size() + 2);
-    all.add("sql");
-    all.add(id);
-    all.addAll(fields);
-    return Tuple.packed(all.toArray());
+    Object[] all = new Object[fields.size() + 2];
+    all[0] = "sql";
+    all[1] = id;
+    for (int i = 2; i < all.length; i++) all[i] = fields.get(i - 2);
+    return Tuple.packed(all);
   }
 
   static RawRange entries(long id) { return RawRange.prefix(ROOT.with(id)); }

@@ -25,6 +25,9 @@ public final class TextForm {
 
   /** @throws SqlError if the bytes are not UTF-8, or contain a zero */
   public static String utf8(byte[] bytes) {
+    int plain = 0;
+    while (plain < bytes.length && bytes[plain] > 0) plain++;
+    if (plain == bytes.length) return new String(bytes, UTF_8);
     try {
       String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
       if (text.indexOf(0) < 0) return text;
