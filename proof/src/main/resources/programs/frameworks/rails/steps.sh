@@ -8,7 +8,7 @@ schema
 run "$SECOND" work
 run "$THIRD" db:migrate db:migrate:status
 schema
-run "$FIRST" db:rollback
+run "$FIRST" db:rollback > /dev/null
 schema
 cp db/schema.rb loaded.rb
 run "$SECOND" db:schema:load db:schema:dump db:fixtures:load db:truncate_all db:version

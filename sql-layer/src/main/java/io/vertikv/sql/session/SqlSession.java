@@ -259,8 +259,8 @@ public final class SqlSession {
       }
       case SqlStatement.SetConstraints(List<List<String>> names, boolean deferred) -> perform("SET CONSTRAINTS", scope -> ForeignKeys.setConstraints(scope, names, deferred));
       case SqlStatement.LockTables tables -> perform("LOCK TABLE", scope -> LockedTables.lock(scope, tables));
-      case SqlStatement.Commit _ -> endBlock(status != Status.FAILED);
-      case SqlStatement.Rollback _ -> endBlock(false);
+      case SqlStatement.Commit(boolean chains) -> endBlock(status != Status.FAILED, chains);
+      case SqlStatement.Rollback(boolean chains) -> endBlock(false, chains);
       case SqlStatement.Savepoint(String name) -> inBlock("SAVEPOINT", transaction -> transaction.savepoint(name));
       case SqlStatement.Release(String name) -> inBlock("RELEASE", transaction -> transaction.release(name));
       case SqlStatement.RollbackTo(String name) -> inBlock("ROLLBACK", transaction -> transaction.rollBackTo(name));
@@ -299,6 +299,13 @@ public final class SqlSession {
       status = Status.IN_BLOCK;
       return tag;
     });
+  }
+
+  private String endBlock(boolean commits, boolean chains) {
+    if (!chains) return endBlock(commits);
+    if (status == Status.IDLE) throw SqlState.NO_ACTIVE_SQL_TRANSACTION.error("AND CHAIN can only be used in transaction blocks");
+    List<SqlStatement.SetSetting> modes = SessionSettings.MODES.stream().map(name -> new SqlStatement.SetSetting(name, settings().get(name), true)).toList();
+    return control(new SqlStatement.Begin(endBlock(commits), modes));
   }
 
   private String endBlock(boolean commits) {

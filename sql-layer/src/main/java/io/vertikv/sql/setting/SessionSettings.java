@@ -20,7 +20,7 @@ public final class SessionSettings {
   /** The version of PostgreSQL whose protocol and catalog are followed. */
   public static final String VERSION = "15.0";
   private static final String LEVEL = "transaction_isolation";
-  private static final Set<String> MODES = Set.of(LEVEL, "transaction_read_only", "transaction_deferrable");
+  public static final Set<String> MODES = Set.of(LEVEL, "transaction_read_only", "transaction_deferrable");
   private static final int VALUE_LENGTH_MAX = 8_192;
   private static final int CUSTOM_SETTINGS_MAX = 100;
   private static final Pattern SCHEMA = Pattern.compile("\"((?:[^\"]|\"\")*+)\"|[^,\\s]+");

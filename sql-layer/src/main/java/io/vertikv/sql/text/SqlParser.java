@@ -48,12 +48,9 @@ public final class SqlParser {
     return switch (verb) {
       case "begin", "start" -> new SqlStatement.Begin(verb.equals("begin") ? "BEGIN" : "START TRANSACTION", TransactionClauses.modes(skipNoise(in), false));
       case "lock" -> TransactionClauses.lock(in);
-      case "commit", "end" -> {
-        skipNoise(in);
-        yield new SqlStatement.Commit();
-      }
+      case "commit", "end" -> new SqlStatement.Commit(skipNoise(in).skip("and", "chain"));
       case "rollback", "abort" ->
-        skipNoise(in).skip("to") ? new SqlStatement.RollbackTo(savepoint(in)) : new SqlStatement.Rollback();
+        skipNoise(in).skip("to") ? new SqlStatement.RollbackTo(savepoint(in)) : new SqlStatement.Rollback(in.skip("and", "chain"));
       case "savepoint" -> new SqlStatement.Savepoint(in.name());
       case "release" -> new SqlStatement.Release(savepoint(in));
       case "set" -> set(in);
@@ -86,7 +83,7 @@ public final class SqlParser {
 
   private static TokenReader skipNoise(TokenReader in) {
     if (!in.skip("work")) in.skip("transaction");
-    if (in.has("and", "chain") || in.has("prepared")) throw SqlError.unsupported("a chained or prepared transaction");
+    if (in.has("prepared")) throw SqlError.unsupported("a prepared transaction");
     in.skip("and", "no", "chain");
     return in;
   }

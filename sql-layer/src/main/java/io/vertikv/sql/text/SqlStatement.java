@@ -17,9 +17,10 @@ public sealed interface SqlStatement {
   /** @param names none: all */
   record SetConstraints(List<List<String>> names, boolean deferred) implements SqlStatement {}
 
-  record Commit() implements SqlStatement {}
+  /** @param chains a transaction with the same modes begins at once */
+  record Commit(boolean chains) implements SqlStatement {}
 
-  record Rollback() implements SqlStatement {}
+  record Rollback(boolean chains) implements SqlStatement {}
 
   record Savepoint(String name) implements SqlStatement {}
 
