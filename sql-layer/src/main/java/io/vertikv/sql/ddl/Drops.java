@@ -89,7 +89,7 @@ final class Drops {
       throw SqlState.DEPENDENT_OBJECTS_STILL_EXIST.error("cannot drop " + dropped + " because an identity column requires it");
     if (object instanceof Relation relation) {
       dependents(viewsOf(catalog(), oid, 0), dropped);
-      for (TableDefinition table : catalog().all(TableDefinition.class)) if (!named.contains(table.oid())) expressions(table, relation, dropped);
+      for (TableDefinition table : catalog().all(TableDefinition.class, each -> !named.contains(each.oid()))) expressions(table, relation, dropped);
     }
     if (object instanceof TableDefinition table) {
       ExistingRows.requireNoDeferredChecks(change.scope(), table, "DROP TABLE");

@@ -6,7 +6,6 @@ import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.runtime.SystemTable;
 import io.vertikv.sql.schema.Privilege;
 import io.vertikv.sql.schema.SqlCatalog;
-import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.setting.SessionSettings;
 import java.nio.charset.StandardCharsets;
@@ -82,9 +81,7 @@ final class ObjectNames {
 
   /** Null if no table of the schema has a constraint of this name. */
   static TableDefinition withConstraint(SqlCatalog catalog, String schema, String name) {
-    for (TableDefinition table : catalog.all(TableDefinition.class))
-      for (TableConstraint each : table.constraints()) if (each.name().equals(name) && table.schema().equals(schema)) return table;
-    return null;
+    return catalog.all(TableDefinition.class, table -> table.schema().equals(schema) && table.constraint(name) != null).stream().findFirst().orElse(null);
   }
 
   /** The longer of the two first parts is shortened until the name fits. A number makes it unique. */

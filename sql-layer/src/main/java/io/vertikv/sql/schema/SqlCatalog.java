@@ -2,18 +2,21 @@ package io.vertikv.sql.schema;
 
 import io.vertikv.sql.store.StoredCatalog;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** All objects of the database at one version. Any thread. A lookup gives null if there is no such object; lists are ordered by OID. */
 public final class SqlCatalog {
   /** The lower ones are the system's. */
   public static final long FIRST_OID = 16_384;
+  private static final int CHUNKS_OF_NAMES = 64;
+  private static final int OIDS_PER_CHUNK = 256;
   public static final SqlCatalog EMPTY = of(Map.of(DatabaseDefinition.ONLY, ObjectTraits.NONE, SchemaDefinition.PUBLIC, ObjectTraits.NONE), StoredCatalog.EMPTY);
 
   public record TableIndex(TableDefinition table, IndexDefinition index) {}
@@ -25,16 +28,18 @@ public final class SqlCatalog {
 
   private record Name(String schema, String name) {}
 
+  private final Map<Class<?>, ChunkedMap<Long, CatalogObject>> kinds;
   /** A table is also here under the OIDs of its indexes and constraints. */
-  private final NavigableMap<Long, Held> objects;
+  private final ChunkedMap<Long, Held> objects;
   /** Of relations and visible indexes; of schemas with null as the second part. */
-  private final Map<Name, Long> oids;
+  private final ChunkedMap<Name, Long> oids;
   /** The OIDs of foreign keys, by the referenced table. */
-  private final Map<Long, List<Long>> references;
+  private final ChunkedMap<Long, List<Long>> references;
   private final StoredCatalog stored;
   private final Object identity = new Object();
 
-  private SqlCatalog(NavigableMap<Long, Held> objects, Map<Name, Long> oids, Map<Long, List<Long>> references, StoredCatalog stored) {
+  private SqlCatalog(Map<Class<?>, ChunkedMap<Long, CatalogObject>> kinds, ChunkedMap<Long, Held> objects, ChunkedMap<Name, Long> oids, ChunkedMap<Long, List<Long>> references, StoredCatalog stored) {
+    this.kinds = kinds;
     this.objects = objects;
     this.oids = oids;
     this.references = references;
@@ -42,7 +47,7 @@ public final class SqlCatalog {
   }
 
   public static SqlCatalog of(Map<CatalogObject, ObjectTraits> all, StoredCatalog stored) {
-    SqlCatalog catalog = new SqlCatalog(new TreeMap<>(), new HashMap<>(), new HashMap<>(), stored);
+    SqlCatalog catalog = new SqlCatalog(new HashMap<>(), byOid(), new ChunkedMap<>(name -> Math.floorMod(name.hashCode(), CHUNKS_OF_NAMES)), byOid(), stored);
     all.forEach((object, traits) -> catalog.enter(object, new Held(object, traits)));
     return catalog;
   }
@@ -50,10 +55,12 @@ public final class SqlCatalog {
   /** Stands for this catalog without keeping it in memory. */
   public Object identity() { return identity; }
 
+  private static <V> ChunkedMap<Long, V> byOid() { return new ChunkedMap<>(oid -> (int) (oid / OIDS_PER_CHUNK)); }
+
   /** Within a statement that changes the schema, it is that of the statement's start. */
   public StoredCatalog stored() { return stored; }
 
-  public SqlCatalog storedAs(StoredCatalog other) { return new SqlCatalog(objects, oids, references, other); }
+  public SqlCatalog storedAs(StoredCatalog other) { return new SqlCatalog(kinds, objects, oids, references, other); }
 
   public boolean hasSchema(String name) { return schema(name) != null; }
 
@@ -75,7 +82,7 @@ public final class SqlCatalog {
 
   /** The object itself; for an index or a constraint, its table. */
   public CatalogObject holder(long oid) {
-    Held held = objects.get(oid);
+    Held held = objects.getOrDefault(oid, null);
     return held == null ? null : held.object;
   }
 
@@ -88,15 +95,16 @@ public final class SqlCatalog {
   /** Of a relation or an index; 0 if the name is free. */
   public long oidOf(String schema, String name) { return oids.getOrDefault(new Name(schema, name), 0L); }
 
-  public long lastOid() { return objects.lastKey(); }
+  public long lastOid() { return Collections.max(objects.keysOfLastChunk()); }
 
   /** @param kind such as {@link Relation} or {@link SchemaDefinition} */
   public <T> List<T> all(Class<T> kind) {
-    List<T> found = new ArrayList<>();
-    objects.forEach((oid, held) -> {
-      if (kind.isInstance(held.object) && held.object.oid() == oid) found.add(kind.cast(held.object));
-    });
-    return found;
+    return all(kind, _ -> true);
+  }
+
+  public <T> List<T> all(Class<T> kind, Predicate<T> wanted) {
+    return kinds.keySet().stream().filter(kind::isAssignableFrom).flatMap(each -> kinds.get(each).values()).filter(each -> wanted.test(kind.cast(each)))
+        .sorted(Comparator.comparingLong(CatalogObject::oid)).map(kind::cast).toList();
   }
 
   /** The foreign keys that reference a table, with its own. */
@@ -104,17 +112,17 @@ public final class SqlCatalog {
     List<Referrer> found = new ArrayList<>();
     for (long oid : references.getOrDefault(table, List.of())) {
       TableDefinition child = (TableDefinition) holder(oid);
-      for (TableConstraint.ForeignKey key : child.foreignKeys()) if (key.oid() == oid) found.add(new Referrer(child, key));
+      for (TableConstraint each : child.constraints()) if (each instanceof TableConstraint.ForeignKey key && key.oid() == oid) found.add(new Referrer(child, key));
     }
     return found;
   }
 
   /** Those that the table's columns own. */
-  public List<SequenceDefinition> sequencesOf(long table) { return all(SequenceDefinition.class).stream().filter(each -> each.table() == table).toList(); }
+  public List<SequenceDefinition> sequencesOf(long table) { return all(SequenceDefinition.class, each -> each.table() == table); }
 
   /** Of the {@linkplain #holder holder}. Never null. */
   public ObjectTraits traits(long oid) {
-    Held held = objects.get(oid);
+    Held held = objects.getOrDefault(oid, null);
     return held == null ? ObjectTraits.NONE : held.traits;
   }
 
@@ -129,13 +137,15 @@ public final class SqlCatalog {
   }
 
   public SqlCatalog without(long oid) {
-    SqlCatalog changed = new SqlCatalog(new TreeMap<>(objects), new HashMap<>(oids), new HashMap<>(references), stored);
+    SqlCatalog changed = new SqlCatalog(new HashMap<>(kinds), objects.copy(), oids.copy(), references.copy(), stored);
+    changed.kinds.replaceAll((_, each) -> each.copy());
     if (object(oid) != null) changed.enter(object(oid), null);
     return changed;
   }
 
   /** @param held null removes the object */
   private void enter(CatalogObject object, Held held) {
+    kinds.computeIfAbsent(object.getClass(), _ -> byOid()).put(object.oid(), held == null ? null : object);
     enter(object.oid(), object instanceof ExtensionDefinition || object instanceof DatabaseDefinition ? null : new Name(object.schema(), object instanceof Relation ? object.name() : null), held);
     if (!(object instanceof TableDefinition table)) return;
     for (IndexDefinition index : table.indexes()) enter(index.oid(), index.hidden() ? null : new Name(table.schema(), index.name()), held);
@@ -144,12 +154,12 @@ public final class SqlCatalog {
       Set<Long> keys = new TreeSet<>(references.getOrDefault(key.parent(), List.of()));
       if (held == null) keys.remove(key.oid());
       else keys.add(key.oid());
-      references.compute(key.parent(), (_, _) -> keys.isEmpty() ? null : List.copyOf(keys));
+      references.put(key.parent(), keys.isEmpty() ? null : List.copyOf(keys));
     }
   }
 
   private void enter(long oid, Name name, Held held) {
-    objects.compute(oid, (_, _) -> held);
-    if (name != null) oids.compute(name, (_, _) -> held == null ? null : oid);
+    objects.put(oid, held);
+    if (name != null) oids.put(name, held == null ? null : oid);
   }
 }

@@ -36,7 +36,10 @@ public record TableDefinition(long oid, String schema, String name, List<ColumnD
 
   public TableConstraint.Key keyOf(IndexDefinition index) { return first(constraints(TableConstraint.Key.class), key -> key.index() == index.oid()); }
 
-  private static <T> T first(List<T> parts, Predicate<T> test) { return parts.stream().filter(test).findFirst().orElse(null); }
+  private static <T> T first(List<T> parts, Predicate<T> test) {
+    for (T part : parts) if (test.test(part)) return part;
+    return null;
+  }
 
   public List<IndexDefinition> visibleIndexes() { return indexes.stream().filter(index -> !index.hidden()).toList(); }
 

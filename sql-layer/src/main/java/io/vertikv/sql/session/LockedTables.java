@@ -38,8 +38,8 @@ final class LockedTables {
 
   /** The tables of the older catalog whose rows must be written in another way under the newer one. */
   static List<TableLayout> changed(SqlCatalog older, SqlCatalog newer) {
-    return older.all(TableDefinition.class).stream().filter(table -> !isSame(table, newer.table(table.oid()))
-        || !referringKeys(older, table).equals(referringKeys(newer, table))).map(TableDefinition::layout).toList();
+    return older.all(TableDefinition.class, table -> !isSame(table, newer.table(table.oid()))
+        || !referringKeys(older, table).equals(referringKeys(newer, table))).stream().map(TableDefinition::layout).toList();
   }
 
   private static boolean isSame(TableDefinition table, TableDefinition other) {
