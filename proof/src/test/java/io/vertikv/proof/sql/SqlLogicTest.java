@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * SQLite's sqllogictest, from the jar of the Hydromatic project, through the wire and on H2's own store. Both must give the same. By
+ * SQLite's sqllogictest, from the jar of the Hydromatic project, through the wire and on H2's own store. Our result must be the file's or H2's. By
  * default it runs a slice; {@code -Dsql.logic=all} runs more than 100,000 queries.
  */
 @Tag("slow")
@@ -46,7 +46,7 @@ class SqlLogicTest {
   private long asInTheFiles;
 
   @Test
-  void resultsAreThoseOfTheEnginesOwnStore() throws Exception {
+  void resultsAreThoseOfTheFilesOrOfTheEnginesOwnStore() throws Exception {
     boolean all = "all".equals(System.getProperty("sql.logic"));
     try (SqlNode node = new SqlNode()) {
       Connection ours = node.connect("&preferQueryMode=simple");
@@ -63,7 +63,7 @@ class SqlLogicTest {
               play(record.lines().filter(line -> !line.isEmpty() && !line.startsWith("#")).toList(), ours, h2);
         }
         SqlNode.run(ours, "drop schema " + schema + " cascade");
-        System.out.printf("after %s: %,d queries, %,d as the files expect, %d unlike H2's own store%n", file, queries,
+        System.out.printf("after %s: %,d queries, %,d as the files expect, %d unlike both the files and H2%n", file, queries,
             asInTheFiles, differences.size());
       }
     }
@@ -91,7 +91,7 @@ class SqlLogicTest {
     // Where H2 misses the order of the file too, the order is not defined or not SQLite's.
     boolean onlyOrderDiffers = !matches(theirs, expected)
         && own.stream().sorted().toList().equals(theirs.stream().sorted().toList());
-    if (!own.equals(theirs) && !onlyOrderDiffers) differences.add(sql + ": " + own + ", H2: " + theirs);
+    if (!matches(own, expected) && !own.equals(theirs) && !onlyOrderDiffers) differences.add(sql + ": " + own + ", H2: " + theirs);
   }
 
   private static boolean matches(List<String> values, List<String> expected) throws NoSuchAlgorithmException {

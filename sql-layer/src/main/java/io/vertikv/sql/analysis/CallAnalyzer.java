@@ -41,6 +41,7 @@ final class CallAnalyzer {
   }
 
   Term term(Expression.Call call) {
+    if (new H2Calls(terms, call).respelled() instanceof Expression respelled) return terms.term(respelled);
     List<Term> arguments = new ArrayList<>();
     List<String> names = new ArrayList<>();
     for (Expression argument : call.arguments()) {

@@ -8,6 +8,7 @@ import io.vertikv.sql.plan.Inputs;
 import io.vertikv.sql.plan.JoinedRows;
 import io.vertikv.sql.plan.Predicates;
 import io.vertikv.sql.plan.RowSource;
+import io.vertikv.sql.plan.SelectBlock;
 import io.vertikv.sql.plan.Term;
 import io.vertikv.sql.schema.ColumnDefinition;
 import io.vertikv.sql.schema.ColumnDefinition.Generation;
@@ -16,6 +17,7 @@ import io.vertikv.sql.schema.Privilege;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.text.Expression;
 import io.vertikv.sql.text.QuerySyntax;
+import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.RowLock;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,7 +47,7 @@ final class ChangeAnalyzer {
   RowSource insert(QuerySyntax.Insert insert) {
     RowSource rows = newRows(insert.rows(), outer);
     Action action = inserting(Term.TRUE, insert.rows(), rows.columns());
-    ChangePlan.Upsert upsert = insert.conflict() == null ? null : upsert(insert.conflict());
+    ChangePlan.Upsert upsert = insert.conflict() == null ? null : upsert(H2Leniency.replacing(insert.conflict(), table, positions(insert.rows(), rows.columns().size())));
     List<NameScope.Labelled> returned = returning(insert.returning(), FromAnalyzer.Part.NONE);
     return new ChangePlan(columns(returned), target, rows, List.of(action), upsert, false, terms(returned));
   }
@@ -56,7 +58,8 @@ final class ChangeAnalyzer {
     TermAnalyzer terms = new TermAnalyzer(all.within(outer));
     JoinedRows rows = all.rows().filtered(terms.condition(update.where(), "WHERE"));
     Action action = update.assignments() == null ? action(Term.TRUE, Kind.DELETE, List.of()) : updating(Term.TRUE, update.assignments(), terms);
-    return change(rows, List.of(action), false, returning(update.returning(), others));
+    Term limit = update.limit() == null ? null : analyzer.coercions.argument(new TermAnalyzer(outer).term(update.limit()), PgType.INT8, "LIMIT");
+    return change(rows, limit, List.of(action), false, returning(update.returning(), others));
   }
 
   RowSource merge(QuerySyntax.Merge merge) {
@@ -73,14 +76,14 @@ final class ChangeAnalyzer {
         actions.add(inserting(condition, when.inserted(), values.rows().getFirst()));
       else throw SqlState.SYNTAX_ERROR.error("MERGE inserts one row of VALUES");
     }
-    return change(rows, actions, true, returning(merge.returning(), FromAnalyzer.Part.NONE));
+    return change(rows, null, actions, true, returning(merge.returning(), FromAnalyzer.Part.NONE));
   }
 
-  private RowSource change(JoinedRows rows, List<Action> actions, boolean once, List<NameScope.Labelled> returned) {
+  private RowSource change(JoinedRows rows, Term limit, List<Action> actions, boolean once, List<NameScope.Labelled> returned) {
     Inputs needed = Inputs.of(terms(returned)).and(target.handle().inputs());
     for (Action action : actions) needed = needed.and(action.condition().inputs()).and(Inputs.of(action.values()));
     List<Term.Variable> read = rows.variablesOf(needed);
-    return new ChangePlan(columns(returned), target, rows.select(read, read), actions, null, once, terms(returned));
+    return new ChangePlan(columns(returned), target, rows.select(read, read, new SelectBlock.Arrangement(List.of(), List.of(), limit, false, null)), actions, null, once, terms(returned));
   }
 
   private Action action(Term condition, Kind kind, List<Term> values) {

@@ -23,6 +23,7 @@ final class Coercions {
   private static final Conversion UNCHANGED = new Conversion(Coercion.IMPLICIT, null);
   private static final Pattern MOMENT = Pattern.compile("(?i)now|today|tomorrow|yesterday");
 
+  final H2Leniency leniency = new H2Leniency();
   private final StatementScope scope;
   private final ColumnType[] parameters;
 
@@ -57,6 +58,7 @@ final class Coercions {
 
   Term implicit(Term term, ColumnType type) {
     if (isImplicit(term.type(), type)) return converted(term, type, false);
+    if (isLenient(term, type)) return lenient(term, type);
     throw SqlState.CANNOT_COERCE.error("could not convert type " + term.type().sqlName() + " to " + type.sqlName());
   }
 
@@ -68,13 +70,19 @@ final class Coercions {
 
   Term assigned(Term term, ColumnType type, String column) {
     if (allows(term.type(), type, Coercion.ASSIGNMENT)) return converted(term, type, false);
+    if (isLenient(term, type)) return lenient(term, type);
     throw SqlState.DATATYPE_MISMATCH.error("column \"" + column + "\" is of type " + type.sqlName() + " but expression is of type " + term.type().sqlName());
   }
 
   Term argument(Term term, PgType type, String construct) {
     if (allows(term.type(), type.single(), Coercion.ASSIGNMENT)) return converted(term, type.single(), false);
+    if (isLenient(term, type.single())) return lenient(term, type.single());
     throw SqlState.DATATYPE_MISMATCH.error("argument of " + construct + " must be type " + type.sqlName() + ", not type " + term.type().sqlName());
   }
+
+  private boolean isLenient(Term term, ColumnType type) { return leniency.converts(term) && allows(term.type(), type, Coercion.EXPLICIT); }
+
+  private Term lenient(Term term, ColumnType type) { return converted(explicit(term, type.plain()), type, false); }
 
   private Term converted(Term term, ColumnType type, boolean explicit) {
     Term value = isUnknown(term) ? typed(term, type.plain()) : term;
@@ -101,6 +109,10 @@ final class Coercions {
     }
     if (!(unknown instanceof Term.Constant(_, Object text))) return cast(unknown, PgType.TEXT.single(), false, null);
     if (text == null) return new Term.Constant(type, null);
+    if (text instanceof byte[]) {
+      if (!type.is(PgType.BYTEA)) throw SqlError.unsupported("a bit string");
+      return new Term.Constant(type, text);
+    }
     // A plan may run again on another day.
     if (category(type) == 'D' && MOMENT.matcher((String) text).find()) return new Term.Constant(PgType.TEXT.single(), text);
     if (!namesObjects(type)) return new Term.Constant(type, scope.decoded(TextForm.read(type, (String) text, scope.zone())));
@@ -149,6 +161,7 @@ final class Coercions {
 
   ColumnType common(List<? extends Term> terms, String construct) {
     ColumnType type = common(terms.stream().map(Term::type).toList());
+    if (type == null) type = common(leniency.looseTypes(terms));
     if (type != null) return type;
     throw SqlState.DATATYPE_MISMATCH.error(construct + terms.stream().filter(term -> !isUnknown(term)).map(term -> term.type().sqlName()).distinct()
         .collect(Collectors.joining(" and ", " types ", " cannot be matched")));

@@ -49,7 +49,8 @@ final class Comparisons {
   List<Term> operands(String symbol, Term left, Term right) {
     if (left.type().is(PgType.JSON) && right.type().is(PgType.JSON) && (left.type().equals(ColumnType.EITHER_JSON) || right.type().equals(ColumnType.EITHER_JSON)))
       return List.of(coercions.explicit(left, PgType.JSONB.single()), coercions.explicit(right, PgType.JSONB.single()));
-    return coercions.implicit(List.of(left, right), comparedAs(symbol, left.type(), right.type()));
+    List<ColumnType> types = coercions.leniency.compared(left, right);
+    return coercions.implicit(List.of(left, right), comparedAs(symbol, types.getFirst(), types.getLast()));
   }
 
   Term operator(String symbol, Term left, Term right) {

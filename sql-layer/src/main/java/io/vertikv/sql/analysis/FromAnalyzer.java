@@ -114,6 +114,8 @@ final class FromAnalyzer {
     if (common != null) return range(common, name.getLast(), table.alias(), NameScope.labelled(common.columns()), null);
     ViewDefinition.Use use = outer.view == null ? null : outer.view.uses().stream().filter(each -> each.written().equals(name)).findAny().orElse(null);
     Relation relation = use == null ? null : analyzer.scope.catalog().relation(use.oid());
+    if (relation == null && name.equals(List.of("dual")) && (outer.view != null || analyzer.scope.relation(name) == null))
+      return range(RowSource.ONE_ROW, "dual", table.alias(), List.of(), null);
     if (relation == null) relation = analyzer.scope.existingRelation(name);
     String alias = table.alias() == null ? name.getLast() : table.alias().name();
     analyzer.rights.add(new StatementAnalyzer.Right(Privilege.SELECT, relation, outer.view));
@@ -122,8 +124,8 @@ final class FromAnalyzer {
     if (relation instanceof ViewDefinition view) analyzer.scope.hold(SqlValues.bytes(view.query()));
     RowSource source = switch (relation) {
       case TableDefinition stored -> stored(stored, lockOf(alias));
-      case ViewDefinition view -> new QueryAnalyzer(new NameScope(analyzer, view))
-          .typed(locked(new TokenReader(SqlLexer.tokens(view.query())).whole(QueryParser::query), alias));
+      case ViewDefinition view -> analyzer.coercions.leniency.during(true, () -> new QueryAnalyzer(new NameScope(analyzer, view))
+          .typed(locked(new TokenReader(SqlLexer.tokens(view.query())).whole(QueryParser::query), alias)));
       default -> new RowSource.Listed(analyzer.variables(relation), relation);
     };
     if (outer.view == null) analyzer.mention(table, relation, source.columns());

@@ -15,6 +15,7 @@ import io.vertikv.sql.type.PgType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -34,6 +35,8 @@ final class NameScope {
   /** Each call is one more reference. */
   final Map<String, Supplier<RowSource>> commonTables = new HashMap<>();
 
+  /** H2 lets HAVING and QUALIFY name the outputs. */
+  List<Labelled> outputs = List.of();
   private final NameScope outer;
 
   NameScope(StatementAnalyzer analyzer, ViewDefinition view) { this(analyzer, view, null, List.of(), List.of()); }
@@ -56,16 +59,24 @@ final class NameScope {
     return outer == null ? null : outer.commonTable(name);
   }
 
+  /** Of this level or one around it; null if there is none. */
+  Term column(String name) {
+    Term found = find(columns, name);
+    return found != null || outer == null ? found : outer.column(name);
+  }
+
   Term resolve(List<String> name) {
     List<String> table = name.subList(0, name.size() - 1);
-    Term found = table.isEmpty() ? null : find(existingRange(table).columns, name.getLast());
-    for (NameScope level = this; table.isEmpty() && found == null && level != null; level = level.outer) found = find(level.columns, name.getLast());
+    Term found = table.isEmpty() ? column(name.getLast()) : find(existingRange(table).columns, name.getLast());
     if (found != null) return found;
     if (range(name) != null) return wholeRow(name);
     Range range = !table.isEmpty() ? range(table) : ranges.stream().filter(each -> each.relation != null).findFirst().orElse(null);
     if (range != null && range.relation != null && name.getLast().equals("tableoid"))
       return ifPresent(range, new Term.Constant(PgType.OID.single(), range.relation.oid()));
     if (name.getLast().matches("ctid|[xc]m(in|ax)")) throw SqlError.unsupported("the system column " + name.getLast());
+    if (table.isEmpty() && find(outputs, name.getLast()) instanceof Term output) return output;
+    List<Range> unstored = (table.isEmpty() ? ranges : List.of(existingRange(table))).stream().filter(each -> each.relation == null).toList();
+    if (H2Leniency.column(name, unstored.size() == 1 ? unstored.getFirst().columns : List.of()) instanceof Term own) return own;
     throw SqlState.UNDEFINED_COLUMN.error("column " + (table.isEmpty() ? Tokens.quoted(name.getLast()) : String.join(".", name)) + " does not exist");
   }
 
@@ -99,6 +110,7 @@ final class NameScope {
 
   private Range existingRange(List<String> name) {
     Range range = range(name);
+    if (range == null && name.getLast().matches("SYSTEM_RANGE|UNNEST")) range = range(List.of(name.getLast().toLowerCase(Locale.ROOT)));
     if (range == null) throw SqlState.UNDEFINED_TABLE.error("missing FROM-clause entry for table \"" + name.getLast() + "\"");
     return range;
   }

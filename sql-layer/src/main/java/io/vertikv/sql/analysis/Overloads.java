@@ -36,11 +36,13 @@ final class Overloads {
   private final String name;
   private final List<Term> arguments;
   private final List<String> names;
-  private final List<ColumnType> types;
+  private final List<SqlFunction> fallbacks;
+  private List<ColumnType> types;
 
   private Overloads(StatementAnalyzer analyzer, String name, List<Term> arguments, List<String> names) {
     coercions = analyzer.coercions;
     functions = analyzer.scope.engine().functions().named(name);
+    fallbacks = analyzer.scope.engine().functions().fallbacks(name);
     this.name = name;
     this.arguments = arguments;
     this.names = names;
@@ -65,14 +67,28 @@ final class Overloads {
     return types.stream().map(ColumnType::sqlName).collect(Collectors.joining(", ", name + "(", ")"));
   }
 
-  private Candidate choose() {
-    if (functions.isEmpty() && MissingFunctions.includes(name)) throw SqlError.unsupported(signature(name, types));
-    List<Candidate> left = new ArrayList<>();
-    for (SqlFunction function : functions) {
-      Candidate candidate = candidate(function, types);
-      if (candidate != null) left.add(candidate);
+  private List<Candidate> candidates(List<SqlFunction> among) {
+    List<Candidate> found = new ArrayList<>();
+    for (SqlFunction function : among) if (candidate(function, types) instanceof Candidate candidate) found.add(candidate);
+    return found;
+  }
+
+  /** Where PostgreSQL has none. It may take the arguments for other types. */
+  private List<Candidate> lenientCandidates() {
+    List<ColumnType> given = types;
+    for (List<ColumnType> tried : QueryStages.both(List.of(given), coercions.leniency.otherTypes(name, arguments))) {
+      types = tried;
+      List<Candidate> found = candidates(functions);
+      if (found.isEmpty()) found = candidates(fallbacks);
+      if (!found.isEmpty()) return found;
     }
-    if (left.isEmpty()) throw undefined(name, types);
+    throw undefined(name, given);
+  }
+
+  private Candidate choose() {
+    if (functions.isEmpty() && fallbacks.isEmpty() && MissingFunctions.includes(name)) throw SqlError.unsupported(signature(name, types));
+    List<Candidate> left = candidates(functions);
+    if (left.isEmpty()) left = lenientCandidates();
     List<ColumnType> known = types.stream().filter(type -> !type.is(PgType.UNKNOWN))
         .map(type -> type.equals(ColumnType.EITHER_JSON) ? PgType.JSONB.single() : type.plain()).distinct().toList();
     if (isOperator(name) && known.size() == 1)
@@ -168,6 +184,7 @@ final class Overloads {
       int given = i < parameters.size() ? chosen.positions.indexOf(i) : i;
       Term value = given < 0 ? new Term.Constant(PgType.UNKNOWN.single(), parameter.byDefault()) : arguments.get(given);
       boolean stays = parameter.type().is(PgType.ANY) || (parameter.type().element() == PgType.ANYELEMENT && !Coercions.isUnknown(value));
+      if (!stays && given >= 0 && !types.get(given).equals(value.type())) value = coercions.explicit(value, actual(parameter.type(), chosen.element));
       values.add(stays ? coercions.known(value) : coercions.implicit(value, actual(parameter.type(), chosen.element)));
     }
     boolean isPartOfEither = chosen.function.result().is(PgType.JSON) && isOperator(name) && types.contains(ColumnType.EITHER_JSON);

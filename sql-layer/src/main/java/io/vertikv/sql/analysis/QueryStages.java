@@ -134,7 +134,7 @@ final class QueryStages {
       if (term instanceof Applied) return null;
       for (Term.Variable column : term.inputs().variables()) {
         if (!local.contains(column) || keys.containsKey(column)) continue;
-        if (!determined.contains(column))
+        if (!determined.contains(column) && !analyzer.coercions.leniency.allowsUngrouped())
           throw SqlState.GROUPING_ERROR.error("column \"" + column.name() + "\" must appear in the GROUP BY clause or be used in an aggregate function");
         keys.put(column, column);
         analyzer.note(meanings -> meanings.determined.add(column));

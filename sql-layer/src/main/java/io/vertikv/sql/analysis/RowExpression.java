@@ -28,11 +28,19 @@ import java.util.function.LongFunction;
  */
 public record RowExpression(Term term, List<Term.Variable> row, int slots) {
   public static RowExpression of(StatementScope scope, Relation table, String text, ColumnType assignedTo) {
-    return of(scope, table, new TokenReader(SqlLexer.tokens(text)).whole(ExpressionParser::expression), assignedTo);
+    return of(scope, table, new TokenReader(SqlLexer.tokens(text)).whole(ExpressionParser::expression), assignedTo, true);
   }
 
   public static RowExpression of(StatementScope scope, Relation table, Expression expression, ColumnType assignedTo) {
+    return of(scope, table, expression, assignedTo, false);
+  }
+
+  private static RowExpression of(StatementScope scope, Relation table, Expression expression, ColumnType assignedTo, boolean stored) {
     StatementAnalyzer analyzer = new StatementAnalyzer(scope);
+    return analyzer.coercions.leniency.during(stored, () -> analyze(analyzer, table, expression, assignedTo));
+  }
+
+  private static RowExpression analyze(StatementAnalyzer analyzer, Relation table, Expression expression, ColumnType assignedTo) {
     List<Term.Variable> row = analyzer.variables(table);
     NameScope.Range range = new NameScope.Range(table.name(), NameScope.labelled(row), null, table);
     Term term = new TermAnalyzer(new NameScope(analyzer, null).inner(List.of(range), range.columns())).term(expression);

@@ -45,7 +45,10 @@ final class SelectAnalyzer {
   /** Literals and parameters among the outputs may still lack a type. */
   RowSource rows() {
     Term where = new TermAnalyzer(names).condition(select.where(), "WHERE");
+    names.outputs = targets;
     Term having = terms.condition(select.having(), "HAVING");
+    Term qualify = terms.condition(select.qualify(), "QUALIFY");
+    names.outputs = List.of();
     List<SortTerm> order = tail.order().stream().map(key -> new SortTerm(key(key.expression(), false), key.descending(), key.nullsFirst())).toList();
     List<Term> distinct = distinct(order);
     if (select.distinct() != null && !select.distinct().isEmpty())
@@ -54,7 +57,9 @@ final class SelectAnalyzer {
     Arrangement arrangement = new Arrangement(distinct, order, count(tail.limit(), "LIMIT"), tail.withTies(), count(tail.offset(), "OFFSET")).withEach(stages::ofGroup);
     List<Term> outputs = targets.stream().map(target -> stages.ofGroup(target.term())).toList();
     Inputs needed = Inputs.of(outputs);
-    JoinedRows rows = stages.rows(where, having, needed.and(Inputs.of(arrangement.keys())));
+    qualify = stages.ofGroup(qualify);
+    JoinedRows rows = stages.rows(where, having, needed.and(qualify.inputs()).and(Inputs.of(arrangement.keys())));
+    if (select.qualify() != null) rows = rows.filtered(qualify);
     List<Term.Variable> columns = targets.stream().map(target -> analyzer.variable(target.name(), target.term().type())).toList();
     if (stages.hasSets() && select.distinct() != null && !select.distinct().isEmpty()) throw SqlError.unsupported("DISTINCT ON with a function that returns a set");
     boolean isCostly = needed.isVolatile() || ((needed.hasSubquery() || stages.hasSets()) && arrangement.isLimited());

@@ -76,10 +76,11 @@ public final class StatementAnalyzer {
         analyzer.rights, analyzer.slots);
   }
 
-  public static View view(StatementScope scope, List<SqlToken> query) {
+  /** @param stored it comes from the catalog, so H2 may have written it */
+  public static View view(StatementScope scope, List<SqlToken> query, boolean stored) {
     if (DataStatements.parse(query).locks()) throw SqlError.unsupported("a view that locks rows");
     StatementAnalyzer analyzer = new StatementAnalyzer(scope);
-    RowSource rows = new QueryAnalyzer(new NameScope(analyzer, null)).typed(new TokenReader(query).whole(QueryParser::query));
+    RowSource rows = analyzer.coercions.leniency.during(stored, () -> new QueryAnalyzer(new NameScope(analyzer, null)).typed(new TokenReader(query).whole(QueryParser::query)));
     Map<List<String>, ViewDefinition.Use> uses = new LinkedHashMap<>();
     for (Mention each : analyzer.mentions) {
       ViewDefinition.Use use = uses.computeIfAbsent(each.name.name(), name -> new ViewDefinition.Use(name, each.relation.oid(), new TreeMap<>(), new TreeSet<>()));

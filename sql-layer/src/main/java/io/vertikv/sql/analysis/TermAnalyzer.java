@@ -59,7 +59,7 @@ final class TermAnalyzer {
     analyzer.step();
     int slots = analyzer.slots();
     Term term = switch (expression) {
-      case Expression.Literal(PgType type, Object value) -> new Term.Constant(type.single(), value);
+      case Expression.Literal(PgType type, Object value) -> coercions.leniency.literal(type, value);
       case Expression.Parameter(int number) -> coercions.parameter(number - 1);
       case Expression.Name(List<String> parts) -> names.resolve(parts);
       case Expression.Star(List<String> table) -> names.wholeRow(table);

@@ -68,7 +68,7 @@ public final class ViewText {
     analyzer = new StatementAnalyzer(scope);
     analyzer.meanings = meanings;
     syntax = new TokenReader(SqlLexer.tokens(view.query())).whole(QueryParser::query);
-    new QueryAnalyzer(new NameScope(analyzer, view)).typed(syntax);
+    analyzer.coercions.leniency.during(true, () -> new QueryAnalyzer(new NameScope(analyzer, view)).typed(syntax));
   }
 
   /** As {@code pg_get_viewdef}. */
@@ -153,6 +153,7 @@ public final class ViewText {
       text.append(i == 0 ? " " : value.startsWith(BREAK) ? "," : "," + BREAK + "    ").append(value).append(isImplied ? "" : " AS " + quotedIfNeeded(label));
     }
     if (!select.from().isEmpty()) text.append(BREAK + "   FROM ").append(each(select.from(), "," + BREAK + "    ", this::from));
+    if (select.qualify() != null) throw SqlError.unsupported("the text of QUALIFY");
     text.append(clause("  WHERE", text(select.where()))).append(clause("  GROUP BY", groups(select.groupingSets()))).append(clause(" HAVING", text(select.having())));
     text.append(clause("  WINDOW", each(select.windows().entrySet().stream().filter(each -> isUsed(each.getValue())).toList(), ", ", each -> quotedIfNeeded(each.getKey()) + " AS (" + window(each.getValue()) + ")")));
     text.append(tail.get());

@@ -1,5 +1,6 @@
 package io.vertikv.sql.ddl;
 
+import io.vertikv.sql.analysis.RowExpression;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.runtime.StatementScope;
@@ -10,6 +11,7 @@ import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.table.StoredFields;
+import io.vertikv.sql.text.ExpressionParser;
 import io.vertikv.sql.text.SqlLexer;
 import io.vertikv.sql.text.SqlToken;
 import io.vertikv.sql.text.TokenReader;
@@ -34,6 +36,7 @@ final class ColumnRetyping {
     if (!CatalogChange.column(old, column.name()).type().equals(column.type())) throw SqlError.unsupported("changing the type of a column twice");
     List<SqlToken> using = in.skip("using") ? in.rest() : SqlLexer.tokens(Tokens.quoted(column.name()));
     boolean inPlace = keepsFields(column.type(), type) && isOnlyCast(new TokenReader(using), column, type);
+    requireValid(change.scope(), old, using, type);
     if (!inPlace) change.work(table.oid()).compute(column.number(), change.scope().engine().formula(change.scope(), old, Tokens.sql(using), type));
     requireUnused(change, table, column);
     for (IndexDefinition index : table.indexes()) {
@@ -79,7 +82,11 @@ final class ColumnRetyping {
   private static void renewDependents(CatalogChange change, TableDefinition table, ColumnDefinition column, boolean inPlace) {
     StatementScope scope = change.scope();
     StoredExpressions.rewriting(change, table,
-        (text, type) -> text != null && (text.equals(column.expression()) || StoredExpressions.usesColumn(scope, table, text, type, column.name()))).forEach(Runnable::run);
+        (text, type) -> {
+          boolean depends = text != null && (text.equals(column.expression()) || StoredExpressions.usesColumn(scope, table, text, type, column.name()));
+          if (depends) requireValid(scope, table, SqlLexer.tokens(text), type);
+          return depends;
+        }).forEach(Runnable::run);
     if (inPlace) return;
     for (TableConstraint.Check check : table.constraints(TableConstraint.Check.class))
       if (StoredExpressions.usesColumn(scope, table, check.expression(), PgType.BOOL.single(), column.name())) change.work(table.oid()).check(check.oid());
@@ -94,5 +101,10 @@ final class ColumnRetyping {
     change.scope().require(Privilege.REFERENCES, change.table(key.parent()), null);
     ForeignKeyClause.requireComparable(change.scope(), child, key);
     change.work(child.oid()).check(key.oid());
+  }
+
+  /** By PostgreSQL's rules. The analysis of a stored text allows more casts. */
+  private static void requireValid(StatementScope scope, TableDefinition table, List<SqlToken> expression, ColumnType type) {
+    RowExpression.of(scope, table, new TokenReader(expression).whole(ExpressionParser::expression), type);
   }
 }

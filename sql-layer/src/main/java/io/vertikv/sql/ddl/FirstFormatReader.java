@@ -17,6 +17,7 @@ import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.schema.ViewDefinition;
 import io.vertikv.sql.store.CatalogEntry;
 import io.vertikv.sql.store.StoredCatalog;
+import io.vertikv.sql.text.H2Syntax;
 import io.vertikv.sql.text.SqlLexer;
 import io.vertikv.sql.text.SqlToken;
 import io.vertikv.sql.text.TokenReader;
@@ -95,7 +96,7 @@ final class FirstFormatReader {
     List<ViewDefinition.Use> named = new ArrayList<>();
     ViewDefinition analysed;
     try {
-    List<SqlToken> query = SqlLexer.tokens(view.query());
+    List<SqlToken> query = H2Syntax.unambiguous(SqlLexer.tokens(view.query()));
     Tokens.visit(query, (list, at) -> {
       Relation used = Tokens.has(list, at + 1, ".") ? scope.catalog().relation(list.get(at).text(), Tokens.at(list, at + 2).text()) : null;
       if (used == null) return;
@@ -103,7 +104,7 @@ final class FirstFormatReader {
       Map<Integer, String> columns = used.columns().stream().collect(Collectors.toMap(ColumnDefinition::number, ColumnDefinition::name));
       named.add(new ViewDefinition.Use(List.of(used.schema(), used.name()), used.oid(), columns, columns.keySet()));
     });
-      analysed = ViewStatements.define(scope, view.oid(), view.schema(), view.name(), StoredExpressions.columnNames(view), query);
+      analysed = ViewStatements.define(scope, view.oid(), view.schema(), view.name(), StoredExpressions.columnNames(view), query, true);
     } catch (SqlError failure) {
       scope.check();
       LOG.warn("the view {}.{} cannot be used, and must be dropped and created again: {}", view.schema(), view.name(), failure.getMessage());
@@ -161,11 +162,11 @@ final class FirstFormatReader {
     if (in.skip("invisible") || ignored < tokens.size())
       LOG.warn("INVISIBLE, ON UPDATE and DEFAULT ON NULL have no effect on the column {}.{}", table.place().name(), column.name());
     if (in.atEnd()) return column;
-    if (in.skip("default")) return column.withExpression(Tokens.sql(in.rest()));
+    if (in.skip("default")) return column.withExpression(Tokens.sql(H2Syntax.unambiguous(in.rest())));
     in.expect("generated");
     ColumnDefinition.Generation generation = ColumnClause.identityKind(in);
     in.expect("as");
-    if (!in.skip("identity")) return column.withGeneration(ColumnDefinition.Generation.STORED, 0).withExpression(Tokens.sql(in.rest()));
+    if (!in.skip("identity")) return column.withGeneration(ColumnDefinition.Generation.STORED, 0).withExpression(Tokens.sql(H2Syntax.unambiguous(in.rest())));
     CatalogObject sequence = objects.compute(place(CatalogEntry.Kind.SEQUENCE, nameAfter("sequence", in)),
         (_, free) -> ((SequenceDefinition) free).ownedBy(oid, number));
     return column.withGeneration(generation, sequence.oid());
@@ -202,7 +203,7 @@ final class FirstFormatReader {
     String name = entry.place().name();
     nameAfter("constraint", in);
     comment(in, table.oid(), oid);
-    if (in.skip("check")) return table.with(new TableConstraint.Check(oid, name, Tokens.sql(in.next().inner()), true));
+    if (in.skip("check")) return table.with(new TableConstraint.Check(oid, name, Tokens.sql(H2Syntax.unambiguous(in.next().inner())), true));
     boolean primary = in.has("primary");
     while (!in.peek().isGroup()) in.next();
     List<Integer> columns = columns(table, in);

@@ -39,7 +39,7 @@ final class ViewStatements {
     boolean isNew = !replaces || change.catalog().oidOf(schema, name.getLast()) == 0;
     if (isNew && !ObjectNames.claim(change, schema, name.getLast(), ifNotExists)) return;
     long oid = isNew ? change.newOid() : ObjectNames.find(change, "view", List.of(schema, name.getLast()), false);
-    ViewDefinition view = define(change.scope(), oid, schema, name.getLast(), columns, query);
+    ViewDefinition view = define(change.scope(), oid, schema, name.getLast(), columns, query, false);
     if (isNew) change.create(view);
     else replace(change, view);
   }
@@ -54,8 +54,8 @@ final class ViewStatements {
     return query;
   }
 
-  static ViewDefinition define(StatementScope scope, long oid, String schema, String name, List<String> columns, List<SqlToken> query) {
-    var analysed = StatementAnalyzer.view(scope, query);
+  static ViewDefinition define(StatementScope scope, long oid, String schema, String name, List<String> columns, List<SqlToken> query, boolean stored) {
+    var analysed = StatementAnalyzer.view(scope, query, stored);
     return new ViewDefinition(oid, schema, name, columns(analysed.columns(), columns), Tokens.sql(query), List.copyOf(analysed.uses()));
   }
 

@@ -40,6 +40,7 @@ public final class FunctionTable {
   public record Conversion(Coercion coercion, SqlFunction function) {}
 
   private final Map<String, List<SqlFunction>> functions = new HashMap<>();
+  private final Map<String, List<SqlFunction>> fallbacks = new HashMap<>();
   private final Map<PgType, Map<PgType, Conversion>> casts = new EnumMap<>(PgType.class);
 
   public void add(String signature, Function<CallArguments, Object> body) { add(parse(signature, SqlFunction.Kind.SCALAR, body)); }
@@ -59,6 +60,14 @@ public final class FunctionTable {
     casts.computeIfAbsent(cast.parameters().getFirst().type().element(), _ -> new EnumMap<>(PgType.class))
         .put(cast.result().element(), new Conversion(coercion, body == null ? null : cast));
   }
+
+  /** One that PostgreSQL lacks. It is chosen only if none of the others takes the arguments. */
+  public void addFallback(String signature, Function<CallArguments, Object> body) {
+    SqlFunction function = parse(signature, SqlFunction.Kind.SCALAR, body);
+    fallbacks.computeIfAbsent(function.name(), _ -> new ArrayList<>()).add(function);
+  }
+
+  public List<SqlFunction> fallbacks(String name) { return fallbacks.getOrDefault(name, List.of()); }
 
   public List<SqlFunction> named(String name) { return functions.getOrDefault(name, List.of()); }
 

@@ -5,6 +5,7 @@ import io.vertikv.sql.function.json.JsonFunctions;
 import io.vertikv.sql.function.number.NumberFunctions;
 import io.vertikv.sql.function.text.TextFunctions;
 import io.vertikv.sql.function.time.TimeFunctions;
+import io.vertikv.sql.h2.H2Functions;
 import io.vertikv.sql.runtime.FunctionTable;
 import io.vertikv.sql.system.SystemTables;
 import io.vertikv.sql.table.Sequences;
@@ -32,6 +33,7 @@ public final class BuiltIns {
     SystemTables.register(table);
 
     SessionFunctions.addTo(table);
+    H2Functions.addTo(table);
     return table;
   }
 }

@@ -11,8 +11,8 @@ import java.util.Set;
 
 /** Reads calls of functions and aggregates, and windows. */
 final class CallParser {
-  /** pg_dump names the schema public for the functions of extensions. */
-  private static final Set<String> SCHEMAS = Set.of("pg_catalog", "information_schema", "public");
+  /** pg_dump names the schema public for the functions of extensions, and format 1 of the catalog pg_functions. */
+  private static final Set<String> SCHEMAS = Set.of("pg_catalog", "information_schema", "public", "pg_functions");
   private static final Set<String> CASE_FUNCTIONS = Set.of("upper", "lower", "initcap");
   private static final Set<String> FRAME_UNITS = Set.of("rows", "range", "groups");
   private static final Set<String> DIRECTIONS = Set.of("preceding", "following");
@@ -22,8 +22,16 @@ final class CallParser {
   /** @param in at the arguments @param isKeyword the name has neither quotes nor a schema */
   static Expression read(List<String> parts, boolean isKeyword, TokenReader in) {
     String name = SCHEMAS.contains(parts.getFirst()) ? parts.getLast() : String.join(".", parts);
+    H2Arguments.requireAllowed(name);
     return switch (name) {
-      case "coalesce", "nullif", "greatest", "least", "row", "grouping" -> new Expression.Special(name, in.inside(ExpressionParser::expressions));
+      case "convert" -> Tokens.split(in.peek().inner(), ",").size() == 2 ? in.inside(H2Arguments::conversion) : plain(name, in);
+      case "char" -> plain(isKeyword ? "chr" : name, in);
+      case "greatest", "least" -> {
+        List<Expression> operands = in.inside(ExpressionParser::expressions);
+        in.skip("ignore", "nulls");
+        yield new Expression.Special(name, operands);
+      }
+      case "coalesce", "nullif", "row", "grouping" -> new Expression.Special(name, in.inside(ExpressionParser::expressions));
       case "exists" -> Expression.special(name, new Expression.Subquery(in.inside(QueryParser::query)));
       case "extract" -> isKeyword ? in.inside(CallParser::extract) : plain(name, in);
       case "position" -> isKeyword ? in.inside(CallParser::position) : plain(name, in);
@@ -76,7 +84,7 @@ final class CallParser {
   private static Expression plain(String name, TokenReader in) {
     // There they would leave all but ASCII as it is.
     if (CASE_FUNCTIONS.contains(name) && Tokens.count(in.peek().inner(), token -> token.is("collate")) > 0) throw SqlError.unsupported(name + " in another collation");
-    TokenReader inner = new TokenReader(in.next().inner());
+    TokenReader inner = new TokenReader(H2Arguments.plain(name, in.next().inner()));
     boolean distinct = !inner.skip("all") && inner.skip("distinct");
     List<Expression> arguments = inner.skip("*") || inner.atEnd() ? List.of() : inner.list(CallParser::argument);
     List<QuerySyntax.Order> order = inner.whole(QueryParser::order);

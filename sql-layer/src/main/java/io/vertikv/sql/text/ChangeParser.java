@@ -20,21 +20,22 @@ final class ChangeParser {
     if (!verb.equals("update")) in.expect(verb.equals("delete") ? "from" : "into");
     in.skip("only");
     List<SqlToken> name = in.qualifiedName();
-    boolean aliased = in.skip("as") || (Keywords.isPlainName(in.peek()) && !in.peek().isOneOf(AFTER_TABLE));
+    boolean aliased = in.skip("as") || (Keywords.isPlainName(in.peek()) && !in.peek().isOneOf(AFTER_TABLE) && !(in.has("key") && in.peek(1).isGroup()));
     QuerySyntax.Table table = new QuerySyntax.Table(name, aliased ? new QuerySyntax.Alias(in.name(), List.of()) : null);
     return switch (verb) {
       case "insert" -> new QuerySyntax.Insert(table, newRows(in), in.skip("on", "conflict") ? conflict(in) : null, returning(in));
-      case "update" -> new QuerySyntax.Update(table, assignments(in), from(in, "from"), QueryParser.where(in), returning(in));
-      case "delete" -> new QuerySyntax.Update(table, null, from(in, "using"), QueryParser.where(in), returning(in));
+      case "update" -> new QuerySyntax.Update(table, assignments(in), from(in, "from"), QueryParser.where(in), H2Syntax.limit(in), returning(in));
+      case "delete" -> new QuerySyntax.Update(table, null, from(in, "using"), QueryParser.where(in), H2Syntax.limit(in), returning(in));
       default -> merge(table, in);
     };
   }
 
   private static List<QuerySyntax.From> from(TokenReader in, String word) { return in.skip(word) ? in.list(FromParser::read) : List.of(); }
 
-  private static List<QuerySyntax.Target> returning(TokenReader in) { return in.skip("returning") ? in.list(QueryParser::target) : List.of(); }
+  static List<QuerySyntax.Target> returning(TokenReader in) { return in.skip("returning") ? in.list(QueryParser::target) : List.of(); }
 
   private static QuerySyntax.NewRows newRows(TokenReader in) {
+    if (in.has("set")) return H2Syntax.assigned(assignments(in));
     List<String> columns = in.peek().isGroup() && !QueryParser.isQuery(in.peek()) ? in.names() : List.of();
     String overriding = in.skip("overriding", "system", "value") ? "system" : in.skip("overriding", "user", "value") ? "user" : null;
     return new QuerySyntax.NewRows(columns, overriding, in.skip("default", "values") ? new QuerySyntax.Values(List.of(List.of())) : QueryParser.query(in));
@@ -64,7 +65,7 @@ final class ChangeParser {
   }
 
   private static QuerySyntax merge(QuerySyntax.Table table, TokenReader in) {
-    in.expect("using");
+    if (!in.skip("using")) return H2Syntax.mergeByKey(table, in);
     QuerySyntax.From source = FromParser.read(in);
     in.expect("on");
     Expression on = expression(in);

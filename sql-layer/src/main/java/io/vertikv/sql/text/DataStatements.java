@@ -24,7 +24,7 @@ public final class DataStatements {
   }
 
   public static SqlStatement.Data parse(List<SqlToken> tokens) {
-    TokenReader in = new TokenReader(tokens);
+    TokenReader in = new TokenReader(H2Syntax.withChangedRows(tokens));
     boolean explains = in.skip("explain");
     boolean runs = !explains || explainOptions(in);
     QuerySyntax syntax = in.whole(QueryParser::statement);

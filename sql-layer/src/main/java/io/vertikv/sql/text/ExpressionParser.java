@@ -5,6 +5,7 @@ import static io.vertikv.sql.text.Expression.operator;
 import static io.vertikv.sql.text.Expression.special;
 
 import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.type.PgType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,8 +37,13 @@ public final class ExpressionParser {
   /** All that is left, which may be none. */
   public static List<Expression> expressions(TokenReader in) { return in.atEnd() ? List.of() : in.list(ExpressionParser::expression); }
 
-  private Expression above(Level floor) {
-    Expression left = prefixed();
+  /** The rest of an expression whose first operand was read. */
+  static Expression after(Expression first, TokenReader in) { return new ExpressionParser(in).above(Level.NONE, first); }
+
+  private Expression above(Level floor) { return above(floor, prefixed()); }
+
+  private Expression above(Level floor, Expression first) {
+    Expression left = first;
     for (Level level = level(); level.compareTo(floor) > 0; level = level()) {
       left = switch (level) {
         case OR, AND -> junction(left, level);
@@ -105,6 +111,10 @@ public final class ExpressionParser {
     if (!in.skip("is")) return special(in.next().is("isnull") ? "is null" : "is not null", left);
     boolean not = in.skip("not");
     if (in.skip("distinct", "from")) return not(not, special("is distinct from", left, above(Level.IS)));
+    if (in.skip("json")) {
+      if (in.peek().isOneOf(Set.of("array", "object", "scalar", "value"))) throw SqlError.unsupported("IS JSON with a kind");
+      return not(not, call("is_json", new Expression.Cast(left, PgType.TEXT.single())));
+    }
     if (in.has("normalized") || in.has("document")) throw SqlError.unsupported("IS " + in.name());
     return special((not ? "is not " : "is ") + in.next(word -> word.isOneOf(TESTS)).text(), left);
   }

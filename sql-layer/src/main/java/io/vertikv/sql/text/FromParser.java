@@ -39,6 +39,7 @@ final class FromParser {
       QuerySyntax.Alias alias = alias(in);
       return alias == null ? join : new QuerySyntax.Renamed(join, alias);
     }
+    if (H2Syntax.hasValues(in) && in.skip("values")) return new QuerySyntax.Derived(new QuerySyntax.Values(in.list(H2Syntax::row)), false, alias(in));
     if (in.has("rows", "from")) throw SqlError.unsupported("ROWS FROM");
     in.skip("only");
     if (in.peek(in.peek(1).is(".") ? 3 : 1).isGroup() || in.peek().isOneOf(Keywords.RESERVED) || in.has("current_schema"))
@@ -49,7 +50,7 @@ final class FromParser {
   }
 
   private static QuerySyntax.Alias alias(TokenReader in) {
-    if (!in.skip("as") && !Keywords.isPlainName(in.peek())) return null;
+    if (H2Syntax.hasQualify(in) || (!in.skip("as") && !Keywords.isPlainName(in.peek()))) return null;
     if (in.peek().isGroup() || Tokens.at(in.peek(1).inner(), 1).isName()) throw SqlError.unsupported("a column definition list");
     return new QuerySyntax.Alias(in.name(), in.peek().isGroup() ? in.names() : List.of());
   }

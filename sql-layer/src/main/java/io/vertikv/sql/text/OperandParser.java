@@ -22,9 +22,8 @@ final class OperandParser {
 
   static Expression operand(TokenReader in) {
     for (Expression operand = primary(in);;) {
-      // As pg_dump writes interval '1' day.
-      if (operand instanceof Expression.Literal(_, String _) && in.peek(2).isOneOf(TypeNames.INTERVAL_FIELDS) && in.skip("::", "interval")) operand = withFields(operand, in);
-      else if (in.skip("::")) operand = new Expression.Cast(operand, TypeNames.read(in));
+      if (in.skip("::")) operand = cast(operand, in);
+      else if (H2Syntax.hasSuffix(in)) operand = H2Syntax.suffixed(operand, in);
       else if (in.skip(".")) operand = new Expression.Field(operand, in.skip("*") ? null : in.name());
       else if (in.peek().kind() == SqlToken.Kind.BRACKETS) operand = subscript(operand, new TokenReader(in.next().inner()));
       else return operand;
@@ -51,7 +50,8 @@ final class OperandParser {
   }
 
   private static Expression number(String text) {
-    if (text.startsWith("x")) throw SqlError.unsupported("a bit string");
+    if (text.startsWith("x")) 
+      return new Expression.Literal(PgType.UNKNOWN, bytes(text.substring(2, text.length() - 1)));
     return number((BigDecimal) TextForm.read(PgType.NUMERIC.single(), text, null), text.chars().allMatch(Character::isDigit));
   }
 
@@ -79,11 +79,16 @@ final class OperandParser {
       case "cast" -> in.inside(inner -> {
         Expression operand = expression(inner);
         inner.expect("as");
-        return new Expression.Cast(operand, TypeNames.read(inner));
+        return cast(operand, inner);
       });
       case "current_date" -> clock(word, "date", in);
       case "current_timestamp" -> clock(word, "timestamptz", in);
-      case "current_time" -> clock(word, "timetz", in);
+      case "current_time" -> new Expression.Keyword(word,
+          Expression.operator("||", clock("localtime", "time", in), call("to_char", call("now"), string("OF"))));
+      case "any", "some" -> {
+        if (!in.peek().isGroup()) throw in.unexpected();
+        yield CallParser.read(List.of(word), true, in);
+      }
       case "localtimestamp" -> clock(word, "timestamp", in);
       case "localtime" -> clock(word, "time", in);
       case "current_user", "current_role", "user" -> keyword(word, "current_user", in);
@@ -109,13 +114,13 @@ final class OperandParser {
     List<Expression> branches = new ArrayList<>();
     do {
       in.expect("when");
-      branches.add(expression(in));
+      branches.add(operand == null ? expression(in) : H2Syntax.when(operand, in));
       in.expect("then");
       branches.add(expression(in));
     } while (in.has("when"));
     branches.add(in.skip("else") ? expression(in) : Expression.NULL);
     in.expect("end");
-    return new Expression.Case(operand, branches);
+    return operand == null ? new Expression.Case(null, branches) : H2Syntax.choice(operand, branches);
   }
 
   private static Expression array(TokenReader in) {
@@ -146,10 +151,22 @@ final class OperandParser {
     return withFields(text, in);
   }
 
+  /** @param in at the type */
+  static Expression cast(Expression operand, TokenReader in) {
+    // As pg_dump writes interval '1' day.
+    boolean hasFields = operand instanceof Expression.Literal(_, String _) && in.peek(1).isOneOf(TypeNames.INTERVAL_FIELDS);
+    return hasFields && in.skip("interval") ? withFields(operand, in) : new Expression.Cast(operand, TypeNames.read(in));
+  }
+
   private static Expression withFields(Expression text, TokenReader in) {
     String from = in.name();
-    String to = in.skip("to") ? in.name() : from;
-    if (in.peek().isGroup()) throw SqlError.unsupported("a precision after the fields of an interval");
-    return call("interval_literal", text, string(from), string(to));
+    Expression interval = call("interval_literal", text, string(from), string(in.skip("to") ? in.name() : from));
+    return in.peek().isGroup() ? cast(interval, new TokenReader(Tokens.template("interval($1)", in.next().inner()))) : interval;
+  }
+
+  /** PostgreSQL's bit string is H2's literal of bytes. Analysis takes it only where a bytea belongs. */
+  private static Object bytes(String digits) {
+    if (digits.replace(" ", "").length() % 2 != 0) throw SqlError.unsupported("a bit string");
+    return TextForm.read(PgType.BYTEA.single(), "\\x" + digits.replace(" ", ""), null);
   }
 }

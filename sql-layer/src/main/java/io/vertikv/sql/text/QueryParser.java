@@ -61,7 +61,11 @@ public final class QueryParser {
       if (in.skip("for", "read", "only")) continue;
       if (in.skip("for")) locks.add(locking(in));
       else if (limit == null && in.skip("limit")) limit = in.skip("all") ? Expression.NULL : expression(in);
-      else if (offset == null && in.skip("offset")) offset = rowCount(in);
+      else if (limit != null && offset == null && in.skip(",")) {
+        // H2's LIMIT offset, count.
+        offset = limit;
+        limit = expression(in);
+      } else if (offset == null && in.skip("offset")) offset = rowCount(in);
       else if (limit == null && (in.skip("fetch", "first") || in.skip("fetch", "next"))) {
         limit = rowCount(in);
         withTies = !order.isEmpty() && in.skip("with", "ties");
@@ -72,7 +76,7 @@ public final class QueryParser {
     return isPlain ? query : new QuerySyntax.Ordered(query, order, limit, withTies, offset, locks);
   }
 
-  private static Expression rowCount(TokenReader in) {
+  static Expression rowCount(TokenReader in) {
     Expression count = in.has("row") || in.has("rows") ? Expression.integer(1) : expression(in);
     if (!in.skip("row")) in.skip("rows");
     return count;
@@ -81,7 +85,7 @@ public final class QueryParser {
   private static QuerySyntax.Locking locking(TokenReader in) {
     for (RowLock.Strength strength : RowLock.Strength.values()) {
       if (!in.skip(strength.name().toLowerCase(Locale.ROOT).split("_"))) continue;
-      List<String> tables = in.skip("of") ? in.list(TokenReader::name) : List.of();
+      List<String> tables = in.skip("of") ? in.list(_ -> in.nameParts().getFirst()) : List.of();
       RowLock.Waiting waiting = in.skip("nowait") ? RowLock.Waiting.NOWAIT : in.skip("skip", "locked") ? RowLock.Waiting.SKIP_LOCKED : RowLock.Waiting.WAIT;
       return new QuerySyntax.Locking(new RowLock(strength, waiting), tables);
     }
@@ -98,19 +102,20 @@ public final class QueryParser {
 
   private static QuerySyntax simple(TokenReader in) {
     if (in.peek().isGroup()) return in.inside(QueryParser::query);
-    if (in.skip("values")) return new QuerySyntax.Values(in.list(_ -> in.inside(ExpressionParser::expressions)));
+    if (in.skip("values")) return new QuerySyntax.Values(in.list(H2Syntax::row));
+    if (in.has("table") && in.peek(2).isGroup()) H2Arguments.requireAllowed(in.peek(1).text());
     if (in.skip("table")) return allOf(new QuerySyntax.Table(in.qualifiedName(), null));
     in.expect("select");
     List<Expression> distinct = null;
     if (!in.skip("all") && in.skip("distinct")) distinct = in.skip("on") ? in.inside(ExpressionParser::expressions) : List.of();
     List<QuerySyntax.Target> targets = in.atEnd() || in.peek().isOneOf(Keywords.CLAUSES) ? List.of() : in.list(QueryParser::target);
     return new QuerySyntax.Select(distinct, targets, in.skip("from") ? in.list(FromParser::read) : List.of(), where(in),
-        in.skip("group", "by") ? groupBy(in) : List.of(), in.skip("having") ? expression(in) : null, windows(in));
+        in.skip("group", "by") ? groupBy(in) : List.of(), in.skip("having") ? expression(in) : null, windows(in), in.skip("qualify") ? expression(in) : null);
   }
 
   /** {@code SELECT * FROM}. */
   public static QuerySyntax.Select allOf(QuerySyntax.From from) {
-    return new QuerySyntax.Select(null, List.of(new QuerySyntax.Target(new Expression.Star(List.of()), null)), List.of(from), null, List.of(), null, Map.of());
+    return new QuerySyntax.Select(null, List.of(new QuerySyntax.Target(new Expression.Star(List.of()), null)), List.of(from), null, List.of(), null, Map.of(), null);
   }
 
   static QuerySyntax.Target target(TokenReader in) {

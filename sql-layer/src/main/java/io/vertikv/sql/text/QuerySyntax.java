@@ -8,7 +8,7 @@ import java.util.Map;
 public sealed interface QuerySyntax {
   /** @param distinct empty for all columns @param groupingSets one for a plain GROUP BY */
   record Select(List<Expression> distinct, List<Target> targets, List<From> from, Expression where, List<List<Expression>> groupingSets,
-      Expression having, Map<String, Window> windows) implements QuerySyntax {}
+      Expression having, Map<String, Window> windows, Expression qualify) implements QuerySyntax {}
 
   record Values(List<List<Expression>> rows) implements QuerySyntax {}
 
@@ -23,7 +23,7 @@ public sealed interface QuerySyntax {
   record Insert(Table table, NewRows rows, Conflict conflict, List<Target> returning) implements QuerySyntax {}
 
   /** @param assignments null for DELETE */
-  record Update(Table table, List<Assignment> assignments, List<From> from, Expression where, List<Target> returning) implements QuerySyntax {}
+  record Update(Table table, List<Assignment> assignments, List<From> from, Expression where, Expression limit, List<Target> returning) implements QuerySyntax {}
 
   record Merge(Table table, From source, Expression on, List<When> actions, List<Target> returning) implements QuerySyntax {}
 

@@ -34,7 +34,8 @@ public final class TypeNames {
     // The catalog's names of arrays, such as _int4.
     if (in.peek().isName() && in.peek().text().startsWith("_") && PgType.named(in.peek().text().substring(1)) != null)
       return read(new TokenReader(SqlLexer.tokens(Tokens.quoted(in.name().substring(1))))).asArray();
-    boolean hasLengthOne = in.has("char") || in.has("character");
+    in.skip("national");
+    boolean hasLengthOne = in.has("nchar") || in.has("char") || in.has("character");
     boolean isFloat = in.has("float");
     PgType type = name(in);
     List<Integer> sizes = in.peek().isGroup() ? in.inside(inner -> inner.list(TypeNames::size)) : List.of();
@@ -53,7 +54,8 @@ public final class TypeNames {
   }
 
   private static PgType name(TokenReader in) {
-    if (in.skip("char") || in.skip("character")) return in.skip("varying") ? PgType.VARCHAR : PgType.BPCHAR;
+    if (H2Syntax.type(in) instanceof PgType own) return own;
+    if (in.skip("nchar") || in.skip("char") || in.skip("character")) return in.skip("varying") ? PgType.VARCHAR : PgType.BPCHAR;
     if (in.skip("double", "precision")) return PgType.FLOAT8;
     if (in.skip("dec")) return PgType.NUMERIC;
     String name = String.join(".", in.nameParts());

@@ -31,6 +31,7 @@ public final class JsonFunctions {
     JsonBuilding.register(table);
     JsonbSearch.register(table);
     JsonbEdits.register(table);
+    H2Json.register(table);
   }
 
   private static void registerCasts(FunctionTable table) {

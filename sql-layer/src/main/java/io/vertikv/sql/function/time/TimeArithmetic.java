@@ -46,7 +46,8 @@ final class TimeArithmetic {
 
   /** Subtracts field by field. A borrowed month has the length of the earlier time's month. */
   static PgInterval age(Object end, Object start, ZoneId zone) {
-    if (Times.utc(finite(end)).isBefore(Times.utc(finite(start)))) return elapsed(Times.local(end, zone), Times.local(start, zone)).times(-1);
+    if (Times.infinity(end) != 0 || Times.infinity(start) != 0) throw SqlError.unsupported("the age of an infinite timestamp");
+    if (Times.utc(end).isBefore(Times.utc(start))) return elapsed(Times.local(end, zone), Times.local(start, zone)).times(-1);
     return elapsed(Times.local(start, zone), Times.local(end, zone));
   }
 

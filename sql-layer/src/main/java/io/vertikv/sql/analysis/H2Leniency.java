@@ -1,0 +1,89 @@
+package io.vertikv.sql.analysis;
+
+import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.plan.Applied;
+import io.vertikv.sql.plan.Predicates;
+import io.vertikv.sql.plan.Term;
+import io.vertikv.sql.schema.TableDefinition;
+import io.vertikv.sql.text.Expression;
+import io.vertikv.sql.text.QuerySyntax;
+import io.vertikv.sql.type.ColumnType;
+import io.vertikv.sql.type.PgType;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * What earlier releases accepted and PostgreSQL refuses. It is asked only where analysis would otherwise fail. A client's statement
+ * gets little of it, because most such statements are mistakes. A stored text gets all, because H2 may have written it.
+ */
+final class H2Leniency {
+  private static final Set<String> TAKE_ANY_AS_TEXT = Set.of("lpad", "rpad", "string_agg");
+
+  private boolean stored;
+
+  <T> T during(boolean ofStored, Supplier<T> analysis) {
+    boolean before = stored;
+    stored = ofStored;
+    try {
+      return analysis.get();
+    } finally {
+      stored = before;
+    }
+  }
+
+  /** It is a text, for lack of the type timetz. */
+  static boolean isCurrentTime(Term term) {
+    return term instanceof Applied applied && applied.form() == Applied.Form.KEYWORD && applied.name().equals("current_time");
+  }
+
+  /** Whether it gets the casts that PostgreSQL applies only if they are written. */
+  boolean converts(Term term) { return stored || isLooseText(term); }
+
+  /** A string that is read as the type of its place, such as a parameter from JDBC's setString. */
+  boolean isLooseText(Term term) {
+    return Coercions.category(term.type()) == 'S' && (stored || term instanceof Term.Parameter || isCurrentTime(term));
+  }
+
+  List<ColumnType> looseTypes(List<? extends Term> terms) {
+    return terms.stream().map(term -> isCurrentTime(term) ? PgType.TIME.single() : isLooseText(term) ? PgType.UNKNOWN.single() : term.type()).toList();
+  }
+
+  /** The types with which to look for a function once more. */
+  List<List<ColumnType>> otherTypes(String function, List<Term> arguments) {
+    List<ColumnType> loose = looseTypes(arguments);
+    if (loose.isEmpty() || (!stored && !TAKE_ANY_AS_TEXT.contains(function))) return List.of(loose);
+    List<ColumnType> narrow = loose.stream().map(type -> (Coercions.category(type) == 'N' && !Overloads.isOperator(function)) || type.is(PgType.BOOL) ? PgType.INT4.single() : type).toList();
+    return List.of(loose, narrow, QueryStages.both(List.of(PgType.TEXT.single()), narrow.subList(1, narrow.size())));
+  }
+
+  /** H2's literal UNKNOWN, and its names for the columns of VALUES and functions. Null for any other name. */
+  static Term column(List<String> parts, List<NameScope.Labelled> among) {
+    String name = parts.getLast();
+    if (parts.equals(List.of("unknown"))) return new Term.Constant(Predicates.BOOL, null);
+    if (name.equals("X") && among.size() == 1) return among.getFirst().term();
+    int position = name.matches("C[1-9]\\d{0,3}") ? Integer.parseInt(name.substring(1)) : Integer.MAX_VALUE;
+    return position <= among.size() ? among.get(position - 1).term() : null;
+  }
+
+  /** Completes MERGE by key. @param inserted the positions of the columns */
+  static QuerySyntax.Conflict replacing(QuerySyntax.Conflict conflict, TableDefinition table, List<Integer> inserted) {
+    if (conflict.assignments() == null || !conflict.assignments().isEmpty()) return conflict;
+    if (conflict.columns().isEmpty() && table.primaryKey() == null) throw SqlState.INVALID_COLUMN_REFERENCE.error("MERGE needs USING, KEY or a primary key");
+    return new QuerySyntax.Conflict(conflict.columns(), conflict.columns().isEmpty() ? table.primaryKey().name() : null,
+        inserted.stream().map(position -> table.columns().get(position).name())
+            .map(name -> new QuerySyntax.Assignment(List.of(name), false, new Expression.Name(List.of("excluded", name)))).toList(), null);
+  }
+
+  Term literal(PgType type, Object value) { return new Term.Constant((stored && value instanceof byte[] ? PgType.BYTEA : type).single(), value); }
+
+  /** The types by which a comparison is chosen. */
+  List<ColumnType> compared(Term left, Term right) {
+    boolean mixed = (Coercions.category(left.type()) == 'S') != (Coercions.category(right.type()) == 'S') && !Coercions.isUnknown(left)
+        && !Coercions.isUnknown(right) && !left.type().is(PgType.CHAR) && !right.type().is(PgType.CHAR);
+    return mixed || isCurrentTime(left) || isCurrentTime(right) ? looseTypes(List.of(left, right)) : List.of(left.type(), right.type());
+  }
+
+  /** H2 took any column that had one value in each group, so grouping by it too gives the same rows. */
+  boolean allowsUngrouped() { return stored; }
+}
