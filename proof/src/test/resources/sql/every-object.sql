@@ -32,6 +32,7 @@ comment on view adults is 'over 30';
 grant select, insert on users to public;
 grant usage on sequence tickets to public;
 grant usage on schema "Sales" to public;
+alter default privileges in schema "Sales" grant select on tables to public;
 insert into users (name, email, age, boss) values ('Émile', 'e@a.org', 31, null), (E'tab\tand\\\nline', null, 25, 1);
 insert into "Sales"."order" ("userId", total, ticket) values (1, 19.90, 1), (2, 0, null);
 insert into lines ("order", "user", ticket) values (10, 1, 1), (10, null, null);

@@ -47,6 +47,7 @@ final class TermText {
   private final Function<Term, Piece> given;
   private final boolean pretty;
   private final Map<Term, Term> bound = new HashMap<>();
+  private long charactersWritten;
 
   /**
    * @param reader whose settings the text is for; null for a text to be stored
@@ -82,7 +83,9 @@ final class TermText {
   String within(Term term, Shape weakest) { return within(piece(term), weakest); }
 
   private String within(Piece piece, Shape weakest) {
-    if (piece.text.length() > StatementScope.VALUE_LENGTH_MAX) throw SqlState.STATEMENT_TOO_COMPLEX.error("the text of an expression is too long");
+    // BETWEEN and ORDER BY 1 repeat a term, so a short statement can have a long text.
+    charactersWritten += piece.text.length();
+    if (charactersWritten > StatementScope.VALUE_LENGTH_MAX) throw SqlState.STATEMENT_TOO_COMPLEX.error("the text of an expression is too long");
     return piece.shape.compareTo(pretty ? weakest : Shape.ATOM) <= 0 ? piece.text : "(" + piece.text + ")";
   }
 

@@ -111,7 +111,10 @@ final class GrantStatements {
 
   /** Reads what follows ALTER DEFAULT PRIVILEGES. They hold for the new objects of all users. */
   static void alterDefaults(CatalogChange change, TokenReader in) {
-    SchemaStatements.refuse(in, "for role", "for user");
+    // pg_dump always names the role.
+    String creator = in.skip("for", "role") || in.skip("for", "user") ? role(change, in) : change.scope().rights().user();
+    boolean isKnown = change.scope().context().roles().named(creator) != null;
+    if (in.has(",") || (isKnown && !creator.equals(change.scope().rights().user()))) throw SqlError.unsupported("FOR ROLE with another user");
     List<CatalogObject> places = in.skip("in", "schema") ? in.list(_ -> change.schema(in.name())) : List.of(DatabaseDefinition.ONLY);
     GrantStatements statement = new GrantStatements(change, in);
     String kind = switch (statement.targets.whole(TokenReader::name)) {
@@ -120,7 +123,8 @@ final class GrantStatements {
       default -> throw SqlError.unsupported("a default privilege on anything but tables and sequences");
     };
     if (!change.scope().rights().isAdministrator()) throw SqlState.INSUFFICIENT_PRIVILEGE.error("only an administrator may change default privileges");
-    for (CatalogObject place : places) change.alterTraits(place.oid(), traits -> traits.withForNew(kind, statement.applyTo(traits.forNew(kind), kind)));
+    if (!isKnown) change.notice(SqlState.WARNING, "role \"" + creator + "\" does not exist, so the default privileges stay");
+    else for (CatalogObject place : places) change.alterTraits(place.oid(), traits -> traits.withForNew(kind, statement.applyTo(traits.forNew(kind), kind)));
   }
 
   /** Reads the role. An unknown one is no error, because each dump names the owners that its objects had. */
