@@ -27,6 +27,8 @@ public final class SchemaStatements {
   private static final Set<String> KINDS = Set.of("table", "index", "view", "sequence", "schema", "extension");
   private static final Set<String> WITHOUT_EFFECT = Set.of("unlogged", "force");
   private static final Set<String> OF_CODE_OR_FILES = Set.of("alias", "linked");
+  /** Scripts drop these before they know whether there are any. */
+  private static final List<String> NEVER_THERE = List.of("type", "domain", "function", "procedure", "trigger", "materialized view");
   private static final Set<String> MISSING_KINDS = Set.of("access", "aggregate", "all", "cast", "collation", "constant", "constraint", "conversion", "database", "default", "domain", "event", "foreign",
       "function", "global", "group", "language", "large", "local", "materialized", "operator", "owned", "policy", "procedural", "procedure", "publication", "recursive", "role",
       "routine", "rule", "server", "statistics", "subscription", "synonym", "system", "tablespace", "temp", "temporary", "text", "transform", "trigger", "trusted", "type", "user");
@@ -58,6 +60,12 @@ public final class SchemaStatements {
     if (in.skip("alter", "default", "privileges")) {
       GrantStatements.alterDefaults(change, in);
       return "alter default privileges";
+    }
+    for (String kind : NEVER_THERE) {
+      if (!in.skip(("drop " + kind + " if exists").split(" ", -1))) continue;
+      change.failUnless(true, SqlState.UNDEFINED_OBJECT, kind + " \"" + in.nameParts().getLast() + "\" does not exist");
+      in.rest();
+      return "drop " + kind;
     }
     if (in.skip("alter") || in.skip("drop")) {
       String kind = kind(verb, in);

@@ -55,7 +55,7 @@ final class ViewStatements {
   }
 
   static ViewDefinition define(StatementScope scope, long oid, String schema, String name, List<String> columns, List<SqlToken> query, boolean stored) {
-    var analysed = StatementAnalyzer.view(scope, query, stored);
+    StatementAnalyzer.View analysed = StatementAnalyzer.view(scope, query, stored);
     return new ViewDefinition(oid, schema, name, columns(analysed.columns(), columns), Tokens.sql(query), List.copyOf(analysed.uses()));
   }
 
