@@ -179,10 +179,10 @@ class SqlDriversTest {
             "DELETE_RULE"));
     assertEquals(List.of("down|price|D", "p_pkey|b|A", "p_pkey|a|A"),
         lines(meta.getIndexInfo(null, "public", "p", true, false), "INDEX_NAME", "COLUMN_NAME", "ASC_OR_DESC"));
-    assertEquals(List.of("pg_catalog", "public"), lines(meta.getSchemas(), "TABLE_SCHEM"));
+    assertEquals(List.of("information_schema", "pg_catalog", "public"), lines(meta.getSchemas(), "TABLE_SCHEM"));
     assertEquals(List.of("vertikv"), lines(meta.getCatalogs()));
     assertTrue(lines(meta.getTypeInfo(), "TYPE_NAME").contains("uuid"));
-    assertTrue(meta.getSQLKeywords().contains("qualify"));
+    assertTrue(meta.getSQLKeywords().contains("returning"));
     assertEquals(Connection.TRANSACTION_SERIALIZABLE, sql.getTransactionIsolation());
   }
 

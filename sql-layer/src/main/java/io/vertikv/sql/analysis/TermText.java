@@ -13,6 +13,7 @@ import io.vertikv.sql.schema.ExtensionDefinition;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.TextForm;
+import io.vertikv.sql.type.TextStyle;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
@@ -118,7 +119,7 @@ final class TermText {
     String label = type.is(PgType.UNKNOWN) ? "" : "::" + type.declaration();
     if (constant.value() == null) return "NULL" + label;
     if (constant.value() instanceof Boolean truth) return truth.toString();
-    String text = TextForm.write(type, constant.value(), reader == null ? ZoneOffset.UTC : reader.zone());
+    String text = TextForm.write(type, constant.value(), reader == null ? new TextStyle(ZoneOffset.UTC, false) : reader.context().settings().style());
     boolean isPlainNumber = !text.startsWith("-") && (type.is(PgType.INT4) || (type.is(PgType.NUMERIC) && text.contains(".")));
     return !isPlainNumber ? literal(text) + label : type.modifier() < 0 ? text : text + label;
   }

@@ -167,8 +167,9 @@ public final class ViewText {
     return sets.isEmpty() ? "" : "GROUPING SETS (" + each(sets, ", ", set -> "(" + each(set, ", ", this::key) + ")") + ")";
   }
 
-  private String key(Expression key) {
-    Term term = meanings.terms.get(key);
+  private String key(Expression key) { return sortKey(meanings.terms.get(key)); }
+
+  private String sortKey(Term term) {
     String text = terms.text(term);
     // A bare number would be a position.
     if (term instanceof Term.Constant) return text.contains("::") || Coercions.isUnknown(term) ? text : text + "::" + term.type().declaration();
@@ -303,7 +304,7 @@ public final class ViewText {
     Applied applied = (Applied) meanings.calls.get(call);
     // With DISTINCT, a key must be written as the argument that it is.
     Function<Expression, String> asArgument = key -> applied.arguments().stream().filter(each -> !call.withinGroup() && TermText.uncast(each).equals(meanings.terms.get(key)))
-        .map(terms::text).findFirst().orElseGet(() -> key(key));
+        .map(this::sortKey).findFirst().orElseGet(() -> key(key));
     String order = call.order().isEmpty() ? "" : "ORDER BY " + order(call.order(), asArgument);
     String inside = call.withinGroup() ? terms.list(applied.arguments().subList(0, call.arguments().size())) + ") WITHIN GROUP (" + order
         : call.name().equals("count") && call.arguments().isEmpty() ? "*" : (terms.arguments(applied) + " " + order).stripTrailing();
