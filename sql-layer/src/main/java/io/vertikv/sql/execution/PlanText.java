@@ -55,7 +55,8 @@ final class PlanText {
 
   private void add(SelectBlock block, StatementPlan.Planned planned, int depth) {
     add(block.isGrouped() ? "Aggregate" : block.calls().isEmpty() ? "Select" : "Window", depth);
-    if (planned.engine() == null) add(planned.input().sources().getFirst().source(), depth + 1);
+    if (planned.lookUp() != null) add(planned.lookUp(), depth + 1);
+    else if (planned.engine() == null) add(planned.input().sources().getFirst().source(), depth + 1);
     else planned.engine().paths().forEach(path -> add(path, depth + 1));
     Stream.concat(planned.input().where().stream(), block.outputs().stream()).forEach(term -> addSubqueries(term, depth + 1));
   }

@@ -4,23 +4,28 @@ import io.vertikv.sql.analysis.StatementAnalyzer;
 import io.vertikv.sql.h2.H2Block;
 import io.vertikv.sql.h2.H2Session;
 import io.vertikv.sql.memory.RunningWork;
+import io.vertikv.sql.plan.AccessPath;
 import io.vertikv.sql.plan.ChangePlan;
 import io.vertikv.sql.plan.Inputs;
+import io.vertikv.sql.plan.Joined;
 import io.vertikv.sql.plan.JoinedRows;
 import io.vertikv.sql.plan.Pushdown;
+import io.vertikv.sql.plan.Restriction;
 import io.vertikv.sql.plan.RowSource;
 import io.vertikv.sql.plan.SelectBlock;
+import io.vertikv.sql.plan.Term;
 import io.vertikv.sql.type.Description;
 import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.ResultColumn;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** An analysed statement, with H2's plans for those of its blocks that have run. */
 final class StatementPlan {
-  /** @param engine null if the block only passes on the rows of one query */
-  record Planned(JoinedRows input, H2Block engine) {}
+  /** @param engine null if the block only passes on the rows of one query, or of a look-up @param lookUp else null */
+  record Planned(JoinedRows input, H2Block engine, AccessPath lookUp) {}
 
   final StatementAnalyzer.Analyzed analyzed;
   final Description description;
@@ -40,13 +45,29 @@ final class StatementPlan {
   Planned planned(SelectBlock block) {
     return blocks.computeIfAbsent(block, _ -> {
       JoinedRows input = Pushdown.of(block);
-      boolean passes = input.sources().size() == 1 && !(input.sources().getFirst().source() instanceof RowSource.Stored) && !block.isGrouped()
-          && block.calls().isEmpty() && block.arrangement().keys().isEmpty() && Inputs.of(input.where()).without(input.variables()).variables().isEmpty();
+      boolean isPlain = input.sources().size() == 1 && !block.isGrouped() && block.calls().isEmpty() && block.arrangement().keys().isEmpty()
+          && Inputs.of(input.where()).without(input.variables()).variables().isEmpty();
+      AccessPath lookUp = isPlain ? lookUp(block, input) : null;
+      boolean passes = isPlain && (lookUp != null || !(input.sources().getFirst().source() instanceof RowSource.Stored));
       long bytes = passes ? 0 : H2Block.heapBytes(block, input);
       RunningWork.hold(bytes);
       heapBytes += bytes;
-      return new Planned(input, passes ? null : new H2Block(session, block, input));
+      return new Planned(input, passes ? null : new H2Block(session, block, input), lookUp);
     });
+  }
+
+  /** Null unless the conditions fix the primary key. No plan is better then, and making one costs as much as the rest of the query. */
+  private static AccessPath lookUp(SelectBlock block, JoinedRows input) {
+    Joined only = input.sources().getFirst();
+    if (!(only.source() instanceof RowSource.Stored stored)) return null;
+    List<Restriction> known = new ArrayList<>();
+    for (Term condition : input.where()) {
+      // The engine checks such a condition before it reads.
+      if (condition.inputs().variables().isEmpty()) return null;
+      known.addAll(Restriction.of(condition, only));
+    }
+    AccessPath path = AccessPath.of(only, stored.table().primaryKey(), known, block.used(), true, List.of());
+    return path.isUnique() && path.prefix().stream().noneMatch(Restriction::isList) ? path : null;
   }
 
   /** Before it waits for its next run. */

@@ -112,9 +112,10 @@ final class StatementRun implements BlockHost {
     StatementPlan.Planned planned = plan.planned(block);
     if (planned.engine() != null) return planned.engine().open(this, offset, limit, rowsWanted);
     Joined only = planned.input().sources().getFirst();
+    AccessPath lookUp = planned.lookUp();
     long[] passed = {0};
-    Supplier<Object[]> rows = filtered(open(only.source(), rowsWanted), row -> {
-      bind(only.source().columns(), row);
+    Supplier<Object[]> rows = filtered(lookUp != null ? read(lookUp, false, rowsWanted) : open(only.source(), rowsWanted), row -> {
+      bind(lookUp != null ? lookUp.variables() : only.source().columns(), row);
       if (only.present() != null) bind(List.of(only.present()), new Object[]{true});
       for (Term condition : planned.input().where()) if (!terms.holds(condition)) return false;
       return passed[0]++ >= offset;

@@ -25,6 +25,7 @@ final class NodeTransaction extends StoreTransaction {
   private volatile RawTransaction open;
   private Future<Buffer> storedVersion;
   private boolean confirmed;
+  private boolean wrote;
   /** The version is among its reads, so it cannot follow a later catalog. */
   private boolean bound;
   private volatile Buffer lastLocked;
@@ -110,6 +111,13 @@ final class NodeTransaction extends StoreTransaction {
 
   @Override
   List<Buffer> read(List<Buffer> keys) {
+    // It saves the commit a round trip.
+    if (wrote && !bound && !followsCatalog()) {
+      List<Buffer> values = await(open.getAll(SqlKeys.withVersion(keys)));
+      if (!Objects.equals(values.getLast(), catalog.version())) throw schemaChanged();
+      bound = true;
+      return values.subList(0, keys.size());
+    }
     if (isolation != Isolation.ONE_READ || confirmed) return await(opened().getAll(keys));
     List<Buffer> values = waits.await(raw.getAll(SqlKeys.withVersion(keys)));
     expect(values.getLast());
@@ -176,6 +184,7 @@ final class NodeTransaction extends StoreTransaction {
   void put(Buffer key, Buffer value) {
     if (key.equals(SqlKeys.VERSION)) bind(false);
     waits.await(value == null ? writable().delete(key) : writable().put(key, value));
+    wrote = true;
     
     cache.put(key, value);
   }

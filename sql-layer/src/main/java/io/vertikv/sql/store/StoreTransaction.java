@@ -11,6 +11,7 @@ import io.vertikv.sql.memory.RunningWork;
 import io.vertikv.sql.type.RowLock;
 import io.vertikv.sql.type.SqlValues;
 import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -182,12 +183,17 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
 
   /** The values of the keys, of which only the unknown ones are read. */
   List<Buffer> completed(List<Buffer> keys, Function<Buffer, KeyValue> lookUp, UnaryOperator<List<Buffer>> reader) {
-    List<KeyValue> known = keys.stream().map(lookUp).toList();
-    List<Buffer> unknown = IntStream.range(0, keys.size()).filter(i -> known.get(i) == null).mapToObj(keys::get).toList();
+    List<KeyValue> known = new ArrayList<>(keys.size());
+    List<Buffer> unknown = new ArrayList<>(keys.size());
+    for (Buffer key : keys) {
+      known.add(lookUp.apply(key));
+      if (known.getLast() == null) unknown.add(key);
+    }
     List<Buffer> read = unknown.isEmpty() ? List.of() : reader.apply(unknown);
     keysRead += read.size();
     noteRead(SqlValues.bytes(read));
     for (Buffer value : read) if (value != null) longestValue = Math.max(longestValue, value.length());
+    if (read.size() == keys.size()) return read;
     Iterator<Buffer> next = read.iterator();
     return known.stream().map(entry -> entry == null ? next.next() : entry.value()).toList();
   }

@@ -62,6 +62,7 @@ public final class TableLocks {
 
   /** The locks on the keys are spare until {@link #keepKeys}. False if it would have to wait and may not. */
   boolean takeKeys(List<Buffer> keys, Strength strength, Purpose purpose, boolean mayWait) {
+    if (keys.isEmpty()) return true;
     boolean tooMany = locks.count() + keys.size() > KEYS_MAX;
     // The commit checks new keys and parents too, and they rarely conflict. So large loads need not exclude each other.
     boolean mayOmit = purpose == Purpose.INSERT || (purpose == Purpose.WRITE && strength == Strength.KEY_SHARE);
