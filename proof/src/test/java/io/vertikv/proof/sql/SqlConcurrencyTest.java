@@ -186,7 +186,7 @@ class SqlConcurrencyTest {
         assertThrows(SQLException.class, () -> copy.copyIn("copy loaded from stdin", new StringReader(rows + "0\ty")))
             .getSQLState());
     run(there, "rollback", "begin", "truncate loaded");
-    copy.copyIn("copy loaded from stdin", new StringReader("1\ty"));
+    copy.copyIn("copy loaded from stdin", new StringReader("1\t" + "y".repeat(30_000)));
     // As if the leases had run out.
     node.store().deleteRange(RawRange.prefix(Tuple.of("sql", "build")));
     run(here, "vacuum");
