@@ -23,6 +23,7 @@ import java.util.function.Function;
 /** A client of PostgreSQL's protocol that, unlike a driver, changes neither statements nor values. The user must need no password. */
 final class PgWire implements AutoCloseable {
   private static final int PROTOCOL_3 = 3 << 16;
+  private static final int FIRST_OID_OF_USERS = 16_384;
   private static final int TIMEOUT_MILLIS = 60_000;
 
   /** @param lines of each statement: its columns, rows and tag @param state the SQLSTATE, or null */
@@ -127,11 +128,12 @@ final class PgWire implements AutoCloseable {
     return line.toString();
   }
 
-  /** Its name and the OID of its type. */
+  /** Its name and the OID of its type. Each server numbers the types of its tables' rows itself, so they all count as record. */
   private static String column(ByteBuffer body) {
-    String column = string(body) + ":" + body.position(body.position() + Integer.BYTES + Short.BYTES).getInt();
+    String name = string(body);
+    int type = body.position(body.position() + Integer.BYTES + Short.BYTES).getInt();
     body.position(body.position() + Long.BYTES);
-    return column;
+    return name + ":" + (type >= FIRST_OID_OF_USERS ? PgType.RECORD.oid() : type);
   }
 
   private static String value(ByteBuffer body) {

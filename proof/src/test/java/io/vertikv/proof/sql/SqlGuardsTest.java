@@ -185,10 +185,12 @@ class SqlGuardsTest {
       run(other, "set statement_timeout = '100ms'");
       assertEquals("ERROR 57014", ask(other, endless));
       assertEquals("ERROR 57014", ask(other, "select pg_sleep(1000)"));
-      for (String match : List.of("repeat('a', 99) ~ '(.*a){50}b'", "regexp_replace(repeat('a', 99), '(.*a){50}b', '')",
+      for (String match : List.of("repeat('a', 4000000) ~ 'b(.*a){250}'", "regexp_replace(repeat('a', 4000000), 'b(.*a){250}', '')",
+          "strpos(repeat('a', 4000000), repeat('a', 1000000) || 'b')",
           "repeat('a', 4000000) like '%' || repeat('a', 1000000) || 'b'"))
         assertEquals("ERROR 57014", ask(other, "select " + match), match);
       run(other, "reset statement_timeout");
+      assertEquals("f", ask(other, "select repeat('a', 99) ~ '(.*a){50}b'"));
       assertEquals("f", ask(other, "select repeat('a', 99) like '" + "%a".repeat(100) + "'"));
       assertEquals("1", ask(other, "select 1"));
     }

@@ -107,6 +107,7 @@ final class CallAnalyzer {
   /** The engine refuses a negative one, and has no answer to a null. */
   private Term position(Term given, String function) {
     Term typed = coercions.argument(given, PgType.INT4, function);
+    if (function.equals("ntile") && !typed.inputs().isFixed()) throw SqlError.unsupported("ntile with a count that varies");
     return typed instanceof Term.Constant(_, Long _) ? typed : Applied.of(Applied.Form.COALESCE, typed.type(), List.of(typed, new Term.Constant(typed.type(), -1L)));
   }
 
@@ -121,8 +122,11 @@ final class CallAnalyzer {
       throw SqlState.WRONG_OBJECT_TYPE.error("window function " + call.name() + " requires an OVER clause, and no other");
     if (call.over() != null && stages == null) throw SqlState.WINDOWING_ERROR.error("window functions are not allowed here");
     if (stages == null && terms.names.areOuter(function.inputs())) throw SqlError.unsupported("an aggregate of an outer query's columns");
+    Term filter = terms.condition(call.filter(), "FILTER");
+    // Equal calls are computed once. A new variable keeps volatile ones apart.
+    Term ownFilter = function.inputs().isVolatile() ? analyzer.let("filter", filter, value -> value) : filter;
     return stages(call.name()).add(new GroupCall(call.distinct() ? function.withEach(coercions::comparable) : function, call.distinct(), order,
-        terms.condition(call.filter(), "FILTER"), call.over() == null ? null : window(stages.complete(call.over()))));
+        ownFilter, call.over() == null ? null : window(stages.complete(call.over()))));
   }
 
   private GroupCall.Window window(QuerySyntax.Window window) {

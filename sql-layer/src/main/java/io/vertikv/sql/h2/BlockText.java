@@ -50,8 +50,6 @@ final class BlockText {
         term -> block.tablesOf(term.inputs().isVolatile() ? Inputs.of(input.variables()) : term.inputs()), LinkedHashMap::new, Collectors.toList()));
     // Without a condition, H2 takes a count or an end from the table, and ignores FILTER.
     if (where.isEmpty() && select.calls().stream().anyMatch(call -> !call.filter().equals(Term.TRUE))) where.put(new BitSet(), List.of());
-    // Without a condition H2 takes count, min and max from the table and its indexes, and overlooks FILTER.
-    if (where.isEmpty() && select.calls().stream().anyMatch(call -> !call.filter().equals(Term.TRUE))) where.put(new BitSet(), List.of());
     if (!where.isEmpty()) sql.append(where.entrySet().stream().map(each -> condition(each.getValue(), each.getKey())).collect(Collectors.joining(" and ", " where ", "")));
     if (select.isGrouped()) sql.append(list(" group by ", select.outputs(), key, ""));
     sql.append(order);

@@ -59,7 +59,8 @@ final class CallParser {
     if (in.has("similar")) return call("substring", separated(in, text, "similar", "escape"));
     if (in.skip("for")) {
       Expression length = expression(in);
-      return call("substring", text, in.skip("from") ? expression(in) : Expression.integer(1), length);
+      if (in.skip("from")) return call("substring", text, expression(in), length);
+      return call("substring", text, Expression.integer(1), new Expression.Cast(length, PgType.INT4.single()));
     }
     return call("substring", separated(in, text, "from", "for"));
   }

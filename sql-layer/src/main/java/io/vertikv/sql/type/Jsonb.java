@@ -81,10 +81,11 @@ public final class Jsonb implements Comparable<Jsonb> {
     return order;
   }
 
+  /** As with BigDecimal, 1.0 and 1 only compare as equal: a result that was kept for one must not serve for the other. */
   @Override
-  public boolean equals(Object other) { return other instanceof Jsonb json && compareTo(json) == 0; }
+  public boolean equals(Object other) { return other instanceof Jsonb json && text.equals(json.text); }
 
-  /** Without zeros and points, because 1.0 equals 1. */
+  /** Without zeros and points, because 1.0 and 1 belong to one group. */
   @Override
   public int hashCode() { return text.replace("0", "").replace(".", "").hashCode(); }
 
