@@ -2,6 +2,7 @@ package io.vertikv.proof.sql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.vertikv.sql.type.PgType;
 import io.vertx.core.buffer.Buffer;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;

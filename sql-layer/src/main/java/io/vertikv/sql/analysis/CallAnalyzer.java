@@ -71,7 +71,10 @@ final class CallAnalyzer {
       ColumnType type = arguments.getFirst().type();
       return Applied.special(name, PgType.REGTYPE.single(), false, arguments, _ -> new NamedOid(type.oid(), type.sqlName()));
     }
-    PgType type = arguments.size() == 1 && analyzer.scope.engine().functions().named(name).isEmpty() ? PgType.named(name) : null;
+    // date('...') is a cast, although there are functions of that name.
+    boolean readsText = arguments.size() == 1 && name.equals("date")
+        && ((arguments.getFirst() instanceof Term.Constant literal && Coercions.isUnknown(literal)) || Coercions.category(arguments.getFirst().type()) == 'S');
+    PgType type = readsText || (arguments.size() == 1 && analyzer.scope.engine().functions().named(name).isEmpty()) ? PgType.named(name) : null;
     return type != null && type.category() != 'P' ? coercions.explicit(arguments.getFirst(), type.single()) : Overloads.call(analyzer, name, arguments, names);
   }
 

@@ -5,6 +5,7 @@ import static io.vertikv.sql.text.ExpressionParser.expression;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.type.PgType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -5,6 +5,7 @@ import static io.vertikv.sql.runtime.FunctionTable.Coercion.EXPLICIT;
 import static io.vertikv.sql.runtime.FunctionTable.Coercion.IMPLICIT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.runtime.CallArguments;
 import io.vertikv.sql.runtime.FunctionTable;
@@ -57,7 +58,12 @@ public final class TextFunctions {
       table.addCast(type + " char", ASSIGNMENT, call -> ByteText.firstByte(call.get(0).toString()));
     }
     for (String type : List.of("(name)", "(char)")) table.addCast(type + " varchar", ASSIGNMENT, null);
-    for (String type : List.of("(name)", "(char)", "(bool)")) table.addCast(type + " bpchar", ASSIGNMENT, call -> new PaddedText(call.get(0).toString()));
+    for (String type : List.of("(name)", "(bool)")) table.addCast(type + " bpchar", ASSIGNMENT, call -> new PaddedText(call.get(0).toString()));
+    table.addCast("(char) bpchar", ASSIGNMENT, call -> {
+      // PostgreSQL makes a string with a zero byte of it.
+      if (call.text(0).isEmpty()) throw SqlError.unsupported("a cast of the empty \"char\" to character");
+      return new PaddedText(call.text(0));
+    });
     table.addCast("(char) int4", EXPLICIT, call -> call.text(0).isEmpty() ? 0L : (long) call.text(0).charAt(0));
     table.addCast("(int4) char", EXPLICIT, call -> {
       if (call.integer(0) != (byte) call.integer(0)) throw NumberRanges.outOfRange(PgType.CHAR);
