@@ -27,6 +27,8 @@ final class CallAnalyzer {
   private final StatementAnalyzer analyzer;
   private final Coercions coercions;
   private final QueryStages stages;
+  /** How many it has seen. The variable that stands for one does not show that it is volatile. */
+  int volatileAggregates;
 
   CallAnalyzer(TermAnalyzer terms, NameScope names, QueryStages stages) {
     this.terms = terms;
@@ -127,6 +129,7 @@ final class CallAnalyzer {
     if (stages == null && terms.names.areOuter(function.inputs())) throw SqlError.unsupported("an aggregate of an outer query's columns");
     Term filter = terms.condition(call.filter(), "FILTER");
     // Equal calls are computed once. A new variable keeps volatile ones apart.
+    if (function.inputs().isVolatile()) volatileAggregates++;
     Term ownFilter = function.inputs().isVolatile() ? analyzer.let("filter", filter, value -> value) : filter;
     return stages(call.name()).add(new GroupCall(call.distinct() ? function.withEach(coercions::comparable) : function, call.distinct(), order,
         ownFilter, call.over() == null ? null : window(stages.complete(call.over()))));

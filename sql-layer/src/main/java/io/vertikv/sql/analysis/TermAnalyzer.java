@@ -58,6 +58,7 @@ final class TermAnalyzer {
   Term term(Expression expression) {
     analyzer.step();
     int slots = analyzer.slots();
+    int volatileAggregates = calls.volatileAggregates;
     Term term = switch (expression) {
       case Expression.Literal(PgType type, Object value) -> coercions.leniency.literal(type, value);
       case Expression.Parameter(int number) -> coercions.parameter(number - 1);
@@ -80,7 +81,7 @@ final class TermAnalyzer {
     };
     analyzer.note(meanings -> meanings.add(expression, term));
     // Only new variables make the terms of equal expressions differ.
-    return slots == analyzer.slots() || term.inputs().isVolatile() ? term : known.computeIfAbsent(expression, _ -> term);
+    return slots == analyzer.slots() || volatileAggregates < calls.volatileAggregates || term.inputs().isVolatile() ? term : known.computeIfAbsent(expression, _ -> term);
   }
 
   private static Term keyword(String name, Term meaning) { return new Applied(Applied.Form.KEYWORD, name, meaning.type(), null, List.of(meaning)); }
