@@ -93,7 +93,7 @@ final class BlockText {
 
   private String ofEngine(Applied call, boolean distinct) {
     StringJoiner text = new StringJoiner(", ", call.name() + (distinct ? "(distinct " : "("), ")");
-    for (int i = 0; i < call.arguments().size(); i++) text.add(i == 1 || call.name().equals("ntile") ? measure(call.argument(i)) : opaque(call.argument(i)));
+    for (int i = 0; i < call.arguments().size(); i++) text.add((i == 1 && !call.name().equals("nth_value")) || call.name().equals("ntile") ? measure(call.argument(i)) : opaque(call.argument(i)));
     return call.name().equals("count") && call.arguments().isEmpty() ? "count(*)" : text.toString();
   }
 

@@ -31,6 +31,13 @@ final class OpaqueValue extends Value {
     return SqlValues.compare(content, content(other));
   }
 
+  /** The count of nth_value. H2 reads it before each walk through a frame, and can be stopped nowhere else. */
+  @Override
+  public int getInt() {
+    RunningWork.check();
+    return Math.toIntExact((Long) content);
+  }
+
   @Override
   public TypeInfo getType() { return TypeInfo.TYPE_JAVA_OBJECT; }
 
