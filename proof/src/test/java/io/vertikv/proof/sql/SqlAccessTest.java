@@ -11,6 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.client.BlockingClient;
 import io.vertikv.client.ClientOptions;
 import io.vertikv.client.Reply;
+import io.vertx.pgclient.PgConnection;
+import io.vertx.pgclient.PgConnectOptions;
 import io.vertikv.client.VertikvClient;
 import io.vertikv.client.VertikvException;
 import io.vertikv.client.tcp.FailureKind;
@@ -96,6 +98,7 @@ class SqlAccessTest {
     redis("ACL SETUSER shop" + ALL + ">one >two >ﬁné");
     assertEquals(List.of(SCRAM, SCRAM), List.of(question("shop"), question("unknown")));
     for (String password : List.of("one", "two", "ﬁné")) assertEquals("shop", ask(logIn("shop", password), "show session_authorization"));
+    PgConnection.connect(node.node().vertx(), new PgConnectOptions().setHost("127.0.0.1").setPort(port).setDatabase("vertikv").setUser("shop").setPassword("two")).await().close().await();
     redis("ACL SETUSER shop <two");
     for (String wrong : List.of("two", hash("one"))) assertEquals("28P01", refusal("shop", wrong));
     assertEquals("28P01", refusal("unknown", "one"));
@@ -157,6 +160,7 @@ class SqlAccessTest {
   void aConfinedUserHasOnlyWhatWasGrantedAndNoRawKeys(boolean separately) throws SQLException {
     start(separately);
     redis("ACL SETUSER clerk on >one ~clerk:* +@all -@dangerous");
+    for (String early : List.of("select pg_advisory_lock(1)", "table pg_class")) assertEquals("ERROR 42501", ask(logIn("clerk", "one"), early));
     run(node.connect(), "create table open (a int)", "create table secret (a serial)", "create view shown as select * from secret", "grant select, insert on open to clerk");
     Connection clerk = logIn("clerk", "one");
     assertEquals("OK 1", ask(clerk, "insert into open values (1)"));

@@ -17,7 +17,7 @@ public record SqlConfig(int port, int connectionsMax, long statementMillisMax, l
       "A statement is stopped after this time. A session may choose a shorter one.");
   static final Setting<Long> MEMORY = Setting.of("sql.memory",
       SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.heapBytes() / SqlOptions.HEAP_PARTS), "auto",
-      "Heap that all SQL connections together may hold. A statement that needs more fails.", "auto: a third of the heap.");
+      "Heap for a statement, with its connection's cursors and prepared statements.", "All connections together get this or a third of the heap, whichever is more.", "auto: a third of the heap.");
   static final Setting<Boolean> CLEAR_TEXT = Setting.of("sql.clear-text-passwords", SettingType.yesNo(), "true",
       "Ask for a password as clear text if only its hash is known. false: such a password cannot log in.");
 

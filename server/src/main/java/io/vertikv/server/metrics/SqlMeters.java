@@ -39,7 +39,7 @@ public final class SqlMeters implements SqlMonitor {
     this.slowLog = slowLog;
     retries = Counter.builder("vertikv.sql.retries").description("Times that the server ran a statement again after a conflict.").register(registry);
     gauge("vertikv.sql.connections", "Open SQL connections.", SqlServer::connections);
-    gauge("vertikv.sql.memory.bytes", "What SQL connections hold of sql.memory.", running -> running.memory().used());
+    gauge("vertikv.sql.memory.bytes", "Heap that all SQL connections hold, as they count it.", running -> running.memory().used());
     // One series of each is there from the start, so that every metric exists.
     timers.put("select", timer("select"));
     errors(SqlState.SERIALIZATION_FAILURE).increment(0);

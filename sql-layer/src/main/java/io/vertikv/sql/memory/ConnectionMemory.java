@@ -13,13 +13,17 @@ public final class ConnectionMemory {
   private final SqlMemory shared;
   private final MemoryLease scratch = newLease();
   private final MemoryLease reads = newLease();
+  private final long limit;
   private long held;
   private long taken;
   private MemoryLease current = newLease();
 
-  public ConnectionMemory(SqlMemory shared) { this.shared = shared; }
+  public ConnectionMemory(SqlMemory shared, long limit) {
+    this.shared = shared;
+    this.limit = limit;
+  }
 
-  public long limit() { return shared.limit(); }
+  public long limit() { return limit; }
 
   public MemoryLease newLease() { return new MemoryLease(this); }
 
@@ -39,6 +43,7 @@ public final class ConnectionMemory {
 
   void change(long bytes) {
     long needed = (held + bytes) & -BLOCK_BYTES;
+    if (needed > limit) throw SqlState.OUT_OF_MEMORY.error("out of memory: the statement needs more than sql.memory, " + limit + " bytes");
     if (needed > taken) shared.take(needed - taken, taken);
     else if (needed < taken) shared.give(taken - needed);
     taken = needed;
@@ -46,11 +51,13 @@ public final class ConnectionMemory {
   }
 
   /** Whether memory that only saves time may be held. */
-  public boolean canSpare(long bytes) { return held + bytes < BLOCK_BYTES || shared.used() + bytes < shared.limit() / 2; }
+  public boolean canSpare(long bytes) { return held + bytes < BLOCK_BYTES || staysBelow(2, bytes); }
+
+  private boolean staysBelow(int part, long bytes) { return held + bytes < limit / part && shared.used() + bytes < shared.limit() / part; }
 
   /** Adds to the lease of a cache; false if there is no memory to spare. */
   public boolean cache(MemoryLease lease, long bytes) {
-    if (held + bytes >= taken + BLOCK_BYTES && shared.used() + bytes >= shared.limit() / CACHES_PART) return false;
+    if (held + bytes >= taken + BLOCK_BYTES && !staysBelow(CACHES_PART, bytes)) return false;
     try {
       lease.hold(bytes);
       return true;

@@ -58,7 +58,7 @@ final class PgConnection {
     this.loop = loop;
     this.socket = socket;
     waits = new Waits(loop.owner());
-    memory = new ConnectionMemory(shared.memory());
+    memory = new ConnectionMemory(shared.memory(), shared.options().memoryBytes());
     in = new MessageInbox(socket, loop, shared.messageBudget(), this::opens);
     out = new MessageOutbox(socket, waits, memory);
     secret = shared.random().nextInt();

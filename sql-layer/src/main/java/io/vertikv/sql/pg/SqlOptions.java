@@ -8,7 +8,7 @@ import java.util.function.Supplier;
  *
  * @param port 0: any free one
  * @param statementMillisMax a session may set a shorter time for its statements
- * @param memoryBytes what all connections together may hold
+ * @param memoryBytes what one connection may hold; all together may hold this or the default, whichever is more
  * @param tls gives the certificate for each new connection; null: there is none
  * @param requiresTls a client that does not ask for TLS is refused
  * @param clearText a user that lacks keys for SCRAM is asked for its password

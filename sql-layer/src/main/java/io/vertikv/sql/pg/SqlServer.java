@@ -43,8 +43,8 @@ public final class SqlServer extends VerticleBase {
 
   /** @param random an unpredictable one; any thread */
   public SqlServer(SqlOptions options, ClusterAccess cluster, SqlMonitor monitor, RandomGenerator random) {
-    int budget = Math.clamp(options.memoryBytes() / MESSAGES_PART, MessageInbox.MESSAGE_BYTES_MAX, Integer.MAX_VALUE);
-    SqlMemory memory = new SqlMemory(options.memoryBytes());
+    SqlMemory memory = new SqlMemory(Math.max(options.memoryBytes(), Runtime.getRuntime().maxMemory() / SqlOptions.HEAP_PARTS));
+    int budget = Math.clamp(memory.limit() / MESSAGES_PART, MessageInbox.MESSAGE_BYTES_MAX, Integer.MAX_VALUE);
     shared = new Shared(options, cluster, monitor, random, new CatalogCache(), new ProcessTransactions(options.readCommitted(), memory, monitor::nanoTime), new StoredCounters(random),
         new Semaphore(budget), memory, new AtomicInteger());
   }

@@ -1,5 +1,8 @@
 package io.vertikv.sql.pg;
 
+import java.lang.management.MemoryUsage;
+import com.sun.management.GcInfo;
+import com.sun.management.GarbageCollectorMXBean;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.store.Waits;
@@ -19,7 +22,7 @@ import java.util.function.Consumer;
  */
 final class StatementWatch {
   private static final long TICK_MILLIS = 20;
-  private static final double FULL_SHARE = 0.75;
+  private static final double FULL_SHARE = 0.8;
   private static final double GROWTH_SHARE = 0.125;
   /** A statement that has allocated less is not the cause. */
   private static final long SUSPECT_BYTES = 1 << 20;
@@ -87,7 +90,7 @@ final class StatementWatch {
       heapAtLeast = Math.min(heapAtLeast, heap);
       if (millis >= limitMillis) stop(SqlState.QUERY_CANCELED.error("canceling statement due to statement timeout"));
       else if (heap > heapMax * FULL_SHARE && heap - heapAtLeast > heapMax * GROWTH_SHARE
-          && threads.getThreadAllocatedBytes(thread.threadId()) - allocatedAtStart > SUSPECT_BYTES)
+          && threads.getThreadAllocatedBytes(thread.threadId()) - allocatedAtStart > SUSPECT_BYTES && collectedHeap() > heapMax * FULL_SHARE)
         stop(SqlState.OUT_OF_MEMORY.error("out of memory: the server's heap is nearly full"));
     }
   }
@@ -99,6 +102,7 @@ final class StatementWatch {
   private final List<MemoryPoolMXBean> longLived = ManagementFactory.getMemoryPoolMXBeans().stream()
       .filter(pool -> pool.getType() == MemoryType.HEAP && !pool.getName().matches(".*(Eden|Young).*")).toList();
   private final long heapMax = longLived.stream().mapToLong(pool -> pool.getUsage().getMax()).filter(max -> max > 0).max().orElse(Runtime.getRuntime().maxMemory());
+  private final List<GarbageCollectorMXBean> collectors = ManagementFactory.getPlatformMXBeans(GarbageCollectorMXBean.class);
   private final Set<Watched> all = new HashSet<>();
   private long timer;
 
@@ -108,6 +112,16 @@ final class StatementWatch {
   }
 
   private long heap() { return longLived.stream().mapToLong(pool -> pool.getUsage().getUsed()).sum(); }
+
+  /** Without the garbage, as far as the collectors have found it. G1 frees long arrays in young collections too. */
+  private long collectedHeap() {
+    long least = longLived.stream().map(MemoryPoolMXBean::getCollectionUsage).filter(Objects::nonNull).mapToLong(MemoryUsage::getUsed).sum();
+    for (GarbageCollectorMXBean collector : collectors) {
+      GcInfo last = collector.getName().contains("Young") ? collector.getLastGcInfo() : null;
+      if (last != null) least = Math.min(least, longLived.stream().mapToLong(pool -> last.getMemoryUsageAfterGc().get(pool.getName()).getUsed()).sum());
+    }
+    return least;
+  }
 
   Watched add(Thread thread, Waits waits, Consumer<SqlError> end) {
     if (all.isEmpty()) timer = vertx.setPeriodic(TICK_MILLIS, _ -> all.forEach(Watched::look));

@@ -15,6 +15,6 @@ import java.util.random.RandomGenerator;
  */
 public record SqlContext(String user, int processId, SessionSettings settings, StoredCounters.Access counters, Waits waits,
     ConnectionMemory memory, LinkedHashMap<Long, Long> currentValues, InstantSource clock, RandomGenerator random, SqlRoles roles, SqlNotices notices) {
-  /** What all connections together may take. */
+  /** What the connection may take. */
   public long memoryBytes() { return memory.limit(); }
 }

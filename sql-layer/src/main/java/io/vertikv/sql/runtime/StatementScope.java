@@ -90,6 +90,7 @@ public final class StatementScope {
 
   /** @param through the view whose query names the relation; null if the statement does */
   public void require(Privilege privilege, Relation relation, ViewDefinition through) {
+    if (relation instanceof SystemTable) rights().requireAny();
     if (!(relation instanceof CatalogObject object)) return;
     UserRights rights = rights();
     if (rights.reaches(object.oid()) && rights.has(privilege, object.oid())) return;

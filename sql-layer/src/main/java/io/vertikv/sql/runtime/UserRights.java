@@ -52,4 +52,14 @@ public record UserRights(SqlCatalog catalog, String user, boolean isAdministrato
 
   /** For GRANT, REVOKE and OWNER TO. */
   public boolean mayGrant(long oid) { return isAdministrator || (owns(oid) && mayChange(oid)); }
+
+  /** For advisory locks and the system's tables, which a confined user gets with its first privilege. */
+  public void requireAny() {
+    if (!isConfined) return;
+    for (CatalogObject object : catalog.all(CatalogObject.class)) {
+      ObjectGrants grants = catalog.traits(object.oid()).grants();
+      if (owns(object.oid()) || !grants.grantedTo(user).isEmpty() || !grants.grantedTo(ObjectGrants.PUBLIC).isEmpty()) return;
+    }
+    throw SqlState.INSUFFICIENT_PRIVILEGE.error("permission denied: nothing was granted to the user \"" + user + "\"");
+  }
 }

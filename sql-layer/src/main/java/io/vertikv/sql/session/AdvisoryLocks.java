@@ -34,6 +34,7 @@ final class AdvisoryLocks {
   }
 
   private static boolean lock(CallArguments call, boolean shared, boolean forSession, boolean mayWait) {
+    call.scope().rights().requireAny();
     SessionLocks locks = call.scope().transaction().locks();
     LockClaim claim = locks.advisory(call.values(), shared);
     if (!locks.take(List.of(claim), mayWait)) return false;

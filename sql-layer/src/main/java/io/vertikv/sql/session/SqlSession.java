@@ -265,9 +265,13 @@ public final class SqlSession {
       case SqlStatement.Release(String name) -> inBlock("RELEASE", transaction -> transaction.release(name));
       case SqlStatement.RollbackTo(String name) -> inBlock("ROLLBACK", transaction -> transaction.rollBackTo(name));
       case SqlStatement.SetSetting(String name, String value, boolean local) -> {
-        if (name == null) settings().reset();
-        else settings().set(name, value, local);
+        settings().set(name, value, local);
         yield "SET";
+      }
+      case SqlStatement.Reset(String name) -> {
+        if (name == null) settings().reset();
+        else settings().set(name, null, false);
+        yield "RESET";
       }
       case SqlStatement.Maintenance(String tag) -> {
         if (tag.equals("VACUUM")) vacuum();

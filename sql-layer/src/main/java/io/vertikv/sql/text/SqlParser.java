@@ -54,7 +54,7 @@ public final class SqlParser {
       case "savepoint" -> new SqlStatement.Savepoint(in.name());
       case "release" -> new SqlStatement.Release(savepoint(in));
       case "set" -> set(in);
-      case "reset" -> new SqlStatement.SetSetting(in.skip("all") ? null : SettingStatements.name(in), null, false);
+      case "reset" -> new SqlStatement.Reset(in.skip("all") ? null : SettingStatements.name(in));
       case "show" -> new SqlStatement.Show(SettingStatements.name(in));
       case "deallocate" -> {
         in.skip("prepare");

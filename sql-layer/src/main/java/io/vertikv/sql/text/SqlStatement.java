@@ -28,7 +28,10 @@ public sealed interface SqlStatement {
 
   record RollbackTo(String name) implements SqlStatement {}
 
-  /** @param name null: all settings @param value null: the default */
+  /** @param name null: all settings */
+  record Reset(String name) implements SqlStatement {}
+
+  /** @param value null: the default */
   record SetSetting(String name, String value, boolean local) implements SqlStatement {}
 
   record Show(String name) implements SqlStatement {}

@@ -33,7 +33,7 @@ final class SqlLockRequests {
     if (!session.frontEnd().supports(Feature.SQL_READ_COMMITTED)) throw Errors.UNKNOWN_TO_SOME;
     NamedLockRequest request = new NamedLockRequest(args.integer(2), args.integer(3), args.integer(4),
         args.option(5, NamedLockRequest.Verb.values(), CommandError.SYNTAX), locks(args, 6));
-    if (request.verb() != NamedLockRequest.Verb.KEEP && !request.locks().stream().allMatch(NamedLock::isForReaders)) requireWriter(session);
+    if (request.verb() != NamedLockRequest.Verb.KEEP) require(session, request.locks().stream().allMatch(NamedLock::isForReaders) ? "RAW.MGET" : "RAW.LOCK");
     NamedLockStep step = new NamedLockStep(request);
     ReplyPromise answer = session.later();
     session.frontLoop().submitStep(new ActionOperation(step, 0,
@@ -45,8 +45,8 @@ final class SqlLockRequests {
     return RespReply.array(RespReply.bulk(response.status().name()), RespReply.integer(response.lease()), RespReply.integer(response.term()));
   }
 
-  private static void requireWriter(Session session) {
-    Args lock = Args.of(0, "RAW.LOCK".getBytes(StandardCharsets.US_ASCII), SqlRange.KEYS.start());
+  private static void require(Session session, String command) {
+    Args lock = Args.of(0, command.getBytes(StandardCharsets.US_ASCII), SqlRange.KEYS.start());
     CommandError refusal = session.login().refusal(session.frontEnd().routes().find(lock), lock, false);
     if (refusal != null) throw refusal;
   }
