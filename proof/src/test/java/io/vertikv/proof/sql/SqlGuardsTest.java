@@ -34,8 +34,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,6 +89,9 @@ class SqlGuardsTest {
       select `file_read`('FILE')
       create table e (a other)
       drop schema pg_functions cascade""";
+
+  private static final Map<String, String> ANSWERS = Map.of("ok", "(?!ERROR).*", "full", "ERROR (53200|5400[01])", "late", "ERROR 57014");
+  private static final Pattern REPEATED = Pattern.compile("«(\\d+):([^«»]*)»");
 
   @TempDir
   private Path folder;
@@ -199,6 +206,7 @@ class SqlGuardsTest {
   /** In a process of its own, which ends if its heap is full. */
   @Test
   @Tag("slow")
+  @Timeout(400)
   void aStatementCannotFillTheHeap() throws Exception {
     int port = SqlNode.freePort();
     List<String> flags = Stream
@@ -206,31 +214,25 @@ class SqlGuardsTest {
     try (NodeProcess node = NodeProcess.launch(Main.class, flags, folder.resolve("data"), folder.resolve("log"),
         List.of("--sql-port", Integer.toString(port)))) {
       node.awaitPort();
-      try (Connection sql = SqlNode.connect(port, "")) {
-        String many = " from generate_series(1, 1000000000) g";
-        for (String query : List.of("select g" + many + " order by -g",
-            "select count(*) from (select g" + many + " group by g) t",
-            "select string_agg('text' || g, ',')" + many,
-            "select repeat('x', 1000000 + mod(g, 2)::int)" + many + " order by 1"))
-          assertEquals("ERROR 53200", ask(sql, query), query);
-        for (String query : List.of("select repeat('x', 1000000000)", "select lpad('x', 1000000000)"))
-          assertEquals("ERROR 54000", ask(sql, query), query);
-        String wide = " from generate_series(1, 200) h, (select repeat('x', 8000000 + g::int) s from generate_series(1, 1) g) t";
-        for (String joined : List.of("string_agg(s, ',')", "string_agg(repeat('x', 8000000), '')", "array_agg(s)",
-            "array_agg(s)::text",
-            "json_arrayagg(s)", "array_to_string(array_agg(s), '')", "json_array(" + "s, ".repeat(100) + "s)",
-            "upper(s), ".repeat(100) + "s"))
-          assertLinesMatch(List.of("ERROR (54000|53200)"), List.of(ask(sql, "select " + joined + wide)), joined);
-        assertEquals("ERROR 22003", ask(sql, "select 1e99999999 + 1"));
-        assertEquals("ERROR 22023", ask(sql, "select 'a'::char(10000000)"));
-        String doubling = ask(sql,
-            "with recursive r(s) as (select 'x'::text union all select s || s from r) select count(*) from r");
-        assertTrue(doubling.matches("ERROR (54000|53200)"), doubling);
-        assertEquals("ERROR 54001", ask(sql, "select " + "(".repeat(100_000) + "1" + ")".repeat(100_000)));
-        assertEquals("ERROR 54001", ask(sql, "select " + "not ".repeat(200_000) + "true"));
-        assertEquals("3000000", ask(sql, "select count(g) from generate_series(1, 3000000) g"));
+      for (String line : Files.readAllLines(Path.of("src/test/resources/sql/oversized.txt"))) {
+        if (line.startsWith("#")) continue;
+        String[] parts = line.split(" ", 2);
+        String sql = expanded(parts[1]);
+        String expected = ANSWERS.getOrDefault(parts[0].replace("*", ""), parts[0].replace("*", ""));
+        String options = "&preferQueryMode=simple" + (parts[0].equals("late") ? "&socketTimeout=10&options=-cstatement_timeout=1000" : "");
+        List<FutureTask<String>> answers = Stream.generate(() -> inBackground(() -> {
+          try (Connection connection = SqlNode.connect(port, options)) {
+            return ask(connection, sql);
+          }
+        })).limit(parts[0].endsWith("*") ? 30 : 1).toList();
+        for (FutureTask<String> answer : answers) assertLinesMatch(List.of(expected), List.of(answer.get()), line);
       }
     }
+  }
+
+  private static String expanded(String text) {
+    return !text.contains("«") ? text : expanded(REPEATED.matcher(text).replaceAll(part -> IntStream.range(0, Integer.parseInt(part.group(1)))
+        .mapToObj(i -> part.group(2).replace("§", Integer.toString(i)).replace("¶", Integer.toString(i + 1))).collect(Collectors.joining())));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.vertikv.sql.memory;
 
 import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
 import java.util.function.Supplier;
 
 /** What one connection has of the {@link SqlMemory}. Only for its thread. */

@@ -1,8 +1,7 @@
 package io.vertikv.sql.pg;
 
-import java.lang.management.MemoryUsage;
-import com.sun.management.GcInfo;
 import com.sun.management.GarbageCollectorMXBean;
+import com.sun.management.GcInfo;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.store.Waits;
@@ -10,8 +9,10 @@ import io.vertx.core.Vertx;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
+import java.lang.management.MemoryUsage;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 

@@ -1,5 +1,7 @@
 package io.vertikv.sql.runtime;
 
+import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.schema.CatalogObject;
 import io.vertikv.sql.schema.ObjectGrants;
 import io.vertikv.sql.schema.Privilege;
 import io.vertikv.sql.schema.Relation;
