@@ -7,11 +7,19 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class SqlMemory {
   /** This part of the limit is kept for connections that hold less than it. */
   private static final int RESERVED_PART = 16;
+  /** For replies that are under way, on top of the limit. */
+  private static final int READS_PART = 6;
 
   private final long limit;
+  private final ReadGate reads;
   private final AtomicLong used = new AtomicLong();
 
-  public SqlMemory(long limit) { this.limit = limit; }
+  public SqlMemory(long limit) {
+    this.limit = limit;
+    reads = new ReadGate(limit / READS_PART);
+  }
+
+  public ReadGate reads() { return reads; }
 
   public long limit() { return limit; }
 

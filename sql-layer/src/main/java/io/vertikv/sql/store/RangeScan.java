@@ -50,7 +50,9 @@ final class RangeScan {
       rest = null;
       return backwards ? cached.reversed() : cached;
     }
-    Scan.Page page = (ahead == null ? request() : ahead).get();
+    long table = SqlKeys.idOf(range.from());
+    Scan.Page page = ahead == null ? transaction.gate().pass(table, pageSize, () -> request().get()) : ahead.get();
+    transaction.gate().saw(table, page.entries().stream().mapToInt(entry -> entry.value().length()).max().orElse(0));
     long bytes = 0;
     for (KeyValue entry : page.entries()) bytes += ReadCache.size(entry.key(), entry.value());
     transaction.noteRead(bytes);
@@ -58,7 +60,7 @@ final class RangeScan {
     if (allBytes > ReadCache.BYTES_MAX) all = null;
     rest = page.rest();
     // A reader that has wanted a second page will probably want a third.
-    ahead = rest != null && pages > 1 ? request() : null;
+    ahead = rest != null && pages > 1 && !transaction.gate().hasLongValues(table) ? request() : null;
     if (all != null && all.size() + page.entries().size() > CACHED_MAX) all = null;
     if (all != null) all.addAll(page.entries());
     if (all != null && rest == null) transaction.cache().put(range, all, epoch);

@@ -7,6 +7,7 @@ import io.vertikv.client.Scan;
 import io.vertikv.client.lock.LockClaim;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.memory.ReadGate;
 import io.vertikv.sql.memory.RunningWork;
 import io.vertikv.sql.type.RowLock;
 import io.vertikv.sql.type.SqlValues;
@@ -165,6 +166,8 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   /** An estimate of the heap that all replies so far have taken. */
   public long bytesRead() { return bytesRead; }
 
+  ReadGate gate() { return locks.shared().memory().reads(); }
+
   void noteRead(long bytes) {
     bytesRead += bytes;
     RunningWork.scratch(2 * bytes);
@@ -175,10 +178,22 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   /** Null where a key is absent. */
   List<Buffer> getAll(List<Buffer> keys) {
     return completed(keys, cache()::get, unknown -> {
-      List<Buffer> values = read(unknown);
+      List<Buffer> values = readInTurn(unknown);
       for (int i = 0; i < unknown.size(); i++) cache().put(unknown.get(i), values.get(i));
       return values;
     });
+  }
+
+  private List<Buffer> readInTurn(List<Buffer> keys) {
+    long table = SqlKeys.idOf(keys.getFirst());
+    List<Buffer> values = new ArrayList<>(keys.size());
+    while (values.size() < keys.size()) {
+      RunningWork.scratch(2 * SqlValues.bytes(values));
+      List<Buffer> some = keys.subList(values.size(), Math.min(keys.size(), values.size() + gate().valuesAtOnce(table)));
+      values.addAll(gate().pass(table, some.size(), () -> read(some)));
+      gate().saw(table, values.stream().mapToInt(value -> value == null ? 0 : value.length()).max().orElse(0));
+    }
+    return values;
   }
 
   /** The values of the keys, of which only the unknown ones are read. */

@@ -2,6 +2,7 @@ package io.vertikv.sql.store;
 
 import io.vertikv.client.KeyValue;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.memory.ReadGate;
 import io.vertikv.sql.type.RowLock;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
@@ -107,7 +108,10 @@ public final class TableWriter {
       }
     }
     if (!unique.isEmpty()) requireFree(unique);
-    for (KeyValue entry : entries) transaction.put(entry.key(), entry.value());
+    for (KeyValue entry : entries) {
+      if (entry.value().length() > ReadGate.FREE_BYTES) transaction.gate().saw(SqlKeys.idOf(entry.key()), entry.value().length());
+      transaction.put(entry.key(), entry.value());
+    }
   }
 
   private void requireFree(List<NewKey> keys) {
