@@ -18,6 +18,17 @@ class RespTest {
   private static Reply text(String text) { return new Reply.Text(Buffer.buffer(text)); }
 
   @Test
+  void argumentsOfAnyLengthAreWrittenAsBulkStrings() {
+    for (int length = 0; length < 16_400; length += length < 120 || length > 16_300 ? 1 : 20) {
+      Buffer out = Buffer.buffer();
+      String word = "x".repeat(length);
+      Resp.write(Command.words(word, "", word), out);
+      String bulk = "$" + length + "\r\n" + word + "\r\n";
+      assertEquals("*3\r\n" + bulk + "$0\r\n\r\n" + bulk, out.toString());
+    }
+  }
+
+  @Test
   void everyKindOfReplyIsRead() {
     assertEquals(text("OK"), one("+OK\r\n"));
     assertEquals(text("a\r\nb"), one("$4\r\na\r\nb\r\n"));

@@ -100,7 +100,7 @@ public final class StoredFields {
       case BigDecimal number -> decimal(number);
       case UUID id -> ByteBuffer.allocate(2 * Long.BYTES).putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits()).array();
       case LocalDate date -> Long.valueOf(date.equals(LocalDate.MAX) ? Long.MAX_VALUE : date.equals(LocalDate.MIN) ? Long.MIN_VALUE : date.toEpochDay());
-      case LocalTime time -> Long.valueOf(Math.ceilDiv(time.toNanoOfDay(), NANOS_PER_MICRO));
+      case LocalTime time -> Long.valueOf(time.toNanoOfDay() / NANOS_PER_MICRO);
       case LocalDateTime time -> Long.valueOf(micros(time, ZoneOffset.UTC));
       case OffsetDateTime time -> Long.valueOf(micros(time.toLocalDateTime(), time.getOffset()));
       case PgInterval span -> Tuple.of(span.wholeDays(), span.microsOfDay()).toByteArray();
@@ -161,7 +161,7 @@ public final class StoredFields {
     if (field == Long.MAX_VALUE) return type == PgType.DATE ? LocalDate.MAX : type == PgType.TIMESTAMP ? LocalDateTime.MAX : OffsetDateTime.MAX;
     if (field == Long.MIN_VALUE) return type == PgType.DATE ? LocalDate.MIN : type == PgType.TIMESTAMP ? LocalDateTime.MIN : OffsetDateTime.MIN;
     if (type == PgType.DATE) return LocalDate.ofEpochDay(field);
-    if (type == PgType.TIME) return field == PgInterval.MICROS_PER_DAY ? LocalTime.MAX : LocalTime.ofNanoOfDay(field * NANOS_PER_MICRO);
+    if (type == PgType.TIME) return LocalTime.ofNanoOfDay(field * NANOS_PER_MICRO);
     LocalDateTime time = LocalDateTime.ofEpochSecond(Math.floorDiv(field, MICROS_PER_SECOND),
         (int) (Math.floorMod(field, MICROS_PER_SECOND) * NANOS_PER_MICRO), ZoneOffset.UTC);
     return type == PgType.TIMESTAMP ? time : time.atOffset(ZoneOffset.UTC);
