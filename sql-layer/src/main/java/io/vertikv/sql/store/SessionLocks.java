@@ -103,10 +103,11 @@ public final class SessionLocks {
   }
 
   private boolean request(List<LockClaim> claims, boolean mayWait) {
-    List<LockClaim> missing = claims.stream().filter(claim -> !holds(claim)).distinct().toList();
+    Set<LockClaim> missing = new LinkedHashSet<>();
+    for (LockClaim claim : claims) if (!holds(claim)) missing.add(claim);
     if (missing.isEmpty()) return true;
     if (count() + missing.size() > LockOwner.LOCKS_MAX) throw SqlState.OUT_OF_MEMORY.error("a session may hold " + LockOwner.LOCKS_MAX + " locks");
-    if (!ask(missing, mayWait)) return false;
+    if (!ask(List.copyOf(missing), mayWait)) return false;
     spare.addAll(missing);
     grants++;
     return true;

@@ -11,6 +11,8 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** The named locks of one transaction on tables and their keys. A lock on a key comes with a weak one on its table, as in PostgreSQL. */
 public final class TableLocks {
@@ -67,10 +69,14 @@ public final class TableLocks {
     // The commit checks new keys and parents too, and they rarely conflict. So large loads need not exclude each other.
     boolean mayOmit = purpose == Purpose.INSERT || (purpose == Purpose.WRITE && strength == Strength.KEY_SHARE);
     Mode weak = purpose == Purpose.SELECT || strength == Strength.KEY_SHARE ? Mode.ROW_SHARE : Mode.ROW_EXCLUSIVE;
-    List<LockClaim> whole = keys.stream().map(key -> tables.get(SqlKeys.idOf(key))).distinct().sorted()
-        .map(table -> onRows(table, tooMany && !mayOmit ? Mode.EXCLUSIVE : weak)).toList();
+    List<Buffer> sorted = new ArrayList<>(keys);
+    sorted.sort(SqlKeys.ORDER);
+    Set<Long> ids = new TreeSet<>();
+    for (Buffer key : keys) ids.add(tables.get(SqlKeys.idOf(key)));
+    List<LockClaim> whole = new ArrayList<>();
+    for (long table : ids) whole.add(onRows(table, tooMany && !mayOmit ? Mode.EXCLUSIVE : weak));
     List<LockClaim> all = new ArrayList<>(whole);
-    if (!tooMany) keys.stream().sorted(SqlKeys.ORDER).forEach(key -> all.add(onKey(key, strength)));
+    if (!tooMany) for (Buffer key : sorted) all.add(onKey(key, strength));
     return locks.take(all, mayWait) && keep(whole, false);
   }
 

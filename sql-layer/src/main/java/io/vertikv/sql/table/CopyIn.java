@@ -16,6 +16,7 @@ import io.vertikv.sql.type.TextForm;
 import io.vertikv.sql.type.TypeModifiers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -97,7 +98,8 @@ public final class CopyIn {
     Object[] values = new Object[table.columns().size()];
     for (int i = 0; i < positions.size(); i++) {
       ColumnDefinition column = table.columns().get(positions.get(i));
-      if (i == texts.size()) throw SqlState.BAD_COPY_FILE_FORMAT.error("missing data for column \"" + column.name() + "\"");
+      if (i == texts.size()) throw SqlState.BAD_COPY_FILE_FORMAT.error("missing data for column \"" + column.name() + "\""
+          + (i == 1 && Objects.toString(texts.getFirst(), "").isEmpty() ? "\nThe line is empty." : ""));
       if (texts.get(i) != null) values[positions.get(i)] = fitted(column.type(), TextForm.read(column.type(), texts.get(i), scope.zone()));
     }
     if (positions.size() < values.length) for (int i = 0; i < values.length; i++) if (!positions.contains(i)) values[i] = rules.defaultValue(i);
