@@ -111,7 +111,7 @@ class SqlFormatTest {
     }
   }
 
-  private static Connection open(SqlNode node, String name) throws IOException, SQLException {
+  static Connection open(SqlNode node, String name) throws IOException, SQLException {
     BlockingClient store = node.store();
     for (String line : Files.readAllLines(FOLDER.resolve(name + ".hex"))) store.put(bytes(line.split(" ", -1)[0]), bytes(line.split(" ", -1)[1]));
     return node.connect();

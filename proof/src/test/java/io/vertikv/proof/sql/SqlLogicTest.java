@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -40,6 +41,9 @@ class SqlLogicTest {
       "random/groupby/slt_good_0",
       "random/select/slt_good_0", "random/expr/slt_good_0");
   private static final List<String> FAILED = List.of("failed");
+  /** Where PostgreSQL 15 differs from both. Its NULLIF of an integer and a numeric is a numeric. */
+  private static final Map<String, List<String>> OF_POSTGRESQL = Map.of(
+      "SELECT ALL ( NULLIF ( + 53, + + COUNT ( * ) * + AVG ( DISTINCT + + 80 ) ) ) / + - 71 * + NULLIF ( - 78, - 27 )", List.of("58"));
 
   private final List<String> differences = new ArrayList<>();
   private long queries;
@@ -91,7 +95,7 @@ class SqlLogicTest {
     // Where H2 misses the order of the file too, the order is not defined or not SQLite's.
     boolean onlyOrderDiffers = !matches(theirs, expected)
         && own.stream().sorted().toList().equals(theirs.stream().sorted().toList());
-    if (!matches(own, expected) && !own.equals(theirs) && !onlyOrderDiffers) differences.add(sql + ": " + own + ", H2: " + theirs);
+    if (!matches(own, OF_POSTGRESQL.getOrDefault(sql, expected)) && !own.equals(theirs) && !onlyOrderDiffers) differences.add(sql + ": " + own + ", H2: " + theirs);
   }
 
   private static boolean matches(List<String> values, List<String> expected) throws NoSuchAlgorithmException {

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 class SqlScriptsTest {
   @ParameterizedTest
-  @ValueSource(strings = {"catalog", "rows", "json", "session", "types", "scalars", "schema", "create", "alter", "transactions", "changes", "constraints", "functions"})
+  @ValueSource(strings = {"catalog", "rows", "times", "json", "session", "types", "scalars", "schema", "create", "alter", "transactions", "changes", "constraints", "functions"})
   void answersAreThoseOfPostgresql(String name) throws IOException, SQLException {
     Path file = Path.of("src/test/resources/sql", name + ".txt");
     String postgres = System.getProperty("sql.record");

@@ -57,12 +57,14 @@ final class Coercions {
   }
 
   Term implicit(Term term, ColumnType type) {
+    if (type.is(PgType.INTERVAL) && H2Leniency.isDays(term)) return H2Leniency.asInterval(term);
     if (isImplicit(term.type(), type)) return converted(term, type, false);
     if (isLenient(term, type)) return lenient(term, type);
     throw SqlState.CANNOT_COERCE.error("could not convert type " + term.type().sqlName() + " to " + type.sqlName());
   }
 
   Term explicit(Term term, ColumnType type) {
+    if (type.is(PgType.INTERVAL) && H2Leniency.isDays(term)) return H2Leniency.asInterval(term);
     if (!allows(term.type(), type, Coercion.EXPLICIT)) throw SqlState.CANNOT_COERCE.error("cannot cast type " + term.type().sqlName() + " to " + type.sqlName());
     Term converted = converted(term, type, true);
     return converted.type().equals(type) ? converted : cast(converted, type, true, null);

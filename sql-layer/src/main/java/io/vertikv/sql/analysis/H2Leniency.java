@@ -4,10 +4,12 @@ import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.plan.Applied;
 import io.vertikv.sql.plan.Predicates;
 import io.vertikv.sql.plan.Term;
+import io.vertikv.sql.runtime.SqlFunction;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.text.Expression;
 import io.vertikv.sql.text.QuerySyntax;
 import io.vertikv.sql.type.ColumnType;
+import io.vertikv.sql.type.PgInterval;
 import io.vertikv.sql.type.PgType;
 import java.util.List;
 import java.util.Set;
@@ -37,6 +39,17 @@ final class H2Leniency {
     return term instanceof Applied applied && applied.form() == Applied.Form.KEYWORD && applied.name().equals("current_time");
   }
 
+  /** The difference of two dates, which was an interval. */
+  static boolean isDays(Term term) {
+    return term instanceof Applied applied && applied.name().equals("-") && term.type().is(PgType.INT4) && applied.argument(0).type().is(PgType.DATE);
+  }
+
+  static Term asInterval(Term days) {
+    ColumnType type = PgType.INTERVAL.single();
+    return new Applied(Applied.Form.CAST, "explicit", type,
+        Applied.function(type, true, SqlFunction.Volatility.IMMUTABLE, one -> PgInterval.of(0, one.integer(0), 0)), List.of(days));
+  }
+
   /** Whether it gets the casts that PostgreSQL applies only if they are written. */
   boolean converts(Term term) { return stored || isLooseText(term); }
 
@@ -46,7 +59,7 @@ final class H2Leniency {
   }
 
   List<ColumnType> looseTypes(List<? extends Term> terms) {
-    return terms.stream().map(term -> isCurrentTime(term) ? PgType.TIME.single() : isLooseText(term) ? PgType.UNKNOWN.single() : term.type()).toList();
+    return terms.stream().map(term -> isCurrentTime(term) ? PgType.TIME.single() : isDays(term) ? PgType.INTERVAL.single() : isLooseText(term) ? PgType.UNKNOWN.single() : term.type()).toList();
   }
 
   /** The types with which to look for a function once more. */
@@ -81,7 +94,8 @@ final class H2Leniency {
   List<ColumnType> compared(Term left, Term right) {
     boolean mixed = (Coercions.category(left.type()) == 'S') != (Coercions.category(right.type()) == 'S') && !Coercions.isUnknown(left)
         && !Coercions.isUnknown(right) && !left.type().is(PgType.CHAR) && !right.type().is(PgType.CHAR);
-    return mixed || isCurrentTime(left) || isCurrentTime(right) ? looseTypes(List.of(left, right)) : List.of(left.type(), right.type());
+    boolean ofIntervals = left.type().is(PgType.INTERVAL) || right.type().is(PgType.INTERVAL);
+    return mixed || ofIntervals || isCurrentTime(left) || isCurrentTime(right) ? looseTypes(List.of(left, right)) : List.of(left.type(), right.type());
   }
 
   /** H2 took any column that had one value in each group, so grouping by it too gives the same rows. */

@@ -59,6 +59,7 @@ public final class H2Functions {
     add(table, OF_TIMES.replace(") #", ") timestamp").replace("datediff(text, #, #) int8; ", "").replace("#", "text"), " stable");
     for (String type : List.of("int2", "int4", "int8")) add(table, OF_INTEGERS.replace("#", type), "");
     add(table, OTHERS, "");
+    table.addFallback("+(text) text", call -> call.get(0));
   }
 
   private static void add(FunctionTable table, String signatures, String volatility) {

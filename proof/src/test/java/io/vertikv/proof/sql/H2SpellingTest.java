@@ -1,0 +1,63 @@
+package io.vertikv.proof.sql;
+
+import static io.vertikv.proof.sql.SqlNode.ask;
+import static io.vertikv.proof.sql.SqlNode.run;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What earlier releases accepted in H2's spelling, and the texts that H2 has stored for them. */
+@Timeout(120)
+class H2SpellingTest {
+  @Test
+  void queriesAndStoredTextsKeepTheirAnswers() throws IOException, SQLException {
+    try (SqlNode node = new SqlNode(); Statement statement = SqlFormatTest.open(node, "format-1-views").createStatement()) {
+      Connection sql = statement.getConnection();
+      run(sql, "set time zone 'UTC'");
+      String[] cases = Files.readString(Path.of("src/test/resources/sql/h2-spelling.txt")).split("\n(?=(view)?> )", -1);
+      for (int i = 1; i < cases.length; i++) {
+        List<String> rows = cases[i].lines().skip(1).toList();
+        String query = cases[i].substring(cases[i].indexOf(' '), cases[i].indexOf('\n'));
+        assertEquals(rows, SqlNode.lines(statement.executeQuery("select * from v" + i)), query);
+        if (cases[i].startsWith("view")) assertTrue(ask(sql, query).startsWith("ERROR 428"), query);
+        else assertEquals(rows, SqlNode.lines(statement.executeQuery(query)), query);
+      }
+      assertEquals("36|É1|1|t|t", ask(sql, "insert into filled default values returning length(a::text), d, e - current_date, f = localtime, g"));
+      run(sql, "alter table filled rename b to word");
+      assertEquals("ERROR 23514", ask(sql, "insert into filled (word) values ('e')"));
+      assertEquals("ERROR 23514", ask(sql, "insert into filled (h) values (1001)"));
+    }
+  }
+
+  @Test
+  void changesAndStringParametersWorkAndMistakesFail() throws SQLException {
+    try (SqlNode node = new SqlNode()) {
+      Connection sql = node.connect();
+      run(sql, "create table t (id int primary key, n int, note varchar(3))", "insert into t set id = 1, note = '007'",
+          "insert into t (id) values 2, 3", "merge into t (id, n) key (id) values (1, 5), (4, 6)", "merge into t values (4, 7, 'x')",
+          "delete from t where n is null limit 1", "update t set n = 0 where id > 1 fetch first row only");
+      assertEquals("(1,5,007) (3,0,) (4,7,x)", ask(sql, "select listagg(t, ' ') from t"));
+      assertEquals("8", ask(sql, "select n from final table (update t set n = n + 1 where id = 4)"));
+      try (PreparedStatement update = sql.prepareStatement("update t set n = ? where id = ? and id in (?, ?) returning n + ?, coalesce(?, n)")) {
+        for (int i = 1; i <= 6; i++) update.setString(i, "3");
+        assertEquals(List.of("6|3"), SqlNode.lines(update.executeQuery()));
+      }
+      for (String mistake : List.of("delete from t where note = 7", "delete from t where n", "update t set n = note",
+          "create view v as select note + 1 from t", "alter table t alter note type int"))
+        assertTrue(ask(sql, mistake).startsWith("ERROR 428"), mistake);
+      for (String refused : List.of("x'ff'", "soundex(repeat('a', 100000))", "ora_hash(array[1])", "space(5)"))
+        assertEquals("ERROR 0A000", ask(sql, "select " + refused), refused);
+      assertEquals("ERROR 22023", ask(sql, "select dateadd('day'', 1, now()), (''', 1, now())"));
+    }
+  }
+}
