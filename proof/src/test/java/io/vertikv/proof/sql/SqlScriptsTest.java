@@ -67,6 +67,14 @@ class SqlScriptsTest {
     }
   }
 
+  /** PostgreSQL would keep the time of the view's creation. */
+  @Test
+  void aViewRefusesALiteralThatMeansThePresent() throws SQLException {
+    try (SqlNode node = new SqlNode()) {
+      assertEquals("ERROR 0A000", SqlNode.ask(node.connect(), "create view v as select date 'today'"));
+    }
+  }
+
   /** PostgreSQL 15 has no such functions. */
   @Test
   void theEngineBuildsJsonFromCountedArguments() throws SQLException {

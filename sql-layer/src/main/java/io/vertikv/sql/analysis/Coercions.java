@@ -9,12 +9,16 @@ import io.vertikv.sql.runtime.FunctionTable.Coercion;
 import io.vertikv.sql.runtime.FunctionTable.Conversion;
 import io.vertikv.sql.runtime.SqlFunction;
 import io.vertikv.sql.runtime.StatementScope;
+import io.vertikv.sql.schema.ViewDefinition;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.ListText;
+import io.vertikv.sql.type.NamedOid;
 import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.TextForm;
 import io.vertikv.sql.type.TypeModifiers;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -24,6 +28,12 @@ final class Coercions {
   private static final Pattern MOMENT = Pattern.compile("(?i)now|today|tomorrow|yesterday");
 
   final H2Leniency leniency = new H2Leniency();
+  /** The terms are stored as text, so that 'now' must get its value at once. */
+  boolean freezesMoments;
+  /** Whose query is being analysed; may be null. */
+  ViewDefinition view;
+  /** The relations that literals name. Null unless a view is being defined. */
+  Set<ViewDefinition.Use> named;
   private final StatementScope scope;
   private final ColumnType[] parameters;
 
@@ -115,12 +125,31 @@ final class Coercions {
       if (!type.is(PgType.BYTEA)) throw SqlError.unsupported("a bit string");
       return new Term.Constant(type, text);
     }
-    // A plan may run again on another day.
-    if (category(type) == 'D' && MOMENT.matcher((String) text).find()) return new Term.Constant(PgType.TEXT.single(), text);
+    if (category(type) == 'D' && MOMENT.matcher((String) text).find()) return moment((String) text, type);
     if (!namesObjects(type)) return new Term.Constant(type, scope.decoded(TextForm.read(type, (String) text, scope.zone())));
-    ColumnType names = new ColumnType(PgType.TEXT, type.array());
-    return new Term.Constant(type, conversion(names, type).function().body()
-        .apply(new CallArguments(scope, List.of(names), new Object[]{TextForm.read(names, (String) text, null)})));
+    if (!type.array()) return new Term.Constant(type, object((String) text, type));
+    List<?> names = (List<?>) TextForm.read(PgType.TEXT.single().asArray(), (String) text, null);
+    return new Term.Constant(type, ListText.collect(names.stream().map(name -> name == null ? null : object((String) name, type.item()))));
+  }
+
+  private Term moment(String text, ColumnType type) {
+    if (named != null) throw SqlError.unsupported("the literal '" + text + "' in a view");
+    // Otherwise it stays a text, because a plan may run again on another day.
+    return freezesMoments ? new Term.Constant(type, castText(text, type)) : new Term.Constant(PgType.TEXT.single(), text);
+  }
+
+  private Object object(String name, ColumnType type) {
+    if (!type.is(PgType.REGCLASS)) return castText(name, type);
+    List<String> written = List.of("", name);
+    ViewDefinition.Use use = view == null ? null : view.use(written);
+    NamedOid relation = (NamedOid) castText(use == null ? name : Long.toString(use.oid()), type);
+    if (named != null && view == null) named.add(new ViewDefinition.Use(written, relation.oid(), Map.of(), Set.of()));
+    return relation;
+  }
+
+  private Object castText(String text, ColumnType type) {
+    ColumnType from = PgType.TEXT.single();
+    return conversion(from, type).function().body().apply(new CallArguments(scope, List.of(from), new Object[]{text}));
   }
 
   static boolean namesObjects(ColumnType type) { return type.element().name().startsWith("REG"); }

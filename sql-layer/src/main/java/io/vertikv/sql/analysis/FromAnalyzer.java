@@ -112,7 +112,7 @@ final class FromAnalyzer {
     List<String> name = table.name();
     RowSource common = name.size() == 1 ? outer.commonTable(name.getFirst()) : null;
     if (common != null) return range(common, name.getLast(), table.alias(), NameScope.labelled(common.columns()), null);
-    ViewDefinition.Use use = outer.view == null ? null : outer.view.uses().stream().filter(each -> each.written().equals(name)).findAny().orElse(null);
+    ViewDefinition.Use use = outer.view == null ? null : outer.view.use(name);
     Relation relation = use == null ? null : analyzer.scope.catalog().relation(use.oid());
     if (relation == null && name.equals(List.of("dual")) && (outer.view != null || analyzer.scope.relation(name) == null))
       return range(RowSource.ONE_ROW, "dual", table.alias(), List.of(), null);
@@ -124,8 +124,7 @@ final class FromAnalyzer {
     if (relation instanceof ViewDefinition view) analyzer.scope.hold(SqlValues.bytes(view.query()));
     RowSource source = switch (relation) {
       case TableDefinition stored -> stored(stored, lockOf(alias));
-      case ViewDefinition view -> analyzer.coercions.leniency.during(true, () -> new QueryAnalyzer(new NameScope(analyzer, view))
-          .typed(locked(new TokenReader(SqlLexer.tokens(view.query())).whole(QueryParser::query), alias)));
+      case ViewDefinition view -> analyzer.rowsOf(view, locked(new TokenReader(SqlLexer.tokens(view.query())).whole(QueryParser::query), alias));
       default -> new RowSource.Listed(analyzer.variables(relation), relation);
     };
     if (outer.view == null) analyzer.mention(table, relation, source.columns());

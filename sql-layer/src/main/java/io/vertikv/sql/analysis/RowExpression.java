@@ -37,6 +37,7 @@ public record RowExpression(Term term, List<Term.Variable> row, int slots) {
 
   private static RowExpression of(StatementScope scope, Relation table, Expression expression, ColumnType assignedTo, boolean stored) {
     StatementAnalyzer analyzer = new StatementAnalyzer(scope);
+    analyzer.coercions.freezesMoments = !stored;
     return analyzer.coercions.leniency.during(stored, () -> analyze(analyzer, table, expression, assignedTo));
   }
 

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -80,6 +81,7 @@ public final class StatementAnalyzer {
   public static View view(StatementScope scope, List<SqlToken> query, boolean stored) {
     if (DataStatements.parse(query).locks()) throw SqlError.unsupported("a view that locks rows");
     StatementAnalyzer analyzer = new StatementAnalyzer(scope);
+    if (!stored) analyzer.coercions.named = new LinkedHashSet<>();
     RowSource rows = analyzer.coercions.leniency.during(stored, () -> new QueryAnalyzer(new NameScope(analyzer, null)).typed(new TokenReader(query).whole(QueryParser::query)));
     Map<List<String>, ViewDefinition.Use> uses = new LinkedHashMap<>();
     for (Mention each : analyzer.mentions) {
@@ -90,7 +92,15 @@ public final class StatementAnalyzer {
         if (analyzer.used.contains(each.columns.get(i))) use.used().add(column.number());
       }
     }
-    return new View(columnsOf(rows), List.copyOf(uses.values()));
+    return new View(columnsOf(rows), QueryStages.both(uses.values(), stored ? Set.of() : analyzer.coercions.named));
+  }
+
+  RowSource rowsOf(ViewDefinition view, QuerySyntax query) {
+    ViewDefinition outer = coercions.view;
+    coercions.view = view;
+    RowSource rows = coercions.leniency.during(true, () -> new QueryAnalyzer(new NameScope(this, view)).typed(query));
+    coercions.view = outer;
+    return rows;
   }
 
   public static List<ResultColumn> columnsOf(RowSource rows) {

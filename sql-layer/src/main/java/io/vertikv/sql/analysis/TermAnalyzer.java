@@ -213,7 +213,6 @@ final class TermAnalyzer {
   String label(Expression value) {
     String own = ownLabel(value);
     if (own != null) return own;
-    if (value instanceof Expression.Special part && (part.name().equals("subscript") || part.name().equals("slice"))) return label(part.operands().getFirst());
     if (value.is("subscript") || value.is("slice")) return label(((Expression.Special) value).operands().getFirst());
     return value instanceof Expression.Cast cast ? cast.type().element().catalogName() : value instanceof Expression.Case ? "case" : NO_NAME;
   }

@@ -65,10 +65,7 @@ final class TermText {
   static String finished(String text) { return Stream.of(text.split(BREAK, -1)).map(String::stripTrailing).collect(Collectors.joining("\n")); }
 
   /** For a place that casts the value by itself. */
-  static Term uncast(Term term) {
-    // A literal such as 'now' is a text until it is used.
-    return isImplicitCast(term) && !(operandOf(term).type().is(PgType.TEXT) && Coercions.category(term.type()) == 'D') ? uncast(operandOf(term)) : term;
-  }
+  static Term uncast(Term term) { return isImplicitCast(term) ? uncast(operandOf(term)) : term; }
 
   private static boolean isCast(Term term) { return term instanceof Applied applied && applied.form() == Applied.Form.CAST; }
 

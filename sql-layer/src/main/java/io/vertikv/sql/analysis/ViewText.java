@@ -68,7 +68,9 @@ public final class ViewText {
     analyzer = new StatementAnalyzer(scope);
     analyzer.meanings = meanings;
     syntax = new TokenReader(SqlLexer.tokens(view.query())).whole(QueryParser::query);
-    analyzer.coercions.leniency.during(true, () -> new QueryAnalyzer(new NameScope(analyzer, view)).typed(syntax));
+    analyzer.rowsOf(view, syntax);
+    // Some literals get their types only when they are written.
+    analyzer.coercions.view = view;
   }
 
   /** As {@code pg_get_viewdef}. */

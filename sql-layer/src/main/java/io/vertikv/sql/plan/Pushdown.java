@@ -35,6 +35,8 @@ public final class Pushdown {
   /** Outputs that are not used are not computed. */
   private static RowSource pruned(RowSource source, Inputs used) {
     if (!(source instanceof SelectBlock block) || block.isGrouped() || !block.calls().isEmpty()) return source;
+    // A volatile query runs again for each outer row that it names, even if only in such an output.
+    if (block.inputs().isVolatile() && !block.inputs().variables().isEmpty()) return source;
     List<Term> outputs = new ArrayList<>(block.outputs());
     for (int i = 0; i < outputs.size(); i++)
       if (block.arrangement().distinct().isEmpty() && !used.variables().contains(block.columns().get(i)) && !outputs.get(i).inputs().isVolatile())
@@ -51,7 +53,8 @@ public final class Pushdown {
         yield inner == null ? null : new SelectBlock(block.columns(), block.input().filtered(inner), block.outputs(), block.isGrouped(), block.calls(), block.arrangement());
       }
       case RowSource.Shared shared when shared.table().isInline() -> filtered(renamed(shared.table().rows(), shared.columns()), condition);
-      case RowSource.Combined(var columns, String operator, RowSource left, RowSource right) -> {
+      // A condition may fail for a row that EXCEPT removes, or tell equal values apart.
+      case RowSource.Combined(var columns, String operator, RowSource left, RowSource right) when !operator.equals("except") -> {
         RowSource first = filtered(renamed(left, columns), condition);
         RowSource second = filtered(renamed(right, columns), condition);
         yield first == null || second == null ? null : new RowSource.Combined(columns, operator, first, second);

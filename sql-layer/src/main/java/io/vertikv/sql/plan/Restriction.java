@@ -55,7 +55,7 @@ public record Restriction(Term own, String symbol, Term value) {
     if (applied.is("is null")) return Stream.of(new Restriction(left, "is null", Term.TRUE));
     if (applied.is("not") && left instanceof Term.Variable) return Stream.of(new Restriction(left, "=", Predicates.not(Term.TRUE)));
     return switch (applied.form()) {
-      case MEMBER -> Stream.of(left instanceof Applied row && row.is("row") && !row.arguments().isEmpty() ? ofFirstField(row, right) : new Restriction(left, "in", right));
+      case MEMBER -> Stream.of(applied.name().equals("rows") && left instanceof Applied row ? ofFirstField(row, right) : new Restriction(left, "in", right));
       case AND -> applied.arguments().stream().flatMap(Restriction::implied);
       case OR -> ofAlternatives(Predicates.parts(applied, Applied.Form.OR).stream().map(each -> implied(each).toList()).toList());
       case CALL -> applied.name().equals("~~") && applied.argument(0).type().is(PgType.TEXT) ? ofLike(left, right) : Stream.empty();
@@ -65,7 +65,7 @@ public record Restriction(Term own, String symbol, Term value) {
 
   private static Restriction ofFirstField(Applied row, Term rows) {
     return new Restriction(row.argument(0).bare(), "in", Applied.special("first fields", rows.type(), true, List.of(rows),
-        all -> all.list(0).stream().map(each -> each == null ? null : ((RecordValue) each).values().getFirst()).toList()));
+        all -> all.list(0).stream().map(each -> ((RecordValue) each).values().getFirst()).toList()));
   }
 
   /** {@code a = 1 OR a = 2} has a list, and {@code a > 1 OR a = 1 AND b > 2} has a bound. */

@@ -8,11 +8,14 @@ import java.util.Set;
 public record ViewDefinition(long oid, String schema, String name, List<ColumnDefinition> columns, String query, List<Use> uses)
     implements Relation, CatalogObject {
   /**
-   * A relation that the query reads.
+   * A relation that the query reads, or names in a literal.
    *
-   * @param written the parts of its name in the query
+   * @param written the parts of its name in the query; for a literal, an empty part and its text
    * @param columns the names that its columns had, by their numbers
    * @param used the numbers of the columns that the query needs
    */
   public record Use(List<String> written, long oid, Map<Integer, String> columns, Set<Integer> used) {}
+
+  /** Null if there is none. */
+  public Use use(List<String> written) { return uses.stream().filter(each -> each.written.equals(written)).findFirst().orElse(null); }
 }
