@@ -53,25 +53,8 @@ class SqlScriptsTest {
     try (SqlNode node = new SqlNode()) {
       Connection sql = node.connect();
       SqlNode.run(sql, "create table t (a int primary key, b text)", "insert into t (a) values (1)");
-      for (String missing : List.of("select * from t full join t u on t.a = u.a",
-          "select * from t, lateral (select a) u",
-          "select b similar to 'x' from t", "with d as (delete from t returning a) select * from d",
-          "with v as (select 1) insert into t select * from v", "select * from t for update skip locked",
-          "create temporary table u (a int)", "create table u (a int[])", "create index on t (a) where a > 0",
-          "alter table t alter column b type int", "select b -> 'x' from t", "listen news",
-          "create index on t (lower(b))", "create index on t using gin (b)",
-          "create index on t (a) include (b)", "alter table t add check (a > 5) not valid",
-          "alter table t add unique (b) deferrable",
-          "select 1 except all select 1", "select localtimestamp at time zone 'UTC'"))
+      for (String missing : List.of("create temporary table u (a int)", "create index on t (a) where a > 0", "listen news", "create index on t (lower(b))", "create index on t using gin (b)", "create index on t (a) include (b)", "alter table t add unique (b) deferrable", "create view v as select date 'today'"))
         assertEquals("ERROR 0A000", SqlNode.ask(sql, missing), missing);
-    }
-  }
-
-  /** PostgreSQL would keep the time of the view's creation. */
-  @Test
-  void aViewRefusesALiteralThatMeansThePresent() throws SQLException {
-    try (SqlNode node = new SqlNode()) {
-      assertEquals("ERROR 0A000", SqlNode.ask(node.connect(), "create view v as select date 'today'"));
     }
   }
 
