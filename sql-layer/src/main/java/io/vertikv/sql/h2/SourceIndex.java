@@ -72,6 +72,8 @@ final class SourceIndex extends Index {
   }
 
   private double cost(AccessPath path, TableFilter[] filters) {
+    // Its rows change with each step, so the table that it joins is the one to keep.
+    if (path.source() instanceof RowSource.Working) return QUERY_COST;
     if (!(path.source() instanceof RowSource.Stored)) return path.looksUp() ? QUERY_LOOKUP_COST : path.keys().isEmpty() ? QUERY_COST : KEPT_QUERY_COST;
     // One bound that changes from row to row would read half of the table each time.
     if (path.prefix().isEmpty() && !path.keys().isEmpty() && path.range().stream().filter(Restriction::varies).count() != 1)
