@@ -2,6 +2,7 @@ package io.vertikv.sql.error;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** What a client is told when a statement fails. Only an internal error has a stack trace. */
 public final class SqlError extends RuntimeException {
@@ -25,6 +26,9 @@ public final class SqlError extends RuntimeException {
     more.put(code, value);
     return new SqlError(state, getMessage(), state == SqlState.INTERNAL_ERROR ? this : getCause(), more);
   }
+
+  /** What follows the first line of the message, which a client gets as DETAIL. */
+  public String detail() { return getMessage().lines().skip(1).collect(Collectors.joining("\n")); }
 
   public Map<Character, String> fields() { return fields; }
 

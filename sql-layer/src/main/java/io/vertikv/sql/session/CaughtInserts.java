@@ -25,7 +25,7 @@ final class CaughtInserts {
     } catch (SqlError failure) {
       if (failure.state() != SqlState.UNIQUE_VIOLATION) throw failure;
       session.run(new SqlStatement.RollbackTo(SAVEPOINT), BoundParameters.NONE, false);
-      row[row.length - 1] = failure.getMessage().substring(failure.getMessage().indexOf('\n') + 1);
+      row[row.length - 1] = failure.detail();
     }
     session.run(new SqlStatement.Release(SAVEPOINT), BoundParameters.NONE, false);
     return new StatementResult("SELECT 1", columns, List.<Object[]>of(row));
