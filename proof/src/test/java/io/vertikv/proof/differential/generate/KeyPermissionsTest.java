@@ -67,7 +67,7 @@ class KeyPermissionsTest {
       "XSETID x1 9-9", "XGROUP CREATE x1 g2 0", "HELLO 3", "CLUSTER GETKEYSINSLOT 15495 9", "ACL DRYRUN reader GET s1",
       "ACL CAT", "COMMAND GETKEYS GET s1", "COMMAND GETKEYSANDFLAGS GET s1", "SENTINEL CKQUORUM mymaster",
       "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster", "SENTINEL MASTER mymaster", "SENTINEL REPLICAS mymaster",
-      "SENTINEL SENTINELS mymaster", "SENTINEL SLAVES mymaster");
+      "SENTINEL SENTINELS mymaster", "SENTINEL SLAVES mymaster", "SQL.SESSION ROLES");
   /** What has to come before a command; commas separate commands. */
   private static final Map<String, String> BEFORE = Map.ofEntries(Map.entry("EXEC", "MULTI"),
       Map.entry("DISCARD", "MULTI"), Map.entry("LOCK", "BEGIN"), Map.entry("COMMIT", "BEGIN"),
