@@ -96,6 +96,11 @@ public final class AclCommands {
       open("WHOAMI", 2).doc(SERVER, "6.0.0", "O(1)", "Returns the user of the connection.")))
       .doc(SERVER, "6.0.0", "Depends on subcommand.", "A container for commands on users and permissions.");
 
+  static final CommandSpec SQL_SESSION = CommandSpec.session("SQL.SESSION", -2).syntax("step [argument...]").with(Flag.NOSCRIPT, Flag.NO_MULTI, Flag.NO_AUTH, Flag.SKIP_SLOWLOG)
+          .doc(SERVER, "VertiKV", "O(N) with N users", "For SQL servers: logs a client in, and lets this connection stand for it.");
+  static final CommandSpec SQL_USERS = CommandSpec.session("SQL.USERS", 1).with(Flag.NOSCRIPT, Flag.ADMIN)
+          .doc(SERVER, "VertiKV", "O(N) with N users", "Does ACL LIST with the keys for SCRAM, for backups.");
+
   private final AclFile file;
   private final RandomGenerator random;
 

@@ -105,7 +105,7 @@ public final class ServerCommands {
           "Empties the slow log."));
 
   private static final List<CommandSpec> OWN = List.of(
-      AclCommands.COMMAND,
+      AclCommands.COMMAND, AclCommands.SQL_SESSION, AclCommands.SQL_USERS,
       Migration.COMMAND,
       SentinelCommands.COMMAND,
       CommandSpec.session("COMMAND", -1).in(Category.CONNECTION).tips(Tip.UNORDERED).with(Flag.LOADING, Flag.STALE)

@@ -104,11 +104,7 @@ public final class ConnectionCommands {
           .doc(CONNECTION, "1.0.0", "O(1)", "Changes the selected database."),
       CommandSpec.session("SQL.LOGIN", -1).syntax("[REMOTE]").with(Flag.NOSCRIPT, Flag.NO_MULTI)
           .doc(SERVER, "VertiKV", "O(1)",
-              "Succeeds if the user may use SQL. REMOTE: for a client on another machine, which protected mode refuses."),
-      CommandSpec.session("SQL.SESSION", -2).syntax("step [argument...]").with(Flag.NOSCRIPT, Flag.NO_MULTI, Flag.NO_AUTH, Flag.SKIP_SLOWLOG)
-          .doc(SERVER, "VertiKV", "O(N) with N users", "For SQL servers: logs a client in, and lets this connection stand for it."),
-      CommandSpec.session("SQL.USERS", 1).with(Flag.NOSCRIPT, Flag.ADMIN)
-          .doc(SERVER, "VertiKV", "O(N) with N users", "Does ACL LIST with the keys for SCRAM, for backups."));
+              "Succeeds if the user may use SQL. REMOTE: for a client on another machine, which protected mode refuses."));
 
   /** With what it listens to. */
   public static final List<CommandSpec> TABLE = Stream.concat(OWN.stream(), PubSubCommands.TABLE.stream()).toList();
