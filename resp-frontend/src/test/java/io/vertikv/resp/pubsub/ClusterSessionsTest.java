@@ -53,7 +53,7 @@ class ClusterSessionsTest {
     commands.addAll(TransactionCommands.TABLE);
     commands.addAll(DataCommands.TABLE);
     commands.addAll(ServerCommands.table(databases));
-    commands.removeIf(command -> command.name().matches("ACL|CONFIG|MIGRATE"));
+    commands.removeIf(command -> command.name().matches("ACL|SQL.SESSION|SQL.USERS|CONFIG|MIGRATE"));
     ClusterClients clients = new ClusterClients(() -> new ClusterMap(1, self, IntStream.rangeClosed(1, 3)
         .mapToObj(id -> new ClusterMap.Node(id, "id", "host", 1, 0, 2, true, 0, clusterClientOffset,
             id == 2 ? 10 : 20, SentinelPorts.NONE))

@@ -78,7 +78,7 @@ class KeyspaceWalkTest {
     commands.addAll(TransactionCommands.TABLE);
     commands.addAll(DataCommands.TABLE);
     commands.addAll(ServerCommands.table(databases));
-    commands.removeIf(command -> command.name().matches("ACL|CONFIG|MIGRATE"));
+    commands.removeIf(command -> command.name().matches("ACL|SQL.SESSION|SQL.USERS|CONFIG|MIGRATE"));
     return FrontEnds.create(RespConfig.defaults(), new CommandTable(commands),
         Map.copyOf(AdminCommands.all(new TestFacts(new CompletableFuture<>()))), databases,
         FrontPorts.of(feature -> true, DiskRoom.ENOUGH, () -> routes));

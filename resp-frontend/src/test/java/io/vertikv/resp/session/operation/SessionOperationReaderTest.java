@@ -99,7 +99,7 @@ class SessionOperationReaderTest {
     commands.addAll(TransactionCommands.TABLE);
     commands.addAll(DataCommands.TABLE);
     commands.addAll(ServerCommands.table(databases));
-    commands.removeIf(command -> command.name().matches("ACL|CONFIG|MIGRATE"));
+    commands.removeIf(command -> command.name().matches("ACL|SQL.SESSION|SQL.USERS|CONFIG|MIGRATE"));
     Scripts own = new Scripts(() -> true, () -> true, () -> 0);
     commands.addAll(own.commands());
     Map<String, SessionCommand> code = new HashMap<>(AdminCommands.all(new TestFacts(new CompletableFuture<>())));
