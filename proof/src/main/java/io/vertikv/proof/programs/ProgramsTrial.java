@@ -24,7 +24,7 @@ final class ProgramsTrial {
   private static final int STEP_MINUTES_MAX = 5;
   private static final int LINES_SHOWN_MAX = 20;
   /** Of Java, Node.js and Ruby. Frames would push the message of an error out of the lines shown. */
-  private static final Pattern STACK_FRAME = Pattern.compile("^\\s+(at|from) ");
+  private static final Pattern STACK_FRAME = Pattern.compile("^\\s+(at|from) |^/\\S+:in `[^']*'$");
 
   private final Path cache;
   private final Path outputs;
