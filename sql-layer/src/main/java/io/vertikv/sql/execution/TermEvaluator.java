@@ -30,7 +30,7 @@ final class TermEvaluator {
   private final Object[] parameters;
   private final BiFunction<RowSource, Integer, Supplier<Object[]>> queries;
   private final Map<Term, Known> known = new IdentityHashMap<>(2);
-  private final Map<Term, Membership> memberships = new IdentityHashMap<>(2);
+  private final Map<Term, ListSearch> searches = new IdentityHashMap<>(2);
 
   /** @param queries opens a subquery of which so many rows are wanted */
   TermEvaluator(StatementScope scope, int slots, Object[] parameters, BiFunction<RowSource, Integer, Supplier<Object[]>> queries) {
@@ -102,7 +102,7 @@ final class TermEvaluator {
       case CASE -> chosen(term.arguments());
       case LET -> with(term, value(term.argument(1)));
       case ANY, ALL -> value(term.argument(1)) instanceof List<?> items ? junction(items, item -> with(term, item), term.form() == Applied.Form.ANY) : null;
-      case MEMBER -> memberships.computeIfAbsent(term, _ -> new Membership(term.name().equals("rows"))).test(value(term.argument(0)), (List<?>) value(term.argument(1)));
+      case MEMBER -> searches.computeIfAbsent(term, _ -> new ListSearch(term.name().equals("rows"))).test(value(term.argument(0)), (List<?>) value(term.argument(1)));
     };
   }
 

@@ -7,14 +7,14 @@ import java.util.Iterator;
 import java.util.List;
 
 /** IN. A list that comes a second time is sorted, so that the work does not grow with rows times items. */
-final class Membership {
+final class ListSearch {
   private final boolean ofRows;
   private List<?> last;
   private Object[] sorted;
   private List<?> withNulls;
 
   /** @param ofRows a null in a field makes a comparison unknown */
-  Membership(boolean ofRows) { this.ofRows = ofRows; }
+  ListSearch(boolean ofRows) { this.ofRows = ofRows; }
 
   /** True, false or null. */
   @SuppressWarnings("ReferenceEquality")
