@@ -57,7 +57,7 @@ final class ChangeAnalyzer {
     FromAnalyzer.Part all = own.and(others);
     TermAnalyzer terms = new TermAnalyzer(all.within(outer));
     JoinedRows rows = all.rows().filtered(terms.condition(update.where(), "WHERE"));
-    Action action = update.assignments() == null ? action(Term.TRUE, Kind.DELETE, List.of()) : updating(Term.TRUE, update.assignments(), terms);
+    Action action = update.assignments() == null ? action(Term.TRUE, Kind.DELETE, List.of(), List.of()) : updating(Term.TRUE, update.assignments(), terms);
     Term limit = update.limit() == null ? null : analyzer.coercions.argument(new TermAnalyzer(outer).term(update.limit()), PgType.INT8, "LIMIT");
     return change(rows, limit, List.of(action), false, returning(update.returning(), others));
   }
@@ -71,7 +71,7 @@ final class ChangeAnalyzer {
       TermAnalyzer terms = when.matched() ? ofBoth : new TermAnalyzer(source.within(outer));
       Term condition = Predicates.and(List.of(Predicates.isNull(target.handle(), when.matched()), terms.condition(when.condition(), "WHEN")));
       if (when.assignments() != null) actions.add(updating(condition, when.assignments(), terms));
-      else if (when.inserted() == null) actions.add(action(condition, when.deletes() ? Kind.DELETE : Kind.NOTHING, List.of()));
+      else if (when.inserted() == null) actions.add(action(condition, when.deletes() ? Kind.DELETE : Kind.NOTHING, List.of(), List.of()));
       else if (newRows(when.inserted(), terms.names) instanceof RowSource.Values values && values.rows().size() == 1)
         actions.add(inserting(condition, when.inserted(), values.rows().getFirst()));
       else throw SqlState.SYNTAX_ERROR.error("MERGE inserts one row of VALUES");
@@ -86,9 +86,9 @@ final class ChangeAnalyzer {
     return new ChangePlan(columns(returned), target, rows.select(read, read, new SelectBlock.Arrangement(List.of(), List.of(), limit, false, null)), actions, null, once, terms(returned));
   }
 
-  private Action action(Term condition, Kind kind, List<Term> values) {
+  private Action action(Term condition, Kind kind, List<Term> values, List<Integer> assigned) {
     if (kind != Kind.NOTHING) analyzer.rights.add(new StatementAnalyzer.Right(Privilege.valueOf(kind.name()), table, null));
-    return new Action(condition, kind, values);
+    return new Action(condition, kind, values, assigned);
   }
 
   /** The target's columns, where they are always present. */
@@ -113,7 +113,7 @@ final class ChangeAnalyzer {
   }
 
   private List<Integer> positions(QuerySyntax.NewRows rows, int width) {
-    List<Integer> positions = rows.columns().isEmpty() ? IntStream.range(0, Math.min(width, table.columns().size())).boxed().toList()
+    List<Integer> positions = rows.columns().isEmpty() ? table.visiblePositions().limit(width).boxed().toList()
         : rows.columns().stream().map(this::position).toList();
     if (new HashSet<>(positions).size() < positions.size()) throw SqlState.DUPLICATE_COLUMN.error("a column is specified more than once");
     if (positions.size() == width) return positions;
@@ -148,7 +148,7 @@ final class ChangeAnalyzer {
     List<Integer> positions = positions(rows, given.size());
     for (int i = 0; i < given.size(); i++)
       if (!"user".equals(rows.overriding()) || table.columns().get(positions.get(i)).generation() == Generation.NONE) values.set(positions.get(i), given.get(i));
-    return action(condition, Kind.INSERT, values);
+    return action(condition, Kind.INSERT, values, List.of());
   }
 
   private Action updating(Term condition, List<QuerySyntax.Assignment> assignments, TermAnalyzer terms) {
@@ -163,7 +163,7 @@ final class ChangeAnalyzer {
         values.set(position(column), assigned(given.get(i), position(column), false));
       }
     }
-    return action(condition, Kind.UPDATE, values);
+    return action(condition, Kind.UPDATE, values, seen.stream().map(this::position).sorted().toList());
   }
 
   private static List<Term> fields(Expression value, TermAnalyzer terms) {

@@ -141,7 +141,9 @@ final class FromAnalyzer {
   }
 
   private RowSource stored(TableDefinition table, RowLock intended) {
-    return new RowSource.Stored(analyzer.variables(table), table, analyzer.variable("", PgType.VOID.single()), intended);
+    List<Term.Variable> columns = analyzer.variables(table);
+    for (int i = 0; i < columns.size(); i++) if (table.columns().get(i).options().invisible()) analyzer.invisible.add(columns.get(i));
+    return new RowSource.Stored(columns, table, analyzer.variable("", PgType.VOID.single()), intended);
   }
 
   /** The table that a statement changes. */

@@ -117,7 +117,8 @@ final class NameScope {
 
   List<Labelled> star(List<String> table) {
     if (table.isEmpty() && ranges.isEmpty()) throw SqlState.SYNTAX_ERROR.error("SELECT * with no tables specified is not valid");
-    List<Labelled> all = table.isEmpty() ? columns : existingRange(table).columns;
+    List<Labelled> all = (table.isEmpty() ? columns : existingRange(table).columns).stream()
+        .filter(column -> !(column.term instanceof Term.Variable variable && analyzer.invisible.contains(variable))).toList();
     for (Labelled column : all) {
       analyzer.step();
       use(column.term);

@@ -55,6 +55,8 @@ public final class StatementAnalyzer {
   final List<CommonTable> changes = new ArrayList<>();
   /** The columns that the statement names. */
   final Set<Term.Variable> used = new HashSet<>();
+  /** The columns that a star leaves out. */
+  final Set<Term.Variable> invisible = new HashSet<>();
 
   private final List<Mention> mentions = new ArrayList<>();
   /** Null unless the text of a view is wanted. */

@@ -119,12 +119,13 @@ final class CatalogCodec {
   private static ObjectGrants grants(In in) { return new ObjectGrants(in.map(in::text, () -> in.map(() -> Privilege.valueOf(in.text()), in::truth))); }
 
   private static void write(Out out, ColumnDefinition column) {
-    out.add(column.number(), column.name(), column.type().oid(), column.type().modifier(), column.notNull(), column.generation(), column.expression(), column.sequence());
+    out.add(column.number(), column.name(), column.type().oid(), column.type().modifier(), column.notNull(), column.generation(), column.expression(), column.sequence(),
+        column.options().onUpdate(), column.options().defaultOnNull(), column.options().invisible());
   }
 
   private static ColumnDefinition column(In in) {
     return new ColumnDefinition(in.small(), in.text(), ColumnType.ofOid(in.small()).withModifier(in.small()), in.truth(),
-        ColumnDefinition.Generation.valueOf(in.text()), in.text(), in.number());
+        ColumnDefinition.Generation.valueOf(in.text()), in.text(), in.number(), new ColumnDefinition.H2Options(in.text(), in.truth(), in.truth()));
   }
 
   private static void write(Out out, TableConstraint constraint) {

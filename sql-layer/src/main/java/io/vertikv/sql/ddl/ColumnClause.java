@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -34,6 +35,7 @@ final class ColumnClause {
   private final CatalogChange change;
   private ColumnDefinition column;
   private Expression expression;
+  private Expression onUpdate;
   private boolean saysNull;
 
   private ColumnClause(TableElements elements, ColumnDefinition column) {
@@ -63,7 +65,8 @@ final class ColumnClause {
 
   private void option(TokenReader in) {
     String name = in.skip("constraint") ? in.name() : null;
-    SchemaStatements.refuse(in, "compression", "invisible", "on update", "default on null");
+    SchemaStatements.refuse(in, "compression");
+    if (optionOfH2(in)) return;
     if ((in.has("default") || in.has("generated") || in.has("as")) && (expression != null || column.isIdentity()))
       throw SqlState.SYNTAX_ERROR.error("multiple default values specified for column \"" + column.name() + "\"");
     if (in.skip("not", "null")) column = column.withNotNull(true);
@@ -75,12 +78,15 @@ final class ColumnClause {
       expression = ExpressionParser.restricted(in);
       in.skip("stored");
     } else if (in.skip("generated")) column = identity(change, elements.table(), column, in);
-    else if (!optionOfH2(in)) elements.constraint(in, name, column.name());
+    else elements.constraint(in, name, column.name());
   }
 
   private boolean optionOfH2(TokenReader in) {
     TableDefinition table = elements.table();
     if (in.skip("comment")) change.alterTraits(table.oid(), traits -> traits.withComment(column.number(), in.next(SqlToken::isString).text()));
+    else if (in.skip("on", "update")) onUpdate = ExpressionParser.restricted(in);
+    else if (in.skip("default", "on", "null")) column = column.withOptions(new ColumnDefinition.H2Options(null, true, column.options().invisible()));
+    else if (in.skip("invisible")) column = column.withOptions(new ColumnDefinition.H2Options(null, column.options().defaultOnNull(), true));
     else if (in.skip("selectivity")) in.next();
     else if (in.has("first") || in.has("before") || in.has("after")) {
       List<ColumnDefinition> columns = new ArrayList<>(table.columns());
@@ -111,6 +117,10 @@ final class ColumnClause {
   }
 
   private void finish() {
+    if ((onUpdate != null && column.generation() != ColumnDefinition.Generation.NONE)
+        || (column.options().defaultOnNull() && (column.isGenerated() || column.generation() == ColumnDefinition.Generation.IDENTITY_ALWAYS)))
+      throw SqlError.unsupported("ON UPDATE or DEFAULT ON NULL on this generated column");
+    if (onUpdate != null) column = column.withOnUpdate(Objects.requireNonNullElse(StoredExpressions.assign(change.scope(), elements.table(), column, onUpdate).expression(), "NULL"));
     if (expression != null) column = StoredExpressions.assign(change.scope(), elements.table(), column, expression);
     change.put(elements.table().with(column));
     if (!elements.isNewTable()) fillOldRows(change.scope(), elements.table());

@@ -83,7 +83,7 @@ final class ColumnRetyping {
     StatementScope scope = change.scope();
     StoredExpressions.rewriting(change, table,
         (text, type) -> {
-          boolean depends = text != null && (text.equals(column.expression()) || StoredExpressions.usesColumn(scope, table, text, type, column.name()));
+          boolean depends = text != null && (text.equals(column.expression()) || text.equals(column.options().onUpdate()) || StoredExpressions.usesColumn(scope, table, text, type, column.name()));
           if (depends) requireValid(scope, table, SqlLexer.tokens(text), type);
           return depends;
         }).forEach(Runnable::run);

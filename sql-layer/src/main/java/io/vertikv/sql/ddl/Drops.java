@@ -119,6 +119,11 @@ final class Drops {
       allow(table, "default value for column " + column.name() + " of ", dropped);
       change.put(change.table(table.oid()).with(column.withGeneration(ColumnDefinition.Generation.NONE, 0)));
     }
+    for (ColumnDefinition column : change.table(table.oid()).columns()) {
+      if (!StoredExpressions.usesRelation(change.scope(), table, column.options().onUpdate(), column.type(), used)) continue;
+      allow(table, "ON UPDATE for column " + column.name() + " of ", dropped);
+      change.put(change.table(table.oid()).with(column.withOnUpdate(null)));
+    }
     for (TableConstraint each : table.constraints()) {
       if (!(each instanceof TableConstraint.Check check) || !StoredExpressions.usesRelation(change.scope(), table, check.expression(), PgType.BOOL.single(), used)) continue;
       allow(table, "constraint " + check.name() + " on ", dropped);

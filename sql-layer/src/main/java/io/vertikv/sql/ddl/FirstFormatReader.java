@@ -135,6 +135,8 @@ final class FirstFormatReader {
 
   private SequenceDefinition sequence(CatalogEntry entry, TokenReader in) {
     nameAfter("sequence", in);
+    // H2 also counts in numeric and floating types. These become bigint.
+    if (!in.has("as", "smallint") && !in.has("as", "integer")) in.until("start");
     return new SequenceOptions(new TokenReader(in.until("belongs_to_table"))).asStored(oid, entry.place().schema(), freeName(entry), entry.id());
   }
 
@@ -144,30 +146,30 @@ final class FirstFormatReader {
     comment(in, oid, oid);
     List<List<SqlToken>> texts = Tokens.split(in.next(SqlToken::isGroup).inner(), ",");
     List<ColumnDefinition> columns = new ArrayList<>();
-    for (int field : entry.layout().fields()) columns.add(column(entry, field, texts.get(columns.size())));
+    for (int field : entry.layout().fields()) columns.add(column(field, texts.get(columns.size())));
     return new TableDefinition(oid, entry.place().schema(), entry.place().name(), List.copyOf(columns), List.of(), List.of(), entry.layout());
   }
 
   /** The clauses have a fixed order. They are taken from the end, so that the expression need not be parsed. */
-  private ColumnDefinition column(CatalogEntry table, int number, List<SqlToken> tokens) {
+  private ColumnDefinition column(int number, List<SqlToken> tokens) {
     int end = tokens.size();
     boolean notNull = Tokens.has(tokens, end - 2, "not", "null") && !Tokens.has(tokens, end - 3, "is");
     if (notNull) end -= 2;
     int comment = Tokens.find(tokens, 1, "comment");
     comment(new TokenReader(tokens.subList(comment, tokens.size())), oid, number);
-    int ignored = Math.min(Tokens.find(tokens, 1, "on", "update"), Tokens.find(tokens, 1, "default", "on", "null"));
-    end = Math.min(Math.min(end, ignored), Math.min(comment, Tokens.find(tokens, 1, "selectivity")));
-    TokenReader in = new TokenReader(tokens.subList(0, end));
-    ColumnDefinition column = ColumnDefinition.of(number, in.name(), type(in)).withNotNull(notNull);
-    if (in.skip("invisible") || ignored < tokens.size())
-      LOG.warn("INVISIBLE, ON UPDATE and DEFAULT ON NULL have no effect on the column {}.{}", table.place().name(), column.name());
+    int onNull = Tokens.find(tokens, 1, "default", "on", "null");
+    end = Math.min(Math.min(end, onNull), Math.min(comment, Tokens.find(tokens, 1, "selectivity")));
+    int onUpdate = Math.min(end, Tokens.find(tokens, 1, "on", "update"));
+    TokenReader in = new TokenReader(tokens.subList(0, onUpdate));
+    ColumnDefinition column = ColumnDefinition.of(number, in.name(), type(in)).withNotNull(notNull).withOptions(new ColumnDefinition.H2Options(
+        onUpdate == end ? null : Tokens.sql(H2Syntax.unambiguous(tokens.subList(onUpdate + 2, end))), onNull < tokens.size(), in.skip("invisible")));
     if (in.atEnd()) return column;
     if (in.skip("default")) return column.withExpression(Tokens.sql(H2Syntax.unambiguous(in.rest())));
     in.expect("generated");
     ColumnDefinition.Generation generation = ColumnClause.identityKind(in);
     in.expect("as");
     if (!in.skip("identity")) return column.withGeneration(ColumnDefinition.Generation.STORED, 0).withExpression(Tokens.sql(H2Syntax.unambiguous(in.rest())));
-    CatalogObject sequence = objects.compute(place(CatalogEntry.Kind.SEQUENCE, nameAfter("sequence", in)),
+    CatalogObject sequence = objects.compute(place(CatalogEntry.Kind.SEQUENCE, nameAfter("sequence", new TokenReader(tokens))),
         (_, free) -> ((SequenceDefinition) free).ownedBy(oid, number));
     return column.withGeneration(generation, sequence.oid());
   }
@@ -211,7 +213,11 @@ final class FirstFormatReader {
     if (entry.place().kind() == CatalogEntry.Kind.UNIQUE_CONSTRAINT) {
       IndexDefinition index = own != null ? own : primary ? table.primaryKey() : uniqueIndex(table, columns);
       if ((own != null || primary) && taken.add(List.of(table.schema(), name))) table = table.with(index.named(name));
-      return table.with(new TableConstraint.Key(oid, name, index.oid()));
+      table = table.with(new TableConstraint.Key(oid, name, index.oid()));
+      // Those that share the primary key's index go behind it.
+      for (TableConstraint.Key key : table.constraints(TableConstraint.Key.class))
+        if (primary && key.index() == index.oid() && key.oid() != oid) table = table.without(key.oid()).with(key);
+      return table;
     }
     if (own != null && !own.isUnique()) table = table.with(new IndexDefinition(own.oid(), own.name(), own.layout(), true));
     TableDefinition parent = tableAfter("references", in);

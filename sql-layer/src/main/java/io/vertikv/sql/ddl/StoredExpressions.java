@@ -30,7 +30,7 @@ final class StoredExpressions {
   private StoredExpressions() {}
 
   static Stream<String> of(TableDefinition table) {
-    return Stream.concat(table.columns().stream().map(ColumnDefinition::expression).filter(Objects::nonNull),
+    return Stream.concat(table.columns().stream().flatMap(column -> Stream.of(column.expression(), column.options().onUpdate())).filter(Objects::nonNull),
         table.constraints(TableConstraint.Check.class).stream().map(TableConstraint.Check::expression));
   }
 
@@ -87,6 +87,8 @@ final class StoredExpressions {
     for (ColumnDefinition column : table.columns()) {
       if (chosen.test(column.expression(), column.type()))
         steps.add(step(change, table, column.expression(), column.type(), (now, text) -> now.with(now.column(column.number()).withExpression(text))));
+      if (chosen.test(column.options().onUpdate(), column.type()))
+        steps.add(step(change, table, column.options().onUpdate(), column.type(), (now, text) -> now.with(now.column(column.number()).withOnUpdate(text))));
     }
     for (TableConstraint constraint : table.constraints()) {
       if (constraint instanceof TableConstraint.Check check && chosen.test(check.expression(), PgType.BOOL.single()))

@@ -38,7 +38,10 @@ final class ChangeRun {
     BinaryOperator<Object[]> update = plan.upsert().action() == null ? null : (present, refused) -> {
       terms.bind(plan.target().columns(), present);
       terms.bind(plan.upsert().excluded(), refused);
-      return terms.holds(plan.upsert().action().condition()) ? values(plan, plan.upsert().action()) : null;
+      if (!terms.holds(plan.upsert().action().condition())) return null;
+      Object[] values = values(plan, plan.upsert().action());
+      changes.completeUpdate(plan.target().table(), values, present, plan.upsert().action().assigned());
+      return values;
     };
     return changes.upsert(plan.target().table(), offered, plan.upsert().arbiters(), update).stream().map(row -> returning(plan, row)).toList();
   }
@@ -53,6 +56,7 @@ final class ChangeRun {
       return values;
     }
     StoredRow old = (StoredRow) terms.value(plan.target().handle());
+    if (values != null) changes.completeUpdate(plan.target().table(), values, old.values(), action.assigned());
     if (changes.change(plan.target().table(), old, values)) return values == null ? old.values() : values;
     if (plan.once()) throw SqlState.CARDINALITY_VIOLATION.error("MERGE command cannot affect row a second time");
     return null;

@@ -19,8 +19,8 @@ public record ChangePlan(List<Term.Variable> columns, Stored target, RowSource i
 
   public enum Kind { INSERT, UPDATE, DELETE, NOTHING }
 
-  /** @param values for all columns */
-  public record Action(Term condition, Kind kind, List<Term> values) {}
+  /** @param values for all columns @param assigned the positions that UPDATE sets */
+  public record Action(Term condition, Kind kind, List<Term> values, List<Integer> assigned) {}
 
   public record Upsert(List<IndexDefinition> arbiters, List<Term.Variable> excluded, Action action) {}
 

@@ -10,26 +10,35 @@ import io.vertikv.sql.type.ColumnType;
  * @param sequence the OID of an identity's sequence; else 0
  */
 public record ColumnDefinition(int number, String name, ColumnType type, boolean notNull, Generation generation, String expression,
-    long sequence) {
+    long sequence, H2Options options) {
   /** The names are stored. */
   public enum Generation { NONE, IDENTITY_BY_DEFAULT, IDENTITY_ALWAYS, STORED }
 
+  /** What PostgreSQL lacks; see docs/sql.md. @param onUpdate an expression, or null */
+  public record H2Options(String onUpdate, boolean defaultOnNull, boolean invisible) {
+    public static final H2Options NONE = new H2Options(null, false, false);
+  }
+
   public static ColumnDefinition of(int number, String name, ColumnType type) {
-    return new ColumnDefinition(number, name, type, false, Generation.NONE, null, 0);
+    return new ColumnDefinition(number, name, type, false, Generation.NONE, null, 0, H2Options.NONE);
   }
 
   public boolean isIdentity() { return sequence != 0; }
 
   public boolean isGenerated() { return generation == Generation.STORED; }
 
-  public ColumnDefinition named(String other) { return new ColumnDefinition(number, other, type, notNull, generation, expression, sequence); }
+  public ColumnDefinition named(String other) { return new ColumnDefinition(number, other, type, notNull, generation, expression, sequence, options); }
 
-  public ColumnDefinition withType(ColumnType other) { return new ColumnDefinition(number, name, other, notNull, generation, expression, sequence); }
+  public ColumnDefinition withType(ColumnType other) { return new ColumnDefinition(number, name, other, notNull, generation, expression, sequence, options); }
 
-  public ColumnDefinition withNotNull(boolean other) { return new ColumnDefinition(number, name, type, other, generation, expression, sequence); }
+  public ColumnDefinition withNotNull(boolean other) { return new ColumnDefinition(number, name, type, other, generation, expression, sequence, options); }
 
-  public ColumnDefinition withExpression(String other) { return new ColumnDefinition(number, name, type, notNull, generation, other, sequence); }
+  public ColumnDefinition withExpression(String other) { return new ColumnDefinition(number, name, type, notNull, generation, other, sequence, options); }
+
+  public ColumnDefinition withOptions(H2Options other) { return new ColumnDefinition(number, name, type, notNull, generation, expression, sequence, other); }
+
+  public ColumnDefinition withOnUpdate(String other) { return withOptions(new H2Options(other, options.defaultOnNull, options.invisible)); }
 
   /** It has no expression afterwards. */
-  public ColumnDefinition withGeneration(Generation other, long newSequence) { return new ColumnDefinition(number, name, type, notNull, other, null, newSequence); }
+  public ColumnDefinition withGeneration(Generation other, long newSequence) { return new ColumnDefinition(number, name, type, notNull, other, null, newSequence, options); }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 
 /**
  * A table whose rows lie in raw keys.
@@ -20,6 +21,9 @@ public record TableDefinition(long oid, String schema, String name, List<ColumnD
 
   /** Of the columns with these numbers. */
   public List<Integer> positionsOf(List<Integer> numbers) { return numbers.stream().map(layout.fields()::indexOf).toList(); }
+
+  /** Of the columns that INSERT and COPY fill if they name none. */
+  public IntStream visiblePositions() { return IntStream.range(0, columns.size()).filter(position -> !columns.get(position).options().invisible()); }
 
   public ColumnDefinition column(int number) { return columns.get(layout.fields().indexOf(number)); }
 
@@ -35,6 +39,9 @@ public record TableDefinition(long oid, String schema, String name, List<ColumnD
   public TableConstraint constraint(String wanted) { return first(constraints, constraint -> constraint.name().equals(wanted)); }
 
   public TableConstraint.Key keyOf(IndexDefinition index) { return first(constraints(TableConstraint.Key.class), key -> key.index() == index.oid()); }
+
+  /** Unique constraints from format 1 may share the index of the primary key, which then comes first. */
+  public boolean isPrimary(TableConstraint.Key key) { return index(key.index()).isPrimary() && key.equals(keyOf(index(key.index()))); }
 
   private static <T> T first(List<T> parts, Predicate<T> test) {
     for (T part : parts) if (test.test(part)) return part;

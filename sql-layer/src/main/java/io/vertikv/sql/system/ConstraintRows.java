@@ -47,7 +47,7 @@ final class ConstraintRows {
         rows.add("oid conname connamespace conrelid", constraint.oid(), constraint.name(), RelationNames.schemaOid(rows.catalog(), table.schema()), table.oid());
         rows.set("conkey confupdtype confdeltype confmatchtype", columns.isEmpty() ? null : columns, " ", " ", " ");
         switch (constraint) {
-          case TableConstraint.Key key -> rows.set("contype conindid", table.index(key.index()).isPrimary() ? "p" : "u", key.index());
+          case TableConstraint.Key key -> rows.set("contype conindid", table.isPrimary(key) ? "p" : "u", key.index());
           case TableConstraint.Check check -> rows.set("contype conbin convalidated connoinherit", "c", check.expression(), check.validated(), false);
           case TableConstraint.ForeignKey key -> {
             rows.set("contype conindid confrelid confkey convalidated", "f", key.parentIndex(), key.parent(), key.parentColumns(), key.validated());

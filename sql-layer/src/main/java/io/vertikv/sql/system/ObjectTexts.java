@@ -141,7 +141,7 @@ final class ObjectTexts {
 
   static String kind(TableDefinition table, TableConstraint constraint) {
     return switch (constraint) {
-      case TableConstraint.Key key -> table.index(key.index()).isPrimary() ? "PRIMARY KEY" : "UNIQUE";
+      case TableConstraint.Key key -> table.isPrimary(key) ? "PRIMARY KEY" : "UNIQUE";
       case TableConstraint.Check _ -> "CHECK";
       case TableConstraint.ForeignKey _ -> "FOREIGN KEY";
     };

@@ -32,7 +32,7 @@ final class StandardConstraints {
     for (TableConstraint constraint : table.constraints()) {
       rows.add(NAMES + " constraint_type", table.schema(), constraint.name(), table.schema(), table.name(), ObjectTexts.kind(table, constraint));
       if (constraint instanceof TableConstraint.ForeignKey key) rows.set("is_deferrable initially_deferred", ConstraintRows.timing(key));
-      if (constraint instanceof TableConstraint.Key key && !table.index(key.index()).isPrimary()) rows.set("nulls_distinct", !new ListedIndex(table, table.index(key.index())).hasEqualNulls());
+      if (constraint instanceof TableConstraint.Key key && !table.isPrimary(key)) rows.set("nulls_distinct", !new ListedIndex(table, table.index(key.index())).hasEqualNulls());
     }
     for (ColumnDefinition column : table.columns())
       if (column.notNull()) rows.add(NAMES + " constraint_type", table.schema(), notNullName(rows, table, column), table.schema(), table.name(), "CHECK");

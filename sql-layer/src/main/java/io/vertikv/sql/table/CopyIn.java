@@ -20,7 +20,6 @@ import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /** COPY FROM. Its data comes only once, so it never makes its statement begin again after it has asked for that. */
 public final class CopyIn {
@@ -33,7 +32,7 @@ public final class CopyIn {
     this.scope = scope;
     this.table = table;
     rules = new RowRules(scope, table, false);
-    positions = columns.isEmpty() ? IntStream.range(0, table.columns().size()).filter(position -> !isGenerated(position)).boxed().toList()
+    positions = columns.isEmpty() ? table.visiblePositions().filter(position -> !isGenerated(position)).boxed().toList()
         : positionsOf(columns);
   }
 

@@ -101,7 +101,8 @@ public final class ForeignKeys {
 
   private static Object[] changed(DueAction due, Object[] fields, List<Object> key, TableChanges changes) {
     TableDefinition table = due.link.child.table();
-    Object[] values = StoredRow.of(table, fields).values();
+    Object[] old = StoredRow.of(table, fields).values();
+    Object[] values = old.clone();
     List<Integer> positions = table.positionsOf(due.link.child.columns());
     for (int i = 0; i < positions.size(); i++) {
       values[positions.get(i)] = switch (due.action) {
@@ -110,6 +111,7 @@ public final class ForeignKeys {
         default -> null;
       };
     }
+    changes.completeUpdate(table, values, old, positions);
     return changes.fields(table, values, fields);
   }
 

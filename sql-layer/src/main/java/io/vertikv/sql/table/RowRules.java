@@ -7,7 +7,9 @@ import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.store.TableLayout;
 import io.vertikv.sql.type.PgType;
+import io.vertikv.sql.type.SqlValues;
 import io.vertikv.sql.type.TextForm;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ final class RowRules {
   private final Violations violations;
   private final boolean rewrites;
   private final Map<Integer, Function<Object[], Object>> formulas = new HashMap<>();
+  private final Map<Integer, Function<Object[], Object>> onUpdate = new HashMap<>();
   /** PostgreSQL applies them in the order of their names. */
   private final Map<String, Function<Object[], Object>> checks = new TreeMap<>();
 
@@ -56,10 +59,24 @@ final class RowRules {
     return formulas.computeIfAbsent(position, _ -> scope.engine().formula(scope, table, column.expression(), column.type())).apply(values);
   }
 
+  /** Applies DEFAULT ON NULL and ON UPDATE to the new values of a row. @param assigned the positions that the update sets */
+  void completeUpdate(Object[] values, Object[] old, Collection<Integer> assigned) {
+    List<ColumnDefinition> columns = table.columns();
+    for (int i : assigned) if (values[i] == null && columns.get(i).options().defaultOnNull()) values[i] = columns.get(i).isIdentity() ? old[i] : defaultValue(i);
+    for (int i = 0; i < values.length; i++) {
+      ColumnDefinition column = columns.get(i);
+      if (column.options().onUpdate() != null && !assigned.contains(i)
+          && assigned.stream().anyMatch(set -> !columns.get(set).isGenerated() && SqlValues.compare(values[set], old[set]) != 0))
+        values[i] = onUpdate.computeIfAbsent(i, _ -> scope.engine().formula(scope, table, column.options().onUpdate(), column.type())).apply(values);
+    }
+  }
+
   /** Computes the generated columns in the array, checks it, and returns the fields. @param before null for a new row */
   Object[] fields(Object[] values, Object[] before) {
     scope.check();
     List<ColumnDefinition> columns = table.columns();
+    for (int i = 0; i < values.length; i++)
+      if (values[i] == null && before == null && !rewrites && columns.get(i).options().defaultOnNull()) values[i] = defaultValue(i);
     for (int i = 0; i < values.length; i++)
       if (columns.get(i).generation() == ColumnDefinition.Generation.STORED) values[i] = compute(i, values);
     TableLayout layout = table.layout();

@@ -8,6 +8,7 @@ import io.vertikv.sql.store.TableWriter;
 import io.vertikv.sql.type.SqlValues;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +43,9 @@ public final class TableChanges {
 
   /** The default or the next identity; null for a generated column. */
   public Object defaultValue(TableDefinition table, int position) { return of(table).rules.defaultValue(position); }
+
+  /** See {@link RowRules#completeUpdate}. */
+  public void completeUpdate(TableDefinition table, Object[] values, Object[] old, Collection<Integer> assigned) { of(table).rules.completeUpdate(values, old, assigned); }
 
   public void insert(TableDefinition table, Object[] values) { add(table, new RowChange(null, fields(table, values, null))); }
 
