@@ -87,6 +87,46 @@ class SqlLockSafetyTest {
   }
 
   @Test
+  void aStatementDoesNotRepeatForEverIfItsLockWasIgnored() throws SQLException {
+    run(here, "create table other (id int primary key, v int unique)", "insert into other values (1, 1)");
+    run(here, "set statement_timeout = '10s'", "begin", "insert into other values (2, 1) on conflict do nothing");
+    run(there, "insert into other values (2, 2)");
+    assertEquals("ERROR 40001", ask(here, "delete from other where id = 2"));
+  }
+
+  @Test
+  void aChildThatIsNewerThanTheSnapshotKeepsItsParent() throws SQLException {
+    run(here, "begin isolation level repeatable read", "select * from t");
+    run(there, "insert into child values (1, 1)");
+    assertEquals("ERROR 23503", ask(here, "delete from t where id = 1"));
+  }
+
+  @Test
+  void aChildThatHasMovedUnderAWeakLockKeepsItsParent() throws SQLException {
+    run(here, "insert into child values (1, 1)", "begin", "select * from child for key share");
+    run(there, "update child set parent = 2");
+    assertEquals("ERROR 23503", ask(here, "delete from t where id = 2"));
+  }
+
+  @Test
+  void changesOfTheSchemaThatCancelOutDoNotRestoreAnOldVersion() throws SQLException {
+    run(here, "begin isolation level repeatable read", "select * from t");
+    run(there, "create table other (id int)");
+    run(here, "alter table t rename to renamed", "alter table renamed rename to t");
+    assertEquals("ERROR 40001", ask(here, "commit"));
+    assertEquals("0", ask(there, "select count(*) from other"));
+  }
+
+  @Test
+  void aChangeOfTheSchemaDoesNotUseWhatACursorHasRead() throws SQLException {
+    run(here, "begin isolation level repeatable read",
+        "declare wide cursor for select repeat('x', 300000), case when g = 3 then (select sum(v) from t) end"
+            + " from generate_series(1, 3) g");
+    run(there, "insert into t values (0, null)");
+    assertEquals("ERROR 23502", ask(here, "alter table t alter v set not null"));
+  }
+
+  @Test
   void aTransactionWithAnAdvisoryLockFollowsAMigration() throws SQLException {
     for (Connection holder : List.of(here, there)) {
       Connection migrator = holder == here ? there : here;

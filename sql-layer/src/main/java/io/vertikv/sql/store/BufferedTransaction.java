@@ -27,6 +27,8 @@ import java.util.function.Supplier;
 final class BufferedTransaction extends StoreTransaction {
   /** How often a transaction repeats a statement because a read has failed, as it may in a failover. */
   private static final int FAILED_READS_MAX = 5;
+  /** How often it does so without a new lock. A key that a writer without locks has changed would never match. */
+  private static final int FUTILE_RESTARTS_MAX = 100;
 
   /** The stored data at one moment. A first read of keys is atomic, so only a second read needs a snapshot. */
   private static final class View {
@@ -53,6 +55,8 @@ final class BufferedTransaction extends StoreTransaction {
   /** The last try has read twice, and its first keys had changed in between. */
   private boolean needsSnapshot;
   private int failedReads;
+  private int futileRestarts;
+  private long grantsAtRestart;
 
   BufferedTransaction(SessionLocks locks, StoredCatalog catalog, Isolation isolation) {
     super(locks, catalog);
@@ -73,6 +77,8 @@ final class BufferedTransaction extends StoreTransaction {
   public void beginStatement(boolean changesSchema) {
     defines = changesSchema;
     if (!changesSchema) return;
+    // A cursor may have filled it from the snapshot.
+    view.cache.clear();
     tables.lockCatalog();
     confirm();
     storedIds = catalog.ids();
@@ -99,7 +105,12 @@ final class BufferedTransaction extends StoreTransaction {
   }
 
   @Override
-  public RuntimeException changed() { return view.mayRestart && !repeatable && !defines ? new Restart(Restart.Cause.ROW_CHANGED) : conflict(); }
+  public RuntimeException changed() {
+    futileRestarts = grantsAtRestart == locks.grants() ? futileRestarts + 1 : 0;
+    grantsAtRestart = locks.grants();
+    boolean restarts = view.mayRestart && !repeatable && !defines && futileRestarts < FUTILE_RESTARTS_MAX;
+    return restarts ? new Restart(Restart.Cause.ROW_CHANGED) : conflict();
+  }
 
   @Override
   public LaterRows later(Supplier<Object[]> rows) {
@@ -138,6 +149,8 @@ final class BufferedTransaction extends StoreTransaction {
 
   @Override
   public void follow(StoredCatalog newer) {
+    // Changes that cancel out have written the older catalog's version.
+    if (pending.written(SqlKeys.VERSION) != null) throw schemaChanged();
     super.follow(newer);
     storedIds = null;
     unfinished.clear();
@@ -265,7 +278,7 @@ final class BufferedTransaction extends StoreTransaction {
 
   /** Of keys that are locked. What was read after the last grant need not be read again. */
   private List<Buffer> current(List<Buffer> keys, boolean anyValue) {
-    boolean isCurrent = !repeatable && view.grants == locks.grants();
+    boolean isCurrent = !repeatable && !checks && view.grants == locks.grants();
     return completed(keys, key -> pending.known(key, anyValue) instanceof KeyValue known ? known : isCurrent ? view.cache.get(key) : null, this::newest);
   }
 
@@ -288,9 +301,9 @@ final class BufferedTransaction extends StoreTransaction {
 
   @Override
   List<Buffer> lockForWrite(List<Buffer> keys, Strength strength) {
-    List<Buffer> seen = repeatable ? getAll(keys) : null;
+    List<Buffer> seen = repeatable && !checks ? getAll(keys) : null;
     tables.takeKeys(keys, strength, TableLocks.Purpose.WRITE, true);
-    List<Buffer> values = current(keys, strength == Strength.KEY_SHARE);
+    List<Buffer> values = current(keys, strength == Strength.KEY_SHARE && !checks);
     if (seen == null) return keep(keys, values, strength);
     for (int i = 0; i < keys.size(); i++) {
       if (strength == Strength.KEY_SHARE ? seen.get(i) != null && values.get(i) == null : !Objects.equals(seen.get(i), values.get(i))) throw conflict();

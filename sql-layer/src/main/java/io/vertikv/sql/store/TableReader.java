@@ -129,7 +129,11 @@ public final class TableReader {
             .map(entry -> hasRows(index) ? entry.key() : entry.value()).toList() : null);
     return flat(() -> {
       List<Buffer> some = take(rowKeys, transaction.batchKeys());
-      return some.isEmpty() ? null : decode(present(transaction.lockForWrite(some, strength))).stream().filter(wanted).toList();
+      if (some.isEmpty()) return null;
+      Supplier<List<Buffer>> locking = () -> transaction.lockForWrite(some, strength);
+      // The weakest lock would give older values otherwise.
+      List<Buffer> rows = strength == RowLock.Strength.KEY_SHARE ? transaction.checked(locking) : locking.get();
+      return decode(present(rows)).stream().filter(wanted).toList();
     });
   }
 
