@@ -157,6 +157,8 @@ public final class AclCommands {
     Args list = Args.of(0, Bytes.utf8("ACL").array(), Bytes.utf8("LIST").array());
     CommandError refusal = session.login().refusal(access(session).catalog().find(list), list, false);
     if (refusal != null) throw refusal;
+    // Configured users have keys at any version, and an older release could not restore them.
+    if (!session.frontEnd().supports(Feature.SQL_READ_COMMITTED)) return each(session, User::line);
     return each(session, user -> user.line() + user.scramRules().stream().map(rule -> " " + rule).collect(Collectors.joining()));
   }
 

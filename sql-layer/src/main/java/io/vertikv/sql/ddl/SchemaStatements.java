@@ -46,6 +46,8 @@ public final class SchemaStatements {
    * @throws IndexNeeded if there is none to choose
    */
   public static String run(StatementScope scope, Statements statements, SqlStatement.Definition statement, Set<Long> built) {
+    // Even a statement that changes nothing keeps the lock of the catalog.
+    scope.rights().requireAny();
     long bytesMax = Math.max(Math.max(CATALOG_BYTES_MIN, scope.context().memoryBytes() / CATALOG_PART), scope.catalog().stored().bytes());
     CatalogChange change = new CatalogChange(scope, built);
     String tag = new TokenReader(statement.tokens()).whole(in -> run(change, statements, in));

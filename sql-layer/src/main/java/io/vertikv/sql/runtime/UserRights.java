@@ -55,7 +55,7 @@ public record UserRights(SqlCatalog catalog, String user, boolean isAdministrato
   /** For GRANT, REVOKE and OWNER TO. */
   public boolean mayGrant(long oid) { return isAdministrator || (owns(oid) && mayChange(oid)); }
 
-  /** For advisory locks and the system's tables, which a confined user gets with its first privilege. */
+  /** For advisory locks and any use of the catalog, which a confined user gets with its first privilege. */
   public void requireAny() {
     if (!isConfined) return;
     for (CatalogObject object : catalog.all(CatalogObject.class)) {

@@ -120,13 +120,14 @@ public final class SessionSettings {
       throw SqlState.ACTIVE_SQL_TRANSACTION.error("transaction read-write mode must be set before any query");
     if (atBegin == null) atBegin = save();
     ofTransaction.remove(known.name());
-    (local || known.name().startsWith("transaction_") ? ofTransaction : ofSession).put(known.name(), normal);
+    (local || MODES.contains(known.name()) ? ofTransaction : ofSession).put(known.name(), normal);
     changed();
   }
 
   public void reset() {
     if (atBegin == null) atBegin = save();
     ofSession.clear();
+    ofTransaction.keySet().retainAll(MODES);
     changed();
   }
 

@@ -23,11 +23,11 @@ final class ObjectComments {
   static Map<String, Consumer<SystemRows>> sources() { return Map.of("pg_description", ObjectComments::all); }
 
   static void register(FunctionTable table) {
-    table.add("obj_description(oid) text stable", call -> comment(call.scope().catalog(), call.integer(0)));
+    table.add("obj_description(oid) text stable", call -> comment(ObjectTexts.readable(call), call.integer(0)));
     table.add("obj_description(oid, name) text stable",
-        call -> listedIn(call.scope().catalog(), call.integer(0)).equals(call.text(1)) ? comment(call.scope().catalog(), call.integer(0)) : null);
+        call -> listedIn(call.scope().catalog(), call.integer(0)).equals(call.text(1)) ? comment(ObjectTexts.readable(call), call.integer(0)) : null);
     table.add("col_description(oid, int4) text stable",
-        call -> call.scope().catalog().relation(call.integer(0)) == null || call.integer(1) >= SqlCatalog.FIRST_OID ? null : call.scope().catalog().comment(call.integer(0), (int) call.integer(1)));
+        call -> ObjectTexts.relation(call, 0) == null || call.integer(1) >= SqlCatalog.FIRST_OID ? null : call.scope().catalog().comment(call.integer(0), (int) call.integer(1)));
     // Databases and roles take no comments.
     table.add("shobj_description(oid, name) text stable", _ -> null);
   }

@@ -13,6 +13,7 @@ import io.vertikv.sql.schema.ColumnDefinition;
 import io.vertikv.sql.schema.IndexDefinition;
 import io.vertikv.sql.schema.Relation;
 import io.vertikv.sql.schema.SequenceDefinition;
+import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.schema.ViewDefinition;
@@ -53,9 +54,18 @@ final class ObjectTexts {
     table.addSet("pg_partition_ancestors(regclass) (relid regclass) stable", _ -> Collections.emptyIterator());
   }
 
+  /** The catalog, if the user may read the system's tables. */
+  static SqlCatalog readable(CallArguments call) {
+    StatementScope scope = call.scope();
+    return scope.shared(List.of(ObjectTexts.class, scope.catalog()), () -> {
+      scope.rights().requireAny();
+      return scope.catalog();
+    });
+  }
+
   /** The one that an argument names; null if that is the OID of none. */
   static Relation relation(CallArguments call, int at) {
-    return RelationNames.withOid(call.scope().catalog(), switch (call.get(at)) {
+    return RelationNames.withOid(readable(call), switch (call.get(at)) {
       case String name -> OidNames.CLASS.existing(call.scope(), name);
       case NamedOid named -> named.oid();
       default -> call.integer(at);
@@ -134,7 +144,7 @@ final class ObjectTexts {
   }
 
   private static String constraintOf(CallArguments call) {
-    if (call.scope().catalog().holder(call.integer(0)) instanceof TableDefinition table)
+    if (readable(call).holder(call.integer(0)) instanceof TableDefinition table)
       for (TableConstraint each : table.constraints()) if (each.oid() == call.integer(0)) return kind(table, each) + " " + clause(call.scope(), table, each, call.truth(1));
     return null;
   }

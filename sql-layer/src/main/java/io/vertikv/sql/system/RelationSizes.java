@@ -42,7 +42,7 @@ final class RelationSizes {
     table.add("pg_indexes_size(regclass) int8 volatile", call -> size(call, false, true));
     table.add("pg_total_relation_size(regclass) int8 volatile", call -> size(call, true, true));
     for (String type : List.of("name", "oid"))
-      table.add("pg_database_size(" + type + ") int8 volatile", call -> SessionFacts.database(call.get(0)) == 0 ? null : (Object) sum(call.scope(), RelationNames.all(call.scope().catalog()).stream()));
+      table.add("pg_database_size(" + type + ") int8 volatile", call -> SessionFacts.database(call.get(0)) == 0 ? null : (Object) sum(call.scope(), RelationNames.all(ObjectTexts.readable(call)).stream()));
     table.add("pg_size_pretty(int8) text", call -> withUnit(BigDecimal.valueOf(call.integer(0))));
     table.add("pg_size_pretty(numeric) text", call -> withUnit(call.numeric(0)));
   }
