@@ -47,6 +47,7 @@ final class DiffCalls {
     for (String type : types) {
       add("name of " + type, type.equals("char") ? "\"char\"" : type.startsWith("_") ? type.substring(1) + "[]" : type);
       add("like " + type, type);
+      add("bare " + type, type.matches("int.") ? "(«int4»)" : type.matches("float.|numeric") ? "(«numeric»)" : "«typed»");
       add("making " + type, "«T==" + type + "»«typed»");
     }
     for (PgType from : PgType.values()) for (PgType to : PgType.values()) addCast(from, to);

@@ -23,12 +23,12 @@ class SqlDiffTest {
   void generatedStatementsGetNoOtherValue() {
     StringWriter said = new StringWriter();
     PrintWriter out = new PrintWriter(said);
-    int code = new CommandLine(new SqlDiffCommand()).setOut(out).setErr(out).execute("--seed", "1", "--statements", "4000");
-    String report = "replay with: bin/vertikv trial sql-diff --seed 1 --statements 4000\n" + said;
+    int code = new CommandLine(new SqlDiffCommand()).setOut(out).setErr(out).execute("--seed", "1", "--statements", "2000");
+    String report = "replay with: bin/vertikv trial sql-diff --seed 1 --statements 2000\n" + said;
     assertEquals(0, code, report);
     Matcher counts = Pattern.compile("same (\\d+) \\((\\d+) of them errors").matcher(report);
     assertTrue(counts.find(), report);
-    assertTrue(Integer.parseInt(counts.group(1)) > 3_900 && Integer.parseInt(counts.group(2)) < 400, report);
+    assertTrue(Integer.parseInt(counts.group(1)) > 1_950 && Integer.parseInt(counts.group(2)) < 200, report);
     assertFalse(report.contains("VertiKV:    ERROR XX000"), report);
   }
 

@@ -176,7 +176,7 @@ final class TermAnalyzer {
   /** The result has the type of the operator's left operand, which is not widened where PostgreSQL has an operator for both types. */
   private Term nullIf(Term left, Term right) {
     Term widened = comparisons.operands("=", left, right).getFirst();
-    boolean stays = Coercions.category(left.type()) == 'D' || (widened.bare().equals(left.bare()) && !left.type().is(PgType.VARCHAR));
+    boolean stays = Coercions.category(left.type()) == 'D' || (widened.bare().equals(left.bare()) && !left.type().is(PgType.VARCHAR) && !left.type().is(PgType.CHAR));
     return analyzer.let("nullif", stays ? left : widened, value -> Applied.of(Applied.Form.CASE, value.type(),
         List.of(comparisons.operator("=", value, right), new Term.Constant(value.type(), null), value)));
   }

@@ -70,7 +70,7 @@ public final class TimeInput {
       LocalDate date = date(parts, text);
       if (type == PgType.DATE) return date;
       if (type == PgType.TIME) {
-        if (parts.group("clock") == null) throw invalid(type, text);
+        if (parts.group("clock") == null || lower.startsWith("t", parts.start("clock") - 1)) throw invalid(type, text);
         return Times.time(micros);
       }
       LocalDateTime time = date.atStartOfDay().plus(micros, ChronoUnit.MICROS);

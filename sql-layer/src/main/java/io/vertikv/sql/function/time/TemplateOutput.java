@@ -1,6 +1,7 @@
 package io.vertikv.sql.function.time;
 
 import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.type.PgInterval;
 import io.vertikv.sql.type.TimeText;
 import io.vertikv.sql.type.Times;
@@ -43,6 +44,8 @@ final class TemplateOutput {
 
   private String text(TemplatePart part) {
     if (!part.words().isEmpty()) return word(part);
+    if (date == null && (part.key().equals("OF") || part.key().startsWith("TZ")))
+      throw SqlState.INVALID_DATETIME_FORMAT.error("invalid format specification for an interval value");
     int offset = value instanceof OffsetDateTime time ? zone.getRules().getOffset(time.toInstant()).getTotalSeconds() : 0;
     int minutes = Math.abs(offset) / 60;
     String sign = offset < 0 ? "-" : "+";
