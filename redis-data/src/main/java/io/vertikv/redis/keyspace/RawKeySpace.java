@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 final class RawKeySpace extends OrderedKeySpace {
   /** Counters and a version stay when the last table is dropped, so only these keys show that SQL has data. */
   private static final KeyRange CATALOG = SqlRange.beginningWith("sql", "catalog");
+  /** The entries of the schema public and of the database, which stay too. */
+  private static final List<KeyRange> BUILT_IN = List.of(SqlRange.beginningWith("sql", "catalog", 0, "public"), SqlRange.beginningWith("sql", "catalog", 8));
   /** ("sql", "catalog", kind, schema, name) */
   private static final int CATALOG_FIELDS = 5;
 
@@ -39,7 +41,7 @@ final class RawKeySpace extends OrderedKeySpace {
   @Override
   public List<Section> sections() {
     return List.of(section(KeyRange.ALL.without(List.of(SqlRange.KEYS))),
-        new Section(this, "sql", "SQL tables and other objects", List.of(SqlRange.KEYS), List.of(CATALOG)));
+        new Section(this, "sql", "SQL tables and other objects", List.of(SqlRange.KEYS), CATALOG.without(BUILT_IN)));
   }
 
   @Override
