@@ -76,6 +76,17 @@ class SqlFormatTest {
     }
   }
 
+  @Test
+  void rowsGetNoDetailWhileAnOlderServerCanReadTheCatalog() throws IOException, SQLException {
+    try (SqlNode node = new SqlNode()) {
+      Connection sql = open(node, "format-1-changed");
+      run(sql, "update d set z = 10.50");
+      assertEquals("10.5", ask(sql, "select max(z) from d"));
+      run(sql, "create schema converted; drop schema converted", "update d set z = 10.50");
+      assertEquals("10.50", ask(sql, "select max(z) from d"));
+    }
+  }
+
   /** The release before cluster version 20 has been seen to open these keys. Try that again if they change. */
   @Test
   void formatOneIsWrittenUntilTheClusterIsUpgraded(@TempDir Path data) throws IOException, SQLException {

@@ -1,5 +1,12 @@
 package io.vertikv.sql.analysis;
 
+import static io.vertikv.sql.analysis.ClauseText.BREAK;
+import static io.vertikv.sql.analysis.ClauseText.clause;
+import static io.vertikv.sql.analysis.ClauseText.each;
+import static io.vertikv.sql.analysis.ClauseText.names;
+import static io.vertikv.sql.analysis.ClauseText.nested;
+import static io.vertikv.sql.analysis.ClauseText.order;
+import static io.vertikv.sql.analysis.ClauseText.unique;
 import static io.vertikv.sql.text.Keywords.quotedIfNeeded;
 
 import io.vertikv.sql.error.SqlError;
@@ -12,13 +19,11 @@ import io.vertikv.sql.schema.Relation;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.schema.ViewDefinition;
 import io.vertikv.sql.text.Expression;
-import io.vertikv.sql.text.Keywords;
 import io.vertikv.sql.text.QueryParser;
 import io.vertikv.sql.text.QuerySyntax;
 import io.vertikv.sql.text.SqlLexer;
 import io.vertikv.sql.text.TokenReader;
 import io.vertikv.sql.type.PgType;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -43,8 +48,6 @@ import java.util.stream.Stream;
  * the text means the same as the stored one, whatever was renamed or added since.
  */
 public final class ViewText {
-  private static final String BREAK = TermText.BREAK;
-  private static final int QUERY_INDENT = 8;
 
   private final Meanings meanings = new Meanings();
   private final StatementAnalyzer analyzer;
@@ -88,14 +91,6 @@ public final class ViewText {
         if (range.relation() instanceof TableDefinition table && !Collections.disjoint(found.determined, range.joined().source().columns())) tables.put(table.oid(), table);
     return List.copyOf(tables.values());
   }
-
-  private static <T> String each(Collection<T> items, String separator, Function<T, String> text) { return items.stream().map(text).collect(Collectors.joining(separator)); }
-
-  private static String names(Collection<String> names) { return "(" + each(names, ", ", Keywords::quotedIfNeeded) + ")"; }
-
-  private static String nested(String text) { return TermText.indented(text, QUERY_INDENT); }
-
-  private static String clause(String keyword, String text) { return text.isEmpty() ? "" : BREAK + keyword + " " + nested(text); }
 
   /** The empty string for null. */
   private String text(Expression expression) { return expression == null ? "" : terms.text(meanings.terms.get(expression)); }
@@ -187,16 +182,6 @@ public final class ViewText {
   private String tail(QuerySyntax.Ordered tail, Function<Expression, String> key) {
     return clause("  ORDER BY", order(tail.order(), key)) + clause(" OFFSET", text(tail.offset()))
         + (tail.withTies() ? clause(" FETCH FIRST", "(" + text(tail.limit()) + ") ROWS WITH TIES") : clause(" LIMIT", text(tail.limit())));
-  }
-
-  private static String order(List<QuerySyntax.Order> keys, Function<Expression, String> text) {
-    return each(keys, ", ", key -> text.apply(key.expression()) + (key.descending() ? " DESC" : "") + (key.descending() == key.nullsFirst() ? "" : key.nullsFirst() ? " NULLS FIRST" : " NULLS LAST"));
-  }
-
-  private static String unique(String wanted, Collection<String> taken) {
-    String name = wanted;
-    for (int i = 1; taken.contains(name); i++) name = wanted + "_" + i;
-    return name;
   }
 
   /** Gives names to the ranges and their columns. The alias of a join is not needed then. */

@@ -27,7 +27,6 @@ import java.util.stream.Stream;
 final class PathReader {
   /** For a term that fails. Its condition decides whether the statement fails, since another condition may exclude the row. */
   private static final Object FAILED = new Object();
-  private static final Supplier<Object[]> NO_ROWS = () -> null;
 
   /** A page, its rows, and the page that is read ahead. */
   private static final long PAGE_COPIES = 3;
@@ -119,7 +118,7 @@ final class PathReader {
       Supplier<Object[]> rows = run.open(path.source(), wanted);
       return () -> rows.get() instanceof Object[] row ? needed(row, true) : null;
     }
-    for (int i = 0; i < path.prefix().size(); i++) if (selected[i] == null) return NO_ROWS;
+    for (int i = 0; i < path.prefix().size(); i++) if (selected[i] == null) return () -> null;
     Supplier<StoredRow> found = path.index() == null ? run.rowsOf(table).all(wanted) : indexed(table, backwards, wanted);
     Supplier<StoredRow> rows = path.givesOrder() ? new CodePointOrder(run.scope, table.table(), path.index(), path.prefix().size(), backwards, found) : found;
     return () -> {

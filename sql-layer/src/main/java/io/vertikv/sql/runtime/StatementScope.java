@@ -56,7 +56,10 @@ public final class StatementScope {
 
   public StoreTransaction transaction() { return transaction; }
 
-  /** Whether nodes that know only format 1 of the catalog and its rows must be able to read what is written. */
+  /** An older sql-server works on for as long as it can read the catalog, so rows get no new forms before the catalog does. */
+  public boolean writesFirstRows() { return transaction.defines() ? writesFirstFormat() : catalog.stored().isReleasedFormat(); }
+
+  /** Whether a change of the schema must stay readable for nodes that know only format 1. */
   public boolean writesFirstFormat() {
     return catalog.stored().isReleasedFormat() && shared(StoredCatalog.class, () -> transaction.clusterVersion() < StoredCatalog.SECOND_FORMAT_VERSION);
   }

@@ -9,6 +9,7 @@ import io.vertikv.client.tuple.Tuple;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertx.core.buffer.Buffer;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -90,8 +91,13 @@ public final class CatalogUpkeep {
             .filter(index -> !ownBuilds.contains(index.id()) && transaction.get(SqlKeys.build(index.id())) != null)
             .toList()))
         );
-    for (KeyValue mark : waits.await(raw.scan(Scan.of(RawRange.prefix(SqlKeys.GARBAGE))))) {
+    List<KeyValue> marks = waits.await(raw.scan(Scan.of(RawRange.prefix(SqlKeys.GARBAGE))));
+    Set<Long> used = new HashSet<>();
+    if (!marks.isEmpty()) transact((_, current) -> used.addAll(current.ids()));
+    for (KeyValue mark : marks) {
       long id = Tuple.unpack(mark.key()).getLong(2);
+      // A load that a restore has interrupted may mark an id that has another owner since.
+      if (used.contains(id)) continue;
       boolean isLoad = mark.value().toString().equals(BulkLoad.LOADING);
       if (isLoad && ((!ownBuilds.contains(id) && waits.await(raw.get(SqlKeys.build(id))) != null)
           || !waits.await(raw.compareAndSet(mark.key(), mark.value(), Buffer.buffer()))))

@@ -86,6 +86,8 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
 
   public int clusterVersion() { return locks.shared().clusterVersion(raw, waits); }
 
+  public boolean defines() { return defines; }
+
   public SessionLocks locks() { return locks; }
 
   public TableLocks tables() { return tables; }

@@ -22,6 +22,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -50,7 +51,7 @@ public final class StoredFields {
   }
 
   public static Object field(StatementScope scope, ColumnType type, Object value) {
-    return field(type, value, scope.writesFirstFormat());
+    return field(type, value, scope.writesFirstRows());
   }
 
   /** @param firstFormat programs that know only the first format of the catalog must be able to read it */
@@ -63,7 +64,7 @@ public final class StoredFields {
     if (key instanceof Long time) {
       if (time == TOO_LATE) throw SqlError.unsupported("storing a timestamp after the year 294246");
       if (firstFormat && (time == Long.MAX_VALUE || time == Long.MIN_VALUE))
-        throw SqlError.unsupported("storing an infinite date before the cluster is upgraded");
+        throw SqlError.unsupported("storing an infinite date while the catalog has format 1");
     }
     Object detail = firstFormat ? null : detail(type, value, key);
     return detail == null ? key : new DetailedField(key, detail);
@@ -120,7 +121,7 @@ public final class StoredFields {
     if (time.equals(LocalDateTime.MAX)) return Long.MAX_VALUE;
     if (time.equals(LocalDateTime.MIN)) return Long.MIN_VALUE;
     long seconds = time.toEpochSecond(offset);
-    return seconds >= TOO_LATE / MICROS_PER_SECOND ? TOO_LATE : seconds * MICROS_PER_SECOND + time.getNano() / NANOS_PER_MICRO;
+    return seconds >= TOO_LATE / MICROS_PER_SECOND ? TOO_LATE : seconds * MICROS_PER_SECOND + time.get(ChronoField.MICRO_OF_SECOND);
   }
 
   public static Object value(ColumnType type, Object field) {

@@ -95,7 +95,7 @@ public final class ExpressionParser {
     // The sign is part of a number, so that the least integer is one.
     if (sign.equals("-") && operand instanceof Expression.Literal(_, Number number)) {
       BigDecimal negated = new BigDecimal(number.toString()).negate();
-      return OperandParser.number(negated, number instanceof Long || negated.equals(BigDecimal.valueOf(Long.MIN_VALUE)));
+      return OperandParser.number(negated, number instanceof Long || negated.toString().equals(Long.toString(Long.MIN_VALUE)));
     }
     return operator(sign, operand);
   }

@@ -108,14 +108,14 @@ public final class Numerics {
   private static long bucket(BigDecimal value, BigDecimal first, BigDecimal last, long count) {
     int direction = last.compareTo(first);
     if (count <= 0 || direction == 0) throw NumberFunctions.badBuckets();
-    if (value.compareTo(first) * direction < 0) return 0;
-    long before = value.compareTo(last) * direction >= 0 ? count
+    if (value.subtract(first).signum() * direction < 0) return 0;
+    long before = value.subtract(last).signum() * direction >= 0 ? count
         : divide(value.subtract(first).multiply(BigDecimal.valueOf(count)), last.subtract(first)).longValue();
     return NumberRanges.integer(PgType.INT4, before + 1);
   }
 
   private static Iterator<BigDecimal> series(BigDecimal first, BigDecimal last, BigDecimal step) {
     if (step.signum() == 0) throw NumberFunctions.zeroStep();
-    return Stream.iterate(first, each -> each.compareTo(last) * step.signum() <= 0, step::add).iterator();
+    return Stream.iterate(first, each -> each.subtract(last).signum() * step.signum() <= 0, step::add).iterator();
   }
 }
