@@ -205,7 +205,7 @@ class SqlDriversTest {
     copy.copyOut("copy (select v from t order by id limit 4) to stdout csv header", quoted);
     assertEquals("v\n\"a;\"\"b\"\n\n\"\"\n\"two\nlines\\\"\n", quoted.toString());
 
-    Map<String, String> refused = Map.of("6,x,\n\n", "The line is empty", "6,x,\n7,y,22.1.2027", "COPY t, line 2",
+    Map<String, String> refused = Map.of("6,x,\n\n", "The line is empty", "6,x,\n7,y,2.1.2027", "COPY t, line 2",
         "6,x,\n1,y,", "t_pkey",
         "6,\"x,\n", "unterminated");
     refused.forEach((data, cause) -> {

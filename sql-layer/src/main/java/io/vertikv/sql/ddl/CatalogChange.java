@@ -97,7 +97,7 @@ final class CatalogChange {
   /** @param tolerated the statement has IF EXISTS or IF NOT EXISTS */
   void failUnless(boolean tolerated, SqlState state, String message) {
     if (!tolerated) throw state.error(message);
-    notice(message.endsWith("already exists") ? state : SqlState.SUCCESSFUL_COMPLETION, message + ", skipping");
+    notice(state.name().startsWith("DUPLICATE") ? state : SqlState.SUCCESSFUL_COMPLETION, message + ", skipping");
   }
 
   void requireOwner(long oid) {

@@ -47,7 +47,7 @@ final class KnownSettings {
 
   private static final List<Known> OF_ONE_VALUE = List.of(
       fixed("client_encoding", "UTF8", "'?(utf-?8|unicode|sql_ascii)'?"),
-      fixed("DateStyle", "ISO, MDY", "(iso|mdy|us)(, *(iso|mdy|us))?"),
+      new Known("DateStyle", "ISO, MDY", KnownSettings::dateStyle),
       fixed("default_tablespace", "", "|pg_default"), fixed("default_table_access_method", "heap", "heap"),
       fixed("bytea_output", "hex", "hex"), fixed("session_replication_role", "origin", "origin"),
       fixed("password_encryption", "scram-sha-256", "scram-sha-256"), fixed("transaction_timeout", "0", "0"),
@@ -127,6 +127,12 @@ final class KnownSettings {
     if (value.matches("(?i)on|1|t(r(ue?)?)?|y(es?)?")) return "on";
     if (value.matches("(?i)off?|0|f(a(l(se?)?)?)?|no?")) return "off";
     throw SettingUnits.invalid(value);
+  }
+
+  /** No date is read whose meaning depends on the order of day and month. */
+  private static String dateStyle(String value) {
+    if (!value.matches("(?i)((iso|mdy|us|dmy|european)(, *|$)){1,2}")) return null;
+    return value.matches("(?i).*(dmy|european).*") ? "ISO, DMY" : "ISO, MDY";
   }
 
   /** All values above zero ask for the shortest exact text. */

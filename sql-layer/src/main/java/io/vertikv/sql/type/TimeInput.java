@@ -105,6 +105,8 @@ public final class TimeInput {
     boolean bc = "bc".equals(parts.group("era")) || "bc".equals(parts.group("lastEra"));
     if (!bc && parts.group("year").length() <= 2) year += year < 70 ? 2000 : 1900;
     String name = parts.group("month");
+    // Its meaning depends on DateStyle, and on the program that has saved it.
+    if (name.length() <= 2 && parts.start("month") == 0) throw SqlError.unsupported("the date \"" + text + "\", which does not begin with its year,");
     int month = name.length() <= 2 ? Integer.parseInt(name) : "janfebmaraprmayjunjulaugsepoctnovdec".indexOf(name.substring(0, 3)) / 3 + 1;
     int day = Integer.parseInt(parts.group("day"));
     if (year == 0 || month < 1 || month > 12 || !YearMonth.of(bc ? 1 - year : year, month).isValidDay(day))
