@@ -27,7 +27,7 @@ final class PgWire implements AutoCloseable {
   private static final int FIRST_OID_OF_USERS = 16_384;
   private static final int TIMEOUT_MILLIS = 60_000;
 
-  /** @param lines of each statement: its columns, rows and tag @param state the SQLSTATE, or null */
+  /** @param lines of each statement that has succeeded: its columns, rows and tag @param state the SQLSTATE, or null */
   record Response(List<String> lines, String state, String message) {}
 
   private final Socket socket;
@@ -98,6 +98,7 @@ final class PgWire implements AutoCloseable {
   private Response read(BitSet ordered) throws IOException {
     List<String> lines = new ArrayList<>();
     List<String> rows = new ArrayList<>();
+    int completeLines = 0;
     Map<Character, String> error = new HashMap<>();
     for (int statement = 0;;) {
       int kind = in.readByte();
@@ -113,13 +114,14 @@ final class PgWire implements AutoCloseable {
           lines.addAll(rows);
           rows.clear();
           lines.add(string(body));
+          completeLines = lines.size();
         }
         case 'E' -> {
           for (byte code = body.get(); code != 0; code = body.get()) error.put((char) code, string(body));
         }
         default -> {}
       }
-      if (kind == 'Z' || "FATAL".equals(error.get('S'))) return new Response(lines, error.get('C'), error.get('M'));
+      if (kind == 'Z' || "FATAL".equals(error.get('S'))) return new Response(lines.subList(0, completeLines), error.get('C'), error.get('M'));
     }
   }
 

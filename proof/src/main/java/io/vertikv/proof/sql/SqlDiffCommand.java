@@ -20,7 +20,8 @@ import picocli.CommandLine.Option;
 /** {@code vertikv trial sql-diff}. */
 @Command(name = "sql-diff", header = "Compare the answers to SQL statements with those of PostgreSQL 15.",
     description = "Needs PostgreSQL's programs, on the PATH or where Debian has them. Compares values, the names and types of columns, "
-        + "counts and SQLSTATEs, and prints each difference. Fails if VertiKV gives another value. Replaces the schema sqldiff on both servers.")
+        + "counts and SQLSTATEs, and prints each difference. Fails if VertiKV gives another value, an internal error, "
+        + "or an error other than 0A000 where PostgreSQL answers. Replaces the schema sqldiff on both servers.")
 public final class SqlDiffCommand extends TrialCommand {
   @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "Default: ${DEFAULT-VALUE}.")
   private long seed;
@@ -75,11 +76,12 @@ public final class SqlDiffCommand extends TrialCommand {
         if (line.startsWith("-- # ")) section = line.equals("-- # setup") ? setup : cases;
         else if (!line.isBlank() && !line.startsWith("--")) section.add(line);
       }
+      if (file != null && cases.isEmpty()) throw new TrialFailed(file + " has no case");
       diff.setUp(setup.isEmpty() ? grammar.setup() : setup);
       for (String line : cases) diff.play(DiffCase.parse(line));
       for (int i = 0; file == null && i < statements; i++) diff.play(grammar.next(rule));
       out.println(diff.summary());
-      return diff.count(SqlDiff.Agreement.OTHER_VALUE) == 0;
+      return diff.hasPassed();
     }
   }
 }

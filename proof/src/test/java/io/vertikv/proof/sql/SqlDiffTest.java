@@ -41,6 +41,11 @@ class SqlDiffTest {
     assertEquals(SqlDiff.Agreement.OTHER_VALUE, SqlDiff.judge(failure, one));
     assertEquals(SqlDiff.Agreement.OTHER_ERROR, SqlDiff.judge(one, failure));
     assertEquals(SqlDiff.Agreement.REFUSED, SqlDiff.judge(one, new PgWire.Response(List.of(), "0A000", "")));
+    assertEquals(SqlDiff.Agreement.OTHER_VALUE, SqlDiff.judge(one, new PgWire.Response(List.of("'2'"), "0A000", "")));
+    assertEquals(SqlDiff.Agreement.OTHER_ERROR, SqlDiff.judge(new PgWire.Response(one.lines(), "22012", ""), failure));
+    assertTrue(SqlDiff.failsTrial(one, failure));
+    assertTrue(SqlDiff.failsTrial(failure, new PgWire.Response(List.of(), "XX000", "")));
+    assertFalse(SqlDiff.failsTrial(failure, new PgWire.Response(List.of(), "22003", "")));
   }
 
   @Test

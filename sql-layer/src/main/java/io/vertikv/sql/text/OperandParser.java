@@ -13,9 +13,11 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Reads a literal, a name, a CASE or parentheses, with the casts, subscripts and fields that follow. */
 final class OperandParser {
+  private static final Pattern POPULATING = Pattern.compile("jsonb?_populate_record(set)?");
   private static final Set<String> IN_TYPE_NAMES = Set.of("with", "without", "time", "zone", "precision", "varying");
 
   private OperandParser() {}
@@ -140,6 +142,8 @@ final class OperandParser {
       if (in.skip("*")) return new Expression.Star(parts);
       parts.add(in.name());
     }
+    // Their argument is cast to a table's type, which would be reported as missing.
+    if (in.peek().isGroup() && POPULATING.matcher(parts.getLast()).matches()) throw SqlError.unsupported(parts.getLast());
     return in.peek().isGroup() ? CallParser.read(parts, isWord && parts.size() == 1, in) : new Expression.Name(parts);
   }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.memory.RunningWork;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.Objects;
@@ -21,6 +22,8 @@ public record JsonSpan(String source, int start, int end) {
   private static final String ESCAPED = "\"\\\b\f\n\r\t";
   private static final String ESCAPES = "\"\\bfnrt";
   private static final int HEX_DIGITS = 4;
+  /** After a longer value the statement can be stopped, since a value is read again for each level around it. */
+  private static final int UNCHECKED_LENGTH_MAX = 1_024;
   private static final JsonFactory PARSERS = JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
       .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).maxNumberLength(Integer.MAX_VALUE)
           .maxNameLength(Integer.MAX_VALUE).maxStringLength(Integer.MAX_VALUE).build()).build();
@@ -95,6 +98,7 @@ public record JsonSpan(String source, int start, int end) {
       else if (next == '}' || next == ']') depth--;
       else if (next == '"') to = closingQuote(to);
     }
+    if (to - from > UNCHECKED_LENGTH_MAX) RunningWork.check();
     return new JsonSpan(source, from, to);
   }
 

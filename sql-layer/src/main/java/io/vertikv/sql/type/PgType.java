@@ -1,9 +1,6 @@
 package io.vertikv.sql.type;
 
-import io.vertikv.sql.error.SqlError;
-import io.vertikv.sql.error.SqlState;
 import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -69,9 +66,6 @@ public enum PgType {
   ANYNONARRAY(2776, 0, 4, "anynonarray"),
   ANYCOMPATIBLE(5077, 5078, 4, "anycompatible");
 
-  /** The significant digits of a numeric without a precision. The engine computes a quotient to all of them. */
-  public static final int NUMERIC_DIGITS = 80;
-
   private final int oid;
   private final int arrayOid;
   private final int length;
@@ -84,12 +78,6 @@ public enum PgType {
     this.length = length;
     this.sqlName = sqlName;
     this.aliases = List.of(aliases);
-  }
-
-  /** @throws SqlError if a numeric without a precision cannot hold a client's number as it is */
-  public static BigDecimal exact(BigDecimal number) {
-    if (NumberRanges.numeric(number).round(new MathContext(NUMERIC_DIGITS)).compareTo(number) == 0) return number;
-    throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("a number has more than " + NUMERIC_DIGITS + " significant digits");
   }
 
   /** Null if no type has this name in lower case. */

@@ -59,8 +59,6 @@ public final class SqlValues {
       case PaddedText text -> text.trimmed().hashCode();
       case OffsetDateTime time -> time.toInstant().hashCode();
       case PgInterval interval -> Objects.hash(interval.wholeDays(), interval.microsOfDay());
-      // Equal numbers differ only in trailing zeros.
-      case Jsonb json -> json.toString().replaceAll("[0.]", "").hashCode();
       case List<?> items -> Arrays.hashCode(items.stream().mapToInt(SqlValues::hash).toArray());
       case RecordValue row -> hash(row.values());
       default -> value.hashCode();

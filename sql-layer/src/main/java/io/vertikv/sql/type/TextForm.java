@@ -62,7 +62,7 @@ public final class TextForm {
   /** @param zone of a timestamp that names none */
   public static Object read(ColumnType type, String text, ZoneId zone) {
     if (!type.array()) return read(type.element(), text, zone);
-    return ListText.collect(elements(text).stream().map(each -> each == null ? null : read(type.element(), each, zone)));
+    return ListText.collect(ListText.items(text).stream().map(each -> each == null ? null : read(type.element(), each, zone)));
   }
 
   private static Object read(PgType type, String text, ZoneId zone) {
@@ -125,7 +125,4 @@ public final class TextForm {
     ByteBuffer bytes = ByteBuffer.wrap(HexFormat.of().parseHex(digits.replace("-", "")));
     return new UUID(bytes.getLong(), bytes.getLong());
   }
-
-  /** The texts in an array of one dimension; null for NULL. */
-  public static List<String> elements(String literal) { return ListText.items(literal); }
 }

@@ -1,6 +1,7 @@
 package io.vertikv.sql.function.array;
 
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.memory.RunningWork;
 import io.vertikv.sql.runtime.CallArguments;
 import io.vertikv.sql.runtime.FunctionTable;
 import io.vertikv.sql.type.ListText;
@@ -37,12 +38,18 @@ final class ArraySearch {
   }
 
   private static Set<Object> present(List<?> items) {
-    Set<Object> present = new TreeSet<>(SqlValues::compare);
+    Set<Object> present = new TreeSet<>(ArraySearch::compare);
     items.stream().filter(Objects::nonNull).forEach(present::add);
     return present;
   }
 
-  private static boolean isWanted(CallArguments call, Object item) { return SqlValues.compare(item, call.get(1)) == 0; }
+  private static boolean isWanted(CallArguments call, Object item) { return compare(item, call.get(1)) == 0; }
+
+  /** One long value may be compared with each of many items. */
+  private static int compare(Object one, Object other) {
+    RunningWork.check();
+    return SqlValues.compare(one, other);
+  }
 
   private static Stream<Long> positions(CallArguments call) {
     return IntStream.range(0, call.list(0).size()).filter(i -> isWanted(call, call.list(0).get(i))).mapToObj(i -> (long) i + call.type(0).lowerBound());

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Arithmetic of numerics. PostgreSQL derives the scale of an inexact result from its operands' digits of base 10,000, called groups here. */
-public final class Numerics {
+final class Numerics {
   static final int GROUP_DIGITS = 4;
   private static final int SIGNIFICANT_DIGITS_MIN = 16;
   static final int INEXACT_SCALE_MAX = 1_000;
@@ -61,7 +61,7 @@ public final class Numerics {
   }
 
   /** @throws SqlError if the divisor is zero */
-  public static BigDecimal divide(BigDecimal one, BigDecimal other) {
+  static BigDecimal divide(BigDecimal one, BigDecimal other) {
     if (other.signum() == 0) throw NumberFunctions.divisionByZero();
     int weight = weight(one) - weight(other) - (firstGroup(one) <= firstGroup(other) ? 1 : 0);
     return one.divide(other, scale(weight * GROUP_DIGITS, one, other), RoundingMode.HALF_UP);

@@ -218,10 +218,6 @@ public final class TimeFunctions {
 
   /** @param share of the way from one interval to the other */
   public static PgInterval between(PgInterval from, PgInterval to, double share) {
-    try {
-      return Intervals.scaled(to.plus(from.times(-1)), field -> field * share).plus(from);
-    } catch (ArithmeticException overflow) {
-      throw new SqlError(SqlState.DATETIME_FIELD_OVERFLOW, "interval out of range", overflow);
-    }
+    return inRange("interval", () -> Intervals.scaled(to.plus(from.times(-1)), field -> field * share).plus(from));
   }
 }
