@@ -2,6 +2,7 @@ package io.vertikv.sql.execution;
 
 import io.vertikv.sql.runtime.AggregateState;
 import io.vertikv.sql.runtime.CallArguments;
+import io.vertikv.sql.type.PaddedText;
 import io.vertikv.sql.type.SqlValues;
 
 /** count, min and max, for the calls in which H2's own could not be counted or stopped. */
@@ -15,7 +16,10 @@ final class PlainAggregate implements AggregateState {
   @Override
   public void add(CallArguments row) {
     count++;
-    if (!name.equals("count") && (extreme == null || (SqlValues.compare(row.get(0), extreme) < 0) == name.equals("min"))) extreme = row.get(0);
+    if (name.equals("count")) return;
+    int order = SqlValues.compare(row.get(0), extreme);
+    // Of equal values such as 1.0 and 1.00, PostgreSQL gives the last, except for char.
+    if (extreme == null || (order == 0 ? !(extreme instanceof PaddedText) : (order < 0) == name.equals("min"))) extreme = row.get(0);
   }
 
   @Override

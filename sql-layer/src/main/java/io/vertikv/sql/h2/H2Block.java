@@ -8,10 +8,12 @@ import io.vertikv.sql.plan.Inputs;
 import io.vertikv.sql.plan.Joined;
 import io.vertikv.sql.plan.JoinedRows;
 import io.vertikv.sql.plan.Predicates;
+import io.vertikv.sql.plan.Pushdown;
 import io.vertikv.sql.plan.SelectBlock;
 import io.vertikv.sql.plan.Term;
 import io.vertikv.sql.runtime.AggregateState;
 import io.vertikv.sql.runtime.CallArguments;
+import io.vertikv.sql.type.PgType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -85,9 +87,14 @@ public final class H2Block {
   /** False if H2 computes the call itself: it then keeps little, and can be stopped. */
   boolean gathers(GroupCall call) {
     if (call.call().function() != null || call.distinct()) return true;
+    // Equal values may differ in their text, and H2 would choose another than PostgreSQL does without an index.
+    if (call.call().name().matches("min|max") && (call.call().type().is(PgType.NUMERIC) || call.call().type().is(PgType.INTERVAL))
+        && !isIndexed(call.call().argument(0))) return true;
     if (call.over() != null) return call.call().name().equals("count") && !call.over().frame().isEmpty();
     return !select.outputs().isEmpty() && call.call().type().length() < 0;
   }
+
+  private boolean isIndexed(Term term) { return owners.get(term) instanceof SourceTable table && Pushdown.isIndexed(table.joined.source(), table.variables.indexOf(term)); }
 
   /** In the order of the join. */
   public List<AccessPath> paths() { return paths; }

@@ -59,6 +59,7 @@ class StatementsTest {
 
   @Test
   void typesDecideTheOperator() {
+    assertEquals("1.00 1.00", ask("select min(n), max(n) from (values (1.0), (1.00)) v(n)"));
     assertEquals("3", ask("select id from t where total % 1 = 0"));
     assertEquals("3 3.5000000000000000 100", ask("select 7 / 2, 7 / 2.0, 100::numeric::varchar"));
     assertEquals("2024-02-01 12:00:00", ask("select date '2024-01-31' + interval '36 hours'"));
