@@ -112,7 +112,8 @@ public final class RawClient extends RawReader {
 
   /** Internal: a form of SQL.LOGIN, by which the SQL layer takes its locks. It may wait. */
   public Future<Reply> sqlLogin(List<String> arguments) {
-    return line.ask(Command.of("SQL.LOGIN", arguments.stream().map(Buffer::buffer).toArray(Buffer[]::new)), Line.Effect.ANY);
+    return line.ask(Command.of("SQL.LOGIN", arguments.stream().map(Buffer::buffer).toArray(Buffer[]::new)),
+        Line.Effect.ANY);
   }
 
   private Future<Reply> ask(String command, Buffer... arguments) {

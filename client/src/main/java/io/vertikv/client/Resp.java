@@ -24,7 +24,8 @@ final class Resp implements ReplyDecoder.Builder<Reply, IllegalArgumentException
 
   /** Short arguments are gathered in an array first, because each call of a buffer checks its state and bounds. */
   static void write(List<Buffer> command, Buffer out) {
-    byte[] bytes = new byte[(int) Math.min(GATHERED_BYTES_MAX, Command.bytes(command) + (command.size() + 2L) * FRAME_BYTES_MAX)];
+    byte[] bytes = new byte[(int) Math.min(GATHERED_BYTES_MAX,
+        Command.bytes(command) + (command.size() + 2L) * FRAME_BYTES_MAX)];
     int at = head(bytes, 0, '*', command.size());
     for (Buffer argument : command) {
       int length = argument.length();

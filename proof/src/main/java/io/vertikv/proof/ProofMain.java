@@ -83,7 +83,8 @@ public final class ProofMain {
         new BackupTestCommand(), new KubernetesCommand(),
         new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new ConsoleCommand(),
         new PushDownCommand(), new TikvBankCommand(), new TidbCommand(),
-        new EvictionCommand(), new PgbenchCommand(), new PgDumpCommand(), new SqlDiffCommand(), new SentinelTrialCommand(), new SickCommand(), new JobsCommand(),
+        new EvictionCommand(), new PgbenchCommand(), new PgDumpCommand(), new SqlDiffCommand(),
+        new SentinelTrialCommand(), new SickCommand(), new JobsCommand(),
         new DistanceCommand());
   }
 

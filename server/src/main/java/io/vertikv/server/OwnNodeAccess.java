@@ -18,7 +18,8 @@ record OwnNodeAccess(Vertx vertx, FrontLoop loop) implements ClusterAccess {
   private static final int REPLY_BYTES_MAX = 64 << 10;
 
   private final class SessionWire implements NodeWire, InProcessConnection.Owner {
-    private final InProcessConnection connection = new InProcessConnection(InProcessConnection.Kind.SQL, null, true, REPLY_BYTES_MAX, this);
+    private final InProcessConnection connection = new InProcessConnection(InProcessConnection.Kind.SQL, null, true,
+        REPLY_BYTES_MAX, this);
     private final Consumer<Buffer> received;
     private final Runnable closed;
     /** Null if it was refused. */
@@ -60,5 +61,7 @@ record OwnNodeAccess(Vertx vertx, FrontLoop loop) implements ClusterAccess {
 
   /** The node itself gives the ticket of a confined user the rights that it needs. */
   @Override
-  public Future<VertikvClient> connect(ClientOptions user, boolean confined, IntSupplier home) { return Future.succeededFuture(VertikvClient.create(vertx, user)); }
+  public Future<VertikvClient> connect(ClientOptions user, boolean confined, IntSupplier home) {
+    return Future.succeededFuture(VertikvClient.create(vertx, user));
+  }
 }

@@ -41,9 +41,11 @@ final class SqlService implements Service {
   /** Slow statements go to SLOWLOG. */
   static SqlMeters meters(NodeContext context, FrontEnd frontEnd) {
     return new SqlMeters(context.meters(), () -> frontEnd.config().slowMicros(), slow -> {
-      byte[][] words = Stream.concat(Stream.of("SQL"), PIECE.matcher(slow.text()).results().map(piece -> piece.group().strip()))
+      byte[][] words = Stream
+          .concat(Stream.of("SQL"), PIECE.matcher(slow.text()).results().map(piece -> piece.group().strip()))
           .map(word -> word.getBytes(StandardCharsets.UTF_8)).toArray(byte[][]::new);
-      frontEnd.slowLog().add(Args.of(0, words), slow.micros(), System.currentTimeMillis(), slow.peerAddress(), slow.application());
+      frontEnd.slowLog().add(Args.of(0, words), slow.micros(), System.currentTimeMillis(), slow.peerAddress(),
+          slow.application());
     });
   }
 

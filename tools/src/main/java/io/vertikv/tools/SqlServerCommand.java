@@ -76,16 +76,20 @@ final class SqlServerCommand implements Callable<Integer> {
   @Option(names = "--statement-timeout", paramLabel = "SECONDS", defaultValue = "" + SqlOptions.STATEMENT_SECONDS_MAX,
       description = "A statement is stopped after this time, by default ${DEFAULT-VALUE}.")
   private int statementSeconds;
-  @Option(names = "--read-committed", description = "READ COMMITTED is the default, and requested isolation levels count. Else all transactions are serializable.")
+  @Option(names = "--read-committed",
+      description = "READ COMMITTED is the default, and requested isolation levels count. Else all transactions are serializable.")
   private boolean readCommitted;
   @Option(names = "--user", paramLabel = "NAME", defaultValue = "",
-      description = "The server's own user, with which it works for users without a right to raw keys. Its password is " + Variables.CTL_PASSWORD + ".")
+      description = "The server's own user, with which it works for users without a right to raw keys. Its password is "
+          + Variables.CTL_PASSWORD + ".")
   private String user;
 
-  @Option(names = "--no-clear-text-passwords", description = "Use SCRAM even for a password that is known only by its hash, which then cannot log in.")
+  @Option(names = "--no-clear-text-passwords",
+      description = "Use SCRAM even for a password that is known only by its hash, which then cannot log in.")
   private boolean onlyScram;
 
-  @Option(names = "--admin-port", paramLabel = "PORT", description = "Port for /metrics; by default none. 0: any free one.")
+  @Option(names = "--admin-port", paramLabel = "PORT",
+      description = "Port for /metrics; by default none. 0: any free one.")
   private Integer adminPort;
 
   @Option(names = "--slow-millis", paramLabel = "N", defaultValue = "1000",
@@ -107,7 +111,8 @@ final class SqlServerCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (port < 0 || port > PORT_MAX) throw refused("--port = " + port + ": must be from 0 to " + PORT_MAX);
-    if (adminPort != null && (adminPort < 0 || adminPort > PORT_MAX)) throw refused("--admin-port must be from 0 to " + PORT_MAX);
+    if (adminPort != null && (adminPort < 0 || adminPort > PORT_MAX))
+      throw refused("--admin-port must be from 0 to " + PORT_MAX);
     if (connectionsMax < 1 || statementSeconds < 1)
       throw refused("--connections-max and --statement-timeout must be at least 1");
     TcpOptions cluster = cluster();
@@ -118,14 +123,17 @@ final class SqlServerCommand implements Callable<Integer> {
         : new ServerSSLOptions().setKeyCertOptions(identity(vertx, own.certificate, own.key));
     TcpOptions secured = cluster.withNet(towardsNodes(vertx, cluster.net()));
     SqlOptions options = new SqlOptions(bind, port, connectionsMax, TimeUnit.SECONDS.toMillis(statementSeconds),
-        Runtime.getRuntime().maxMemory() / SqlOptions.HEAP_PARTS, own == null ? null : () -> certificate, own != null, !onlyScram, readCommitted);
+        Runtime.getRuntime().maxMemory() / SqlOptions.HEAP_PARTS, own == null ? null : () -> certificate, own != null,
+        !onlyScram, readCommitted);
     PrintWriter out = spec.commandLine().getOut();
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     SqlMeters meters = new SqlMeters(registry, () -> TimeUnit.MILLISECONDS.toMicros(slowMillis), slow -> {
-      out.println(Printable.line(Instant.now() + " slow statement, " + TimeUnit.MICROSECONDS.toMillis(slow.micros()) + " ms, " + slow.peerAddress() + ": " + slow.text()));
+      out.println(Printable.line(Instant.now() + " slow statement, " + TimeUnit.MICROSECONDS.toMillis(slow.micros())
+          + " ms, " + slow.peerAddress() + ": " + slow.text()));
       out.flush();
     });
-    ClientOptions account = ClientOptions.defaults().withUser(user).withPassword(System.getenv().getOrDefault(Variables.CTL_PASSWORD, ""));
+    ClientOptions account = ClientOptions.defaults().withUser(user)
+        .withPassword(System.getenv().getOrDefault(Variables.CTL_PASSWORD, ""));
     SqlServer server = new SqlServer(options, new RemoteCluster(vertx, secured, account), meters, new SecureRandom());
     meters.watch(server);
     String metrics = adminPort == null ? "" : "; metrics on " + Ports.reachable(bind, serveMetrics(vertx, registry));
@@ -134,7 +142,8 @@ final class SqlServerCommand implements Callable<Integer> {
       vertx.undeploy(deployment).await();
       Runtime.getRuntime().halt(ExitCode.OK);
     }));
-    out.println("SQL on " + Ports.reachable(bind, server.port()) + ", for the cluster at " + String.join(", ", nodes) + metrics);
+    out.println("SQL on " + Ports.reachable(bind, server.port()) + ", for the cluster at " + String.join(", ", nodes)
+        + metrics);
     out.flush();
     // Only a signal ends it.
     new CountDownLatch(1).await();
@@ -143,7 +152,8 @@ final class SqlServerCommand implements Callable<Integer> {
 
   private int serveMetrics(Vertx vertx, PrometheusMeterRegistry registry) {
     return Ports.explain(vertx.createHttpServer().requestHandler(request -> {
-      if (request.path().equals("/metrics")) request.response().putHeader("Content-Type", "text/plain; version=0.0.4; charset=utf-8").end(registry.scrape());
+      if (request.path().equals("/metrics"))
+        request.response().putHeader("Content-Type", "text/plain; version=0.0.4; charset=utf-8").end(registry.scrape());
       else request.response().setStatusCode(HttpURLConnection.HTTP_NOT_FOUND).end();
     }).listen(adminPort, bind), "admin-port", bind, adminPort).await().actualPort();
   }

@@ -61,13 +61,19 @@ public final class LockChannel {
   }
 
   /** True if no other owner can have got any of the locks that were granted. */
-  public synchronized boolean isCertain() { return !lost && owner.isCertain(nanos.getAsLong()); }
+  public synchronized boolean isCertain() {
+    return !lost && owner.isCertain(nanos.getAsLong());
+  }
 
   /** The caller relies on no lock any more, so a loss is no longer reported. */
-  public synchronized void forgetLoss() { lost = false; }
+  public synchronized void forgetLoss() {
+    lost = false;
+  }
 
   /** All locks are lost after this time, unless this is called again. 0: never. */
-  public synchronized void giveUpAfter(long millis) { ticksLeft = millis / LockOwner.RENEW_MILLIS; }
+  public synchronized void giveUpAfter(long millis) {
+    ticksLeft = millis / LockOwner.RENEW_MILLIS;
+  }
 
   /** What is still held ends with the lease. */
   public synchronized void close() { closed = true; }
@@ -106,7 +112,8 @@ public final class LockChannel {
   private synchronized void answered(LockOwner.Call sent, List<Reply> reply) {
     inFlight--;
     if (!owner.awaits(sent)) return;
-    LockOwner.Result result = owner.answered(sent, reply.get(0).text(), reply.get(1).integer(), reply.get(2).integer(), nanos.getAsLong());
+    LockOwner.Result result = owner.answered(sent, reply.get(0).text(), reply.get(1).integer(), reply.get(2).integer(),
+        nanos.getAsLong());
     lost |= result == LockOwner.Result.LOST;
     if (result != null) taking.tryComplete(result);
     if (!owner.hasWork()) releasing.tryComplete();
@@ -118,7 +125,8 @@ public final class LockChannel {
     inFlight--;
     if (!owner.awaits(sent)) return;
     releasing.tryComplete();
-    boolean mayPass = failure instanceof VertikvException refusal && refusal.code() != FailureCode.ERROR && refusal.code() != FailureCode.NOT_AUTHENTICATED;
+    boolean mayPass = failure instanceof VertikvException refusal && refusal.code() != FailureCode.ERROR
+        && refusal.code() != FailureCode.NOT_AUTHENTICATED;
     if (!mayPass || nanos.getAsLong() - sent.sentNanos() > SILENCE_NANOS_MAX) taking.tryFail(failure);
   }
 }

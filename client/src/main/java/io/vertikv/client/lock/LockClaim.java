@@ -6,7 +6,8 @@ import java.util.HexFormat;
 public record LockClaim(long name, Mode mode) {
   /** PostgreSQL's modes, with its conflicts. */
   public enum Mode {
-    ACCESS_SHARE(0), ROW_SHARE(1), ROW_EXCLUSIVE(2), SHARE_UPDATE_EXCLUSIVE(3), SHARE(4), SHARE_ROW_EXCLUSIVE(5), EXCLUSIVE(6), ACCESS_EXCLUSIVE(7);
+    ACCESS_SHARE(0), ROW_SHARE(1), ROW_EXCLUSIVE(2), SHARE_UPDATE_EXCLUSIVE(3), SHARE(4), SHARE_ROW_EXCLUSIVE(5),
+    EXCLUSIVE(6), ACCESS_EXCLUSIVE(7);
 
     private final int code;
 

@@ -23,7 +23,9 @@ public final class LockOwner {
   private static final long GRACE_NANOS = 1_350_000_000L;
 
   /** How a call of {@link #want} ends. LOST may come at any time: the owner then holds nothing. */
-  public enum Result { GRANTED, TAKEN, DEADLOCK, FULL, LOST }
+  public enum Result {
+    GRANTED, TAKEN, DEADLOCK, FULL, LOST
+  }
 
   private enum Verb { TRY, WAIT, KEEP, RECLAIM }
 
@@ -56,7 +58,9 @@ public final class LockOwner {
   public long confirmedNanos() { return confirmedNanos; }
 
   /** True if no other owner can have got any of the held locks yet. */
-  public boolean isCertain(long nowNanos) { return held.isEmpty() || nowNanos - confirmedNanos < GRACE_NANOS; }
+  public boolean isCertain(long nowNanos) {
+    return held.isEmpty() || nowNanos - confirmedNanos < GRACE_NANOS;
+  }
 
   /** @param claims in the order in which they are waited for; none: the held locks are confirmed */
   public void want(List<LockClaim> claims, boolean waiting) {
@@ -82,10 +86,13 @@ public final class LockOwner {
     if (mustReclaim()) asked = Verb.RECLAIM;
     else if (hasSurplus) asked = Verb.KEEP;
     else asked = waits ? Verb.WAIT : Verb.TRY;
-    Collection<LockClaim> claims = asked == Verb.RECLAIM || asked == Verb.KEEP ? held : Objects.requireNonNullElse(wanted, List.of());
+    Collection<LockClaim> claims = asked == Verb.RECLAIM || asked == Verb.KEEP
+        ? held
+        : Objects.requireNonNullElse(wanted, List.of());
     sequence++;
-    return new Call(sequence, nowNanos, List.of("LOCKS", Long.toString(id), Long.toString(sequence), Long.toString(held.isEmpty() ? 0 : lease),
-        asked.name(), claims.stream().map(LockClaim::text).collect(Collectors.joining())));
+    return new Call(sequence, nowNanos,
+        List.of("LOCKS", Long.toString(id), Long.toString(sequence), Long.toString(held.isEmpty() ? 0 : lease),
+            asked.name(), claims.stream().map(LockClaim::text).collect(Collectors.joining())));
   }
 
   public boolean awaits(Call call) { return call != null && call.sequence() == sequence; }
@@ -108,7 +115,8 @@ public final class LockOwner {
     Result result = Result.valueOf(status);
     if (result == Result.GRANTED) held.addAll(wanted);
     // A copy of the request may still be granted, and a wait may have got a part.
-    else hasSurplus = true;
+    else
+      hasSurplus = true;
     wanted = null;
     return result;
   }

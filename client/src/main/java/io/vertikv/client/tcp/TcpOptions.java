@@ -20,7 +20,8 @@ public final class TcpOptions {
   private final int waitingMax;
   private final IntSupplier fallback;
 
-  private TcpOptions(List<String> addresses, NetClientOptions net, int sessionsMax, int waitingMax, IntSupplier fallback) {
+  private TcpOptions(List<String> addresses, NetClientOptions net, int sessionsMax, int waitingMax,
+      IntSupplier fallback) {
     if (sessionsMax < 1) throw new IllegalArgumentException("sessionsMax is " + sessionsMax + ", less than 1");
     if (waitingMax < 1) throw new IllegalArgumentException("waitingMax is " + waitingMax + ", less than 1");
     this.addresses = addresses;
@@ -77,7 +78,9 @@ public final class TcpOptions {
   }
 
   /** For a login that one node accepts for longer than the others. @param node its position among the addresses; any thread asks */
-  public TcpOptions withLoginFallback(IntSupplier node) { return new TcpOptions(addresses, net, sessionsMax, waitingMax, node); }
+  public TcpOptions withLoginFallback(IntSupplier node) {
+    return new TcpOptions(addresses, net, sessionsMax, waitingMax, node);
+  }
 
   /** Null if there is none. */
   IntSupplier loginFallback() { return fallback; }

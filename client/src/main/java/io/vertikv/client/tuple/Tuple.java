@@ -41,7 +41,9 @@ public final class Tuple implements Comparable<Tuple> {
   public static Tuple of(Object... values) { return new Tuple(TupleWriter.pack(new byte[0], values)); }
 
   /** The same as {@code of(values).pack()}, and faster. */
-  public static Buffer packed(Object... values) { return Buffer.buffer(TupleWriter.pack(new byte[0], values)); }
+  public static Buffer packed(Object... values) {
+    return Buffer.buffer(TupleWriter.pack(new byte[0], values));
+  }
 
   /** @throws IllegalArgumentException if the bytes are not a packed tuple */
   public static Tuple unpack(Buffer bytes) {

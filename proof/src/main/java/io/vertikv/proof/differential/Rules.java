@@ -98,7 +98,8 @@ public final class Rules {
         "ACL|CAT", "MODULE|LIST");
     rule(rules, CommandScope.OURS, ReplyEquivalence.EXACT, "the advice that comes with the refusal is the server's own",
         "ACL|LOAD", "ACL|SAVE");
-    rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT, "only SQL servers and backups send them", "SQL.SESSION", "SQL.USERS");
+    rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT, "only SQL servers and backups send them", "SQL.SESSION",
+        "SQL.USERS");
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT, "they need another server, or a file", "MIGRATE",
         "REPLICAOF", "SLAVEOF", "PSYNC", "SYNC",
         "REPLCONF", "SAVE", "BGSAVE", "RESTORE-PART", "RESTORE-KEYS", "REPLAY");

@@ -72,5 +72,7 @@ record LibraryProgram(String name, String source, List<String> interpreter, List
   }
 
   /** Then it has a project of several files, in a folder of its name beside its source. */
-  boolean isFramework() { return source.equals(FRAMEWORK_RUNNER); }
+  boolean isFramework() {
+    return source.equals(FRAMEWORK_RUNNER);
+  }
 }

@@ -49,7 +49,8 @@ public final class ProgramsCommand extends TrialCommand {
     ProgramsTrial trial = new ProgramsTrial(CacheFolder.of("programs"), folder, out);
     if (redis != null) return trial.run(programs, List.of(redis), List.of());
     try (
-        ChaosCluster cluster = ChaosCluster.of(shape.shape(), NODES, Main.class, folder, List.of("--sync", "always", "--sql-read-committed", "true"))) {
+        ChaosCluster cluster = ChaosCluster.of(shape.shape(), NODES, Main.class, folder,
+            List.of("--sync", "always", "--sql-read-committed", "true"))) {
       List<String> sql = cluster.serveSql().stream().map(cluster.login()::address).toList();
       cluster.start();
       out.println(NODES + " nodes serve " + cluster.shape());

@@ -77,7 +77,8 @@ final class ProgramsTrial {
   /** Deletes the old copy, with the migrations that its run has generated. */
   private static void copyProject(String name, Path target) throws IOException {
     Folders.delete(target);
-    URI project = URI.create(ProgramsTrial.class.getResource("/programs/" + LibraryProgram.FRAMEWORKS_FOLDER + name).toString());
+    URI project = URI
+        .create(ProgramsTrial.class.getResource("/programs/" + LibraryProgram.FRAMEWORKS_FOLDER + name).toString());
     try (FileSystem _ = project.getScheme().equals("jar") ? FileSystems.newFileSystem(project, Map.of()) : null;
         Stream<Path> files = Files.walk(Path.of(project))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -96,7 +97,8 @@ final class ProgramsTrial {
     if (Files.exists(mark) && Files.readString(mark).contentEquals(wanted)) return folder;
     Folders.delete(folder);
     Files.createDirectories(folder);
-    for (String manifest : program.manifests()) Files.writeString(folder.resolve(fileName(manifest)), resource(manifest));
+    for (String manifest : program.manifests())
+      Files.writeString(folder.resolve(fileName(manifest)), resource(manifest));
     if (!program.installer().isEmpty()) {
       execute(program.installer(), folder, outputs.resolve(program.name() + "-install.log"));
     }

@@ -38,7 +38,8 @@ final class DiffCalls {
 
   void addRules() {
     for (SqlFunction function : table.all()) {
-      if (function.volatility() == SqlFunction.Volatility.VOLATILE || rules.get("not called").contains(function.name())) continue;
+      if (function.volatility() == SqlFunction.Volatility.VOLATILE || rules.get("not called").contains(function.name()))
+        continue;
       for (int count = function.parameters().size();; count--) {
         addCall(function, count);
         if (count == 0 || function.parameters().get(count - 1).byDefault() == null) break;
@@ -47,12 +48,15 @@ final class DiffCalls {
     for (String type : types) {
       add("name of " + type, type.equals("char") ? "\"char\"" : type.startsWith("_") ? type.substring(1) + "[]" : type);
       add("like " + type, type);
-      add("bare " + type, type.matches("int.") ? "(«int4»)" : type.matches("float.|numeric") ? "(«numeric»)" : "«typed»");
+      add("bare " + type,
+          type.matches("int.") ? "(«int4»)" : type.matches("float.|numeric") ? "(«numeric»)" : "«typed»");
       add("making " + type, "«T==" + type + "»«typed»");
     }
     for (PgType from : PgType.values()) for (PgType to : PgType.values()) addCast(from, to);
-    add("edge columns", rules.get("stored").stream().map(type -> "c_" + type + " «name of " + type + "»").collect(Collectors.joining(", ")));
-    add("edge values", rules.get("stored").stream().map(type -> "«T==" + type + "»«cell»").collect(Collectors.joining(", ")));
+    add("edge columns", rules.get("stored").stream().map(type -> "c_" + type + " «name of " + type + "»")
+        .collect(Collectors.joining(", ")));
+    add("edge values",
+        rules.get("stored").stream().map(type -> "«T==" + type + "»«cell»").collect(Collectors.joining(", ")));
     for (String type : types) add("column " + type, rules.get("stored").contains(type) ? "c_" + type : "«typed»");
   }
 
@@ -72,7 +76,8 @@ final class DiffCalls {
     String list = String.join(", ", arguments);
     switch (function.kind()) {
       case SCALAR -> {
-        String call = Character.isLetter(name.charAt(0)) ? start + list + ")"
+        String call = Character.isLetter(name.charAt(0))
+            ? start + list + ")"
             : "«E=element»(" + (count == 2 ? arguments.getFirst() + " " : "") + name + " " + arguments.getLast() + ")";
         add("scalar call", call);
         add("making " + name(function.result()), call);
@@ -80,7 +85,8 @@ final class DiffCalls {
       case SET -> add("set call", start + list + ")");
       case AGGREGATE -> add("open aggregate", start + list);
       case ORDERED_AGGREGATE ->
-        add("ordered call", start + String.join(", ", arguments.subList(0, count - 1)) + ") within group (order by " + arguments.getLast() + "«direction»)");
+        add("ordered call", start + String.join(", ", arguments.subList(0, count - 1)) + ") within group (order by "
+            + arguments.getLast() + "«direction»)");
     }
   }
 
@@ -95,9 +101,12 @@ final class DiffCalls {
       }
     return switch (declared.element()) {
       case ANY, ANYNONARRAY -> "«T=type»«known @A»";
-      case ANYELEMENT, ANYCOMPATIBLE -> (declared.array() ? "«T==_@E»" : "«T==@E»") + (index == 0 ? "«known @A»" : "«@A»");
+      case ANYELEMENT, ANYCOMPATIBLE ->
+        (declared.array() ? "«T==_@E»" : "«T==@E»") + (index == 0 ? "«known @A»" : "«@A»");
       case RECORD -> "row(«T=type»«exact», «T=type»«exact»)";
-      default -> types.contains(type) ? "«T==" + type + (index == 0 && rules.get("ambiguous").contains(function.name()) ? "»«known @A»" : "»«@A»") : "null::" + declared.sqlName();
+      default -> types.contains(type)
+          ? "«T==" + type + (index == 0 && rules.get("ambiguous").contains(function.name()) ? "»«known @A»" : "»«@A»")
+          : "null::" + declared.sqlName();
     };
   }
 

@@ -16,7 +16,8 @@ record DiffCase(String sql, List<String> parameters) {
   static DiffCase parse(String line) {
     int at = line.lastIndexOf(WITH);
     if (at < 0) return new DiffCase(line, List.of());
-    return new DiffCase(line.substring(0, at), new JsonArray(line.substring(at + WITH.length())).stream().map(each -> Objects.toString(each, null)).toList());
+    return new DiffCase(line.substring(0, at),
+        new JsonArray(line.substring(at + WITH.length())).stream().map(each -> Objects.toString(each, null)).toList());
   }
 
   /** The indexes of the statements that prescribe the order of their rows. */

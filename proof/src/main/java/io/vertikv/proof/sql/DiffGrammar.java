@@ -32,9 +32,11 @@ final class DiffGrammar {
     random = new SplittableRandom(seed);
     for (String file : List.of("diff-values.txt", "diff-statements.txt")) {
       try (InputStream in = DiffGrammar.class.getResourceAsStream(file)) {
-        String text = new String(in.readAllBytes(), UTF_8).replaceAll("(?m)^(#.*)?\n", "").replace("\n    ", " ").replace("\n  ", " ¦ ");
+        String text = new String(in.readAllBytes(), UTF_8).replaceAll("(?m)^(#.*)?\n", "").replace("\n    ", " ")
+            .replace("\n  ", " ¦ ");
         text.lines().map(line -> line.split(": ", 2))
-            .forEach(sides -> rules.put(sides[0], List.of(sides[1].replace('␤', '\n').replace("∅", "").split(" ¦ ", -1))));
+            .forEach(
+                sides -> rules.put(sides[0], List.of(sides[1].replace('␤', '\n').replace("∅", "").split(" ¦ ", -1))));
       }
     }
     new DiffCalls(rules).addRules();
@@ -69,7 +71,10 @@ final class DiffGrammar {
       for (int i = 1; i <= (next.group(4) == null ? 1 : Integer.parseInt(next.group(4))); i++) {
         if (next.group(4) != null) variables.put("N", Integer.toString(i));
         if (rule.startsWith("=")) texts.add(rule.substring(1));
-        else texts.add(next.group(2).isEmpty() ? choose(rule, variables, depth) : constant(choose(rule, variables, 0), next.group(2).equals("?")));
+        else
+          texts.add(next.group(2).isEmpty()
+              ? choose(rule, variables, depth)
+              : constant(choose(rule, variables, 0), next.group(2).equals("?")));
       }
       if (next.group(1) == null) out.append(texts);
       else variables.put(next.group(1), texts.toString());
@@ -78,7 +83,8 @@ final class DiffGrammar {
   }
 
   private static String filled(String text, Map<String, String> variables) {
-    return VARIABLE.matcher(text).replaceAll(name -> Matcher.quoteReplacement(Objects.requireNonNull(variables.get(name.group(1)), text)));
+    return VARIABLE.matcher(text)
+        .replaceAll(name -> Matcher.quoteReplacement(Objects.requireNonNull(variables.get(name.group(1)), text)));
   }
 
   private String constant(String value, boolean mayBeParameter) {

@@ -28,14 +28,18 @@ record DumpRoundTrip(PostgresProcess postgres, String ours, String dumper, Path 
    */
   String run(Path script, PrintWriter out) throws IOException, InterruptedException {
     // With our user's name, the owners in the dumps exist on both sides.
-    psql(postgres.url(), "--command=create role \"default\" superuser login", "--command=create database original", "--command=create database returned", "--command=create database restored");
-    String original = url(psql(url("original"), "--file=" + script, "--command=select current_database()").lines().toList().getLast());
+    psql(postgres.url(), "--command=create role \"default\" superuser login", "--command=create database original",
+        "--command=create database returned", "--command=create database restored");
+    String original = url(
+        psql(url("original"), "--file=" + script, "--command=select current_database()").lines().toList().getLast());
     Path first = dump(original, "original.sql");
     long began = System.nanoTime();
     psql(ours, "--file=" + first);
     long loaded = System.nanoTime();
     Path second = dump(ours, "vertikv.sql");
-    out.printf(Locale.ROOT, "%s: VertiKV has loaded %,d bytes in %.1f s, and was dumped in %.1f s%n", postgres.run(dumper, "--version"), Files.size(first), (loaded - began) / 1e9, (System.nanoTime() - loaded) / 1e9);
+    out.printf(Locale.ROOT, "%s: VertiKV has loaded %,d bytes in %.1f s, and was dumped in %.1f s%n",
+        postgres.run(dumper, "--version"), Files.size(first), (loaded - began) / 1e9,
+        (System.nanoTime() - loaded) / 1e9);
     load(url("returned"), second);
     // PostgreSQL itself writes some expressions in another way once it has read them from a dump.
     load(url("restored"), first);
@@ -45,13 +49,16 @@ record DumpRoundTrip(PostgresProcess postgres, String ours, String dumper, Path 
 
   /** From version 17 on, pg_dump writes a setting that an older PostgreSQL refuses. */
   private void load(String url, Path dump) throws IOException, InterruptedException {
-    psql(url, "--file=" + Files.writeString(dump, Files.readString(dump).replaceFirst("SET transaction_timeout = 0;", "")));
+    psql(url,
+        "--file=" + Files.writeString(dump, Files.readString(dump).replaceFirst("SET transaction_timeout = 0;", "")));
   }
 
   private String url(String database) { return postgres.url() + "?user=default&dbname=" + database; }
 
   String psql(String url, String... arguments) throws IOException, InterruptedException {
-    return postgres.run("psql", Stream.concat(Stream.of("-XqAt", "--set=ON_ERROR_STOP=1", "--dbname=" + url), Stream.of(arguments)).toArray(String[]::new));
+    return postgres.run("psql",
+        Stream.concat(Stream.of("-XqAt", "--set=ON_ERROR_STOP=1", "--dbname=" + url), Stream.of(arguments))
+            .toArray(String[]::new));
   }
 
   private Path dump(String url, String name) throws IOException, InterruptedException {
@@ -76,7 +83,10 @@ record DumpRoundTrip(PostgresProcess postgres, String ours, String dumper, Path 
 
   private static void compare(List<String> original, List<String> returned, PrintWriter out) {
     int at = Arrays.mismatch(original.toArray(), returned.toArray());
-    if (at >= 0) throw new TrialFailed("the original has " + original.stream().skip(at).limit(2).toList() + " where the returned database has " + returned.stream().skip(at).limit(2).toList());
-    out.printf(Locale.ROOT, "schema and data have come back equal: %d tables, %,d lines%n", original.stream().filter(line -> line.startsWith("CREATE TABLE ")).count(), original.size());
+    if (at >= 0)
+      throw new TrialFailed("the original has " + original.stream().skip(at).limit(2).toList()
+          + " where the returned database has " + returned.stream().skip(at).limit(2).toList());
+    out.printf(Locale.ROOT, "schema and data have come back equal: %d tables, %,d lines%n",
+        original.stream().filter(line -> line.startsWith("CREATE TABLE ")).count(), original.size());
   }
 }

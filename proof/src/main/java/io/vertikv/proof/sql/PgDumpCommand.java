@@ -32,9 +32,11 @@ public final class PgDumpCommand extends TrialCommand {
     return ScratchFolder.use("vertikv-pg-dump", out, folder -> {
       int port = ChaosPorts.free(1).getFirst().admin();
       try (PostgresProcess postgres = PostgresProcess.start();
-          NodeProcess node = NodeProcess.launch(Main.class, folder.resolve("data"), folder.resolve("node.log"), List.of("--sql-port", Integer.toString(port)))) {
+          NodeProcess node = NodeProcess.launch(Main.class, folder.resolve("data"), folder.resolve("node.log"),
+              List.of("--sql-port", Integer.toString(port)))) {
         node.awaitPort();
-        new DumpRoundTrip(postgres, "postgresql://default@127.0.0.1:" + port + "/vertikv", dumper == null ? "pg_dump" : dumper.toAbsolutePath().toString(), folder).run(script, out);
+        new DumpRoundTrip(postgres, "postgresql://default@127.0.0.1:" + port + "/vertikv",
+            dumper == null ? "pg_dump" : dumper.toAbsolutePath().toString(), folder).run(script, out);
         node.kill();
       }
       return true;

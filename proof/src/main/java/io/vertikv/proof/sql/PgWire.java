@@ -41,7 +41,8 @@ final class PgWire implements AutoCloseable {
       socket.setTcpNoDelay(true);
       in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
       out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
-      write(Buffer.buffer().appendInt(PROTOCOL_3).appendString("user\0" + url.getUserInfo() + "\0database\0" + url.getPath().substring(1) + "\0\0"));
+      write(Buffer.buffer().appendInt(PROTOCOL_3)
+          .appendString("user\0" + url.getUserInfo() + "\0database\0" + url.getPath().substring(1) + "\0\0"));
       expectSuccess("the login");
     } catch (IOException | RuntimeException failure) {
       socket.close();
@@ -61,7 +62,8 @@ final class PgWire implements AutoCloseable {
     else {
       send('P', "\0" + test.sql() + "\0\0\0");
       Buffer bind = Buffer.buffer().appendInt(0).appendShort((short) test.parameters().size());
-      for (String each : test.parameters()) bind.appendInt(each == null ? -1 : each.getBytes(UTF_8).length).appendString(each == null ? "" : each);
+      for (String each : test.parameters())
+        bind.appendInt(each == null ? -1 : each.getBytes(UTF_8).length).appendString(each == null ? "" : each);
       out.write('B');
       write(bind.appendShort((short) 0));
       send('D', "P\0");
@@ -92,7 +94,8 @@ final class PgWire implements AutoCloseable {
   private void expectSuccess(String what) throws IOException {
     out.flush();
     Response response = read(new BitSet());
-    if (response.state != null) throw new IOException("port " + socket.getPort() + " answers \"" + response.message + "\" to " + what);
+    if (response.state != null)
+      throw new IOException("port " + socket.getPort() + " answers \"" + response.message + "\" to " + what);
   }
 
   private Response read(BitSet ordered) throws IOException {
@@ -121,7 +124,8 @@ final class PgWire implements AutoCloseable {
         }
         default -> {}
       }
-      if (kind == 'Z' || "FATAL".equals(error.get('S'))) return new Response(lines.subList(0, completeLines), error.get('C'), error.get('M'));
+      if (kind == 'Z' || "FATAL".equals(error.get('S')))
+        return new Response(lines.subList(0, completeLines), error.get('C'), error.get('M'));
     }
   }
 

@@ -55,9 +55,11 @@ public final class PgbenchCommand extends TrialCommand {
       int port = ChaosPorts.free(1).getFirst().admin();
       try (PostgresProcess postgres = PostgresProcess.start();
           NodeProcess node = NodeProcess.launch(Main.class, folder.resolve("data"), folder.resolve("node.log"),
-              List.of("--sync", "always", "--sql-port", Integer.toString(port), "--sql-read-committed", Boolean.toString(readCommitted)))) {
+              List.of("--sync", "always", "--sql-port", Integer.toString(port), "--sql-read-committed",
+                  Boolean.toString(readCommitted)))) {
         node.awaitPort();
-        postgres.run("psql", "-X", "-c", "alter database postgres set default_transaction_isolation = '" + level() + "'", postgres.url());
+        postgres.run("psql", "-X", "-c",
+            "alter database postgres set default_transaction_isolation = '" + level() + "'", postgres.url());
         compare(postgres, "postgresql://default@127.0.0.1:" + port + "/vertikv", out);
         node.kill();
       }

@@ -14,7 +14,9 @@ final class SqlDiff {
   private static final int SHOWN_LENGTH_MAX = 300;
 
   /** An answer where PostgreSQL fails is another value. An error where it answers is another error. */
-  enum Agreement { SAME, REFUSED, OTHER_ERROR, OTHER_VALUE }
+  enum Agreement {
+    SAME, REFUSED, OTHER_ERROR, OTHER_VALUE
+  }
 
   private final PgWire postgres;
   private final PgWire ours;
@@ -33,7 +35,8 @@ final class SqlDiff {
 
   void setUp(List<String> statements) throws IOException {
     for (PgWire server : List.of(postgres, ours)) {
-      server.run("set time zone 'UTC'; set statement_timeout = '30s'; drop schema if exists sqldiff cascade; create schema sqldiff; set search_path = sqldiff");
+      server.run(
+          "set time zone 'UTC'; set statement_timeout = '30s'; drop schema if exists sqldiff cascade; create schema sqldiff; set search_path = sqldiff");
       for (String statement : statements) server.run(statement);
     }
     postgres.run("set jit = off");
@@ -56,7 +59,8 @@ final class SqlDiff {
     if (agreement == Agreement.SAME && actual.state() != null) sameErrors++;
     if (agreement == Agreement.SAME || (agreement == Agreement.REFUSED && !showsRefused)) return;
     int line = firstDifference(expected, actual);
-    out.printf("%s: %s%n  PostgreSQL: %s%n  VertiKV:    %s%n", agreement.name().toLowerCase(Locale.ROOT).replace('_', ' '), test, shown(expected, line), shown(actual, line));
+    out.printf("%s: %s%n  PostgreSQL: %s%n  VertiKV:    %s%n",
+        agreement.name().toLowerCase(Locale.ROOT).replace('_', ' '), test, shown(expected, line), shown(actual, line));
   }
 
   static Agreement judge(PgWire.Response expected, PgWire.Response actual) {
@@ -70,13 +74,17 @@ final class SqlDiff {
   /** A statement with several mistakes may get the SQLSTATE of any of them. */
   static boolean failsTrial(PgWire.Response expected, PgWire.Response actual) {
     Agreement agreement = judge(expected, actual);
-    return agreement == Agreement.OTHER_VALUE || (agreement == Agreement.OTHER_ERROR && (expected.state() == null || actual.state().equals("XX000")));
+    return agreement == Agreement.OTHER_VALUE
+        || (agreement == Agreement.OTHER_ERROR && (expected.state() == null || actual.state().equals("XX000")));
   }
 
-  private static int firstDifference(PgWire.Response expected, PgWire.Response actual) { return Arrays.mismatch(expected.lines().toArray(), actual.lines().toArray()); }
+  private static int firstDifference(PgWire.Response expected, PgWire.Response actual) {
+    return Arrays.mismatch(expected.lines().toArray(), actual.lines().toArray());
+  }
 
   private static String shown(PgWire.Response response, int firstLine) {
-    String text = response.state() != null && (firstLine < 0 || firstLine >= response.lines().size()) ? "ERROR " + response.state() + " " + response.message()
+    String text = response.state() != null && (firstLine < 0 || firstLine >= response.lines().size())
+        ? "ERROR " + response.state() + " " + response.message()
         : response.lines().stream().skip(Math.max(0, firstLine)).collect(Collectors.joining(" / "));
     return text.substring(0, Math.min(text.length(), SHOWN_LENGTH_MAX)).replace("\n", "\\n");
   }
@@ -86,7 +94,8 @@ final class SqlDiff {
   private int count(Agreement agreement) { return counts.getOrDefault(agreement, 0); }
 
   String summary() {
-    return String.format(Locale.ROOT, "same %d (%d of them errors), refused %d, other error %d, other value %d", count(Agreement.SAME), sameErrors,
+    return String.format(Locale.ROOT, "same %d (%d of them errors), refused %d, other error %d, other value %d",
+        count(Agreement.SAME), sameErrors,
         count(Agreement.REFUSED), count(Agreement.OTHER_ERROR), count(Agreement.OTHER_VALUE));
   }
 }

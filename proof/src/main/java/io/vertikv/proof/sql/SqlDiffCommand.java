@@ -25,18 +25,22 @@ import picocli.CommandLine.Option;
 public final class SqlDiffCommand extends TrialCommand {
   @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "Default: ${DEFAULT-VALUE}.")
   private long seed;
-  @Option(names = "--statements", paramLabel = "N", defaultValue = "10000", description = "How many are generated. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--statements", paramLabel = "N", defaultValue = "10000",
+      description = "How many are generated. Default: ${DEFAULT-VALUE}.")
   private int statements;
   @Option(names = "--rule", paramLabel = "NAME", defaultValue = "statement",
       description = "Generate only this kind, such as call, pattern, keys, query or change. Default: ${DEFAULT-VALUE}.")
   private String rule;
-  @Option(names = "--file", paramLabel = "FILE", description = "Play its lines instead. Without a section \"-- # setup\" they see the generated tables.")
+  @Option(names = "--file", paramLabel = "FILE",
+      description = "Play its lines instead. Without a section \"-- # setup\" they see the generated tables.")
   private Path file;
   @Option(names = "--show-refused", description = "Also print the statements that VertiKV refuses.")
   private boolean showsRefused;
-  @Option(names = "--postgres", paramLabel = "URL", description = "Use a running PostgreSQL with the locale C.UTF-8: postgresql://USER@HOST:PORT/DATABASE.")
+  @Option(names = "--postgres", paramLabel = "URL",
+      description = "Use a running PostgreSQL with the locale C.UTF-8: postgresql://USER@HOST:PORT/DATABASE.")
   private URI postgresUrl;
-  @Option(names = "--vertikv", paramLabel = "URL", description = "Use a running VertiKV. Neither user may need a password.")
+  @Option(names = "--vertikv", paramLabel = "URL",
+      description = "Use a running VertiKV. Neither user may need a password.")
   private URI ourUrl;
 
   @Override

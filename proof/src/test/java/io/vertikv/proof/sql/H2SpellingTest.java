@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Timeout;
 class H2SpellingTest {
   @Test
   void queriesAndStoredTextsKeepTheirAnswers() throws IOException, SQLException {
-    try (SqlNode node = new SqlNode(); Statement statement = SqlFormatTest.open(node, "format-1-views").createStatement()) {
+    try (SqlNode node = new SqlNode();
+        Statement statement = SqlFormatTest.open(node, "format-1-views").createStatement()) {
       Connection sql = statement.getConnection();
       run(sql, "set time zone 'UTC'");
       String[] cases = Files.readString(Path.of("src/test/resources/sql/h2-spelling.txt")).split("\n(?=(view)?> )", -1);
@@ -32,7 +33,8 @@ class H2SpellingTest {
         if (cases[i].startsWith("view")) assertTrue(ask(sql, query).startsWith("ERROR 428"), query);
         else assertEquals(rows, SqlNode.lines(statement.executeQuery(query)), query);
       }
-      assertEquals("36|É1|1|t|t", ask(sql, "insert into filled default values returning length(a::text), d, e - current_date, f = localtime, g"));
+      assertEquals("36|É1|1|t|t", ask(sql,
+          "insert into filled default values returning length(a::text), d, e - current_date, f = localtime, g"));
       run(sql, "alter table filled rename b to word");
       assertEquals("ERROR 23514", ask(sql, "insert into filled (word) values ('e')"));
       assertEquals("ERROR 23514", ask(sql, "insert into filled (h) values (1001)"));
@@ -44,11 +46,13 @@ class H2SpellingTest {
     try (SqlNode node = new SqlNode()) {
       Connection sql = node.connect();
       run(sql, "create table t (id int primary key, n int, note varchar(3))", "insert into t set id = 1, note = '007'",
-          "insert into t (id) values 2, 3", "merge into t (id, n) key (id) values (1, 5), (4, 6)", "merge into t values (4, 7, 'x')",
+          "insert into t (id) values 2, 3", "merge into t (id, n) key (id) values (1, 5), (4, 6)",
+          "merge into t values (4, 7, 'x')",
           "delete from t where n is null limit 1", "update t set n = 0 where id > 1 fetch first row only");
       assertEquals("(1,5,007) (3,0,) (4,7,x)", ask(sql, "select listagg(t, ' ') from t"));
       assertEquals("8", ask(sql, "select n from final table (update t set n = n + 1 where id = 4)"));
-      try (PreparedStatement update = sql.prepareStatement("update t set n = ? where id = ? and id in (?, ?) returning n + ?, coalesce(?, n)")) {
+      try (PreparedStatement update = sql
+          .prepareStatement("update t set n = ? where id = ? and id in (?, ?) returning n + ?, coalesce(?, n)")) {
         for (int i = 1; i <= 6; i++) update.setString(i, "3");
         assertEquals(List.of("6|3"), SqlNode.lines(update.executeQuery()));
       }

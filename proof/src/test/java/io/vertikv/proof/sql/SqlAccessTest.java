@@ -69,11 +69,14 @@ class SqlAccessTest {
   private Reply redis(String command) { return node.store().command(command.split(" ", -1)); }
 
   private Connection logIn(String user, String password) throws SQLException {
-    connections.add(SqlNode.connect(port, "&assumeMinServerVersion=15&ApplicationName=till&user=" + user + "&password=" + URLEncoder.encode(password, UTF_8)));
+    connections.add(SqlNode.connect(port, "&assumeMinServerVersion=15&ApplicationName=till&user=" + user + "&password="
+        + URLEncoder.encode(password, UTF_8)));
     return connections.getLast();
   }
 
-  private String refusal(String user, String password) { return assertThrows(SQLException.class, () -> logIn(user, password)).getSQLState(); }
+  private String refusal(String user, String password) {
+    return assertThrows(SQLException.class, () -> logIn(user, password)).getSQLState();
+  }
 
   private static String hash(String password) { return Digest.SHA_256.hex(password.getBytes(UTF_8)); }
 
@@ -99,15 +102,20 @@ class SqlAccessTest {
     start(separately);
     redis("ACL SETUSER shop" + ALL + ">one >two >ﬁné");
     assertEquals(List.of(SCRAM, SCRAM), List.of(question("shop"), question("unknown")));
-    for (String password : List.of("one", "two", "ﬁné")) assertEquals("shop", ask(logIn("shop", password), "show session_authorization"));
-    PgConnection.connect(node.node().vertx(), new PgConnectOptions().setHost("127.0.0.1").setPort(port).setDatabase("vertikv").setUser("shop").setPassword("two")).await().close().await();
+    for (String password : List.of("one", "two", "ﬁné"))
+      assertEquals("shop", ask(logIn("shop", password), "show session_authorization"));
+    PgConnection.connect(node.node().vertx(), new PgConnectOptions().setHost("127.0.0.1").setPort(port)
+        .setDatabase("vertikv").setUser("shop").setPassword("two")).await().close().await();
     redis("ACL SETUSER shop <two");
     for (String wrong : List.of("two", hash("one"))) assertEquals("28P01", refusal("shop", wrong));
     assertEquals("28P01", refusal("unknown", "one"));
-    assertEquals(List.of(1L, 2L), redis("ACL LOG").items().stream().map(entry -> entry.items().get(1).integer()).toList());
+    assertEquals(List.of(1L, 2L),
+        redis("ACL LOG").items().stream().map(entry -> entry.items().get(1).integer()).toList());
     assertFalse(redis("ACL LIST").toString().contains("$"));
-    byte[] stored = HexFormat.of().parseHex(redis("SQL.USERS").items().getLast().text().split(":", -1)[1].substring(0, 64));
-    assertThrows(VertikvException.class, () -> redis("AUTH shop sql-session:" + "0".repeat(32) + ":k" + Base64.getEncoder().encodeToString(stored)));
+    byte[] stored = HexFormat.of()
+        .parseHex(redis("SQL.USERS").items().getLast().text().split(":", -1)[1].substring(0, 64));
+    assertThrows(VertikvException.class,
+        () -> redis("AUTH shop sql-session:" + "0".repeat(32) + ":k" + Base64.getEncoder().encodeToString(stored)));
     redis("ACL SETUSER shop off");
     assertEquals("28P01", refusal("shop", "one"));
     redis("CONFIG SET requirepass word");
@@ -140,7 +148,8 @@ class SqlAccessTest {
     start(separately);
     redis("ACL SETUSER shop" + ALL + ">one");
     Connection first = logIn("shop", "one");
-    String line = redis("CLIENT LIST").text().lines().filter(each -> each.contains("lib-name=sql")).findFirst().orElseThrow();
+    String line = redis("CLIENT LIST").text().lines().filter(each -> each.contains("lib-name=sql")).findFirst()
+        .orElseThrow();
     assertTrue(line.matches(".* laddr=127.0.0.1:" + port + " .* name=till .* user=shop .*"), line);
     Connection second = logIn("shop", "one");
     redis("ACL SETUSER shop resetpass >two");
@@ -162,17 +171,23 @@ class SqlAccessTest {
   void aConfinedUserHasOnlyWhatWasGrantedAndNoRawKeys(boolean separately) throws SQLException {
     start(separately);
     redis("ACL SETUSER clerk on >one ~clerk:* +@all -@dangerous");
-    for (String early : List.of("select pg_advisory_lock(1)", "table pg_class")) assertEquals("ERROR 42501", ask(logIn("clerk", "one"), early));
-    run(node.connect(), "create table open (a int)", "create table secret (a serial)", "create view shown as select * from secret", "grant select, insert on open to clerk");
+    for (String early : List.of("select pg_advisory_lock(1)", "table pg_class"))
+      assertEquals("ERROR 42501", ask(logIn("clerk", "one"), early));
+    run(node.connect(), "create table open (a int)", "create table secret (a serial)",
+        "create view shown as select * from secret", "grant select, insert on open to clerk");
     Connection clerk = logIn("clerk", "one");
     assertEquals("OK 1", ask(clerk, "insert into open values (1)"));
     assertEquals("1", ask(clerk, "select * from open"));
-    for (String refused : List.of("table secret", "table shown", "select count(*) from secret", "delete from open", "truncate open", "drop table open", "copy secret from stdin",
-        "select nextval('secret_a_seq')", "create table own (a int)", "create schema own", "create index on open (a)", "alter table secret add b int",
+    for (String refused : List.of("table secret", "table shown", "select count(*) from secret", "delete from open",
+        "truncate open", "drop table open", "copy secret from stdin",
+        "select nextval('secret_a_seq')", "create table own (a int)", "create schema own", "create index on open (a)",
+        "alter table secret add b int",
         "alter table secret owner to clerk", "grant all on secret to clerk", "drop schema public cascade"))
       assertEquals("ERROR 42501", ask(clerk, refused), refused);
-    BlockingClient raw = VertikvClient.create(node.node().vertx(), ClientOptions.defaults().withUser("clerk").withPassword("one")).blocking();
-    assertEquals(FailureKind.NO_PERMISSION, assertThrows(VertikvException.class, () -> raw.command("RAW.GET", "\2sql\0\2version\0")).kind());
+    BlockingClient raw = VertikvClient
+        .create(node.node().vertx(), ClientOptions.defaults().withUser("clerk").withPassword("one")).blocking();
+    assertEquals(FailureKind.NO_PERMISSION,
+        assertThrows(VertikvException.class, () -> raw.command("RAW.GET", "\2sql\0\2version\0")).kind());
     run(node.connect(), "revoke select on open from clerk");
     assertEquals("ERROR 42501", ask(clerk, "select * from open"));
   }
@@ -195,9 +210,12 @@ class SqlAccessTest {
     run(sql, "select pg_sleep(0.02), 'it''s secret' as c1");
     assertEquals("ERROR 22012", ask(sql, "select 1 / 0"));
     assertTrue(redis("SLOWLOG GET").toString().contains("select pg_sleep (?), ? as c1"));
-    try (InputStream page = URI.create("http://127.0.0.1:" + node.node().adminPort() + "/metrics").toURL().openStream()) {
-      List<String> lines = new String(page.readAllBytes(), UTF_8).lines().filter(line -> line.startsWith("vertikv_sql")).toList();
-      assertTrue(lines.containsAll(List.of("vertikv_sql_statement_seconds_count{kind=\"select\"} 2", "vertikv_sql_errors_total{sqlstate=\"22012\"} 1.0", "vertikv_sql_connections 1.0")), lines.toString());
+    try (InputStream page = URI.create("http://127.0.0.1:" + node.node().adminPort() + "/metrics").toURL()
+        .openStream()) {
+      List<String> lines = new String(page.readAllBytes(), UTF_8).lines().filter(line -> line.startsWith("vertikv_sql"))
+          .toList();
+      assertTrue(lines.containsAll(List.of("vertikv_sql_statement_seconds_count{kind=\"select\"} 2",
+          "vertikv_sql_errors_total{sqlstate=\"22012\"} 1.0", "vertikv_sql_connections 1.0")), lines.toString());
     }
   }
 

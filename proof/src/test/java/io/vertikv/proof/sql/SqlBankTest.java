@@ -52,7 +52,8 @@ class SqlBankTest {
   private static final int ACCOUNTS = 200;
   private static final int TOTAL = ACCOUNTS * 100;
   private static final int CLIENTS = 4;
-  private static final List<String> LEVELS = List.of("read committed", "read committed", "repeatable read", "serializable");
+  private static final List<String> LEVELS = List.of("read committed", "read committed", "repeatable read",
+      "serializable");
   private static final int TRANSFERS_PER_STEP = 30;
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(90);
   /** A conflict, a lost connection or leader, a lock that a dead node holds. */
@@ -70,7 +71,8 @@ class SqlBankTest {
   @Test
   void theSumIsExactAndIndexesEqualTheirTables() throws Exception {
     int rounds = Integer.getInteger("sql.bank.rounds", 1);
-    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "always", "--sql-read-committed", "true"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder,
+        List.of("--sync", "always", "--sql-read-committed", "true"))) {
       ports.addAll(cluster.serveSql());
       cluster.start();
       ports.add(SqlNode.freePort());
@@ -177,7 +179,8 @@ class SqlBankTest {
     int payer = 1 + random.nextInt(ACCOUNTS);
     int payee = 1 + random.nextInt(ACCOUNTS);
     int amount = 1 + random.nextInt(20);
-    run(sql, "begin isolation level " + LEVELS.get(random.nextInt(LEVELS.size())), "update accounts set balance = balance - %d where id = %d".formatted(amount, payer),
+    run(sql, "begin isolation level " + LEVELS.get(random.nextInt(LEVELS.size())),
+        "update accounts set balance = balance - %d where id = %d".formatted(amount, payer),
         "update accounts set balance = balance + %d where id = %d".formatted(amount, payee),
         "insert into transfers values ('%s', %d, %d, %d)".formatted(id, payer, payee, amount));
     try {

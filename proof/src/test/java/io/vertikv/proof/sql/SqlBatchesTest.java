@@ -73,12 +73,14 @@ class SqlBatchesTest {
   }
 
   /** The median of several inserts, because some reserve the sequence's next block. */
-  private static int roundTrips(Connection sql, AtomicInteger trips, int first, int rows, String clause) throws SQLException {
+  private static int roundTrips(Connection sql, AtomicInteger trips, int first, int rows, String clause)
+      throws SQLException {
     int[] taken = new int[9];
     for (int i = 0; i < taken.length; i++) {
       trips.set(0);
-      run(sql, IntStream.range(first + i * rows, first + (i + 1) * rows).mapToObj(code -> "(" + code + ", " + code + ")")
-          .collect(Collectors.joining(", ", "insert into item (code, shop) values ", " " + clause)));
+      run(sql,
+          IntStream.range(first + i * rows, first + (i + 1) * rows).mapToObj(code -> "(" + code + ", " + code + ")")
+              .collect(Collectors.joining(", ", "insert into item (code, shop) values ", " " + clause)));
       taken[i] = trips.get();
     }
     Arrays.sort(taken);
@@ -89,11 +91,14 @@ class SqlBatchesTest {
   void anEqualityJoinWithoutAnIndexIsLinear() throws SQLException {
     try (SqlNode node = new SqlNode()) {
       Connection sql = node.connect();
-      run(sql, "create sequence pairs; create table a as select generate_series(1, 2000) as k; create table b as select k::bigint from a");
+      run(sql,
+          "create sequence pairs; create table a as select generate_series(1, 2000) as k; create table b as select k::bigint from a");
       // The first condition counts the pairs of rows that are looked at, as a join without an equality shows.
       String counted = "nextval('pairs') + a.k + b.k > 0 and ";
-      assertEquals(10_000, pairs(sql, "(select * from a limit 100) a, (select * from b limit 100) b where " + counted + "a.k - b.k = 0", 100));
-      for (String join : List.of("a join b on %s a.k = b.k", "a left join b on %s a.k + 1 = b.k + 1", "a, b where %s b.k = a.k",
+      assertEquals(10_000, pairs(sql,
+          "(select * from a limit 100) a, (select * from b limit 100) b where " + counted + "a.k - b.k = 0", 100));
+      for (String join : List.of("a join b on %s a.k = b.k", "a left join b on %s a.k + 1 = b.k + 1",
+          "a, b where %s b.k = a.k",
           "a where exists (select from b where %s a.k = b.k)")) {
         long before = requests(node);
         long pairs = pairs(sql, join.formatted(counted), 2_000);

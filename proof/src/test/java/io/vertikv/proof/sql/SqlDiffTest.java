@@ -23,7 +23,8 @@ class SqlDiffTest {
   void generatedStatementsGetNoOtherValue() {
     StringWriter said = new StringWriter();
     PrintWriter out = new PrintWriter(said);
-    int code = new CommandLine(new SqlDiffCommand()).setOut(out).setErr(out).execute("--seed", "1", "--statements", "2000");
+    int code = new CommandLine(new SqlDiffCommand()).setOut(out).setErr(out).execute("--seed", "1", "--statements",
+        "2000");
     String report = "replay with: bin/vertikv trial sql-diff --seed 1 --statements 2000\n" + said;
     assertEquals(0, code, report);
     Matcher counts = Pattern.compile("same (\\d+) \\((\\d+) of them errors").matcher(report);
@@ -50,7 +51,8 @@ class SqlDiffTest {
 
   @Test
   void theOrderOfRowsCountsWhereTheStatementItselfHasOne() {
-    DiffCase test = DiffCase.parse("select ';order by', rank() over (order by a); select (1) ORDER BY 1; -- with [\"a\", null]");
+    DiffCase test = DiffCase
+        .parse("select ';order by', rank() over (order by a); select (1) ORDER BY 1; -- with [\"a\", null]");
     assertEquals("{1}", test.ordered().toString());
     assertEquals(Arrays.asList("a", null), test.parameters());
   }

@@ -70,7 +70,8 @@ class SqlFormatTest {
   void theCatalogIsWrittenAsPinned() throws IOException, SQLException {
     try (SqlNode node = new SqlNode()) {
       run(node.connect(), SCHEMA.split(";\n"));
-      run(node.connect(), "comment on column p.name is 'c'", "revoke delete on c from public", "create extension pgcrypto",
+      run(node.connect(), "comment on column p.name is 'c'", "revoke delete on c from public",
+          "create extension pgcrypto",
           "alter default privileges in schema s grant select on tables to public");
       assertPinned("format-2", node);
     }
@@ -93,13 +94,19 @@ class SqlFormatTest {
     Files.writeString(data.resolve(DataFolder.VERSION), "vertikv data 19\n");
     try (SqlNode node = new SqlNode("cluster-version-max", "19", "data", data.toString())) {
       Connection sql = open(node, "format-1");
-      run(sql, "create schema n", "create sequence n.few as smallint increment -3 minvalue -5 cycle", "create sequence n.down increment -1 cache 1",
+      run(sql, "create schema n", "create sequence n.few as smallint increment -3 minvalue -5 cycle",
+          "create sequence n.down increment -1 cache 1",
           "create table n.t (id bigserial primary key, p int references p, s varchar(5) default 'é' check (s <> ''), at timestamptz default now(), j jsonb)",
-          "create unique index on c (day desc)", "alter table c drop y, add z numeric default -1.5", "alter table c rename to d", "comment on table p is 'it''s'",
+          "create unique index on c (day desc)", "alter table c drop y, add z numeric default -1.5",
+          "alter table c rename to d", "comment on table p is 'it''s'",
           "create table o (id serial default on null, h int invisible default 4, at timestamptz default now() on update now() default on null)");
-      for (String later : List.of("create table t (a int[])", "create view v as select 1", "alter table p rename to q", "revoke all on p from public",
-          "create table t (a int references p deferrable)", "create table t (a text check (a ~ 'x'))", "alter table d add constraint p_pkey check (true)"))
-        assertTrue(assertThrows(SQLException.class, () -> run(sql, later)).getMessage().contains("needs cluster version 20"), later);
+      for (String later : List.of("create table t (a int[])", "create view v as select 1", "alter table p rename to q",
+          "revoke all on p from public",
+          "create table t (a int references p deferrable)", "create table t (a text check (a ~ 'x'))",
+          "alter table d add constraint p_pkey check (true)"))
+        assertTrue(
+            assertThrows(SQLException.class, () -> run(sql, later)).getMessage().contains("needs cluster version 20"),
+            later);
       assertPinned("format-1-changed", node);
     }
   }
@@ -113,7 +120,8 @@ class SqlFormatTest {
         assertEquals(oids, ask(sql, "select oid, relname from pg_class order by 1"));
         assertEquals("{\"b\":1,\"aa\":2,\"a\":3}|object|{\"a\": 1, \"z\": 2}|t", ask(sql,
             "select j, json_typeof(j), jb || '{\"z\":2}', jb -> 'a' = '1' from c where p = 1 and jb @> '{}' and jb = '{\"a\": 1}'::json group by j, jb"));
-        assertEquals("é'\\x|1.50|" + 2 * round, ask(sql, "insert into c (sm) values (" + round + ") returning tx, nu, g"));
+        assertEquals("é'\\x|1.50|" + 2 * round,
+            ask(sql, "insert into c (sm) values (" + round + ") returning tx, nu, g"));
         assertEquals("ERROR 23514", ask(sql, "insert into s.\"Größe\" (\"Ä\", l) values ('b', 1)"));
         assertEquals("parents|" + (7 - 2 * round), ask(sql, "select obj_description('p'::regclass), nextval('dn')"));
         assertEquals("0", ask(sql, "select count(x) from aloud"));
@@ -121,7 +129,8 @@ class SqlFormatTest {
         assertEquals("ERROR 2BP01", ask(sql, "drop table c3"));
         run(sql, "comment on schema s is 'converted'");
       }
-      run(sql, "alter table p rename price to cost", "alter table c alter jb type jsonb", "alter table c3 drop constraint c3u, drop constraint c3u2", "drop index mineu",
+      run(sql, "alter table p rename price to cost", "alter table c alter jb type jsonb",
+          "alter table c3 drop constraint c3u, drop constraint c3u2", "drop index mineu",
           "drop schema s, public cascade");
     }
   }
@@ -131,7 +140,8 @@ class SqlFormatTest {
     try (SqlNode node = new SqlNode()) {
       Connection sql = open(node, "format-1-options");
       assertEquals("1", ask(sql, "insert into wide default values returning a"));
-      assertEquals("wide_a_key|u\nwide_pkey|p", ask(sql, "select conname, contype from pg_constraint where conrelid = 'wide'::regclass order by 1"));
+      assertEquals("wide_a_key|u\nwide_pkey|p",
+          ask(sql, "select conname, contype from pg_constraint where conrelid = 'wide'::regclass order by 1"));
     }
   }
 
@@ -140,14 +150,19 @@ class SqlFormatTest {
     try (SqlNode node = new SqlNode()) {
       Connection sql = open(node, "format-1-options");
       for (int round = 0; round < 2; round++) {
-        run(sql, "insert into o values (null, 1, 1, null), (null, 2, 1, 7), (null, 3, 1, 7), (null, 4, 1, 7)", "update o set v = 1 where id = 1",
-            "update o set id = null, n = null where id = 2", "update o set v = 9, u = u where id = 3", "insert into o values (4) on conflict (id) do update set v = 8");
-        assertEquals("1|1|1|3|10\n2|2|2|3|20\n3|9|1|7|10\n4|8|2|7|20", ask(sql, "select * from o where h = 4 order by id"));
+        run(sql, "insert into o values (null, 1, 1, null), (null, 2, 1, 7), (null, 3, 1, 7), (null, 4, 1, 7)",
+            "update o set v = 1 where id = 1",
+            "update o set id = null, n = null where id = 2", "update o set v = 9, u = u where id = 3",
+            "insert into o values (4) on conflict (id) do update set v = 8");
+        assertEquals("1|1|1|3|10\n2|2|2|3|20\n3|9|1|7|10\n4|8|2|7|20",
+            ask(sql, "select * from o where h = 4 order by id"));
         run(sql, "insert into oc values (1), (2)", "update o set id = 11 where id = 1");
         assertEquals("11", ask(sql, "select p from oc where at is not null"));
-        run(sql, "drop table o, oc", WITH_OPTIONS, "create table oc (p int references o on update cascade, at timestamp on update current_timestamp)");
+        run(sql, "drop table o, oc", WITH_OPTIONS,
+            "create table oc (p int references o on update cascade, at timestamp on update current_timestamp)");
       }
-      run(sql, "create sequence s", "create table t (a int, b int on update nextval('s'))", "insert into t values (1)", "alter sequence s rename to r");
+      run(sql, "create sequence s", "create table t (a int, b int on update nextval('s'))", "insert into t values (1)",
+          "alter sequence s rename to r");
       assertEquals("1", ask(sql, "update t set a = 2 returning b"));
       assertEquals("ERROR 2BP01", ask(sql, "drop sequence r"));
     }
@@ -155,7 +170,8 @@ class SqlFormatTest {
 
   static Connection open(SqlNode node, String name) throws IOException, SQLException {
     BlockingClient store = node.store();
-    for (String line : Files.readAllLines(FOLDER.resolve(name + ".hex"))) store.put(bytes(line.split(" ", -1)[0]), bytes(line.split(" ", -1)[1]));
+    for (String line : Files.readAllLines(FOLDER.resolve(name + ".hex")))
+      store.put(bytes(line.split(" ", -1)[0]), bytes(line.split(" ", -1)[1]));
     return node.connect();
   }
 
@@ -166,7 +182,8 @@ class SqlFormatTest {
     List<String> stored = node.store().scan(Scan.of(RawRange.all())).stream().filter(entry -> {
       Tuple key = Tuple.unpack(entry.key());
       return !key.get(1).equals("build") && !(key.get(1).equals("counter") && key.size() > 3);
-    }).map(entry -> HexFormat.of().formatHex(entry.key().getBytes()) + " " + HexFormat.of().formatHex(entry.value().getBytes())).toList();
+    }).map(entry -> HexFormat.of().formatHex(entry.key().getBytes()) + " "
+        + HexFormat.of().formatHex(entry.value().getBytes())).toList();
     if (Boolean.getBoolean("rewrite")) Files.write(FOLDER.resolve(name + ".hex"), stored);
     assertEquals(Files.readAllLines(FOLDER.resolve(name + ".hex")), stored);
   }

@@ -90,7 +90,8 @@ class SqlGuardsTest {
       create table e (a other)
       drop schema pg_functions cascade""";
 
-  private static final Map<String, String> ANSWERS = Map.of("ok", "(?!ERROR).*", "full", "ERROR (53200|5400[01])", "late", "ERROR 57014");
+  private static final Map<String, String> ANSWERS = Map.of("ok", "(?!ERROR).*", "full", "ERROR (53200|5400[01])",
+      "late", "ERROR 57014");
   private static final Pattern REPEATED = Pattern.compile("«(\\d+):([^«»]*)»");
 
   @TempDir
@@ -121,9 +122,11 @@ class SqlGuardsTest {
   void aStoredStatementGetsNoMoreRightsThanAClient() {
     for (String sql : List.of("create alias f for 'java.lang.System.currentTimeMillis'", "script to 'FILE'",
         "create table t as select * from csvread('FILE')")) {
-      CatalogEntry entry = new CatalogEntry(new CatalogEntry.Place(CatalogEntry.Kind.TABLE, "public", "t"), withFile(sql), 0,
+      CatalogEntry entry = new CatalogEntry(new CatalogEntry.Place(CatalogEntry.Kind.TABLE, "public", "t"),
+          withFile(sql), 0,
           TableLayout.empty(1));
-      SqlState state = assertThrows(SqlError.class, () -> SchemaStatements.load(StoredCatalog.of(List.of(entry)), null, null)).state();
+      SqlState state = assertThrows(SqlError.class,
+          () -> SchemaStatements.load(StoredCatalog.of(List.of(entry)), null, null)).state();
       assertTrue(state == SqlState.FEATURE_NOT_SUPPORTED || state == SqlState.INSUFFICIENT_PRIVILEGE,
           sql + ": " + state);
     }
@@ -192,7 +195,8 @@ class SqlGuardsTest {
       run(other, "set statement_timeout = '100ms'");
       assertEquals("ERROR 57014", ask(other, endless));
       assertEquals("ERROR 57014", ask(other, "select pg_sleep(1000)"));
-      for (String match : List.of("repeat('a', 4000000) ~ 'b(.*a){250}'", "regexp_replace(repeat('a', 4000000), 'b(.*a){250}', '')",
+      for (String match : List.of("repeat('a', 4000000) ~ 'b(.*a){250}'",
+          "regexp_replace(repeat('a', 4000000), 'b(.*a){250}', '')",
           "strpos(repeat('a', 4000000), repeat('a', 1000000) || 'b')",
           "repeat('a', 4000000) like '%' || repeat('a', 1000000) || 'b'"))
         assertEquals("ERROR 57014", ask(other, "select " + match), match);
@@ -219,7 +223,8 @@ class SqlGuardsTest {
         String[] parts = line.split(" ", 2);
         String sql = expanded(parts[1]);
         String expected = ANSWERS.getOrDefault(parts[0].replace("*", ""), parts[0].replace("*", ""));
-        String options = "&preferQueryMode=simple" + (parts[0].equals("late") ? "&socketTimeout=10&options=-cstatement_timeout=1000" : "");
+        String options = "&preferQueryMode=simple"
+            + (parts[0].equals("late") ? "&socketTimeout=10&options=-cstatement_timeout=1000" : "");
         List<FutureTask<String>> answers = Stream.generate(() -> inBackground(() -> {
           try (Connection connection = SqlNode.connect(port, options)) {
             return ask(connection, sql);
@@ -231,8 +236,11 @@ class SqlGuardsTest {
   }
 
   private static String expanded(String text) {
-    return !text.contains("«") ? text : expanded(REPEATED.matcher(text).replaceAll(part -> IntStream.range(0, Integer.parseInt(part.group(1)))
-        .mapToObj(i -> part.group(2).replace("§", Integer.toString(i)).replace("¶", Integer.toString(i + 1))).collect(Collectors.joining())));
+    return !text.contains("«")
+        ? text
+        : expanded(REPEATED.matcher(text).replaceAll(part -> IntStream.range(0, Integer.parseInt(part.group(1)))
+            .mapToObj(i -> part.group(2).replace("§", Integer.toString(i)).replace("¶", Integer.toString(i + 1)))
+            .collect(Collectors.joining())));
   }
 
   @Test

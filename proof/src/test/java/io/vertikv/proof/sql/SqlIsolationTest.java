@@ -47,7 +47,10 @@ class SqlIsolationTest {
   private void playAll(SqlNode node, String name, int level) throws Exception {
     for (String text : Files.readString(Path.of("src/test/resources/sql/isolation", name + ".txt")).split("\n\n", -1)) {
       if (text.startsWith("#")) continue;
-      try (Connection a = connect(node, level); Connection b = connect(node, level); Connection c = connect(node, level); Connection x = connect(node, level)) {
+      try (Connection a = connect(node, level);
+          Connection b = connect(node, level);
+          Connection c = connect(node, level);
+          Connection x = connect(node, level)) {
         run(x, "drop table if exists other, child, t; create table t (id int primary key, v int);"
             + "create table child (id int primary key, parent int references t); insert into t values (1, 100), (2, 200)");
         for (Connection each : List.of(a, b, c)) run(each, "begin");
@@ -68,7 +71,8 @@ class SqlIsolationTest {
       char session = line.charAt(0);
       String[] sides = line.substring(2).split(" -> ", -1);
       String expected = sides.length == 1 ? null : expected(sides[1].split(" / ", -1), level);
-      if (!sides[0].equals("resumes")) running.put(session, SqlNode.inBackground(() -> ask(sessions.get(session), sides[0])));
+      if (!sides[0].equals("resumes"))
+        running.put(session, SqlNode.inBackground(() -> ask(sessions.get(session), sides[0])));
       String answer = answer(running.get(session), "waits".equals(expected));
       if (expected == null ? answer.startsWith("ERROR") : !answer.equals(expected))
         differences.add(lines.getFirst() + ", " + LEVELS.get(level) + ": " + line + ", but: " + answer);

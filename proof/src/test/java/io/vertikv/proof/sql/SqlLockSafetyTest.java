@@ -183,10 +183,13 @@ class SqlLockSafetyTest {
     admin.command(reader.split(" ", -1)).await();
     Connection shop = node.connect("&user=shop&password=secret");
     run(shop, "select pg_advisory_xact_lock(1); lock t in access share mode");
-    for (String sql : List.of("select 1; lock t", "select * from t for share", "delete from t")) assertEquals("ERROR 42501", ask(shop, sql), sql);
+    for (String sql : List.of("select 1; lock t", "select * from t for share", "delete from t"))
+      assertEquals("ERROR 42501", ask(shop, sql), sql);
     admin.command((reader + " +raw.set +raw.del +raw.lock +raw.cas +raw.delrange").split(" ", -1)).await();
-    run(node.connect("&user=shop&password=secret"), "lock t; update t set v = 1; insert into child values (1, 1); create index on t (v)");
+    run(node.connect("&user=shop&password=secret"),
+        "lock t; update t set v = 1; insert into child values (1, 1); create index on t (v)");
     for (String locks : List.of("0", "0".repeat(16) + "8", "x".repeat(17), "0".repeat(17 * (LockOwner.LOCKS_MAX + 1))))
-      assertThrows(VertikvException.class, () -> admin.command("SQL.LOGIN", "LOCKS", "1", "1", "0", "TRY", locks).await());
+      assertThrows(VertikvException.class,
+          () -> admin.command("SQL.LOGIN", "LOCKS", "1", "1", "0", "TRY", locks).await());
   }
 }

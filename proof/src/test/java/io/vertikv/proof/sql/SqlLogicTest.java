@@ -43,7 +43,8 @@ class SqlLogicTest {
   private static final List<String> FAILED = List.of("failed");
   /** Where PostgreSQL 15 differs from both. Its NULLIF of an integer and a numeric is a numeric. */
   private static final Map<String, List<String>> OF_POSTGRESQL = Map.of(
-      "SELECT ALL ( NULLIF ( + 53, + + COUNT ( * ) * + AVG ( DISTINCT + + 80 ) ) ) / + - 71 * + NULLIF ( - 78, - 27 )", List.of("58"));
+      "SELECT ALL ( NULLIF ( + 53, + + COUNT ( * ) * + AVG ( DISTINCT + + 80 ) ) ) / + - 71 * + NULLIF ( - 78, - 27 )",
+      List.of("58"));
 
   private final List<String> differences = new ArrayList<>();
   private long queries;
@@ -67,7 +68,8 @@ class SqlLogicTest {
               play(record.lines().filter(line -> !line.isEmpty() && !line.startsWith("#")).toList(), ours, h2);
         }
         SqlNode.run(ours, "drop schema " + schema + " cascade");
-        System.out.printf("after %s: %,d queries, %,d as the files expect, %d unlike both the files and H2%n", file, queries,
+        System.out.printf("after %s: %,d queries, %,d as the files expect, %d unlike both the files and H2%n", file,
+            queries,
             asInTheFiles, differences.size());
       }
     }
@@ -95,7 +97,8 @@ class SqlLogicTest {
     // Where H2 misses the order of the file too, the order is not defined or not SQLite's.
     boolean onlyOrderDiffers = !matches(theirs, expected)
         && own.stream().sorted().toList().equals(theirs.stream().sorted().toList());
-    if (!matches(own, OF_POSTGRESQL.getOrDefault(sql, expected)) && !own.equals(theirs) && !onlyOrderDiffers) differences.add(sql + ": " + own + ", H2: " + theirs);
+    if (!matches(own, OF_POSTGRESQL.getOrDefault(sql, expected)) && !own.equals(theirs) && !onlyOrderDiffers)
+      differences.add(sql + ": " + own + ", H2: " + theirs);
   }
 
   private static boolean matches(List<String> values, List<String> expected) throws NoSuchAlgorithmException {

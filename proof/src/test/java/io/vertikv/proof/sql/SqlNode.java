@@ -53,11 +53,14 @@ final class SqlNode implements AutoCloseable {
   int port() { return port; }
 
   /** Starts a server that reaches this node over TCP, as sql-server does, and returns its port. */
-  int startServer(RandomGenerator random) { return startServer(node.vertx(), ClientOptions.defaults(), random, "127.0.0.1:" + node.port()); }
+  int startServer(RandomGenerator random) {
+    return startServer(node.vertx(), ClientOptions.defaults(), random, "127.0.0.1:" + node.port());
+  }
 
   static int startServer(Vertx vertx, ClientOptions account, RandomGenerator random, String... nodes) {
     SqlServer server = new SqlServer(new SqlOptions("127.0.0.1", 0, 20, 60_000, 1 << 28, null, false, true, false),
-        new RemoteCluster(vertx, TcpOptions.of(nodes), account), new SqlMeters(new SimpleMeterRegistry(), () -> -1, _ -> {}), random);
+        new RemoteCluster(vertx, TcpOptions.of(nodes), account),
+        new SqlMeters(new SimpleMeterRegistry(), () -> -1, _ -> {}), random);
     vertx.deployVerticle(server).await();
     return server.port();
   }

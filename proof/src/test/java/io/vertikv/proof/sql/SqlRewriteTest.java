@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** ALTER TABLE that copies a table's rows to new keys. */
 @Timeout(60)
 class SqlRewriteTest {
-  private static final String[] TABLE = {"create table t (id int primary key, n int check (n > 0))", "insert into t select g, g from generate_series(1, 2000) g"};
+  private static final String[] TABLE = {"create table t (id int primary key, n int check (n > 0))",
+      "insert into t select g, g from generate_series(1, 2000) g"};
 
   @Test
   void aCopyDoesNotCommitAfterAnotherTransactionHasWritten() throws SQLException {
@@ -42,7 +43,8 @@ class SqlRewriteTest {
       run(sql, TABLE);
       run(sql, "begin isolation level " + level, "delete from t where id = 1", "savepoint s");
       assertEquals("ERROR 23514", ask(sql, "alter table t alter n type numeric using 2000 - n"));
-      run(sql, "rollback to s", "alter table t alter id type text", "delete from t where id = '2'", "alter table t drop constraint t_pkey", "commit");
+      run(sql, "rollback to s", "alter table t alter id type text", "delete from t where id = '2'",
+          "alter table t drop constraint t_pkey", "commit");
 
       assertEquals("1998|999|3", ask(sql, "select count(*), max(id), min(n) from t"));
     }
@@ -52,11 +54,13 @@ class SqlRewriteTest {
   void aWiderTypeAndAnIndexInThePlaceOfAForeignKeysWriteNoRows() throws SQLException {
     try (SqlNode node = new SqlNode()) {
       Connection sql = node.connect();
-      run(sql, "create table t (id int primary key, up int references t, s varchar(3), n numeric(3, 1))", "insert into t values (1, 1, 'a', 1)");
+      run(sql, "create table t (id int primary key, up int references t, s varchar(3), n numeric(3, 1))",
+          "insert into t values (1, 1, 'a', 1)");
       Scan rows = Scan.of(new RawRange(Tuple.of("sql", 0).pack(), Tuple.of("sql").packEnd()));
       List<KeyValue> before = node.store().scan(rows);
 
-      run(sql, "alter table t alter id type bigint using id::bigint, alter s type text, alter n type numeric(9, 1)", "create index i on t (up)");
+      run(sql, "alter table t alter id type bigint using id::bigint, alter s type text, alter n type numeric(9, 1)",
+          "create index i on t (up)");
       assertEquals(before, node.store().scan(rows));
       run(sql, "drop index i");
       assertEquals(before, node.store().scan(rows));

@@ -31,7 +31,8 @@ class SqlRowsTest {
   @Test
   void violationsHaveTheWordsAndFieldsOfPostgresql() throws SQLException {
     Connection sql = node.connect();
-    run(sql, "create table p (id int primary key, \"Code\" text not null, n numeric check (n > 0), unique (\"Code\", n))",
+    run(sql,
+        "create table p (id int primary key, \"Code\" text not null, n numeric check (n > 0), unique (\"Code\", n))",
         "create table c (p int references p)", "insert into p values (1, 'a', 1.5)", "insert into c values (1), (1)");
     assertEquals("""
         p null p_Code_n_key: duplicate key value violates unique constraint "p_Code_n_key"
@@ -55,7 +56,8 @@ class SqlRowsTest {
 
   private static String error(Connection sql, String statement) {
     ServerErrorMessage error = assertThrows(PSQLException.class, () -> run(sql, statement)).getServerErrorMessage();
-    return "%s %s %s: %s\n%s".formatted(error.getTable(), error.getColumn(), error.getConstraint(), error.getMessage(), error.getDetail());
+    return "%s %s %s: %s\n%s".formatted(error.getTable(), error.getColumn(), error.getConstraint(), error.getMessage(),
+        error.getDetail());
   }
 
   @Test
@@ -70,8 +72,9 @@ class SqlRowsTest {
 
   @Test
   void aUserWithTheRulesOfTheManualLoadsAndIndexes() throws Exception {
-    node.store().command(("ACL SETUSER shop on >secret ~* +@transaction +@read +@connection +raw.set +raw.del +raw.lock "
-        + "+raw.cas +raw.delrange +sql.login").split(" "));
+    node.store()
+        .command(("ACL SETUSER shop on >secret ~* +@transaction +@read +@connection +raw.set +raw.del +raw.lock "
+            + "+raw.cas +raw.delrange +sql.login").split(" "));
     Connection sql = node.connect("&user=shop&password=secret");
     run(sql, "begin", "create table stock (id serial, n int)");
     copy(sql, "stock (n)", numbers());
@@ -82,13 +85,17 @@ class SqlRowsTest {
   @Test
   void aCopiedRowMayReferToAMuchLaterOne() throws Exception {
     Connection sql = node.connect();
-    run(sql, "create table part (id int primary key, whole int default 3000 references part, name char(500) default repeat('x', 500))");
+    run(sql,
+        "create table part (id int primary key, whole int default 3000 references part, name char(500) default repeat('x', 500))");
     copy(sql, "part (id)", numbers());
-    assertEquals("23503", assertThrows(SQLException.class, () -> copy(sql, "part (id, whole)", "0\t-1\n")).getSQLState());
+    assertEquals("23503",
+        assertThrows(SQLException.class, () -> copy(sql, "part (id, whole)", "0\t-1\n")).getSQLState());
     assertEquals("3000", ask(sql, "select count(*) from part"));
   }
 
-  private static String numbers() { return IntStream.rangeClosed(1, 3_000).mapToObj(n -> n + "\n").collect(Collectors.joining()); }
+  private static String numbers() {
+    return IntStream.rangeClosed(1, 3_000).mapToObj(n -> n + "\n").collect(Collectors.joining());
+  }
 
   private static void copy(Connection sql, String into, String lines) throws SQLException, IOException {
     sql.unwrap(PGConnection.class).getCopyAPI().copyIn("copy " + into + " from stdin", new StringReader(lines));

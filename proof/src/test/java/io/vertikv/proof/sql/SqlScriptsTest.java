@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 class SqlScriptsTest {
   @ParameterizedTest
-  @ValueSource(strings = {"catalog", "rows", "times", "json", "session", "types", "scalars", "schema", "create", "alter", "transactions", "changes", "constraints", "functions"})
+  @ValueSource(strings = {"catalog", "rows", "times", "json", "session", "types", "scalars", "schema", "create",
+      "alter", "transactions", "changes", "constraints", "functions"})
   void answersAreThoseOfPostgresql(String name) throws IOException, SQLException {
     Path file = Path.of("src/test/resources/sql", name + ".txt");
     String postgres = System.getProperty("sql.record");
@@ -53,7 +54,11 @@ class SqlScriptsTest {
     try (SqlNode node = new SqlNode()) {
       Connection sql = node.connect();
       SqlNode.run(sql, "create table t (a int primary key, b text)", "insert into t (a) values (1)");
-      for (String missing : List.of("create temporary table u (a int)", "create index on t (a) where a > 0", "listen news", "select json_populate_record(null::t, '{}')", "set datestyle = 'ISO, DMY'; select '1/2/2003'::date", "create index on t (lower(b))", "create index on t using gin (b)", "create index on t (a) include (b)", "alter table t add unique (b) deferrable", "create view v as select date 'today'"))
+      for (String missing : List.of("create temporary table u (a int)", "create index on t (a) where a > 0",
+          "listen news", "select json_populate_record(null::t, '{}')",
+          "set datestyle = 'ISO, DMY'; select '1/2/2003'::date", "create index on t (lower(b))",
+          "create index on t using gin (b)", "create index on t (a) include (b)",
+          "alter table t add unique (b) deferrable", "create view v as select date 'today'"))
         assertEquals("ERROR 0A000", SqlNode.ask(sql, missing), missing);
     }
   }

@@ -17,7 +17,8 @@ final class RawKeySpace extends OrderedKeySpace {
   /** Counters and a version stay when the last table is dropped, so only these keys show that SQL has data. */
   private static final KeyRange CATALOG = SqlRange.beginningWith("sql", "catalog");
   /** The entries of the schema public and of the database, which stay too. */
-  private static final List<KeyRange> BUILT_IN = List.of(SqlRange.beginningWith("sql", "catalog", 0, "public"), SqlRange.beginningWith("sql", "catalog", 8));
+  private static final List<KeyRange> BUILT_IN = List.of(SqlRange.beginningWith("sql", "catalog", 0, "public"),
+      SqlRange.beginningWith("sql", "catalog", 8));
   /** ("sql", "catalog", kind, schema, name) */
   private static final int CATALOG_FIELDS = 5;
 

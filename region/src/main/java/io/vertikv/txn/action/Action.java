@@ -15,7 +15,8 @@ import java.util.function.Consumer;
  * </pre>
  */
 public abstract sealed class Action
-    permits ReadUnits, ReadRange, CheckRanges, RegionScan, Lock, TransactionHeartbeat, Prewrite, Decision, StageStep, NamedLockStep {
+    permits ReadUnits, ReadRange, CheckRanges, RegionScan, Lock, TransactionHeartbeat, Prewrite, Decision, StageStep,
+    NamedLockStep {
   static final int READ_UNITS = 1;
   static final int PREWRITE = 2;
   static final int DECISION = 3;

@@ -44,7 +44,8 @@ public final class NamedLockStep extends Action {
 
   @Override
   public void writeTo(ByteWriter out) {
-    out.u8(NAMED_LOCKS).u64(request.owner()).u64(request.sequence()).u64(request.lease()).u8(VERBS.indexOf(request.verb()));
+    out.u8(NAMED_LOCKS).u64(request.owner()).u64(request.sequence()).u64(request.lease())
+        .u8(VERBS.indexOf(request.verb()));
     ActionCodec.list(request.locks(), out, (lock, to) -> to.u64(lock.name()).u8(lock.mode()));
   }
 
@@ -60,7 +61,9 @@ public final class NamedLockStep extends Action {
   }
 
   @Override
-  public void writeOutcome(ByteWriter out) { out.u8(STATUSES.indexOf(response.status())).u64(response.lease()).u64(response.term()); }
+  public void writeOutcome(ByteWriter out) {
+    out.u8(STATUSES.indexOf(response.status())).u64(response.lease()).u64(response.term());
+  }
 
   @Override
   public void readOutcome(ByteReader in) {

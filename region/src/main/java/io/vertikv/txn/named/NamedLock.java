@@ -14,5 +14,7 @@ public record NamedLock(long name, int mode) {
   boolean excludes(int otherMode) { return ((EXCLUDED[mode] >> otherMode) & 1) != 0; }
 
   /** True if a user who may only read may take it. */
-  public boolean isForReaders() { return mode == 0 || (name & 1) != 0; }
+  public boolean isForReaders() {
+    return mode == 0 || (name & 1) != 0;
+  }
 }

@@ -80,7 +80,8 @@ public final class NamedLocks<P> {
     Status status = switch (request.verb()) {
       case KEEP -> Status.GRANTED;
       case RECLAIM -> reclaim(owner, request.locks());
-      case TRY, WAIT -> nowNanos - graceEndNanos < 0 && !request.locks().isEmpty() ? Status.AGAIN : take(owner, request);
+      case TRY, WAIT ->
+        nowNanos - graceEndNanos < 0 && !request.locks().isEmpty() ? Status.AGAIN : take(owner, request);
     };
     if (status != Status.AGAIN) leaveQueue(owner);
     lastAsker = owner;
@@ -90,7 +91,9 @@ public final class NamedLocks<P> {
 
   public void park(P request) { lastAsker.parked = request; }
 
-  private NamedLockRequest.Response response(Status status, long lease) { return new NamedLockRequest.Response(status, lease, term); }
+  private NamedLockRequest.Response response(Status status, long lease) {
+    return new NamedLockRequest.Response(status, lease, term);
+  }
 
   private boolean isFull() { return grantCount + owners.size() >= ENTRIES_MAX; }
 
@@ -116,7 +119,8 @@ public final class NamedLocks<P> {
       if (owner.held.contains(lock)) continue;
       if (!blockers(owner, lock, true).isEmpty()) {
         enqueue(owner, lock);
-        if (!blockers(owner, lock, false).isEmpty()) return waitsForItself(owner, false) ? Status.DEADLOCK : Status.AGAIN;
+        if (!blockers(owner, lock, false).isEmpty())
+          return waitsForItself(owner, false) ? Status.DEADLOCK : Status.AGAIN;
         // A cycle that only the order of this queue closes is opened by passing the queue.
         if (!waitsForItself(owner, true)) return Status.AGAIN;
       }
@@ -127,7 +131,9 @@ public final class NamedLocks<P> {
     return Status.GRANTED;
   }
 
-  private boolean areFree(Owner owner, List<NamedLock> locks) { return locks.stream().allMatch(lock -> blockers(owner, lock, true).isEmpty()); }
+  private boolean areFree(Owner owner, List<NamedLock> locks) {
+    return locks.stream().allMatch(lock -> blockers(owner, lock, true).isEmpty());
+  }
 
   /** @param queued also those ahead in the queue, which do not count for an owner that holds the name in any mode */
   private List<Owner> blockers(Owner owner, NamedLock lock, boolean queued) {
@@ -149,7 +155,8 @@ public final class NamedLocks<P> {
     Set<Owner> reached = new HashSet<>();
     Deque<Owner> open = new ArrayDeque<>(List.of(owner));
     for (Owner next; (next = open.poll()) != null;) {
-      for (Owner blocker : blockers(next, next.awaited, queued)) if (blocker.awaited != null && reached.add(blocker)) open.add(blocker);
+      for (Owner blocker : blockers(next, next.awaited, queued))
+        if (blocker.awaited != null && reached.add(blocker)) open.add(blocker);
     }
     return reached.contains(owner);
   }
@@ -189,7 +196,8 @@ public final class NamedLocks<P> {
   }
 
   private void wakeQueue(long name) {
-    for (Owner waiter : queues.getOrDefault(name, List.of())) if (blockers(waiter, waiter.awaited, true).isEmpty()) wake(waiter);
+    for (Owner waiter : queues.getOrDefault(name, List.of()))
+      if (blockers(waiter, waiter.awaited, true).isEmpty()) wake(waiter);
   }
 
   private void wake(Owner owner) {

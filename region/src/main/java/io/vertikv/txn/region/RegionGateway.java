@@ -66,7 +66,9 @@ public interface RegionGateway {
   }
 
   /** The door for steps of transactions, which wait for no operation that has come before them. */
-  default RegionGateway steps() { return this; }
+  default RegionGateway steps() {
+    return this;
+  }
 
   /** A transaction that stays open, over all that this door leads to. */
   default OpenTransaction begin() {

@@ -25,7 +25,8 @@ class NamedLocksTest {
   private long nanos;
 
   private Status ask(long owner, Verb verb, NamedLock... wanted) {
-    NamedLockRequest.Response response = locks.ask(new NamedLockRequest(owner, ++sequence, known.add(owner) ? 0 : 1, verb, List.of(wanted)), nanos, () -> 1);
+    NamedLockRequest.Response response = locks
+        .ask(new NamedLockRequest(owner, ++sequence, known.add(owner) ? 0 : 1, verb, List.of(wanted)), nanos, () -> 1);
     if (response == null) locks.park(owner);
     return response == null ? Status.AGAIN : response.status();
   }
@@ -38,7 +39,8 @@ class NamedLocksTest {
 
   @Test
   void conflictsAreMutual() {
-    for (int a = 0; a < NamedLock.MODES; a++) for (int b = 0; b < a; b++) assertEquals(new NamedLock(0, a).excludes(b), new NamedLock(0, b).excludes(a));
+    for (int a = 0; a < NamedLock.MODES; a++)
+      for (int b = 0; b < a; b++) assertEquals(new NamedLock(0, a).excludes(b), new NamedLock(0, b).excludes(a));
   }
 
   @Test
@@ -92,7 +94,8 @@ class NamedLocksTest {
 
   @Test
   void theTableIsLimited() {
-    assertEquals(Status.FULL, ask(1, Verb.WAIT, IntStream.range(0, NamedLocks.ENTRIES_MAX).mapToObj(name -> new NamedLock(name, 0)).toArray(NamedLock[]::new)));
+    assertEquals(Status.FULL, ask(1, Verb.WAIT,
+        IntStream.range(0, NamedLocks.ENTRIES_MAX).mapToObj(name -> new NamedLock(name, 0)).toArray(NamedLock[]::new)));
     ask(1, Verb.KEEP);
     assertEquals(Status.GRANTED, ask(2, Verb.TRY, ALONE));
   }

@@ -90,7 +90,8 @@ public final class Access {
    */
   public synchronized void configure(String file, byte[] text) {
     configured = new UserTable(0, UserText.read(file, text, name -> User.named(catalog, name, 0)));
-    UserText.passwords(text).forEach((name, given) -> configured.users().computeIfPresent(name, (_, user) -> user.usesSql() ? user.withScramKeys(given) : user));
+    UserText.passwords(text).forEach((name, given) -> configured.users().computeIfPresent(name,
+        (_, user) -> user.usesSql() ? user.withScramKeys(given) : user));
     adopt(configured);
   }
 

@@ -36,7 +36,8 @@ public final class ScramKeys {
   public static String rule(String user, String password) {
     byte[] given = RuleText.bytes(password);
     String text = new String(given, StandardCharsets.UTF_8);
-    String mapped = text.replaceAll("[\\p{Zs}\\u200b]", " ").replaceAll("[\\u00ad\\u034f\\u1806\\u180b-\\u180d\\u200c\\u200d\\u2060\\ufe00-\\ufe0f\\ufeff]", "");
+    String mapped = text.replaceAll("[\\p{Zs}\\u200b]", " ")
+        .replaceAll("[\\u00ad\\u034f\\u1806\\u180b-\\u180d\\u200c\\u200d\\u2060\\ufe00-\\ufe0f\\ufeff]", "");
     String prepared = Normalizer.normalize(mapped, Normalizer.Form.NFKC);
     ByteWriter pairs = new ByteWriter().raw(pair(user, given));
     if (!prepared.equals(text) && !prepared.isEmpty() && Arrays.equals(given, text.getBytes(StandardCharsets.UTF_8)))
@@ -48,7 +49,9 @@ public final class ScramKeys {
 
   byte[] encoded() { return pairs; }
 
-  static byte[] salt(String user) { return Arrays.copyOf(Digest.SHA_256.of(RuleText.bytes("VertiKV SCRAM " + user)), SALT_BYTES); }
+  static byte[] salt(String user) {
+    return Arrays.copyOf(Digest.SHA_256.of(RuleText.bytes("VertiKV SCRAM " + user)), SALT_BYTES);
+  }
 
   /** Java's PBKDF2 takes characters, and a password may be any bytes. */
   private static byte[] pair(String user, byte[] password) {
@@ -59,7 +62,8 @@ public final class ScramKeys {
       round = mac.doFinal(round);
       xor(salted, round);
     }
-    return new ByteWriter().raw(Digest.SHA_256.of(sign(salted, "Client Key"))).raw(sign(salted, "Server Key")).toByteArray();
+    return new ByteWriter().raw(Digest.SHA_256.of(sign(salted, "Client Key"))).raw(sign(salted, "Server Key"))
+        .toByteArray();
   }
 
   /** Both in Base64. */
@@ -71,7 +75,8 @@ public final class ScramKeys {
       byte[] clientKey = sign(key(at), messages);
       xor(clientKey, proof);
       if (accepts(clientKey))
-        return new Proven(Base64.getEncoder().encodeToString(clientKey), Base64.getEncoder().encodeToString(sign(key(at + KEY_BYTES), messages)));
+        return new Proven(Base64.getEncoder().encodeToString(clientKey),
+            Base64.getEncoder().encodeToString(sign(key(at + KEY_BYTES), messages)));
     }
     return null;
   }

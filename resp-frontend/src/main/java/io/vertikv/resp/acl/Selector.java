@@ -102,7 +102,8 @@ final class Selector {
 
   boolean reachesSqlKeys() {
     return (allKeys || allowsKey(Args.of(0, SqlRange.versionKey()), 0, 0))
-        && IntStream.range(0, catalog.count()).mapToObj(catalog::at).anyMatch(command -> command.space == KeySpaces.RAW && commands.allows(command));
+        && IntStream.range(0, catalog.count()).mapToObj(catalog::at)
+            .anyMatch(command -> command.space == KeySpaces.RAW && commands.allows(command));
   }
 
   boolean allowsEverything() { return allKeys && allChannels && commands.allowsAll(); }

@@ -20,7 +20,9 @@ public enum SqlLoginMethod {
       List<User> real = users.all().stream().filter(User::hasSqlPassword).toList();
       if (real.isEmpty()) return SCRAM;
       long fraction = Integer.toUnsignedLong(ByteBuffer.wrap(ScramKeys.sign(secret, name)).getInt());
-      return (fraction * real.size()) >> Integer.SIZE < real.stream().filter(User::lacksScramKeys).count() ? PASSWORD : SCRAM;
+      return (fraction * real.size()) >> Integer.SIZE < real.stream().filter(User::lacksScramKeys).count()
+          ? PASSWORD
+          : SCRAM;
     }
     return user.lacksScramKeys() ? PASSWORD : SCRAM;
   }

@@ -20,7 +20,9 @@ public final class SqlTickets {
   private final Map<String, Holder> open = new ConcurrentHashMap<>();
 
   /** False if the token is malformed or in use. */
-  public boolean add(String token, Holder holder) { return token.length() == TOKEN_LENGTH && open.putIfAbsent(token, holder) == null; }
+  public boolean add(String token, Holder holder) {
+    return token.length() == TOKEN_LENGTH && open.putIfAbsent(token, holder) == null;
+  }
 
   public void remove(String token) { open.remove(token); }
 

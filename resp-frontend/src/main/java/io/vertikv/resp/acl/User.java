@@ -115,14 +115,19 @@ public final class User {
   }
 
   /** For rules that are known to be right. */
-  public User with(List<String> rules) { return with(rules, (_, bad) -> bad); }
+  public User with(List<String> rules) {
+    return with(rules, (_, bad) -> bad);
+  }
 
   /** The passwords that the rules give as text, and that keys for SCRAM are derived from. */
   public static List<String> passwordsIn(List<String> rules) {
-    return rules.reversed().stream().filter(rule -> rule.startsWith(">")).limit(DERIVED_PASSWORDS_MAX).map(rule -> rule.substring(1)).toList();
+    return rules.reversed().stream().filter(rule -> rule.startsWith(">")).limit(DERIVED_PASSWORDS_MAX)
+        .map(rule -> rule.substring(1)).toList();
   }
 
-  User withScramKeys(List<String> given) { return with(given.stream().map(password -> ScramKeys.rule(name, password)).toList()); }
+  User withScramKeys(List<String> given) {
+    return with(given.stream().map(password -> ScramKeys.rule(name, password)).toList());
+  }
 
   User withoutScramKeys() { return scram.isEmpty() ? this : readFrom(catalog, new ByteReader(encoded)); }
 
@@ -139,10 +144,14 @@ public final class User {
   }
 
   /** ACL LIST leaves these out, so that Redis can read it. */
-  public List<String> scramRules() { return passwords.stream().filter(scram::containsKey).map(hash -> scram.get(hash).rule(hash)).toList(); }
+  public List<String> scramRules() {
+    return passwords.stream().filter(scram::containsKey).map(hash -> scram.get(hash).rule(hash)).toList();
+  }
 
   /** None while the user is off. */
-  Stream<ScramKeys> scramKeys() { return enabled ? scram.values().stream() : Stream.empty(); }
+  Stream<ScramKeys> scramKeys() {
+    return enabled ? scram.values().stream() : Stream.empty();
+  }
 
   boolean lacksScramKeys() { return scram.size() < passwords.size(); }
 
@@ -156,7 +165,9 @@ public final class User {
   public boolean usesSql() { return usesSql; }
 
   /** No rule lets it use the raw keys of tables. */
-  public boolean isConfinedToSql() { return selectors.stream().noneMatch(Selector::reachesSqlKeys); }
+  public boolean isConfinedToSql() {
+    return selectors.stream().noneMatch(Selector::reachesSqlKeys);
+  }
 
   /** With the rights that the node's SQL layer needs to work for this user. */
   public User widened() {

@@ -47,7 +47,8 @@ public record UserTable(long number, SortedMap<String, User> users) {
   private static ByteReader begin(byte[] record) {
     ByteReader in = new ByteReader(record);
     int version = in.u8();
-    if (version != VERSION && version != WITH_SCRAM_KEYS) throw new MalformedBytes("users of the unknown version " + version);
+    if (version != VERSION && version != WITH_SCRAM_KEYS)
+      throw new MalformedBytes("users of the unknown version " + version);
     return in;
   }
 
@@ -63,7 +64,9 @@ public record UserTable(long number, SortedMap<String, User> users) {
   byte[] encode() { return encode(hasScramKeys()); }
 
   /** Keys for SCRAM do not count, so that all users still fit once they have them. */
-  boolean isTooLarge() { return encode(false).length > BYTES_MAX; }
+  boolean isTooLarge() {
+    return encode(false).length > BYTES_MAX;
+  }
 
   private byte[] encode(boolean withKeys) {
     ByteWriter out = new ByteWriter().u8(withKeys ? WITH_SCRAM_KEYS : VERSION).varint(number).varint(users.size());

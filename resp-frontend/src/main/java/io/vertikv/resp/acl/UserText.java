@@ -51,12 +51,15 @@ public final class UserText {
   /** The passwords that the file gives as text, by user. */
   public static Map<String, List<String>> passwords(byte[] bytes) {
     Map<String, List<String>> passwords = new TreeMap<>();
-    RuleText.of(bytes).lines().map(UserText::words).filter(words -> words.size() > 2 && !words.getFirst().startsWith("#"))
+    RuleText.of(bytes).lines().map(UserText::words)
+        .filter(words -> words.size() > 2 && !words.getFirst().startsWith("#"))
         .forEach(words -> passwords.put(words.get(1), User.passwordsIn(words)));
     return passwords;
   }
 
-  private static List<String> words(String line) { return Stream.of(line.split("\\s+")).filter(word -> !word.isEmpty()).toList(); }
+  private static List<String> words(String line) {
+    return Stream.of(line.split("\\s+")).filter(word -> !word.isEmpty()).toList();
+  }
 
   /** A word that does not look like a permission may be a password without its sign, or the rest of one with a space. */
   private static String naming(String rule, BadRule bad, List<String> rules) {

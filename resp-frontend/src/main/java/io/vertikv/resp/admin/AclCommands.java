@@ -96,10 +96,12 @@ public final class AclCommands {
       open("WHOAMI", 2).doc(SERVER, "6.0.0", "O(1)", "Returns the user of the connection.")))
       .doc(SERVER, "6.0.0", "Depends on subcommand.", "A container for commands on users and permissions.");
 
-  static final CommandSpec SQL_SESSION = CommandSpec.session("SQL.SESSION", -2).syntax("step [argument...]").with(Flag.NOSCRIPT, Flag.NO_MULTI, Flag.NO_AUTH, Flag.SKIP_SLOWLOG)
-          .doc(SERVER, "VertiKV", "O(N) with N users", "For SQL servers: logs a client in, and lets this connection stand for it.");
+  static final CommandSpec SQL_SESSION = CommandSpec.session("SQL.SESSION", -2).syntax("step [argument...]")
+      .with(Flag.NOSCRIPT, Flag.NO_MULTI, Flag.NO_AUTH, Flag.SKIP_SLOWLOG)
+      .doc(SERVER, "VertiKV", "O(N) with N users",
+          "For SQL servers: logs a client in, and lets this connection stand for it.");
   static final CommandSpec SQL_USERS = CommandSpec.session("SQL.USERS", 1).with(Flag.NOSCRIPT, Flag.ADMIN)
-          .doc(SERVER, "VertiKV", "O(N) with N users", "Does ACL LIST with the keys for SCRAM, for backups.");
+      .doc(SERVER, "VertiKV", "O(N) with N users", "Does ACL LIST with the keys for SCRAM, for backups.");
 
   private final AclFile file;
   private final RandomGenerator random;
@@ -159,7 +161,8 @@ public final class AclCommands {
     if (refusal != null) throw refusal;
     // Configured users have keys at any version, and an older release could not restore them.
     if (!session.frontEnd().supports(Feature.SQL_READ_COMMITTED)) return each(session, User::line);
-    return each(session, user -> user.line() + user.scramRules().stream().map(rule -> " " + rule).collect(Collectors.joining()));
+    return each(session,
+        user -> user.line() + user.scramRules().stream().map(rule -> " " + rule).collect(Collectors.joining()));
   }
 
   private static RespReply describe(Session session, Args args) {
@@ -232,7 +235,8 @@ public final class AclCommands {
             ? rule.charAt(0) + "(redacted)"
             : RuleText.shown(rule))
         .collect(Collectors.joining(" "));
-    change(session, answer, Map.of("command", "setuser", "object", RuleText.shown(name), "rules", told), Map.of(name, User.passwordsIn(rules)),
+    change(session, answer, Map.of("command", "setuser", "object", RuleText.shown(name), "rules", told),
+        Map.of(name, User.passwordsIn(rules)),
         () -> RespReply.OK, table -> {
           User before = table.users().get(name);
           if (before == null)
@@ -249,7 +253,8 @@ public final class AclCommands {
     List<String> names = IntStream.range(2, args.count()).mapToObj(at -> RuleText.of(args, at)).toList();
     if (names.contains(User.DEFAULT)) throw DEFAULT_STAYS;
     int[] removed = {0};
-    change(session, session.later(), Map.of("command", "deluser", "object", RuleText.shown(String.join(" ", names))), Map.of(),
+    change(session, session.later(), Map.of("command", "deluser", "object", RuleText.shown(String.join(" ", names))),
+        Map.of(),
         () -> RespReply.integer(removed[0]), table -> {
           removed[0] = 0;
           for (String name : names) if (table.users().remove(name) != null) removed[0]++;
@@ -262,16 +267,17 @@ public final class AclCommands {
     ReplyPromise answer = session.later();
     CommandCatalog catalog = access(session).catalog();
     whenDone(session, answer, file.read(),
-        text -> change(session, answer, Map.of("command", "load", "object", file.name()), UserText.passwords(text), () -> RespReply.OK, table -> {
-          // Who stays keeps his connections.
-          SortedMap<String, User> read = UserText.read(file.name(), text, name -> User.named(catalog, name,
-              table.users().containsKey(name)
-                  ? table.users().get(name).since()
-                  : name.equals(User.DEFAULT) ? 0 : table.number()));
-          read.replaceAll((name, user) -> user.with(table.users().getOrDefault(name, user).scramRules()));
-          table.users().clear();
-          table.users().putAll(read);
-        }));
+        text -> change(session, answer, Map.of("command", "load", "object", file.name()), UserText.passwords(text),
+            () -> RespReply.OK, table -> {
+              // Who stays keeps his connections.
+              SortedMap<String, User> read = UserText.read(file.name(), text, name -> User.named(catalog, name,
+                  table.users().containsKey(name)
+                      ? table.users().get(name).since()
+                      : name.equals(User.DEFAULT) ? 0 : table.number()));
+              read.replaceAll((name, user) -> user.with(table.users().getOrDefault(name, user).scramRules()));
+              table.users().clear();
+              table.users().putAll(read);
+            }));
     return SessionCommand.LATER;
   }
 
@@ -290,7 +296,8 @@ public final class AclCommands {
     }));
   }
 
-  private static void change(Session session, ReplyPromise answer, Map<String, String> told, Map<String, List<String>> passwords, Supplier<RespReply> reply,
+  private static void change(Session session, ReplyPromise answer, Map<String, String> told,
+      Map<String, List<String>> passwords, Supplier<RespReply> reply,
       Consumer<UserTable> change) {
     Access access = access(session);
     String user = session.login().user().shownName();
@@ -298,7 +305,8 @@ public final class AclCommands {
     UnaryOperator<UserTable> changed = table -> {
       UserTable next = table.next(change.andThen(keys::addTo));
       // Another node may have learnt of the cluster's version first.
-      boolean storesKeys = session.frontEnd().supports(Feature.SQL_READ_COMMITTED) || (table.number() > 0 && table.hasScramKeys());
+      boolean storesKeys = session.frontEnd().supports(Feature.SQL_READ_COMMITTED)
+          || (table.number() > 0 && table.hasScramKeys());
       return storesKeys ? next : next.withoutScramKeys();
     };
     keys.run(() -> access.shared().change(changed, session.loop(), failure -> {

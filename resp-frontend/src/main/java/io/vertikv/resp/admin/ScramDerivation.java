@@ -37,5 +37,7 @@ final class ScramDerivation {
   }
 
   /** A user takes only the keys of passwords that it has. */
-  void addTo(UserTable next) { rules.forEach((name, keys) -> next.users().computeIfPresent(name, (_, user) -> user.with(keys))); }
+  void addTo(UserTable next) {
+    rules.forEach((name, keys) -> next.users().computeIfPresent(name, (_, user) -> user.with(keys)));
+  }
 }

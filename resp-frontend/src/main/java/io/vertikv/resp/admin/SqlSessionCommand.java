@@ -72,7 +72,9 @@ final class SqlSessionCommand implements SessionCommand {
   }
 
   /** Whether all nodes that the SQL server may connect to know {@link SqlTickets}. */
-  private static boolean takesTickets(Session session) { return session.isOfSqlLayer() || session.frontEnd().supports(Feature.SQL_READ_COMMITTED); }
+  private static boolean takesTickets(Session session) {
+    return session.isOfSqlLayer() || session.frontEnd().supports(Feature.SQL_READ_COMMITTED);
+  }
 
   private static String word(Args args, int at) {
     if (!WORD.matcher(RuleText.of(args, at)).matches()) throw CommandError.SYNTAX;
@@ -94,17 +96,22 @@ final class SqlSessionCommand implements SessionCommand {
   private static void learn(Session session, String password) {
     Access access = session.frontEnd().access();
     User user = session.login().user();
-    if (!user.usesSql() || !user.lacksScramKeys(password) || access.state().table().number() == 0 || !session.frontEnd().supports(Feature.SQL_READ_COMMITTED)) return;
+    if (!user.usesSql() || !user.lacksScramKeys(password) || access.state().table().number() == 0
+        || !session.frontEnd().supports(Feature.SQL_READ_COMMITTED))
+      return;
     ScramDerivation keys = new ScramDerivation(session, Map.of(user.name(), List.of(password)));
     keys.run(() -> access.shared().change(table -> table.next(keys::addTo), session.loop(), failure -> {
-      if (failure != null) LOG.info("the user {} will be asked for clear text again: {}", user.shownName(), failure.text());
+      if (failure != null)
+        LOG.info("the user {} will be asked for clear text again: {}", user.shownName(), failure.text());
     }));
   }
 
   private static RespReply roles(Session session) {
     if (!session.login().isAuthenticated()) throw Errors.NO_AUTH;
-    if (!session.login().user().usesSql()) throw new CommandError(ErrorKind.NO_PERMISSION, "The roles of SQL need +sql.login");
+    if (!session.login().user().usesSql())
+      throw new CommandError(ErrorKind.NO_PERMISSION, "The roles of SQL need +sql.login");
     Access access = session.frontEnd().access();
-    return RespReply.array(access.state().all().stream().filter(User::usesSql).map(user -> RuleText.bulk(SqlClient.rights(access, user) + " " + user.name())).toList());
+    return RespReply.array(access.state().all().stream().filter(User::usesSql)
+        .map(user -> RuleText.bulk(SqlClient.rights(access, user) + " " + user.name())).toList());
   }
 }

@@ -21,7 +21,8 @@ public final class ClientInfo {
     int held = session.intake().decoder().heldBytes();
     long queued = block == null ? 0 : block.bytes();
     long unsent = session.unsent();
-    return "id=" + session.id() + " addr=" + session.login().peerAddress() + " laddr=" + session.login().localAddress() + " fd=0 name="
+    return "id=" + session.id() + " addr=" + session.login().peerAddress() + " laddr=" + session.login().localAddress()
+        + " fd=0 name="
         + client.name() + " age=" + ageSeconds(session) + " idle="
         + (now - client.activeNanos()) / NANOS_PER_SECOND + " flags=" + flags(session) + " db=" + session.db()
         + subscriptions(session.state().subscriptions()) + " multi=" + (block == null ? -1 : block.commands().size())
@@ -33,7 +34,8 @@ public final class ClientInfo {
         + " user=" + session.login().user().shownName() + " redir=" + redirect(session.state().tracking()) + " resp="
         + session.protocol() + " lib-name="
         + client.libraryName() + " lib-ver="
-        + client.libraryVersion() + " io-thread=0" + (session.login().sql() == null ? "" : " via=" + session.peerAddress());
+        + client.libraryVersion() + " io-thread=0"
+        + (session.login().sql() == null ? "" : " via=" + session.peerAddress());
   }
 
   public static long ageSeconds(Session session) {

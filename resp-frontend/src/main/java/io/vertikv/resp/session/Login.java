@@ -133,7 +133,9 @@ public final class Login {
     }
   }
 
-  void authenticate(String name, Predicate<User> proof) { admit(access.authenticate(seen, name, proof, attempt(false))); }
+  void authenticate(String name, Predicate<User> proof) {
+    admit(access.authenticate(seen, name, proof, attempt(false)));
+  }
 
   private void admit(User proven) {
     // What follows would run as the default user, if that is open.
@@ -156,7 +158,9 @@ public final class Login {
   public void dismissSqlClient() { if (sql != null) sql.dismiss(); }
 
   /** As CLIENT LIST shows it. */
-  public String peerAddress() { return sql == null ? session.peerAddress() : sql.peerAddress(); }
+  public String peerAddress() {
+    return sql == null ? session.peerAddress() : sql.peerAddress();
+  }
 
   public String localAddress() { return sql == null ? session.localAddress() : sql.localAddress(); }
 
@@ -193,7 +197,8 @@ public final class Login {
   }
 
   private Access.Attempt attempt(boolean inBlock) {
-    return new Access.Attempt(inBlock ? "multi" : "toplevel", (sql == null ? "" : sql.peerAddress() + " via ") + session.peerAddress(), () -> ClientInfo.of(session),
+    return new Access.Attempt(inBlock ? "multi" : "toplevel",
+        (sql == null ? "" : sql.peerAddress() + " via ") + session.peerAddress(), () -> ClientInfo.of(session),
         session.loop().wallMillis());
   }
 }

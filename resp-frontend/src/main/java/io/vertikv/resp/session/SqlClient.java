@@ -34,7 +34,9 @@ public final class SqlClient {
   public static String rights(Access access, User user) {
     if (!user.usesSql()) return "none";
     if (user.isConfinedToSql()) return "confined";
-    return access.allows(user, Args.of(0, Bytes.utf8("ACL").array(), Bytes.utf8("SETUSER").array())) ? "administrator" : "ordinary";
+    return access.allows(user, Args.of(0, Bytes.utf8("ACL").array(), Bytes.utf8("SETUSER").array()))
+        ? "administrator"
+        : "ordinary";
   }
 
   public String rights() { return rights; }
@@ -69,7 +71,9 @@ public final class SqlClient {
   public boolean open(String wanted) {
     User user = session.login().user();
     if (!proven || isOpen() || !user.usesSql()
-        || !access.sqlTickets().add(wanted, new SqlTickets.Holder(name, user.since(), session.isOfSqlLayer() && user.isConfinedToSql()))) return false;
+        || !access.sqlTickets().add(wanted,
+            new SqlTickets.Holder(name, user.since(), session.isOfSqlLayer() && user.isConfinedToSql())))
+      return false;
     token = wanted;
     rights = rights(access, user);
     session.client().libraryName("sql");

@@ -134,7 +134,8 @@ class PermissionsTest {
         + "68493344a1391891188840ed847c7112b2f9c3e4437bebfa323c7a0471b7bc2e", hex.formatHex(table.encode()));
     User stored = UserTable.decode(catalog, table.encode()).users().get("u");
     String last = "c=biws,r=xAAAA,p=PeC+7W3DQFd8S+MenaRc3Oh815MssMElCV4i6OLv5jI=";
-    assertEquals("bF/1H6TMWZY640xOQG2zXcWNaCc21Y6nG9uj0KyFoiM=", new ScramExchange("u", "n,,n=,r=x", new byte[3]).verify(stored, last).serverSignature());
+    assertEquals("bF/1H6TMWZY640xOQG2zXcWNaCc21Y6nG9uj0KyFoiM=",
+        new ScramExchange("u", "n,,n=,r=x", new byte[3]).verify(stored, last).serverSignature());
     assertNull(new ScramExchange("u", "n,,n=,r=x", new byte[]{1, 2, 3}).verify(stored, last));
   }
 }

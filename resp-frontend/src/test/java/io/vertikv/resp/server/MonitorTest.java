@@ -108,7 +108,8 @@ class MonitorTest {
     client.ask("AUTH", "secret");
     client.ask("auth", "default", "secret");
     client.ask("HELLO", "2", "auth", "default", "secret");
-    assertShown("[0] \"SQL.SESSION\" \"PROVE\" \"(redacted)\"", "[0] \"AUTH\" \"(redacted)\"", "[0] \"auth\" \"(redacted)\" \"(redacted)\"",
+    assertShown("[0] \"SQL.SESSION\" \"PROVE\" \"(redacted)\"", "[0] \"AUTH\" \"(redacted)\"",
+        "[0] \"auth\" \"(redacted)\" \"(redacted)\"",
         "[0] \"HELLO\" \"2\" \"auth\" \"(redacted)\" \"(redacted)\"");
   }
 

@@ -7,7 +7,8 @@ import io.vertikv.sql.pg.SqlOptions;
 import java.util.List;
 
 /** SQL for PostgreSQL's clients. */
-public record SqlConfig(int port, int connectionsMax, long statementMillisMax, long memoryBytes, boolean clearText, boolean readCommitted) {
+public record SqlConfig(int port, int connectionsMax, long statementMillisMax, long memoryBytes, boolean clearText,
+    boolean readCommitted) {
   static final Setting<Integer> PORT = Setting.of("sql-port", SettingType.integer(0, 65535), "0",
       "Port for PostgreSQL clients, usually 5432. 0: no SQL.");
   static final Setting<Integer> CONNECTIONS_MAX = Setting.of("sql.connections-max", SettingType.integer(1, 10_000),
@@ -17,12 +18,14 @@ public record SqlConfig(int port, int connectionsMax, long statementMillisMax, l
       "A statement is stopped after this time. A session may choose a shorter one.");
   static final Setting<Long> MEMORY = Setting.of("sql.memory",
       SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.heapBytes() / SqlOptions.HEAP_PARTS), "auto",
-      "Heap for a statement, with its connection's cursors and prepared statements.", "All connections together get this or a third of the heap, whichever is more.", "auto: a third of the heap.");
+      "Heap for a statement, with its connection's cursors and prepared statements.",
+      "All connections together get this or a third of the heap, whichever is more.", "auto: a third of the heap.");
   static final Setting<Boolean> CLEAR_TEXT = Setting.of("sql.clear-text-passwords", SettingType.yesNo(), "true",
       "Ask for a password as clear text if only its hash is known. false: such a password cannot log in.");
 
   static final Setting<Boolean> READ_COMMITTED = Setting.of("sql-read-committed", SettingType.yesNo(), "false",
-      "READ COMMITTED is the default of SQL, and requested isolation levels count, as in PostgreSQL.", "false: all transactions are serializable. Give all nodes the same value.");
+      "READ COMMITTED is the default of SQL, and requested isolation levels count, as in PostgreSQL.",
+      "false: all transactions are serializable. Give all nodes the same value.");
   static final List<Setting<?>> TOP = List.of(PORT, READ_COMMITTED);
   static final List<Setting<?>> SETTINGS = List.of(CONNECTIONS_MAX, STATEMENT_TIMEOUT, MEMORY, CLEAR_TEXT);
 

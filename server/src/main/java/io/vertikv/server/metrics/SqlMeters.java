@@ -21,7 +21,8 @@ import java.util.stream.IntStream;
 /** The metrics of a SQL server, on a node or alone, and its slow statements. Any thread. */
 public final class SqlMeters implements SqlMonitor {
   /** From 0.1 ms to 26 s. */
-  private static final List<Duration> BOUNDS = IntStream.range(0, 19).mapToObj(doublings -> Duration.ofNanos(100_000L << doublings)).toList();
+  private static final List<Duration> BOUNDS = IntStream.range(0, 19)
+      .mapToObj(doublings -> Duration.ofNanos(100_000L << doublings)).toList();
 
   public record SlowStatement(String text, long micros, String peerAddress, String application) {}
 
@@ -37,9 +38,11 @@ public final class SqlMeters implements SqlMonitor {
     this.registry = registry;
     this.slowMicros = slowMicros;
     this.slowLog = slowLog;
-    retries = Counter.builder("vertikv.sql.retries").description("Times that the server ran a statement again after a conflict.").register(registry);
+    retries = Counter.builder("vertikv.sql.retries")
+        .description("Times that the server ran a statement again after a conflict.").register(registry);
     gauge("vertikv.sql.connections", "Open SQL connections.", SqlServer::connections);
-    gauge("vertikv.sql.memory.bytes", "Heap that all SQL connections hold, as they count it.", running -> running.memory().used());
+    gauge("vertikv.sql.memory.bytes", "Heap that all SQL connections hold, as they count it.",
+        running -> running.memory().used());
     // One series of each is there from the start, so that every metric exists.
     timers.put("select", timer("select"));
     errors(SqlState.SERIALIZATION_FAILURE).increment(0);
@@ -52,12 +55,14 @@ public final class SqlMeters implements SqlMonitor {
   }
 
   private Timer timer(String kind) {
-    return Timer.builder("vertikv.sql.statement").description("SQL statements, from their start to their last row.").tag("kind", kind)
+    return Timer.builder("vertikv.sql.statement").description("SQL statements, from their start to their last row.")
+        .tag("kind", kind)
         .serviceLevelObjectives(BOUNDS.toArray(Duration[]::new)).register(registry);
   }
 
   private Counter errors(SqlState state) {
-    return Counter.builder("vertikv.sql.errors").description("Errors sent to SQL clients.").tag("sqlstate", state.code()).register(registry);
+    return Counter.builder("vertikv.sql.errors").description("Errors sent to SQL clients.")
+        .tag("sqlstate", state.code()).register(registry);
   }
 
   @Override
@@ -68,7 +73,8 @@ public final class SqlMeters implements SqlMonitor {
     timers.computeIfAbsent(kind, this::timer).record(nanos, TimeUnit.NANOSECONDS);
     long micros = TimeUnit.NANOSECONDS.toMicros(nanos);
     long threshold = slowMicros.getAsLong();
-    if (threshold >= 0 && micros >= threshold) slowLog.accept(new SlowStatement(text.get(), micros, peerAddress, application));
+    if (threshold >= 0 && micros >= threshold)
+      slowLog.accept(new SlowStatement(text.get(), micros, peerAddress, application));
   }
 
   @Override

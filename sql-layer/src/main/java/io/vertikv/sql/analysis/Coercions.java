@@ -75,7 +75,8 @@ final class Coercions {
 
   Term explicit(Term term, ColumnType type) {
     if (type.is(PgType.INTERVAL) && H2Leniency.isDays(term)) return H2Leniency.asInterval(term);
-    if (!allows(term.type(), type, Coercion.EXPLICIT)) throw SqlState.CANNOT_COERCE.error("cannot cast type " + term.type().sqlName() + " to " + type.sqlName());
+    if (!allows(term.type(), type, Coercion.EXPLICIT))
+      throw SqlState.CANNOT_COERCE.error("cannot cast type " + term.type().sqlName() + " to " + type.sqlName());
     Term converted = converted(term, type, true);
     return converted.type().equals(type) ? converted : cast(converted, type, true, null);
   }
@@ -83,16 +84,20 @@ final class Coercions {
   Term assigned(Term term, ColumnType type, String column) {
     if (allows(term.type(), type, Coercion.ASSIGNMENT)) return converted(term, type, false);
     if (isLenient(term, type)) return lenient(term, type);
-    throw SqlState.DATATYPE_MISMATCH.error("column \"" + column + "\" is of type " + type.sqlName() + " but expression is of type " + term.type().sqlName());
+    throw SqlState.DATATYPE_MISMATCH.error("column \"" + column + "\" is of type " + type.sqlName()
+        + " but expression is of type " + term.type().sqlName());
   }
 
   Term argument(Term term, PgType type, String construct) {
     if (allows(term.type(), type.single(), Coercion.ASSIGNMENT)) return converted(term, type.single(), false);
     if (isLenient(term, type.single())) return lenient(term, type.single());
-    throw SqlState.DATATYPE_MISMATCH.error("argument of " + construct + " must be type " + type.sqlName() + ", not type " + term.type().sqlName());
+    throw SqlState.DATATYPE_MISMATCH
+        .error("argument of " + construct + " must be type " + type.sqlName() + ", not type " + term.type().sqlName());
   }
 
-  private boolean isLenient(Term term, ColumnType type) { return leniency.converts(term) && allows(term.type(), type, Coercion.EXPLICIT); }
+  private boolean isLenient(Term term, ColumnType type) {
+    return leniency.converts(term) && allows(term.type(), type, Coercion.EXPLICIT);
+  }
 
   private Term lenient(Term term, ColumnType type) { return converted(explicit(term, type.plain()), type, false); }
 
@@ -105,7 +110,8 @@ final class Coercions {
     }
     if (type.modifier() < 0 || type.modifier() == value.type().modifier()) return value;
     ColumnType single = type.array() ? type.item() : type;
-    SqlFunction fit = Applied.function(single, true, SqlFunction.Volatility.IMMUTABLE, one -> TypeModifiers.fit(single, one.get(0), explicit));
+    SqlFunction fit = Applied.function(single, true, SqlFunction.Volatility.IMMUTABLE,
+        one -> TypeModifiers.fit(single, one.get(0), explicit));
     return cast(value, type, explicit, type.array() ? forItems(fit) : fit);
   }
 
@@ -116,7 +122,8 @@ final class Coercions {
   private Term typed(Term unknown, ColumnType type) {
     if (unknown instanceof Term.Parameter(_, int index)) {
       // The protocol cannot look up the name of an object.
-      if (parameters[index] == null) parameters[index] = namesObjects(type) ? new ColumnType(PgType.TEXT, type.array()) : type;
+      if (parameters[index] == null)
+        parameters[index] = namesObjects(type) ? new ColumnType(PgType.TEXT, type.array()) : type;
       return parameter(index);
     }
     if (!(unknown instanceof Term.Constant(_, Object text))) return cast(unknown, PgType.TEXT.single(), false, null);
@@ -126,16 +133,20 @@ final class Coercions {
       return new Term.Constant(type, text);
     }
     if (category(type) == 'D' && MOMENT.matcher((String) text).find()) return moment((String) text, type);
-    if (!namesObjects(type)) return new Term.Constant(type, scope.decoded(TextForm.read(type, (String) text, scope.zone())));
+    if (!namesObjects(type))
+      return new Term.Constant(type, scope.decoded(TextForm.read(type, (String) text, scope.zone())));
     if (!type.array()) return new Term.Constant(type, object((String) text, type));
     List<?> names = (List<?>) TextForm.read(PgType.TEXT.single().asArray(), (String) text, null);
-    return new Term.Constant(type, ListText.collect(names.stream().map(name -> name == null ? null : object((String) name, type.item()))));
+    return new Term.Constant(type,
+        ListText.collect(names.stream().map(name -> name == null ? null : object((String) name, type.item()))));
   }
 
   private Term moment(String text, ColumnType type) {
     if (named != null) throw SqlError.unsupported("the literal '" + text + "' in a view");
     // Otherwise it stays a text, because a plan may run again on another day.
-    return freezesMoments ? new Term.Constant(type, castText(text, type)) : new Term.Constant(PgType.TEXT.single(), text);
+    return freezesMoments
+        ? new Term.Constant(type, castText(text, type))
+        : new Term.Constant(PgType.TEXT.single(), text);
   }
 
   private Object object(String name, ColumnType type) {
@@ -159,22 +170,31 @@ final class Coercions {
     if (from.isSameAs(to)) return UNCHANGED;
     if (to.array() && from.item() != null) {
       Conversion each = conversion(from.item(), to.item());
-      return each == null || each.function() == null ? each : new Conversion(each.coercion(), forItems(each.function()));
+      return each == null || each.function() == null
+          ? each
+          : new Conversion(each.coercion(), forItems(each.function()));
     }
     if (from.array() && to.is(PgType.OIDVECTOR) && conversion(from, to.item().asArray()) instanceof Conversion items)
       return new Conversion(Coercion.EXPLICIT, items.function());
-    Conversion listed = from.array() || to.array() ? null : scope.engine().functions().cast(from.element(), to.element());
-    if (from.equals(ColumnType.EITHER_JSON) && to.is(PgType.JSONB)) return new Conversion(Coercion.IMPLICIT, listed.function());
+    Conversion listed = from.array() || to.array()
+        ? null
+        : scope.engine().functions().cast(from.element(), to.element());
+    if (from.equals(ColumnType.EITHER_JSON) && to.is(PgType.JSONB))
+      return new Conversion(Coercion.IMPLICIT, listed.function());
     if (listed != null || (category(from) != 'S' && category(to) != 'S')) return listed;
     boolean usesSettings = "DT".indexOf(from.element().category()) >= 0 || "DT".indexOf(to.element().category()) >= 0;
     return new Conversion(category(to) == 'S' ? Coercion.ASSIGNMENT : Coercion.EXPLICIT,
         Applied.function(to, true, usesSettings ? SqlFunction.Volatility.STABLE : SqlFunction.Volatility.IMMUTABLE,
-            one -> TextForm.read(to.plain(), TextForm.write(from, one.get(0), one.scope().style()), one.scope().zone())));
+            one -> TextForm.read(to.plain(), TextForm.write(from, one.get(0), one.scope().style()),
+                one.scope().zone())));
   }
 
   private static SqlFunction forItems(SqlFunction each) {
-    return Applied.function(each.result().asArray(), true, each.volatility(), array -> ListText.collect(array.list(0).stream()
-        .map(item -> item == null ? null : each.body().apply(new CallArguments(array.scope(), List.of(array.type(0).item()), new Object[]{item})))));
+    return Applied.function(each.result().asArray(), true, each.volatility(), array -> ListText.collect(array.list(0)
+        .stream()
+        .map(item -> item == null
+            ? null
+            : each.body().apply(new CallArguments(array.scope(), List.of(array.type(0).item()), new Object[]{item})))));
   }
 
   /** As for UNION and CASE; null if the types are of different categories. */
@@ -183,7 +203,8 @@ final class Coercions {
     for (ColumnType type : types) {
       if (type.is(PgType.UNKNOWN)) continue;
       if (best != null && category(best) != category(type)) return null;
-      if (best != null && !Composites.haveSameFields(best, type)) throw SqlError.unsupported("mixing rows whose fields have different types");
+      if (best != null && !Composites.haveSameFields(best, type))
+        throw SqlError.unsupported("mixing rows whose fields have different types");
       if (best == null || (!isPreferred(best) && isImplicit(best, type) && !isImplicit(type, best))) best = type;
     }
     if (best == null) return PgType.TEXT.single();
@@ -194,11 +215,14 @@ final class Coercions {
     ColumnType type = common(terms.stream().map(Term::type).toList());
     if (type == null) type = common(leniency.looseTypes(terms));
     if (type != null) return type;
-    throw SqlState.DATATYPE_MISMATCH.error(construct + terms.stream().filter(term -> !isUnknown(term)).map(term -> term.type().sqlName()).distinct()
-        .collect(Collectors.joining(" and ", " types ", " cannot be matched")));
+    throw SqlState.DATATYPE_MISMATCH
+        .error(construct + terms.stream().filter(term -> !isUnknown(term)).map(term -> term.type().sqlName()).distinct()
+            .collect(Collectors.joining(" and ", " types ", " cannot be matched")));
   }
 
-  List<Term> implicit(List<Term> terms, ColumnType type) { return terms.stream().map(term -> implicit(term, type)).toList(); }
+  List<Term> implicit(List<Term> terms, ColumnType type) {
+    return terms.stream().map(term -> implicit(term, type)).toList();
+  }
 
   /** As a key to sort or group by. */
   Term comparable(Term term) {

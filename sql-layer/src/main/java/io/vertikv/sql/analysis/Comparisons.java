@@ -36,18 +36,22 @@ final class Comparisons {
     if (ColumnType.EITHER_JSON.equals(type)) type = PgType.JSONB.single();
     if (!one.isSameAs(other)) {
       if (either.test(PgType.FLOAT4)) type = PgType.FLOAT8.single();
-      else if (either.test(PgType.TEXT) || either.test(PgType.NAME) || either.test(PgType.CHAR)) type = PgType.TEXT.single();
+      else if (either.test(PgType.TEXT) || either.test(PgType.NAME) || either.test(PgType.CHAR))
+        type = PgType.TEXT.single();
       else if (either.test(PgType.BPCHAR)) type = PgType.BPCHAR.single();
       else if (either.test(PgType.INTERVAL)) type = PgType.INTERVAL.single();
-      else if (Coercions.namesObjects(one) || Coercions.namesObjects(other)) type = new ColumnType(PgType.OID, one.array());
+      else if (Coercions.namesObjects(one) || Coercions.namesObjects(other))
+        type = new ColumnType(PgType.OID, one.array());
     }
-    if (type == null || type.element() == PgType.JSON || !coercions.isImplicit(one, type) || !coercions.isImplicit(other, type))
+    if (type == null || type.element() == PgType.JSON || !coercions.isImplicit(one, type)
+        || !coercions.isImplicit(other, type))
       throw Overloads.undefined(symbol, List.of(left, right));
     return type.is(PgType.VARCHAR) ? PgType.TEXT.single() : type.plain();
   }
 
   List<Term> operands(String symbol, Term left, Term right) {
-    if (left.type().is(PgType.JSON) && right.type().is(PgType.JSON) && (left.type().equals(ColumnType.EITHER_JSON) || right.type().equals(ColumnType.EITHER_JSON)))
+    if (left.type().is(PgType.JSON) && right.type().is(PgType.JSON)
+        && (left.type().equals(ColumnType.EITHER_JSON) || right.type().equals(ColumnType.EITHER_JSON)))
       return List.of(coercions.explicit(left, PgType.JSONB.single()), coercions.explicit(right, PgType.JSONB.single()));
     List<ColumnType> types = coercions.leniency.compared(left, right);
     return coercions.implicit(List.of(left, right), comparedAs(symbol, types.getFirst(), types.getLast()));
@@ -55,17 +59,22 @@ final class Comparisons {
 
   Term operator(String symbol, Term left, Term right) {
     // The operator for any type is only stable, but the text of a number is immutable, as a generated column needs it.
-    if (symbol.equals("||") && isNumberAndText(left, right)) return operator(symbol, coercions.assigned(left, PgType.TEXT.single(), ""), right);
-    if (symbol.equals("||") && isNumberAndText(right, left)) return operator(symbol, left, coercions.assigned(right, PgType.TEXT.single(), ""));
+    if (symbol.equals("||") && isNumberAndText(left, right))
+      return operator(symbol, coercions.assigned(left, PgType.TEXT.single(), ""), right);
+    if (symbol.equals("||") && isNumberAndText(right, left))
+      return operator(symbol, left, coercions.assigned(right, PgType.TEXT.single(), ""));
     if (!Predicates.isComparison(symbol)) return Overloads.call(analyzer, symbol, List.of(left, right), List.of());
     List<Term> both = operands(symbol, left, right);
     return Predicates.compare(symbol, both.getFirst(), both.getLast());
   }
 
-  private static boolean isNumberAndText(Term one, Term other) { return Coercions.category(one.type()) == 'N' && "SX".indexOf(Coercions.category(other.type())) >= 0; }
+  private static boolean isNumberAndText(Term one, Term other) {
+    return Coercions.category(one.type()) == 'N' && "SX".indexOf(Coercions.category(other.type())) >= 0;
+  }
 
   private static void requireSameSize(List<?> left, List<?> right) {
-    if (left.size() != right.size() || left.isEmpty()) throw SqlState.SYNTAX_ERROR.error("unequal number of entries in row expressions");
+    if (left.size() != right.size() || left.isEmpty())
+      throw SqlState.SYNTAX_ERROR.error("unequal number of entries in row expressions");
   }
 
   /** Field by field. A single value is a row of one field. */
@@ -79,24 +88,33 @@ final class Comparisons {
       return symbol.equals("=") ? Predicates.and(pairs) : Predicates.or(pairs);
     }
     return Predicates.or(List.of(operator(symbol.substring(0, 1), left.getFirst(), right.getFirst()),
-        Predicates.and(List.of(operator("=", left.getFirst(), right.getFirst()), rows(symbol, left.subList(1, size), right.subList(1, size))))));
+        Predicates.and(List.of(operator("=", left.getFirst(), right.getFirst()),
+            rows(symbol, left.subList(1, size), right.subList(1, size))))));
   }
 
   Term distinct(List<Term> left, List<Term> right) {
     requireSameSize(left, right);
-    return Predicates.or(IntStream.range(0, left.size()).<Term>mapToObj(i -> Applied.special("is distinct from", Predicates.BOOL, false,
-        operands("=", left.get(i), right.get(i)), both -> SqlValues.compare(both.get(0), both.get(1)) != 0)).toList());
+    return Predicates.or(IntStream.range(0, left.size())
+        .<Term>mapToObj(i -> Applied.special("is distinct from", Predicates.BOOL, false,
+            operands("=", left.get(i), right.get(i)), both -> SqlValues.compare(both.get(0), both.get(1)) != 0))
+        .toList());
   }
 
   /** As in PostgreSQL, the items that use no column get one type. */
   Term in(boolean not, List<Term> left, List<List<Term>> items) {
     String symbol = not ? "<>" : "=";
-    Predicate<List<Term>> isListed = item -> left.size() == 1 && item.size() == 1 && item.getFirst().inputs().variables().isEmpty();
+    Predicate<List<Term>> isListed = item -> left.size() == 1 && item.size() == 1
+        && item.getFirst().inputs().variables().isEmpty();
     List<Term> listed = items.stream().filter(isListed).map(List::getFirst).toList();
-    ColumnType type = listed.size() < 2 ? null : coercions.common(Stream.concat(left.stream(), listed.stream()).map(Term::type).toList());
-    boolean asArray = type != null && !type.array() && listed.stream().allMatch(item -> coercions.isImplicit(item.type(), type));
+    ColumnType type = listed.size() < 2
+        ? null
+        : coercions.common(Stream.concat(left.stream(), listed.stream()).map(Term::type).toList());
+    boolean asArray = type != null && !type.array()
+        && listed.stream().allMatch(item -> coercions.isImplicit(item.type(), type));
     List<Term> parts = new ArrayList<>();
-    if (asArray) parts.add(withArray(left.getFirst(), symbol, not, Predicates.array(type.plain(), coercions.implicit(listed, type.plain()))));
+    if (asArray)
+      parts.add(withArray(left.getFirst(), symbol, not,
+          Predicates.array(type.plain(), coercions.implicit(listed, type.plain()))));
     for (List<Term> item : items) if (!asArray || !isListed.test(item)) parts.add(rows(symbol, left, item));
     return not ? Predicates.and(parts) : Predicates.or(parts);
   }
@@ -113,14 +131,20 @@ final class Comparisons {
 
   Term withQuery(List<Term> left, String symbol, boolean all, RowSource query) {
     requireSameSize(left, query.columns());
-    List<Applied> pairs = IntStream.range(0, left.size()).mapToObj(i -> (Applied) operator(symbol, left.get(i), query.columns().get(i))).toList();
+    List<Applied> pairs = IntStream.range(0, left.size())
+        .mapToObj(i -> (Applied) operator(symbol, left.get(i), query.columns().get(i))).toList();
     boolean ofRows = left.size() > 1;
-    IntFunction<Term> side = at -> ofRows ? Composites.unnamedRow(pairs.stream().map(pair -> pair.argument(at)).toList()) : pairs.getFirst().argument(at);
+    IntFunction<Term> side = at -> ofRows
+        ? Composites.unnamedRow(pairs.stream().map(pair -> pair.argument(at)).toList())
+        : pairs.getFirst().argument(at);
     Term item = side.apply(1);
-    Term items = new Term.Subquery(new ColumnType(item.type().element(), true), Term.Subquery.Kind.ARRAY, Composites.only(analyzer, query, item));
+    Term items = new Term.Subquery(new ColumnType(item.type().element(), true), Term.Subquery.Kind.ARRAY,
+        Composites.only(analyzer, query, item));
     if (isMembership(symbol, all)) return member(ofRows ? "rows" : "", all, side.apply(0), items);
     return each(all, side.apply(0), items, item.type(),
-        (value, other) -> ofRows ? rows(symbol, Composites.fields(value), Composites.fields(other)) : operator(symbol, value, other));
+        (value, other) -> ofRows
+            ? rows(symbol, Composites.fields(value), Composites.fields(other))
+            : operator(symbol, value, other));
   }
 
   private static boolean isMembership(String symbol, boolean all) { return symbol.equals(all ? "<>" : "="); }

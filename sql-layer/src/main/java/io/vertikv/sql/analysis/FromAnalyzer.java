@@ -17,7 +17,7 @@ import io.vertikv.sql.schema.Privilege;
 import io.vertikv.sql.schema.Relation;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.schema.ViewDefinition;
-import io.vertikv.sql.text.Expression;
+import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.QueryParser;
 import io.vertikv.sql.text.QuerySyntax;
 import io.vertikv.sql.text.SqlLexer;
@@ -38,7 +38,11 @@ final class FromAnalyzer {
   record Part(JoinedRows rows, List<Range> ranges, List<Labelled> columns) {
     static final Part NONE = new Part(new JoinedRows(List.of(), List.of()), List.of(), List.of());
 
-    Part and(Part other) { return ranges.isEmpty() ? other : new Part(rows.join(other.rows), both(ranges, other.ranges), both(columns, other.columns)); }
+    Part and(Part other) {
+      return ranges.isEmpty()
+          ? other
+          : new Part(rows.join(other.rows), both(ranges, other.ranges), both(columns, other.columns));
+    }
 
     NameScope within(NameScope outer) { return outer.inner(ranges, columns); }
   }
@@ -64,7 +68,8 @@ final class FromAnalyzer {
     Part part = switch (item) {
       case QuerySyntax.Table table -> table(table);
       case QuerySyntax.Derived(QuerySyntax query, boolean lateral, QuerySyntax.Alias alias) -> {
-        RowSource rows = new QueryAnalyzer(lateral ? before.within(outer) : outer).typed(locked(query, alias == null ? "" : alias.name()));
+        RowSource rows = new QueryAnalyzer(lateral ? before.within(outer) : outer)
+            .typed(locked(query, alias == null ? "" : alias.name()));
         yield range(rows, "", alias, NameScope.labelled(rows.columns()), null);
       }
       case QuerySyntax.Function function -> function(function, before.within(outer));
@@ -82,29 +87,39 @@ final class FromAnalyzer {
 
   /** Null if the range is not locked. */
   private RowLock lockOf(String range) {
-    return locks.stream().filter(each -> each.tables().isEmpty() || each.tables().contains(range)).map(QuerySyntax.Locking::lock)
-        .reduce((one, other) -> new RowLock(Collections.max(List.of(one.strength(), other.strength())), Collections.max(List.of(one.waiting(), other.waiting())))).orElse(null);
+    return locks.stream().filter(each -> each.tables().isEmpty() || each.tables().contains(range))
+        .map(QuerySyntax.Locking::lock)
+        .reduce((one, other) -> new RowLock(Collections.max(List.of(one.strength(), other.strength())),
+            Collections.max(List.of(one.waiting(), other.waiting()))))
+        .orElse(null);
   }
 
   /** A subquery or a view locks all rows that it gives. */
   private QuerySyntax locked(QuerySyntax query, String range) {
     RowLock lock = lockOf(range);
     if (lock == null || query instanceof QuerySyntax.Values) return query;
-    if (lock.waiting() != RowLock.Waiting.WAIT) throw SqlError.unsupported("NOWAIT or SKIP LOCKED on a view or a subquery");
-    return new QuerySyntax.Ordered(query, List.of(), null, false, null, List.of(new QuerySyntax.Locking(lock, List.of())));
+    if (lock.waiting() != RowLock.Waiting.WAIT)
+      throw SqlError.unsupported("NOWAIT or SKIP LOCKED on a view or a subquery");
+    return new QuerySyntax.Ordered(query, List.of(), null, false, null,
+        List.of(new QuerySyntax.Locking(lock, List.of())));
   }
 
-  private Part range(RowSource source, String name, QuerySyntax.Alias alias, List<Labelled> columns, Relation relation) {
+  private Part range(RowSource source, String name, QuerySyntax.Alias alias, List<Labelled> columns,
+      Relation relation) {
     Joined joined = new Joined(source, analyzer.variable("*", Predicates.BOOL), null);
-    Range range = alias == null ? new Range(name, columns, joined, relation) : new Range(alias.name(), renamed(columns, alias), joined, relation);
+    Range range = alias == null
+        ? new Range(name, columns, joined, relation)
+        : new Range(alias.name(), renamed(columns, alias), joined, relation);
     return new Part(new JoinedRows(List.of(joined), List.of()), List.of(range), range.columns());
   }
 
   static List<Labelled> renamed(List<Labelled> columns, QuerySyntax.Alias alias) {
     if (alias.columns().size() > columns.size())
-      throw SqlState.INVALID_COLUMN_REFERENCE.error("table \"" + alias.name() + "\" has " + columns.size() + " columns available but " + alias.columns().size() + " columns specified");
+      throw SqlState.INVALID_COLUMN_REFERENCE.error("table \"" + alias.name() + "\" has " + columns.size()
+          + " columns available but " + alias.columns().size() + " columns specified");
     List<Labelled> renamed = new ArrayList<>(columns);
-    for (int i = 0; i < alias.columns().size(); i++) renamed.set(i, new Labelled(alias.columns().get(i), columns.get(i).term()));
+    for (int i = 0; i < alias.columns().size(); i++)
+      renamed.set(i, new Labelled(alias.columns().get(i), columns.get(i).term()));
     return renamed;
   }
 
@@ -114,7 +129,8 @@ final class FromAnalyzer {
     if (common != null) return range(common, name.getLast(), table.alias(), NameScope.labelled(common.columns()), null);
     ViewDefinition.Use use = outer.view == null ? null : outer.view.use(name);
     Relation relation = use == null ? null : analyzer.scope.catalog().relation(use.oid());
-    if (relation == null && name.equals(List.of("dual")) && (outer.view != null || analyzer.scope.relation(name) == null))
+    if (relation == null && name.equals(List.of("dual"))
+        && (outer.view != null || analyzer.scope.relation(name) == null))
       return range(RowSource.ONE_ROW, "dual", table.alias(), List.of(), null);
     if (relation == null) relation = analyzer.scope.existingRelation(name);
     String alias = table.alias() == null ? name.getLast() : table.alias().name();
@@ -124,7 +140,8 @@ final class FromAnalyzer {
     if (relation instanceof ViewDefinition view) analyzer.scope.hold(SqlValues.bytes(view.query()));
     RowSource source = switch (relation) {
       case TableDefinition stored -> stored(stored, lockOf(alias));
-      case ViewDefinition view -> analyzer.rowsOf(view, locked(new TokenReader(SqlLexer.tokens(view.query())).whole(QueryParser::query), alias));
+      case ViewDefinition view ->
+        analyzer.rowsOf(view, locked(new TokenReader(SqlLexer.tokens(view.query())).whole(QueryParser::query), alias));
       default -> new RowSource.Listed(analyzer.variables(relation), relation);
     };
     if (outer.view == null) analyzer.mention(table, relation, source.columns());
@@ -134,21 +151,28 @@ final class FromAnalyzer {
   /** A view sees those that the relation had when the view was made. One that was dropped since is not used, but keeps its place. */
   private static List<Labelled> columns(Relation relation, RowSource source, ViewDefinition.Use use) {
     List<ColumnDefinition> present = relation.columns();
-    if (use == null) return IntStream.range(0, present.size()).mapToObj(i -> new Labelled(present.get(i).name(), source.columns().get(i))).toList();
+    if (use == null)
+      return IntStream.range(0, present.size())
+          .mapToObj(i -> new Labelled(present.get(i).name(), source.columns().get(i))).toList();
     List<Integer> numbers = present.stream().map(ColumnDefinition::number).toList();
-    List<Integer> seen = numbers.containsAll(use.columns().keySet()) ? numbers.stream().filter(use.columns()::containsKey).toList() : use.columns().keySet().stream().sorted().toList();
-    return seen.stream().map(number -> new Labelled(use.columns().get(number), numbers.contains(number) ? source.columns().get(numbers.indexOf(number)) : Term.TRUE)).toList();
+    List<Integer> seen = numbers.containsAll(use.columns().keySet())
+        ? numbers.stream().filter(use.columns()::containsKey).toList()
+        : use.columns().keySet().stream().sorted().toList();
+    return seen.stream().map(number -> new Labelled(use.columns().get(number),
+        numbers.contains(number) ? source.columns().get(numbers.indexOf(number)) : Term.TRUE)).toList();
   }
 
   private RowSource stored(TableDefinition table, RowLock intended) {
     List<Term.Variable> columns = analyzer.variables(table);
-    for (int i = 0; i < columns.size(); i++) if (table.columns().get(i).options().invisible()) analyzer.invisible.add(columns.get(i));
+    for (int i = 0; i < columns.size(); i++)
+      if (table.columns().get(i).options().invisible()) analyzer.invisible.add(columns.get(i));
     return new RowSource.Stored(columns, table, analyzer.variable("", PgType.VOID.single()), intended);
   }
 
   /** The table that a statement changes. */
   Part target(QuerySyntax.Table name, RowLock intended) {
-    if (!(analyzer.scope.existingRelation(name.name()) instanceof TableDefinition table)) throw SqlError.unsupported("changing the rows of anything but a table");
+    if (!(analyzer.scope.existingRelation(name.name()) instanceof TableDefinition table))
+      throw SqlError.unsupported("changing the rows of anything but a table");
     RowSource source = stored(table, intended);
     return range(source, table.name(), name.alias(), NameScope.labelled(source.columns()), table);
   }
@@ -156,8 +180,10 @@ final class FromAnalyzer {
   private Part function(QuerySyntax.Function function, NameScope lateral) {
     QueryStages stages = new QueryStages(lateral, Part.NONE.rows, Map.of());
     TermAnalyzer terms = new TermAnalyzer(lateral, stages);
-    List<Expression> written = function.call() instanceof Expression.Call call && call.name().equals("unnest") && call.arguments().size() > 1
-        ? call.arguments().stream().map(array -> Expression.call("unnest", array)).toList() : List.of(function.call());
+    List<SqlExpr> written = function.call() instanceof SqlExpr.Call call && call.name().equals("unnest")
+        && call.arguments().size() > 1
+            ? call.arguments().stream().map(array -> SqlExpr.call("unnest", array)).toList()
+            : List.of(function.call());
     List<Term> calls = terms.terms(written).stream().map(stages::asCall).map(analyzer.coercions::known).toList();
     String name = function.alias() == null || calls.size() > 1 ? terms.label(function.call()) : function.alias().name();
     List<Term.Variable> results = new ArrayList<>();
@@ -175,13 +201,15 @@ final class FromAnalyzer {
 
   private Part join(QuerySyntax.Join join, Part before) {
     Part left = part(join.left(), before);
-    Part right = part(join.right(), join.kind().equals("inner") || join.kind().equals("left") ? before.and(left) : before);
+    Part right = part(join.right(),
+        join.kind().equals("inner") || join.kind().equals("left") ? before.and(left) : before);
     Part pair = left.and(right);
     List<Term> conditions = new ArrayList<>();
     List<Labelled> columns = pair.columns;
     if (join.on() != null) conditions.add(new TermAnalyzer(pair.within(outer)).condition(join.on(), "JOIN/ON"));
     if (join.using() != null) {
-      List<String> shared = !join.using().isEmpty() ? join.using()
+      List<String> shared = !join.using().isEmpty()
+          ? join.using()
           : left.columns.stream().map(Labelled::name).filter(name -> outer.find(right.columns, name) != null).toList();
       List<Labelled> merged = new ArrayList<>();
       for (String name : shared) {
@@ -203,7 +231,8 @@ final class FromAnalyzer {
 
   private Term usingColumn(Part side, String name) {
     Term column = outer.find(side.columns, name);
-    if (column == null) throw SqlState.UNDEFINED_COLUMN.error("column \"" + name + "\" specified in USING clause does not exist");
+    if (column == null)
+      throw SqlState.UNDEFINED_COLUMN.error("column \"" + name + "\" specified in USING clause does not exist");
     return column;
   }
 

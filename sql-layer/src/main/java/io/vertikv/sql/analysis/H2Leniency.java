@@ -6,7 +6,7 @@ import io.vertikv.sql.plan.Predicates;
 import io.vertikv.sql.plan.Term;
 import io.vertikv.sql.runtime.SqlFunction;
 import io.vertikv.sql.schema.TableDefinition;
-import io.vertikv.sql.text.Expression;
+import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.QuerySyntax;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.PgInterval;
@@ -36,22 +36,27 @@ final class H2Leniency {
 
   /** It is a text, for lack of the type timetz. */
   static boolean isCurrentTime(Term term) {
-    return term instanceof Applied applied && applied.form() == Applied.Form.KEYWORD && applied.name().equals("current_time");
+    return term instanceof Applied applied && applied.form() == Applied.Form.KEYWORD
+        && applied.name().equals("current_time");
   }
 
   /** The difference of two dates, which was an interval. */
   static boolean isDays(Term term) {
-    return term instanceof Applied applied && applied.name().equals("-") && term.type().is(PgType.INT4) && applied.argument(0).type().is(PgType.DATE);
+    return term instanceof Applied applied && applied.name().equals("-") && term.type().is(PgType.INT4)
+        && applied.argument(0).type().is(PgType.DATE);
   }
 
   static Term asInterval(Term days) {
     ColumnType type = PgType.INTERVAL.single();
     return new Applied(Applied.Form.CAST, "explicit", type,
-        Applied.function(type, true, SqlFunction.Volatility.IMMUTABLE, one -> PgInterval.of(0, one.integer(0), 0)), List.of(days));
+        Applied.function(type, true, SqlFunction.Volatility.IMMUTABLE, one -> PgInterval.of(0, one.integer(0), 0)),
+        List.of(days));
   }
 
   /** Whether it gets the casts that PostgreSQL applies only if they are written. */
-  boolean converts(Term term) { return stored || isLooseText(term); }
+  boolean converts(Term term) {
+    return stored || isLooseText(term);
+  }
 
   /** A string that is read as the type of its place, such as a parameter from JDBC's setString. */
   boolean isLooseText(Term term) {
@@ -59,14 +64,22 @@ final class H2Leniency {
   }
 
   List<ColumnType> looseTypes(List<? extends Term> terms) {
-    return terms.stream().map(term -> isCurrentTime(term) ? PgType.TIME.single() : isDays(term) ? PgType.INTERVAL.single() : isLooseText(term) ? PgType.UNKNOWN.single() : term.type()).toList();
+    return terms.stream()
+        .map(term -> isCurrentTime(term)
+            ? PgType.TIME.single()
+            : isDays(term) ? PgType.INTERVAL.single() : isLooseText(term) ? PgType.UNKNOWN.single() : term.type())
+        .toList();
   }
 
   /** The types with which to look for a function once more. */
   List<List<ColumnType>> otherTypes(String function, List<Term> arguments) {
     List<ColumnType> loose = looseTypes(arguments);
     if (loose.isEmpty() || (!stored && !TAKE_ANY_AS_TEXT.contains(function))) return List.of(loose);
-    List<ColumnType> narrow = loose.stream().map(type -> (Coercions.category(type) == 'N' && !Overloads.isOperator(function)) || type.is(PgType.BOOL) ? PgType.INT4.single() : type).toList();
+    List<ColumnType> narrow = loose.stream()
+        .map(type -> (Coercions.category(type) == 'N' && !Overloads.isOperator(function)) || type.is(PgType.BOOL)
+            ? PgType.INT4.single()
+            : type)
+        .toList();
     return List.of(loose, narrow, QueryStages.both(List.of(PgType.TEXT.single()), narrow.subList(1, narrow.size())));
   }
 
@@ -82,22 +95,32 @@ final class H2Leniency {
   /** Completes MERGE by key. @param inserted the positions of the columns */
   static QuerySyntax.Conflict replacing(QuerySyntax.Conflict conflict, TableDefinition table, List<Integer> inserted) {
     if (conflict.assignments() == null || !conflict.assignments().isEmpty()) return conflict;
-    if (conflict.columns().isEmpty() && table.primaryKey() == null) throw SqlState.INVALID_COLUMN_REFERENCE.error("MERGE needs USING, KEY or a primary key");
+    if (conflict.columns().isEmpty() && table.primaryKey() == null)
+      throw SqlState.INVALID_COLUMN_REFERENCE.error("MERGE needs USING, KEY or a primary key");
     return new QuerySyntax.Conflict(conflict.columns(), conflict.columns().isEmpty() ? table.primaryKey().name() : null,
         inserted.stream().map(position -> table.columns().get(position).name())
-            .map(name -> new QuerySyntax.Assignment(List.of(name), false, new Expression.Name(List.of("excluded", name)))).toList(), null);
+            .map(name -> new QuerySyntax.Assignment(List.of(name), false, new SqlExpr.Name(List.of("excluded", name))))
+            .toList(),
+        null);
   }
 
-  Term literal(PgType type, Object value) { return new Term.Constant((stored && value instanceof byte[] ? PgType.BYTEA : type).single(), value); }
+  Term literal(PgType type, Object value) {
+    return new Term.Constant((stored && value instanceof byte[] ? PgType.BYTEA : type).single(), value);
+  }
 
   /** The types by which a comparison is chosen. */
   List<ColumnType> compared(Term left, Term right) {
-    boolean mixed = (Coercions.category(left.type()) == 'S') != (Coercions.category(right.type()) == 'S') && !Coercions.isUnknown(left)
+    boolean mixed = (Coercions.category(left.type()) == 'S') != (Coercions.category(right.type()) == 'S')
+        && !Coercions.isUnknown(left)
         && !Coercions.isUnknown(right) && !left.type().is(PgType.CHAR) && !right.type().is(PgType.CHAR);
     boolean ofIntervals = left.type().is(PgType.INTERVAL) || right.type().is(PgType.INTERVAL);
-    return mixed || ofIntervals || isCurrentTime(left) || isCurrentTime(right) ? looseTypes(List.of(left, right)) : List.of(left.type(), right.type());
+    return mixed || ofIntervals || isCurrentTime(left) || isCurrentTime(right)
+        ? looseTypes(List.of(left, right))
+        : List.of(left.type(), right.type());
   }
 
   /** H2 took any column that had one value in each group, so grouping by it too gives the same rows. */
-  boolean allowsUngrouped() { return stored; }
+  boolean allowsUngrouped() {
+    return stored;
+  }
 }

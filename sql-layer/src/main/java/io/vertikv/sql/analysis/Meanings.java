@@ -1,7 +1,7 @@
 package io.vertikv.sql.analysis;
 
 import io.vertikv.sql.plan.Term;
-import io.vertikv.sql.text.Expression;
+import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.QuerySyntax;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -14,9 +14,9 @@ final class Meanings {
   /** Of expressions, and the conditions of joins. */
   final Map<Object, Term> terms = new IdentityHashMap<>();
   /** The innermost expression that has given a term. */
-  final Map<Term, Expression> origins = new IdentityHashMap<>();
+  final Map<Term, SqlExpr> origins = new IdentityHashMap<>();
   /** Of aggregates, window functions and functions that return sets, whose terms are only variables. */
-  final Map<Expression, Term> calls = new IdentityHashMap<>();
+  final Map<SqlExpr, Term> calls = new IdentityHashMap<>();
   final Map<QuerySyntax.From, FromAnalyzer.Part> parts = new IdentityHashMap<>();
   /** Of a SELECT, and of the clauses after it. */
   final Map<QuerySyntax, List<NameScope.Labelled>> targets = new IdentityHashMap<>();
@@ -24,7 +24,7 @@ final class Meanings {
   /** The columns that may be used only because a primary key is grouped. */
   final Set<Term> determined = new HashSet<>();
 
-  void add(Expression expression, Term term) {
+  void add(SqlExpr expression, Term term) {
     terms.put(expression, term);
     origins.putIfAbsent(term, expression);
   }

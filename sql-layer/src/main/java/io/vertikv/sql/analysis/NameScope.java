@@ -41,7 +41,8 @@ final class NameScope {
 
   NameScope(StatementAnalyzer analyzer, ViewDefinition view) { this(analyzer, view, null, List.of(), List.of()); }
 
-  private NameScope(StatementAnalyzer analyzer, ViewDefinition view, NameScope outer, List<Range> ranges, List<Labelled> columns) {
+  private NameScope(StatementAnalyzer analyzer, ViewDefinition view, NameScope outer, List<Range> ranges,
+      List<Labelled> columns) {
     this.analyzer = analyzer;
     this.view = view;
     this.outer = outer;
@@ -49,9 +50,13 @@ final class NameScope {
     this.columns = columns;
   }
 
-  NameScope inner(List<Range> innerRanges, List<Labelled> innerColumns) { return new NameScope(analyzer, view, this, innerRanges, innerColumns); }
+  NameScope inner(List<Range> innerRanges, List<Labelled> innerColumns) {
+    return new NameScope(analyzer, view, this, innerRanges, innerColumns);
+  }
 
-  static List<Labelled> labelled(List<Term.Variable> columns) { return columns.stream().map(column -> new Labelled(column.name(), column)).toList(); }
+  static List<Labelled> labelled(List<Term.Variable> columns) {
+    return columns.stream().map(column -> new Labelled(column.name(), column)).toList();
+  }
 
   /** Null if there is none. */
   RowSource commonTable(String name) {
@@ -70,14 +75,19 @@ final class NameScope {
     Term found = table.isEmpty() ? column(name.getLast()) : find(existingRange(table).columns, name.getLast());
     if (found != null) return found;
     if (range(name) != null) return wholeRow(name);
-    Range range = !table.isEmpty() ? range(table) : ranges.stream().filter(each -> each.relation != null).findFirst().orElse(null);
+    Range range = !table.isEmpty()
+        ? range(table)
+        : ranges.stream().filter(each -> each.relation != null).findFirst().orElse(null);
     if (range != null && range.relation != null && name.getLast().equals("tableoid"))
       return ifPresent(range, new Term.Constant(PgType.OID.single(), range.relation.oid()));
     if (name.getLast().matches("ctid|[xc]m(in|ax)")) throw SqlError.unsupported("the system column " + name.getLast());
     if (table.isEmpty() && find(outputs, name.getLast()) instanceof Term output) return output;
-    List<Range> unstored = (table.isEmpty() ? ranges : List.of(existingRange(table))).stream().filter(each -> each.relation == null).toList();
-    if (H2Leniency.column(name, unstored.size() == 1 ? unstored.getFirst().columns : List.of()) instanceof Term own) return own;
-    throw SqlState.UNDEFINED_COLUMN.error("column " + (table.isEmpty() ? Tokens.quoted(name.getLast()) : String.join(".", name)) + " does not exist");
+    List<Range> unstored = (table.isEmpty() ? ranges : List.of(existingRange(table))).stream()
+        .filter(each -> each.relation == null).toList();
+    if (H2Leniency.column(name, unstored.size() == 1 ? unstored.getFirst().columns : List.of()) instanceof Term own)
+      return own;
+    throw SqlState.UNDEFINED_COLUMN.error(
+        "column " + (table.isEmpty() ? Tokens.quoted(name.getLast()) : String.join(".", name)) + " does not exist");
   }
 
   /** Null if there is none. */
@@ -85,7 +95,8 @@ final class NameScope {
     Term found = null;
     for (Labelled column : among) {
       if (!column.name.equals(name)) continue;
-      if (found != null && !found.equals(column.term)) throw SqlState.AMBIGUOUS_COLUMN.error("column reference \"" + name + "\" is ambiguous");
+      if (found != null && !found.equals(column.term))
+        throw SqlState.AMBIGUOUS_COLUMN.error("column reference \"" + name + "\" is ambiguous");
       found = column.term;
     }
     if (found != null) use(found);
@@ -94,7 +105,8 @@ final class NameScope {
 
   private void use(Term column) {
     // A system table has no type for a column whose values only PostgreSQL knows.
-    if (column instanceof Term.Variable(ColumnType type, _, String name) && type.is(PgType.UNKNOWN)) throw SqlError.unsupported("the catalog's column " + name);
+    if (column instanceof Term.Variable(ColumnType type, _, String name) && type.is(PgType.UNKNOWN))
+      throw SqlError.unsupported("the catalog's column " + name);
     analyzer.used.addAll(column.inputs().variables());
   }
 
@@ -102,23 +114,30 @@ final class NameScope {
     // In a view, the table may have moved to another schema.
     List<Range> found = ranges.stream().filter(range -> range.name.equals(name.getLast())).toList();
     if (name.size() > 1 && (view == null || found.size() > 1))
-      found = found.stream().filter(range -> range.relation != null && range.relation.schema().equals(name.get(name.size() - 2))).toList();
-    if (found.size() > 1) throw SqlState.DUPLICATE_ALIAS.error("table name \"" + name.getLast() + "\" specified more than once");
+      found = found.stream()
+          .filter(range -> range.relation != null && range.relation.schema().equals(name.get(name.size() - 2)))
+          .toList();
+    if (found.size() > 1)
+      throw SqlState.DUPLICATE_ALIAS.error("table name \"" + name.getLast() + "\" specified more than once");
     if (!found.isEmpty()) return found.getFirst();
     return outer == null ? null : outer.range(name);
   }
 
   private Range existingRange(List<String> name) {
     Range range = range(name);
-    if (range == null && name.getLast().matches("SYSTEM_RANGE|UNNEST")) range = range(List.of(name.getLast().toLowerCase(Locale.ROOT)));
-    if (range == null) throw SqlState.UNDEFINED_TABLE.error("missing FROM-clause entry for table \"" + name.getLast() + "\"");
+    if (range == null && name.getLast().matches("SYSTEM_RANGE|UNNEST"))
+      range = range(List.of(name.getLast().toLowerCase(Locale.ROOT)));
+    if (range == null)
+      throw SqlState.UNDEFINED_TABLE.error("missing FROM-clause entry for table \"" + name.getLast() + "\"");
     return range;
   }
 
   List<Labelled> star(List<String> table) {
-    if (table.isEmpty() && ranges.isEmpty()) throw SqlState.SYNTAX_ERROR.error("SELECT * with no tables specified is not valid");
+    if (table.isEmpty() && ranges.isEmpty())
+      throw SqlState.SYNTAX_ERROR.error("SELECT * with no tables specified is not valid");
     List<Labelled> all = (table.isEmpty() ? columns : existingRange(table).columns).stream()
-        .filter(column -> !(column.term instanceof Term.Variable variable && analyzer.invisible.contains(variable))).toList();
+        .filter(column -> !(column.term instanceof Term.Variable variable && analyzer.invisible.contains(variable)))
+        .toList();
     for (Labelled column : all) {
       analyzer.step();
       use(column.term);
@@ -127,7 +146,8 @@ final class NameScope {
   }
 
   boolean areOuter(Inputs inputs) {
-    return !inputs.variables().isEmpty() && ranges.stream().flatMap(range -> range.columns.stream()).noneMatch(column -> inputs.usesAny(column.term.inputs().variables()));
+    return !inputs.variables().isEmpty() && ranges.stream().flatMap(range -> range.columns.stream())
+        .noneMatch(column -> inputs.usesAny(column.term.inputs().variables()));
   }
 
   Term wholeRow(List<String> table) {
@@ -135,13 +155,17 @@ final class NameScope {
     List<Labelled> fields = new ArrayList<>(star(table));
     // The row has the relation's type, which aliases of columns do not change.
     if (range.relation != null && range.relation.columns().size() == fields.size())
-      for (int i = 0; i < fields.size(); i++) fields.set(i, new Labelled(range.relation.columns().get(i).name(), fields.get(i).term));
+      for (int i = 0; i < fields.size(); i++)
+        fields.set(i, new Labelled(range.relation.columns().get(i).name(), fields.get(i).term));
     boolean isFunction = range.joined != null && range.joined.source() instanceof RowSource.Calls;
-    return isFunction && range.columns.size() == 1 ? range.columns.getFirst().term : ifPresent(range, Composites.row(fields));
+    return isFunction && range.columns.size() == 1
+        ? range.columns.getFirst().term
+        : ifPresent(range, Composites.row(fields));
   }
 
   private static Term ifPresent(Range range, Term value) {
     if (range.joined == null || range.joined.present() == null) return value;
-    return Applied.of(Applied.Form.CASE, value.type(), List.of(range.joined.present(), value, new Term.Constant(value.type(), null)));
+    return Applied.of(Applied.Form.CASE, value.type(),
+        List.of(range.joined.present(), value, new Term.Constant(value.type(), null)));
   }
 }

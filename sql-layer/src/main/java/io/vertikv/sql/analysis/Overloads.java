@@ -59,17 +59,20 @@ final class Overloads {
 
   static SqlError undefined(String name, List<ColumnType> types) {
     String call = signature(name, types);
-    return SqlState.UNDEFINED_FUNCTION.error(isOperator(name) ? "operator does not exist: " + call : "function " + call + " does not exist");
+    return SqlState.UNDEFINED_FUNCTION
+        .error(isOperator(name) ? "operator does not exist: " + call : "function " + call + " does not exist");
   }
 
   private static String signature(String name, List<ColumnType> types) {
-    if (isOperator(name) && !types.isEmpty()) return (types.size() == 1 ? "" : types.getFirst().sqlName() + " ") + name + " " + types.getLast().sqlName();
+    if (isOperator(name) && !types.isEmpty())
+      return (types.size() == 1 ? "" : types.getFirst().sqlName() + " ") + name + " " + types.getLast().sqlName();
     return types.stream().map(ColumnType::sqlName).collect(Collectors.joining(", ", name + "(", ")"));
   }
 
   private List<Candidate> candidates(List<SqlFunction> among) {
     List<Candidate> found = new ArrayList<>();
-    for (SqlFunction function : among) if (candidate(function, types) instanceof Candidate candidate) found.add(candidate);
+    for (SqlFunction function : among)
+      if (candidate(function, types) instanceof Candidate candidate) found.add(candidate);
     return found;
   }
 
@@ -86,19 +89,22 @@ final class Overloads {
   }
 
   private Candidate choose() {
-    if (functions.isEmpty() && fallbacks.isEmpty() && MissingFunctions.includes(name)) throw SqlError.unsupported(signature(name, types));
+    if (functions.isEmpty() && fallbacks.isEmpty() && MissingFunctions.includes(name))
+      throw SqlError.unsupported(signature(name, types));
     List<Candidate> left = candidates(functions);
     if (left.isEmpty()) left = lenientCandidates();
     List<ColumnType> known = types.stream().filter(type -> !type.is(PgType.UNKNOWN))
         .map(type -> type.equals(ColumnType.EITHER_JSON) ? PgType.JSONB.single() : type.plain()).distinct().toList();
     if (isOperator(name) && known.size() == 1)
-      left = narrowed(left, each -> each.function.parameters().stream().allMatch(parameter -> parameter.type().isSameAs(known.getFirst())));
+      left = narrowed(left, each -> each.function.parameters().stream()
+          .allMatch(parameter -> parameter.type().isSameAs(known.getFirst())));
     left = most(left, ColumnType::isSameAs);
     left = most(left, (declared, given) -> declared.isSameAs(given)
         || (Coercions.isPreferred(declared) && Coercions.category(declared) == Coercions.category(given)));
     if (left.size() > 1) left = byCategories(left);
     if (left.size() > 1 && known.size() == 1)
-      left = narrowed(left, each -> candidate(each.function, Collections.nCopies(types.size(), known.getFirst())) != null);
+      left = narrowed(left,
+          each -> candidate(each.function, Collections.nCopies(types.size(), known.getFirst())) != null);
     if (left.size() > 1) throw SqlState.AMBIGUOUS_FUNCTION.error(signature(name, types) + " is not unique");
     return left.getFirst();
   }
@@ -111,7 +117,8 @@ final class Overloads {
   private List<Candidate> most(List<Candidate> all, BiPredicate<ColumnType, ColumnType> matches) {
     if (all.size() == 1) return all;
     TreeMap<Long, List<Candidate>> byCount = all.stream().collect(Collectors.groupingBy(
-        each -> IntStream.range(0, types.size()).filter(i -> matches.test(each.declared(i), types.get(i))).count(), TreeMap::new, Collectors.toList()));
+        each -> IntStream.range(0, types.size()).filter(i -> matches.test(each.declared(i), types.get(i))).count(),
+        TreeMap::new, Collectors.toList()));
     return byCount.lastEntry().getValue();
   }
 
@@ -131,7 +138,8 @@ final class Overloads {
   private static char category(ColumnType type) { return isPolymorphic(type) ? 'P' : Coercions.category(type); }
 
   private static boolean isPolymorphic(ColumnType type) {
-    return type.element() == PgType.ANYELEMENT || type.element() == PgType.ANYNONARRAY || type.element() == PgType.ANYCOMPATIBLE;
+    return type.element() == PgType.ANYELEMENT || type.element() == PgType.ANYNONARRAY
+        || type.element() == PgType.ANYCOMPATIBLE;
   }
 
   /** Null if the function does not take such arguments, as for the next. */
@@ -154,12 +162,15 @@ final class Overloads {
     }
     if (elements.isEmpty()) return new Candidate(function, positions, null);
     ColumnType common = coercions.common(elements);
-    return common != null && elements.stream().allMatch(each -> coercions.isImplicit(each, common)) && fitsArrays(function, common)
-        ? new Candidate(function, positions, common) : null;
+    return common != null && elements.stream().allMatch(each -> coercions.isImplicit(each, common))
+        && fitsArrays(function, common)
+            ? new Candidate(function, positions, common)
+            : null;
   }
 
   private static boolean fitsArrays(SqlFunction function, ColumnType element) {
-    return !element.array() || function.parameters().stream().noneMatch(each -> each.type().array() && isPolymorphic(each.type()));
+    return !element.array()
+        || function.parameters().stream().noneMatch(each -> each.type().array() && isPolymorphic(each.type()));
   }
 
   private List<Integer> positions(SqlFunction function) {
@@ -172,7 +183,8 @@ final class Overloads {
       if (position < 0 || positions.contains(position)) return null;
       positions.add(position);
     }
-    for (int i = 0; i < parameters.size(); i++) if (parameters.get(i).byDefault() == null && !positions.contains(i)) return null;
+    for (int i = 0; i < parameters.size(); i++)
+      if (parameters.get(i).byDefault() == null && !positions.contains(i)) return null;
     return positions;
   }
 
@@ -183,17 +195,23 @@ final class Overloads {
       SqlFunction.Parameter parameter = parameters.get(Math.min(i, parameters.size() - 1));
       int given = i < parameters.size() ? chosen.positions.indexOf(i) : i;
       Term value = given < 0 ? new Term.Constant(PgType.UNKNOWN.single(), parameter.byDefault()) : arguments.get(given);
-      boolean stays = parameter.type().is(PgType.ANY) || (parameter.type().element() == PgType.ANYELEMENT && !Coercions.isUnknown(value));
-      if (!stays && given >= 0 && !types.get(given).equals(value.type())) value = coercions.explicit(value, actual(parameter.type(), chosen.element));
+      boolean stays = parameter.type().is(PgType.ANY)
+          || (parameter.type().element() == PgType.ANYELEMENT && !Coercions.isUnknown(value));
+      if (!stays && given >= 0 && !types.get(given).equals(value.type()))
+        value = coercions.explicit(value, actual(parameter.type(), chosen.element));
       values.add(stays ? coercions.known(value) : coercions.implicit(value, actual(parameter.type(), chosen.element)));
     }
-    boolean isPartOfEither = chosen.function.result().is(PgType.JSON) && isOperator(name) && types.contains(ColumnType.EITHER_JSON);
-    return new Applied(Applied.Form.CALL, name, isPartOfEither ? ColumnType.EITHER_JSON : actual(chosen.function.result(), chosen.element), chosen.function, values);
+    boolean isPartOfEither = chosen.function.result().is(PgType.JSON) && isOperator(name)
+        && types.contains(ColumnType.EITHER_JSON);
+    return new Applied(Applied.Form.CALL, name,
+        isPartOfEither ? ColumnType.EITHER_JSON : actual(chosen.function.result(), chosen.element), chosen.function,
+        values);
   }
 
   private static ColumnType actual(ColumnType declared, ColumnType element) {
     if (!declared.fields().isEmpty())
-      return ColumnType.recordOf(declared.fields().stream().map(field -> new ResultColumn(field.name(), actual(field.type(), element))).toList());
+      return ColumnType.recordOf(declared.fields().stream()
+          .map(field -> new ResultColumn(field.name(), actual(field.type(), element))).toList());
     if (!isPolymorphic(declared)) return declared;
     ColumnType known = element == null ? PgType.TEXT.single() : element;
     return declared.array() ? known.asArray() : known;

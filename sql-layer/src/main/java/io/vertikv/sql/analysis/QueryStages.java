@@ -61,14 +61,17 @@ final class QueryStages {
     if (!own.partition().isEmpty() || (!own.order().isEmpty() && !base.order().isEmpty()))
       throw SqlState.WINDOWING_ERROR.error("cannot override a clause of window \"" + own.base() + "\"");
     QuerySyntax.Window framed = own.frame().isEmpty() ? base : own;
-    return new QuerySyntax.Window(null, base.partition(), own.order().isEmpty() ? base.order() : own.order(), framed.frame(), framed.offsets());
+    return new QuerySyntax.Window(null, base.partition(), own.order().isEmpty() ? base.order() : own.order(),
+        framed.frame(), framed.offsets());
   }
 
   Term add(GroupCall call) {
     Inputs inputs = call.inputs();
     requireEarlier(inputs, call.over() == null);
-    if (call.over() == null && !inputs.variables().isEmpty() && !inputs.usesAny(local)) throw SqlError.unsupported("an aggregate of an outer query's columns");
-    return (call.over() == null ? aggregates : windows).computeIfAbsent(call, _ -> analyzer.variable("", call.call().type()));
+    if (call.over() == null && !inputs.variables().isEmpty() && !inputs.usesAny(local))
+      throw SqlError.unsupported("an aggregate of an outer query's columns");
+    return (call.over() == null ? aggregates : windows).computeIfAbsent(call,
+        _ -> analyzer.variable("", call.call().type()));
   }
 
   private void requireEarlier(Inputs inputs, boolean thanGroups) {
@@ -89,12 +92,15 @@ final class QueryStages {
 
   /** For a function in FROM: the call that the term stands for. */
   Term asCall(Term term) {
-    for (Map.Entry<Term, Term.Variable> set : sets.entrySet()) if (set.getValue().equals(term)) return asCall(set.getKey());
+    for (Map.Entry<Term, Term.Variable> set : sets.entrySet())
+      if (set.getValue().equals(term)) return asCall(set.getKey());
     requireEarlier(term.inputs(), true);
     return term;
   }
 
-  Term grouping(List<Term> asked) { return groupings.computeIfAbsent(asked, _ -> analyzer.variable("", PgType.INT4.single())); }
+  Term grouping(List<Term> asked) {
+    return groupings.computeIfAbsent(asked, _ -> analyzer.variable("", PgType.INT4.single()));
+  }
 
   boolean hasSets() { return !sets.isEmpty(); }
 
@@ -102,14 +108,20 @@ final class QueryStages {
 
   /** After all clauses were analysed. */
   void groupBy(List<List<Term>> written, boolean hasHaving) {
-    groupingSets = written.isEmpty() && (hasHaving || !aggregates.isEmpty() || !groupings.isEmpty()) ? List.of(List.of()) : written;
-    List<Term> early = sets.keySet().stream().filter(call -> written.stream().anyMatch(set -> Inputs.of(set).variables().contains(sets.get(call)))).toList();
+    groupingSets = written.isEmpty() && (hasHaving || !aggregates.isEmpty() || !groupings.isEmpty())
+        ? List.of(List.of())
+        : written;
+    List<Term> early = sets.keySet().stream()
+        .filter(call -> written.stream().anyMatch(set -> Inputs.of(set).variables().contains(sets.get(call)))).toList();
     if (!early.isEmpty()) {
       requireEarlier(Inputs.of(early), true);
       input = withSets(input, early.stream().map(sets::remove).toList(), early);
       local.addAll(input.variables());
     }
-    for (List<Term> set : written) for (Term key : set) keys.computeIfAbsent(key, term -> local.contains(term) ? analyzer.columnFor(term) : analyzer.variable("", term.type()));
+    for (List<Term> set : written)
+      for (Term key : set)
+        keys.computeIfAbsent(key,
+            term -> local.contains(term) ? analyzer.columnFor(term) : analyzer.variable("", term.type()));
     if (keys.isEmpty()) return;
     requireEarlier(Inputs.of(keys.keySet()), true);
     for (NameScope.Range range : names.ranges) {
@@ -124,7 +136,8 @@ final class QueryStages {
   private static List<Integer> primaryKey(Relation relation) {
     if (relation instanceof SystemTable && relation.positionOf("oid") >= 0) return List.of(relation.positionOf("oid"));
     if (!(relation instanceof TableDefinition table)) return List.of();
-    return table.indexes().stream().filter(IndexDefinition::isPrimary).findAny().map(table::positionsOf).orElse(List.of());
+    return table.indexes().stream().filter(IndexDefinition::isPrimary).findAny().map(table::positionsOf)
+        .orElse(List.of());
   }
 
   /** The term as it is computed from a group. */
@@ -135,7 +148,8 @@ final class QueryStages {
       for (Term.Variable column : term.inputs().variables()) {
         if (!local.contains(column) || keys.containsKey(column)) continue;
         if (!determined.contains(column) && !analyzer.coercions.leniency.allowsUngrouped())
-          throw SqlState.GROUPING_ERROR.error("column \"" + column.name() + "\" must appear in the GROUP BY clause or be used in an aggregate function");
+          throw SqlState.GROUPING_ERROR.error("column \"" + column.name()
+              + "\" must appear in the GROUP BY clause or be used in an aggregate function");
         keys.put(column, column);
         analyzer.note(meanings -> meanings.determined.add(column));
       }
@@ -160,18 +174,22 @@ final class QueryStages {
   }
 
   private JoinedRows withSets(JoinedRows rows, Collection<Term.Variable> results, List<Term> setCalls) {
-    return rows.join(new JoinedRows(new RowSource.Calls(both(results, List.of(analyzer.variable("", PgType.INT8.single()))), setCalls)));
+    return rows.join(new JoinedRows(
+        new RowSource.Calls(both(results, List.of(analyzer.variable("", PgType.INT8.single()))), setCalls)));
   }
 
   /** The engine asks for a row's partition again when it has left the row, and remembers only columns. So the keys become columns first. */
   private RowSource windows(JoinedRows rows, List<Term.Variable> kept, List<GroupCall> written) {
     Map<Term, Term.Variable> passed = new LinkedHashMap<>();
     for (GroupCall call : written)
-      for (Term key : call.over().partition()) if (!(key instanceof Term.Variable)) passed.computeIfAbsent(key, analyzer::columnFor);
-    List<GroupCall> calls = written.stream().map(call -> call.withPartition(key -> passed.containsKey(key) ? passed.get(key) : key)).toList();
+      for (Term key : call.over().partition())
+        if (!(key instanceof Term.Variable)) passed.computeIfAbsent(key, analyzer::columnFor);
+    List<GroupCall> calls = written.stream()
+        .map(call -> call.withPartition(key -> passed.containsKey(key) ? passed.get(key) : key)).toList();
     JoinedRows keyed = rows;
     if (!passed.isEmpty()) {
-      rows.variablesOf(calls.stream().map(GroupCall::inputs).reduce(Inputs.of(kept), Inputs::and)).forEach(column -> passed.put(column, column));
+      rows.variablesOf(calls.stream().map(GroupCall::inputs).reduce(Inputs.of(kept), Inputs::and))
+          .forEach(column -> passed.put(column, column));
       keyed = new JoinedRows(rows.select(List.copyOf(passed.values()), List.copyOf(passed.keySet())));
     }
     return new SelectBlock(both(kept, windows.values()), keyed, kept, false, calls, orderOf(calls.getLast().over()));
@@ -179,26 +197,34 @@ final class QueryStages {
 
   /** Programs are used to rows that come in their window's order. */
   private static SelectBlock.Arrangement orderOf(GroupCall.Window window) {
-    List<SortTerm> order = both(window.partition().stream().map(term -> new SortTerm(term, false, false)).toList(), window.order());
-    return new SelectBlock.Arrangement(List.of(), order.stream().takeWhile(key -> key.term().bare() instanceof Term.Variable).toList(), null, false, null);
+    List<SortTerm> order = both(window.partition().stream().map(term -> new SortTerm(term, false, false)).toList(),
+        window.order());
+    return new SelectBlock.Arrangement(List.of(),
+        order.stream().takeWhile(key -> key.term().bare() instanceof Term.Variable).toList(), null, false, null);
   }
 
-  static <T> List<T> both(Collection<? extends T> first, Collection<? extends T> second) { return Stream.<T>concat(first.stream(), second.stream()).toList(); }
+  static <T> List<T> both(Collection<? extends T> first, Collection<? extends T> second) {
+    return Stream.<T>concat(first.stream(), second.stream()).toList();
+  }
 
   private RowSource groups() {
-    return groupingSets.stream().map(this::groups).reduce((left, right) -> new RowSource.Combined(left.columns(), "union", left, right)).orElseThrow();
+    return groupingSets.stream().map(this::groups)
+        .reduce((left, right) -> new RowSource.Combined(left.columns(), "union", left, right)).orElseThrow();
   }
 
   private RowSource groups(List<Term> set) {
-    List<Term> own = keys.keySet().stream().filter(key -> set.contains(key) || groupingSets.stream().noneMatch(other -> other.contains(key))).toList();
+    List<Term> own = keys.keySet().stream()
+        .filter(key -> set.contains(key) || groupingSets.stream().noneMatch(other -> other.contains(key))).toList();
     RowSource block = new SelectBlock(both(own.stream().map(keys::get).toList(), aggregates.values()), input, own, true,
         List.copyOf(aggregates.keySet()), SelectBlock.Arrangement.NONE);
     if (groupingSets.size() == 1 && groupings.isEmpty()) return block;
     List<Term> outputs = new ArrayList<>(aggregates.values());
     keys.forEach((key, column) -> outputs.add(own.contains(key) ? column : new Term.Constant(key.type(), null)));
     for (List<Term> asked : groupings.keySet()) {
-      if (!keys.keySet().containsAll(asked)) throw SqlState.GROUPING_ERROR.error("arguments to GROUPING must be grouping expressions");
-      outputs.add(new Term.Constant(PgType.INT4.single(), asked.stream().mapToLong(key -> set.contains(key) ? 0 : 1).reduce(0, (bits, bit) -> 2 * bits + bit)));
+      if (!keys.keySet().containsAll(asked))
+        throw SqlState.GROUPING_ERROR.error("arguments to GROUPING must be grouping expressions");
+      outputs.add(new Term.Constant(PgType.INT4.single(),
+          asked.stream().mapToLong(key -> set.contains(key) ? 0 : 1).reduce(0, (bits, bit) -> 2 * bits + bit)));
     }
     return new JoinedRows(block).select(both(aggregates.values(), both(keys.values(), groupings.values())), outputs);
   }

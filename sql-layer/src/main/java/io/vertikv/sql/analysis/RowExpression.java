@@ -6,8 +6,8 @@ import io.vertikv.sql.runtime.SqlFunction;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.Relation;
 import io.vertikv.sql.schema.SqlCatalog;
-import io.vertikv.sql.text.Expression;
-import io.vertikv.sql.text.ExpressionParser;
+import io.vertikv.sql.text.SqlExpr;
+import io.vertikv.sql.text.OperatorParser;
 import io.vertikv.sql.text.Keywords;
 import io.vertikv.sql.text.SqlLexer;
 import io.vertikv.sql.text.TokenReader;
@@ -28,25 +28,28 @@ import java.util.function.LongFunction;
  */
 public record RowExpression(Term term, List<Term.Variable> row, int slots) {
   public static RowExpression of(StatementScope scope, Relation table, String text, ColumnType assignedTo) {
-    return of(scope, table, new TokenReader(SqlLexer.tokens(text)).whole(ExpressionParser::expression), assignedTo, true);
+    return of(scope, table, new TokenReader(SqlLexer.tokens(text)).whole(OperatorParser::expression), assignedTo, true);
   }
 
-  public static RowExpression of(StatementScope scope, Relation table, Expression expression, ColumnType assignedTo) {
+  public static RowExpression of(StatementScope scope, Relation table, SqlExpr expression, ColumnType assignedTo) {
     return of(scope, table, expression, assignedTo, false);
   }
 
-  private static RowExpression of(StatementScope scope, Relation table, Expression expression, ColumnType assignedTo, boolean stored) {
+  private static RowExpression of(StatementScope scope, Relation table, SqlExpr expression, ColumnType assignedTo,
+      boolean stored) {
     StatementAnalyzer analyzer = new StatementAnalyzer(scope);
     analyzer.coercions.freezesMoments = !stored;
     return analyzer.coercions.leniency.during(stored, () -> analyze(analyzer, table, expression, assignedTo));
   }
 
-  private static RowExpression analyze(StatementAnalyzer analyzer, Relation table, Expression expression, ColumnType assignedTo) {
+  private static RowExpression analyze(StatementAnalyzer analyzer, Relation table, SqlExpr expression,
+      ColumnType assignedTo) {
     List<Term.Variable> row = analyzer.variables(table);
     NameScope.Range range = new NameScope.Range(table.name(), NameScope.labelled(row), null, table);
     Term term = new TermAnalyzer(new NameScope(analyzer, null).inner(List.of(range), range.columns())).term(expression);
     if (term.inputs().hasSubquery()) throw SqlError.unsupported("a subquery in a default or a constraint");
-    return new RowExpression(analyzer.coercions.assigned(term, assignedTo, "of " + table.name()), row, analyzer.slots());
+    return new RowExpression(analyzer.coercions.assigned(term, assignedTo, "of " + table.name()), row,
+        analyzer.slots());
   }
 
   /** The positions of those that it uses, in the order of their first use. */
@@ -65,7 +68,8 @@ public record RowExpression(Term term, List<Term.Variable> row, int slots) {
   public Set<Long> relations() {
     Set<Long> found = new TreeSet<>();
     term.replaced(part -> {
-      if (part instanceof Term.Constant(ColumnType type, NamedOid relation) && type.is(PgType.REGCLASS)) found.add(relation.oid());
+      if (part instanceof Term.Constant(ColumnType type, NamedOid relation) && type.is(PgType.REGCLASS))
+        found.add(relation.oid());
       return null;
     });
     return found;
@@ -73,15 +77,24 @@ public record RowExpression(Term term, List<Term.Variable> row, int slots) {
 
   /** As the catalog stores it. */
   public String text(List<String> columnNames, LongFunction<String> relationName, boolean pretty) {
-    return text(null, columnNames, term.replaced(part -> part instanceof Term.Constant(ColumnType type, NamedOid(long oid, String name)) && type.is(PgType.REGCLASS)
-        ? new Term.Constant(type, new NamedOid(oid, oid < SqlCatalog.FIRST_OID ? name : relationName.apply(oid))) : null), pretty);
+    return text(null, columnNames,
+        term.replaced(part -> part instanceof Term.Constant(ColumnType type, NamedOid(long oid, String name))
+            && type.is(PgType.REGCLASS)
+                ? new Term.Constant(type,
+                    new NamedOid(oid, oid < SqlCatalog.FIRST_OID ? name : relationName.apply(oid)))
+                : null),
+        pretty);
   }
 
   /** As pg_get_expr shows it. @param scope the one that it was analyzed in */
-  public String shown(StatementScope scope, boolean pretty) { return text(scope, row.stream().map(Term.Variable::name).toList(), term, pretty); }
+  public String shown(StatementScope scope, boolean pretty) {
+    return text(scope, row.stream().map(Term.Variable::name).toList(), term, pretty);
+  }
 
   private static String text(StatementScope reader, List<String> columnNames, Term whole, boolean pretty) {
-    Function<Term, TermText.Piece> columns = part -> part instanceof Term.Variable column ? new TermText.Piece(Keywords.quotedIfNeeded(columnNames.get(column.slot()))) : null;
+    Function<Term, TermText.Piece> columns = part -> part instanceof Term.Variable column
+        ? new TermText.Piece(Keywords.quotedIfNeeded(columnNames.get(column.slot())))
+        : null;
     return TermText.finished(new TermText(reader, columns, pretty).text(TermText.uncast(whole)));
   }
 }

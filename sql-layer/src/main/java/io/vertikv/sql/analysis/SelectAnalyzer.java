@@ -9,7 +9,7 @@ import io.vertikv.sql.plan.RowSource;
 import io.vertikv.sql.plan.SelectBlock.Arrangement;
 import io.vertikv.sql.plan.SortTerm;
 import io.vertikv.sql.plan.Term;
-import io.vertikv.sql.text.Expression;
+import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.QuerySyntax;
 import io.vertikv.sql.type.PgType;
 import java.util.ArrayList;
@@ -49,36 +49,43 @@ final class SelectAnalyzer {
     Term having = terms.condition(select.having(), "HAVING");
     Term qualify = terms.condition(select.qualify(), "QUALIFY");
     names.outputs = List.of();
-    List<SortTerm> order = tail.order().stream().map(key -> new SortTerm(key(key.expression(), false), key.descending(), key.nullsFirst())).toList();
+    List<SortTerm> order = tail.order().stream()
+        .map(key -> new SortTerm(key(key.expression(), false), key.descending(), key.nullsFirst())).toList();
     List<Term> distinct = distinct(order);
     if (select.distinct() != null && !select.distinct().isEmpty())
       order = QueryStages.both(order, distinct.stream().map(key -> new SortTerm(key, false, false)).toList());
-    stages.groupBy(select.groupingSets().stream().map(set -> set.stream().map(key -> key(key, true)).toList()).toList(), select.having() != null);
-    Arrangement arrangement = new Arrangement(distinct, order, count(tail.limit(), "LIMIT"), tail.withTies(), count(tail.offset(), "OFFSET")).withEach(stages::ofGroup);
+    stages.groupBy(select.groupingSets().stream().map(set -> set.stream().map(key -> key(key, true)).toList()).toList(),
+        select.having() != null);
+    Arrangement arrangement = new Arrangement(distinct, order, count(tail.limit(), "LIMIT"), tail.withTies(),
+        count(tail.offset(), "OFFSET")).withEach(stages::ofGroup);
     List<Term> outputs = targets.stream().map(target -> stages.ofGroup(target.term())).toList();
     Inputs needed = Inputs.of(outputs);
     qualify = stages.ofGroup(qualify);
     JoinedRows rows = stages.rows(where, having, needed.and(qualify.inputs()).and(Inputs.of(arrangement.keys())));
     if (select.qualify() != null) rows = rows.filtered(qualify);
-    List<Term.Variable> columns = targets.stream().map(target -> analyzer.variable(target.name(), target.term().type())).toList();
-    if (stages.hasSets() && select.distinct() != null && !select.distinct().isEmpty()) throw SqlError.unsupported("DISTINCT ON with a function that returns a set");
+    List<Term.Variable> columns = targets.stream().map(target -> analyzer.variable(target.name(), target.term().type()))
+        .toList();
+    if (stages.hasSets() && select.distinct() != null && !select.distinct().isEmpty())
+      throw SqlError.unsupported("DISTINCT ON with a function that returns a set");
     boolean isCostly = needed.isVolatile() || ((needed.hasSubquery() || stages.hasSets()) && arrangement.isLimited());
     if (tail.locks().isEmpty() && (order.isEmpty() || !isCostly)) return rows.select(columns, outputs, arrangement);
     return sortedFirst(rows, columns, outputs, arrangement);
   }
 
-  private Term count(Expression count, String clause) {
+  private Term count(SqlExpr count, String clause) {
     return count == null ? null : analyzer.coercions.argument(new TermAnalyzer(outer).term(count), PgType.INT8, clause);
   }
 
   /** A position, the name of an output, or an expression. */
-  private Term key(Expression key, boolean prefersInput) {
+  private Term key(SqlExpr key, boolean prefersInput) {
     Term term = null;
-    if (key instanceof Expression.Literal(_, Long position)) {
-      if (position < 1 || position > targets.size()) throw SqlState.INVALID_COLUMN_REFERENCE.error("position " + position + " is not in select list");
+    if (key instanceof SqlExpr.Literal(_, Long position)) {
+      if (position < 1 || position > targets.size())
+        throw SqlState.INVALID_COLUMN_REFERENCE.error("position " + position + " is not in select list");
       term = targets.get((int) (position - 1)).term();
-    } else if (key instanceof Expression.Name(List<String> parts) && parts.size() == 1) {
-      if (!prefersInput || names.find(names.columns, parts.getFirst()) == null) term = names.find(targets, parts.getFirst());
+    } else if (key instanceof SqlExpr.Name(List<String> parts) && parts.size() == 1) {
+      if (!prefersInput || names.find(names.columns, parts.getFirst()) == null)
+        term = names.find(targets, parts.getFirst());
     }
     Term typed = analyzer.coercions.comparable(term == null ? terms.term(key) : term);
     analyzer.note(meanings -> meanings.terms.put(key, typed));
@@ -90,15 +97,19 @@ final class SelectAnalyzer {
     if (!select.distinct().isEmpty()) return select.distinct().stream().map(key -> key(key, false)).toList();
     targets.replaceAll(target -> new Labelled(target.name(), analyzer.coercions.comparable(target.term())));
     List<Term> all = targets.stream().map(Labelled::term).toList();
-    if (order.stream().allMatch(key -> all.contains(key.term()) || all.containsAll(key.term().inputs().variables()))) return all;
-    throw SqlState.INVALID_COLUMN_REFERENCE.error("for SELECT DISTINCT, ORDER BY expressions must appear in select list");
+    if (order.stream().allMatch(key -> all.contains(key.term()) || all.containsAll(key.term().inputs().variables())))
+      return all;
+    throw SqlState.INVALID_COLUMN_REFERENCE
+        .error("for SELECT DISTINCT, ORDER BY expressions must appear in select list");
   }
 
   /** Rows are locked, and costly outputs are computed, in their order and only up to the limit. */
-  private RowSource sortedFirst(JoinedRows rows, List<Term.Variable> columns, List<Term> outputs, Arrangement arrangement) {
+  private RowSource sortedFirst(JoinedRows rows, List<Term.Variable> columns, List<Term> outputs,
+      Arrangement arrangement) {
     Map<Term, Term.Variable> passed = new LinkedHashMap<>();
     for (Term key : arrangement.keys()) if (!(key instanceof Term.Variable)) passed.put(key, analyzer.columnFor(key));
-    List<Term> later = outputs.stream().map(output -> passed.containsKey(output) ? passed.get(output) : output).toList();
+    List<Term> later = outputs.stream().map(output -> passed.containsKey(output) ? passed.get(output) : output)
+        .toList();
     rows.variablesOf(Inputs.of(later)).forEach(column -> passed.put(column, column));
     List<RowSource.Stored> locked = lockedTables();
     locked.forEach(table -> passed.put(table.handle(), table.handle()));
@@ -107,19 +118,24 @@ final class SelectAnalyzer {
     RowSource sorted = rows.select(List.copyOf(passed.values()), List.copyOf(passed.keySet()),
         !limitsLater ? arrangement : new Arrangement(arrangement.distinct(), arrangement.order(), null, false, null));
     if (!limitsLater) return new JoinedRows(sorted).select(columns, later);
-    return new JoinedRows(locked.isEmpty() ? sorted : new RowSource.Locked(sorted, locked)).select(columns, later, new Arrangement(List.of(), List.of(), arrangement.limit(), false, arrangement.offset()));
+    return new JoinedRows(locked.isEmpty() ? sorted : new RowSource.Locked(sorted, locked)).select(columns, later,
+        new Arrangement(List.of(), List.of(), arrangement.limit(), false, arrangement.offset()));
   }
 
   private List<RowSource.Stored> lockedTables() {
     for (QuerySyntax.Locking lock : tail.locks()) {
-      if (!stages.isEmpty() || select.distinct() != null || tail.withTies()) throw SqlError.unsupported("FOR UPDATE with groups, windows, sets, DISTINCT or ties");
+      if (!stages.isEmpty() || select.distinct() != null || tail.withTies())
+        throw SqlError.unsupported("FOR UPDATE with groups, windows, sets, DISTINCT or ties");
       for (String table : lock.tables())
         if (names.ranges.stream().noneMatch(range -> range.name().equals(table)))
-          throw SqlState.UNDEFINED_TABLE.error("relation \"" + table + "\" in FOR UPDATE clause not found in FROM clause");
+          throw SqlState.UNDEFINED_TABLE
+              .error("relation \"" + table + "\" in FOR UPDATE clause not found in FROM clause");
     }
     List<RowSource.Stored> locked = new ArrayList<>();
     for (NameScope.Range range : names.ranges)
-      if (range.joined() != null && range.joined().source() instanceof RowSource.Stored table && table.intended() != null) locked.add(table);
+      if (range.joined() != null && range.joined().source() instanceof RowSource.Stored table
+          && table.intended() != null)
+        locked.add(table);
     return locked;
   }
 }

@@ -43,7 +43,8 @@ public final class StatementAnalyzer {
   public record Right(Privilege privilege, Relation relation, ViewDefinition through) {}
 
   /** @param changes those within WITH, which run even if their rows are not read @param slots how many variables it has */
-  public record Analyzed(RowSource rows, List<CommonTable> changes, List<ColumnType> parameters, List<Right> rights, int slots) {}
+  public record Analyzed(RowSource rows, List<CommonTable> changes, List<ColumnType> parameters, List<Right> rights,
+      int slots) {}
 
   public record View(List<ResultColumn> columns, List<ViewDefinition.Use> uses) {}
 
@@ -72,10 +73,12 @@ public final class StatementAnalyzer {
 
   /** The result holds for as long as the catalog, the search path and the time zone stay. */
   public static Analyzed analyze(StatementScope scope, SqlStatement.Data statement, List<ColumnType> declared) {
-    ColumnType[] parameters = Arrays.copyOf(declared.toArray(ColumnType[]::new), Math.max(declared.size(), statement.parameters()));
+    ColumnType[] parameters = Arrays.copyOf(declared.toArray(ColumnType[]::new),
+        Math.max(declared.size(), statement.parameters()));
     StatementAnalyzer analyzer = new StatementAnalyzer(scope, parameters);
     RowSource rows = new QueryAnalyzer(new NameScope(analyzer, null)).statement(statement.syntax());
-    return new Analyzed(rows, analyzer.changes, Arrays.stream(parameters).map(type -> type == null ? PgType.TEXT.single() : type).toList(),
+    return new Analyzed(rows, analyzer.changes,
+        Arrays.stream(parameters).map(type -> type == null ? PgType.TEXT.single() : type).toList(),
         analyzer.rights, analyzer.slots);
   }
 
@@ -84,10 +87,12 @@ public final class StatementAnalyzer {
     if (DataStatements.parse(query).locks()) throw SqlError.unsupported("a view that locks rows");
     StatementAnalyzer analyzer = new StatementAnalyzer(scope);
     if (!stored) analyzer.coercions.named = new LinkedHashSet<>();
-    RowSource rows = analyzer.coercions.leniency.during(stored, () -> new QueryAnalyzer(new NameScope(analyzer, null)).typed(new TokenReader(query).whole(QueryParser::query)));
+    RowSource rows = analyzer.coercions.leniency.during(stored,
+        () -> new QueryAnalyzer(new NameScope(analyzer, null)).typed(new TokenReader(query).whole(QueryParser::query)));
     Map<List<String>, ViewDefinition.Use> uses = new LinkedHashMap<>();
     for (Mention each : analyzer.mentions) {
-      ViewDefinition.Use use = uses.computeIfAbsent(each.name.name(), name -> new ViewDefinition.Use(name, each.relation.oid(), new TreeMap<>(), new TreeSet<>()));
+      ViewDefinition.Use use = uses.computeIfAbsent(each.name.name(),
+          name -> new ViewDefinition.Use(name, each.relation.oid(), new TreeMap<>(), new TreeSet<>()));
       for (int i = 0; i < each.columns.size(); i++) {
         ColumnDefinition column = each.relation.columns().get(i);
         use.columns().put(column.number(), column.name());
@@ -109,14 +114,17 @@ public final class StatementAnalyzer {
     return rows.columns().stream().map(column -> new ResultColumn(column.name(), column.type())).toList();
   }
 
-  void mention(QuerySyntax.Table name, Relation relation, List<Term.Variable> columns) { mentions.add(new Mention(name, relation, columns)); }
+  void mention(QuerySyntax.Table name, Relation relation, List<Term.Variable> columns) {
+    mentions.add(new Mention(name, relation, columns));
+  }
 
   void note(Consumer<Meanings> entry) { if (meanings != null) entry.accept(meanings); }
 
   void step() {
     scope.check();
     scope.hold(STEP_BYTES);
-    if (++steps > STEPS_MAX) throw SqlState.STATEMENT_TOO_COMPLEX.error("the statement has more than " + STEPS_MAX + " parts");
+    if (++steps > STEPS_MAX)
+      throw SqlState.STATEMENT_TOO_COMPLEX.error("the statement has more than " + STEPS_MAX + " parts");
   }
 
   int slots() { return slots; }
@@ -126,12 +134,18 @@ public final class StatementAnalyzer {
     return new Term.Variable(type, slots++, name);
   }
 
-  List<Term.Variable> variables(Relation relation) { return relation.columns().stream().map(column -> variable(column.name(), column.type())).toList(); }
+  List<Term.Variable> variables(Relation relation) {
+    return relation.columns().stream().map(column -> variable(column.name(), column.type())).toList();
+  }
 
-  List<Term.Variable> copies(List<Term.Variable> columns) { return columns.stream().map(column -> variable(column.name(), column.type())).toList(); }
+  List<Term.Variable> copies(List<Term.Variable> columns) {
+    return columns.stream().map(column -> variable(column.name(), column.type())).toList();
+  }
 
   /** The column in which a block passes the term on. Subqueries find a variable only under its own slot. */
-  Term.Variable columnFor(Term term) { return term instanceof Term.Variable own ? own : variable("", term.type()); }
+  Term.Variable columnFor(Term term) {
+    return term instanceof Term.Variable own ? own : variable("", term.type());
+  }
 
   /** Computes the value once for a body that uses it several times. */
   Term let(String construct, Term value, UnaryOperator<Term> body) {

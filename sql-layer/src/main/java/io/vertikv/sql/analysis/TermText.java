@@ -37,7 +37,9 @@ final class TermText {
   private static final Map<String, String> TRIMS = Map.of("btrim", "BOTH ", "ltrim", "LEADING ", "rtrim", "TRAILING ");
 
   /** What a text is at its top, which decides where the pretty form has parentheses. */
-  enum Shape { ATOM, PRODUCT, SUM, OPERATION, NOT, AND, OR, QUANTIFIED }
+  enum Shape {
+    ATOM, PRODUCT, SUM, OPERATION, NOT, AND, OR, QUANTIFIED
+  }
 
   /** @param text without parentheses around it */
   record Piece(String text, Shape shape) {
@@ -62,14 +64,22 @@ final class TermText {
 
   static String indented(String text, int blanks) { return text.replace(BREAK, BREAK + " ".repeat(blanks)); }
 
-  static String finished(String text) { return Stream.of(text.split(BREAK, -1)).map(String::stripTrailing).collect(Collectors.joining("\n")); }
+  static String finished(String text) {
+    return Stream.of(text.split(BREAK, -1)).map(String::stripTrailing).collect(Collectors.joining("\n"));
+  }
 
   /** For a place that casts the value by itself. */
-  static Term uncast(Term term) { return isImplicitCast(term) ? uncast(operandOf(term)) : term; }
+  static Term uncast(Term term) {
+    return isImplicitCast(term) ? uncast(operandOf(term)) : term;
+  }
 
-  private static boolean isCast(Term term) { return term instanceof Applied applied && applied.form() == Applied.Form.CAST; }
+  private static boolean isCast(Term term) {
+    return term instanceof Applied applied && applied.form() == Applied.Form.CAST;
+  }
 
-  private static boolean isImplicitCast(Term term) { return isCast(term) && ((Applied) term).name().equals("implicit"); }
+  private static boolean isImplicitCast(Term term) {
+    return isCast(term) && ((Applied) term).name().equals("implicit");
+  }
 
   private static Term operandOf(Term term) { return ((Applied) term).argument(0); }
 
@@ -78,12 +88,15 @@ final class TermText {
   String list(List<Term> terms) { return terms.stream().map(this::text).collect(Collectors.joining(", ")); }
 
   /** @param weakest the last shape that needs no parentheses here */
-  String within(Term term, Shape weakest) { return within(piece(term), weakest); }
+  String within(Term term, Shape weakest) {
+    return within(piece(term), weakest);
+  }
 
   private String within(Piece piece, Shape weakest) {
     // BETWEEN and ORDER BY 1 repeat a term, so a short statement can have a long text.
     charactersWritten += piece.text.length();
-    if (charactersWritten > StatementScope.VALUE_LENGTH_MAX) throw SqlState.STATEMENT_TOO_COMPLEX.error("the text of an expression is too long");
+    if (charactersWritten > StatementScope.VALUE_LENGTH_MAX)
+      throw SqlState.STATEMENT_TOO_COMPLEX.error("the text of an expression is too long");
     return piece.shape.compareTo(pretty ? weakest : Shape.ATOM) <= 0 ? piece.text : "(" + piece.text + ")";
   }
 
@@ -106,7 +119,8 @@ final class TermText {
       case CASE -> branches("", applied, UnaryOperator.identity());
       case LET -> let(applied);
       case MEMBER -> quantified(applied.argument(0), "= ANY", applied.argument(1));
-      case ANY, ALL -> quantified(operandOf(applied.argument(2)), ((Applied) applied.argument(2)).name() + " " + applied.form(), applied.argument(1));
+      case ANY, ALL -> quantified(operandOf(applied.argument(2)),
+          ((Applied) applied.argument(2)).name() + " " + applied.form(), applied.argument(1));
     };
   }
 
@@ -116,8 +130,10 @@ final class TermText {
     String label = type.is(PgType.UNKNOWN) ? "" : "::" + type.declaration();
     if (constant.value() == null) return "NULL" + label;
     if (constant.value() instanceof Boolean truth) return truth.toString();
-    String text = TextForm.write(type, constant.value(), reader == null ? new TextStyle(ZoneOffset.UTC, false) : reader.context().settings().style());
-    boolean isPlainNumber = !text.startsWith("-") && (type.is(PgType.INT4) || (type.is(PgType.NUMERIC) && text.contains(".")));
+    String text = TextForm.write(type, constant.value(),
+        reader == null ? new TextStyle(ZoneOffset.UTC, false) : reader.context().settings().style());
+    boolean isPlainNumber = !text.startsWith("-")
+        && (type.is(PgType.INT4) || (type.is(PgType.NUMERIC) && text.contains(".")));
     return !isPlainNumber ? literal(text) + label : type.modifier() < 0 ? text : text + label;
   }
 
@@ -125,16 +141,22 @@ final class TermText {
     Term value = cast.argument(0);
     // A cast with a length is two steps.
     if (isCast(value) && value.type().equals(cast.type().plain())) value = operandOf(value);
-    if (value instanceof Term.Constant constant && value.type().equals(cast.type().plain())) return new Piece(constant(constant, cast.type()));
+    if (value instanceof Term.Constant constant && value.type().equals(cast.type().plain()))
+      return new Piece(constant(constant, cast.type()));
     Piece operand = piece(value);
     boolean throughText = Coercions.category(value.type()) == 'S' || Coercions.category(cast.type()) == 'S';
-    return new Piece(cast(within(operand, Shape.ATOM), cast.type()), pretty && throughText && operand.shape != Shape.ATOM ? Shape.QUANTIFIED : Shape.ATOM);
+    return new Piece(cast(within(operand, Shape.ATOM), cast.type()),
+        pretty && throughText && operand.shape != Shape.ATOM ? Shape.QUANTIFIED : Shape.ATOM);
   }
 
-  private String cast(String value, ColumnType type) { return (pretty ? value : "(" + value + ")") + "::" + type.declaration(); }
+  private String cast(String value, ColumnType type) {
+    return (pretty ? value : "(" + value + ")") + "::" + type.declaration();
+  }
 
   private Piece junction(Applied junction, Shape shape) {
-    return new Piece(junction.arguments().stream().map(each -> within(each, shape)).collect(Collectors.joining(" " + shape + " ")), shape);
+    return new Piece(
+        junction.arguments().stream().map(each -> within(each, shape)).collect(Collectors.joining(" " + shape + " ")),
+        shape);
   }
 
   /** Without a cast that PostgreSQL does not need, because it has an operator for the mixed types. */
@@ -157,28 +179,37 @@ final class TermText {
     if (operands.size() == 1) return new Piece(symbol + " " + atom(operands.getFirst()), Shape.OPERATION);
     Shape shape = symbol.matches("[-+]") ? Shape.SUM : symbol.matches("[*/%]") ? Shape.PRODUCT : Shape.OPERATION;
     String left = within(operands.getFirst(), shape == Shape.OPERATION ? Shape.ATOM : shape);
-    return new Piece(left + " " + symbol + " " + within(operands.getLast(), shape == Shape.SUM ? Shape.PRODUCT : Shape.ATOM), shape);
+    return new Piece(
+        left + " " + symbol + " " + within(operands.getLast(), shape == Shape.SUM ? Shape.PRODUCT : Shape.ATOM), shape);
   }
 
   private Piece quantified(Term value, String operator, Term array) {
-    return new Piece(atom(mixed(value, true)) + " " + operator + " (" + atom(mixed(array, true)) + ")", Shape.QUANTIFIED);
+    return new Piece(atom(mixed(value, true)) + " " + operator + " (" + atom(mixed(array, true)) + ")",
+        Shape.QUANTIFIED);
   }
 
   private Piece special(Applied special) {
     String name = special.name();
     if (Predicates.isComparison(name) || name.equals("is distinct from")) return operator(special, true);
-    if (name.startsWith("is ")) return new Piece(atom(special.argument(0)) + " " + name.toUpperCase(Locale.ROOT), Shape.OPERATION);
+    if (name.startsWith("is "))
+      return new Piece(atom(special.argument(0)) + " " + name.toUpperCase(Locale.ROOT), Shape.OPERATION);
     if (name.startsWith("field ")) {
       Term row = special.argument(0);
-      return new Piece("(" + text(row) + ")." + quotedIfNeeded(row.type().fields().get(Integer.parseInt(name.substring("field ".length()))).name()));
+      return new Piece("(" + text(row) + ")."
+          + quotedIfNeeded(row.type().fields().get(Integer.parseInt(name.substring("field ".length()))).name()));
     }
     return switch (name) {
-      case "not" -> special.argument(0) instanceof Applied member && member.form() == Applied.Form.MEMBER && !member.inputs().hasSubquery()
-          ? quantified(member.argument(0), "<> ALL", member.argument(1)) : new Piece("NOT " + within(special.argument(0), Shape.OPERATION), Shape.NOT);
+      case "not" -> special.argument(0) instanceof Applied member && member.form() == Applied.Form.MEMBER
+          && !member.inputs().hasSubquery()
+              ? quantified(member.argument(0), "<> ALL", member.argument(1))
+              : new Piece("NOT " + within(special.argument(0), Shape.OPERATION), Shape.NOT);
       case "array" -> new Piece(array(special));
-      case "subscript", "slice" -> new Piece((special.argument(0) instanceof Term.Variable column ? text(column) : "(" + text(special.argument(0)) + ")")
-          + special.arguments().stream().skip(1).map(each -> text(uncast(each))).collect(Collectors.joining(":", "[", "]")));
-      case "row", "greatest", "least" -> new Piece(name.toUpperCase(Locale.ROOT) + "(" + list(special.arguments()) + ")");
+      case "subscript", "slice" -> new Piece(
+          (special.argument(0) instanceof Term.Variable column ? text(column) : "(" + text(special.argument(0)) + ")")
+              + special.arguments().stream().skip(1).map(each -> text(uncast(each)))
+                  .collect(Collectors.joining(":", "[", "]")));
+      case "row", "greatest", "least" ->
+        new Piece(name.toUpperCase(Locale.ROOT) + "(" + list(special.arguments()) + ")");
       case "pg_typeof" -> new Piece(name + "(" + list(special.arguments()) + ")");
       default -> throw SqlError.unsupported("the text of " + name);
     };
@@ -188,7 +219,9 @@ final class TermText {
     List<Term> items = array.arguments();
     if (items.isEmpty()) return "ARRAY[]::" + array.type().declaration();
     // IN on a varchar casts the whole array, and reading the stored text has moved that cast to the items.
-    if (items.stream().allMatch(item -> isCast(item) && item.type().is(PgType.TEXT) && operandOf(item) instanceof Term.Constant(ColumnType type, _) && type.is(PgType.VARCHAR)))
+    if (items.stream()
+        .allMatch(item -> isCast(item) && item.type().is(PgType.TEXT)
+            && operandOf(item) instanceof Term.Constant(ColumnType type, _) && type.is(PgType.VARCHAR)))
       return cast("ARRAY[" + list(items.stream().map(TermText::operandOf).toList()) + "]", array.type());
     return "ARRAY[" + list(items) + "]";
   }
@@ -198,7 +231,8 @@ final class TermText {
     bound.put(let.argument(0), value);
     UnaryOperator<Term> compared = comparison -> mixed(((Applied) comparison).argument(1), true);
     return switch (let.name()) {
-      case "case" -> branches(" " + text(value), (Applied) let.argument(2), comparison -> uncast(compared.apply(comparison)));
+      case "case" ->
+        branches(" " + text(value), (Applied) let.argument(2), comparison -> uncast(compared.apply(comparison)));
       case "nullif" -> new Piece("NULLIF(" + list(List.of(value, compared.apply(operandOf(let.argument(2))))) + ")");
       default -> piece(let.argument(2));
     };
@@ -207,8 +241,10 @@ final class TermText {
   private Piece branches(String operand, Applied choice, UnaryOperator<Term> when) {
     StringBuilder lines = new StringBuilder(operand);
     for (int i = 1; i < choice.arguments().size(); i += 2)
-      lines.append(BREAK + "WHEN ").append(text(when.apply(choice.argument(i - 1)))).append(" THEN ").append(text(choice.argument(i)));
-    return new Piece(BREAK + "CASE" + indented(lines + BREAK + "ELSE " + text(choice.arguments().getLast()), CASE_INDENT) + BREAK + "END");
+      lines.append(BREAK + "WHEN ").append(text(when.apply(choice.argument(i - 1)))).append(" THEN ")
+          .append(text(choice.argument(i)));
+    return new Piece(BREAK + "CASE"
+        + indented(lines + BREAK + "ELSE " + text(choice.arguments().getLast()), CASE_INDENT) + BREAK + "END");
   }
 
   private String keyword(Applied keyword) {
@@ -218,27 +254,33 @@ final class TermText {
       case "substring" -> "SUBSTRING(" + separated(arguments, " FROM ", " FOR ") + ")";
       case "btrim", "ltrim", "rtrim" -> {
         List<Term> written = written((Applied) keyword.argument(0));
-        yield "TRIM(" + TRIMS.get(keyword.name()) + (written.size() == 1 ? "FROM " : "") + separated(written.reversed(), " FROM ") + ")";
+        yield "TRIM(" + TRIMS.get(keyword.name()) + (written.size() == 1 ? "FROM " : "")
+            + separated(written.reversed(), " FROM ") + ")";
       }
-      default -> keyword.name().toUpperCase(Locale.ROOT) + (keyword.type().modifier() < 0 ? "" : "(" + keyword.type().modifier() + ")");
+      default -> keyword.name().toUpperCase(Locale.ROOT)
+          + (keyword.type().modifier() < 0 ? "" : "(" + keyword.type().modifier() + ")");
     };
   }
 
   private String separated(List<Term> terms, String... separators) {
-    return IntStream.range(0, terms.size()).mapToObj(i -> (i == 0 ? "" : separators[i - 1]) + text(uncast(terms.get(i)))).collect(Collectors.joining());
+    return IntStream.range(0, terms.size())
+        .mapToObj(i -> (i == 0 ? "" : separators[i - 1]) + text(uncast(terms.get(i)))).collect(Collectors.joining());
   }
 
   private Piece call(Applied call) {
     if (Overloads.isOperator(call.name())) return operator(call, false);
     List<Term> arguments = call.arguments();
-    List<String> words = arguments.stream().map(each -> each instanceof Term.Constant(_, String word) ? word : "").toList();
+    List<String> words = arguments.stream().map(each -> each instanceof Term.Constant(_, String word) ? word : "")
+        .toList();
     return new Piece(switch (call.name()) {
       case "position" -> "POSITION((" + separated(arguments.reversed(), ") IN (") + "))";
       case "overlay" -> "OVERLAY(" + separated(arguments, " PLACING ", " FROM ", " FOR ") + ")";
       case "overlaps" -> "((" + separated(arguments, ", ", ") OVERLAPS (", ", ") + "))";
-      case String name when name.equals("extract") && words.getFirst().matches("\\w+") -> "EXTRACT(" + words.getFirst() + " FROM " + text(uncast(arguments.getLast())) + ")";
+      case String name when name.equals("extract") && words.getFirst().matches("\\w+") ->
+        "EXTRACT(" + words.getFirst() + " FROM " + text(uncast(arguments.getLast())) + ")";
       case String name when name.equals("interval_literal") && (words.get(1) + words.get(2)).matches("\\w+") ->
-        literal(words.getFirst()) + "::interval " + words.stream().skip(1).distinct().collect(Collectors.joining(" to "));
+        literal(words.getFirst()) + "::interval "
+            + words.stream().skip(1).distinct().collect(Collectors.joining(" to "));
       default -> schemaOf(call.name()) + quotedIfNeeded(call.name()) + "(" + arguments(call) + ")";
     });
   }
@@ -247,7 +289,8 @@ final class TermText {
   private String schemaOf(String function) {
     if (reader == null || !function.startsWith("uuid_")) return "";
     return reader.catalog().all(ExtensionDefinition.class).stream()
-        .filter(each -> each.name().equals("uuid-ossp") && !reader.context().settings().searchPath().contains(each.schema()))
+        .filter(each -> each.name().equals("uuid-ossp")
+            && !reader.context().settings().searchPath().contains(each.schema()))
         .map(each -> quotedIfNeeded(each.schema()) + ".").findAny().orElse("");
   }
 
@@ -258,7 +301,9 @@ final class TermText {
     StringJoiner all = new StringJoiner(", ");
     for (int i = 0; i < written.size(); i++) {
       boolean takesAny = parameters.get(Math.min(i, parameters.size() - 1)).type().is(PgType.ANY);
-      all.add(takesAny && written.get(i) instanceof Term.Constant(ColumnType type, String text) && type.is(PgType.TEXT) ? literal(text) : text(written.get(i)));
+      all.add(takesAny && written.get(i) instanceof Term.Constant(ColumnType type, String text) && type.is(PgType.TEXT)
+          ? literal(text)
+          : text(written.get(i)));
     }
     return all.toString();
   }
@@ -268,7 +313,9 @@ final class TermText {
     List<SqlFunction.Parameter> parameters = call.function().parameters();
     int count = call.arguments().size();
     while (count > 0 && count <= parameters.size() && parameters.get(count - 1).byDefault() instanceof String text
-        && call.argument(count - 1) instanceof Term.Constant(ColumnType type, Object value) && TextForm.read(type, text, ZoneOffset.UTC).equals(value)) count--;
+        && call.argument(count - 1) instanceof Term.Constant(ColumnType type, Object value)
+        && TextForm.read(type, text, ZoneOffset.UTC).equals(value))
+      count--;
     return call.arguments().subList(0, count);
   }
 }

@@ -65,7 +65,8 @@ final class CatalogChange {
     ObjectTraits traits = firstFormat ? ObjectTraits.NONE : ObjectTraits.NONE.withOwner(scope.context().user());
     if (object instanceof Relation) {
       String kind = object instanceof SequenceDefinition ? "sequence" : "table";
-      traits = traits.withGrants(catalog().traits(DatabaseDefinition.ONLY.oid()).forNew(kind).with(catalog().traits(schema(object.schema()).oid()).forNew(kind)));
+      traits = traits.withGrants(catalog().traits(DatabaseDefinition.ONLY.oid()).forNew(kind)
+          .with(catalog().traits(schema(object.schema()).oid()).forNew(kind)));
     } else if (!scope.rights().has(Privilege.CREATE, DatabaseDefinition.ONLY.oid())) {
       throw SqlState.INSUFFICIENT_PRIVILEGE.error("permission denied for database " + SessionSettings.DATABASE);
     }
@@ -75,7 +76,9 @@ final class CatalogChange {
   void put(CatalogObject object) { put(object, catalog().traits(object.oid())); }
 
   /** @param oid may be that of a table's part */
-  void alterTraits(long oid, UnaryOperator<ObjectTraits> change) { put(catalog().holder(oid), change.apply(catalog().traits(oid))); }
+  void alterTraits(long oid, UnaryOperator<ObjectTraits> change) {
+    put(catalog().holder(oid), change.apply(catalog().traits(oid)));
+  }
 
   private void put(CatalogObject object, ObjectTraits traits) {
     scope.check();
@@ -104,14 +107,17 @@ final class CatalogChange {
     if (!scope.rights().mayChange(catalog().holder(oid).oid())) throw notOwner(catalog().holder(oid));
   }
 
-  static SqlError notOwner(CatalogObject object) { return SqlState.INSUFFICIENT_PRIVILEGE.error("must be owner of " + object.kind() + " " + object.name()); }
+  static SqlError notOwner(CatalogObject object) {
+    return SqlState.INSUFFICIENT_PRIVILEGE.error("must be owner of " + object.kind() + " " + object.name());
+  }
 
   SchemaDefinition schema(String name) { return schema(name, false); }
 
   /** Null if it is absent and may be. */
   SchemaDefinition schema(String name, boolean ifExists) {
     if (ObjectNames.isSystemSchema(name)) throw ObjectNames.ofTheSystem();
-    if (!catalog().hasSchema(name)) failUnless(ifExists, SqlState.INVALID_SCHEMA_NAME, "schema \"" + name + "\" does not exist");
+    if (!catalog().hasSchema(name))
+      failUnless(ifExists, SqlState.INVALID_SCHEMA_NAME, "schema \"" + name + "\" does not exist");
     return catalog().schema(name);
   }
 
@@ -122,11 +128,14 @@ final class CatalogChange {
   }
 
   static TableConstraint constraint(TableDefinition table, String name) {
-    if (table.constraint(name) == null) throw SqlState.UNDEFINED_OBJECT.error(describe("constraint", name, table) + " does not exist");
+    if (table.constraint(name) == null)
+      throw SqlState.UNDEFINED_OBJECT.error(describe("constraint", name, table) + " does not exist");
     return table.constraint(name);
   }
 
-  static String describe(String kind, String part, Relation relation) { return kind + " \"" + part + "\" of relation \"" + relation.name() + "\""; }
+  static String describe(String kind, String part, Relation relation) {
+    return kind + " \"" + part + "\" of relation \"" + relation.name() + "\"";
+  }
 
   /** Gives new tables and indexes their keys, and checks the rows against new constraints. */
   void settle() {
@@ -140,7 +149,8 @@ final class CatalogChange {
   void finish() {
     settle();
     if (!changed.isEmpty()) {
-      scope.use(firstFormat ? SchemaStatements.load(FirstFormatWriter.write(old, catalog(), changed), scope.context(), scope.engine())
+      scope.use(firstFormat
+          ? SchemaStatements.load(FirstFormatWriter.write(old, catalog(), changed), scope.context(), scope.engine())
           : CatalogCodec.write(old, catalog(), changed));
     }
     for (SqlError notice : notices) {

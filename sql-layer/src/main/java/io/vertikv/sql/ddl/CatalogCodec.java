@@ -50,8 +50,10 @@ final class CatalogCodec {
   /** @param changed the OIDs of the objects that differ from those of the old catalog */
   static SqlCatalog write(SqlCatalog old, SqlCatalog catalog, Set<Long> changed) {
     if (old.stored().isReleasedFormat())
-      return catalog.storedAs(StoredCatalog.of(catalog.all(CatalogObject.class).stream().map(object -> entry(catalog, object)).toList()));
-    return catalog.storedAs(old.stored().with(changed.stream().map(old::object).filter(Objects::nonNull).map(CatalogCodec::place).toList(),
+      return catalog.storedAs(
+          StoredCatalog.of(catalog.all(CatalogObject.class).stream().map(object -> entry(catalog, object)).toList()));
+    return catalog.storedAs(old.stored().with(
+        changed.stream().map(old::object).filter(Objects::nonNull).map(CatalogCodec::place).toList(),
         changed.stream().map(catalog::object).filter(Objects::nonNull).map(object -> entry(catalog, object)).toList()));
   }
 
@@ -68,22 +70,29 @@ final class CatalogCodec {
     ObjectTraits traits = catalog.traits(object.oid());
     Out out = new Out().add(object.oid(), traits.owner());
     write(out, traits.grants());
-    out.map(traits.defaults(), grants -> write(out, grants)).map(traits.comments(), out::add).add(traits.skipsForeignKeys());
+    out.map(traits.defaults(), grants -> write(out, grants)).map(traits.comments(), out::add)
+        .add(traits.skipsForeignKeys());
     switch (object) {
       case DatabaseDefinition _, SchemaDefinition _ -> {}
       case ExtensionDefinition extension -> out.add(extension.version());
       case SequenceDefinition(_, _, PgType type, StoredCounters.Counter counter, long table, int column) ->
-        out.add(type.oid(), counter.start(), counter.step(), counter.min(), counter.max(), counter.cycles(), counter.block(), table, column);
+        out.add(type.oid(), counter.start(), counter.step(), counter.min(), counter.max(), counter.cycles(),
+            counter.block(), table, column);
       case TableDefinition table -> out.list(table.columns(), column -> write(out, column))
-          .list(table.indexes(), index -> out.add(index.oid(), index.name(), index.layout().id(), index.hidden(), index.method()).list(index.operatorClasses()))
+          .list(table.indexes(),
+              index -> out.add(index.oid(), index.name(), index.layout().id(), index.hidden(), index.method())
+                  .list(index.operatorClasses()))
           .list(table.constraints(), constraint -> write(out, constraint));
       case ViewDefinition view -> out.list(view.columns(), column -> write(out, column)).add(view.query())
-          .list(view.uses(), use -> out.list(use.written()).add(use.oid()).map(use.columns(), out::add).list(new TreeSet<>(use.used())));
+          .list(view.uses(), use -> out.list(use.written()).add(use.oid()).map(use.columns(), out::add)
+              .list(new TreeSet<>(use.used())));
     }
     CatalogEntry entry = new CatalogEntry(place(object), Tuple.of(out.fields.toArray()).pack(),
-        object instanceof SequenceDefinition sequence ? sequence.counter().id() : 0, object instanceof TableDefinition table ? table.layout() : null);
+        object instanceof SequenceDefinition sequence ? sequence.counter().id() : 0,
+        object instanceof TableDefinition table ? table.layout() : null);
     // An entry that cannot be read would stop SQL everywhere.
-    if (!read(entry).equals(Map.entry(object, traits))) throw new IllegalStateException(entry.place() + " is not read as it was written");
+    if (!read(entry).equals(Map.entry(object, traits)))
+      throw new IllegalStateException(entry.place() + " is not read as it was written");
     return entry;
   }
 
@@ -92,18 +101,23 @@ final class CatalogCodec {
     String schema = entry.place().schema();
     String name = entry.place().name();
     long oid = in.number();
-    ObjectTraits traits = new ObjectTraits(in.text(), grants(in), in.map(in::text, () -> grants(in)), in.map(in::number, in::text), in.truth());
+    ObjectTraits traits = new ObjectTraits(in.text(), grants(in), in.map(in::text, () -> grants(in)),
+        in.map(in::number, in::text), in.truth());
     CatalogObject object = switch (entry.place().kind()) {
       case DATABASE -> DatabaseDefinition.ONLY;
       case SCHEMA -> new SchemaDefinition(oid, schema);
       case EXTENSION -> new ExtensionDefinition(oid, schema, name, in.text());
       case SEQUENCE -> new SequenceDefinition(oid, schema, ColumnType.ofOid(in.small()).element(),
-          new StoredCounters.Counter(entry.id(), name, in.number(), in.number(), in.number(), in.number(), in.truth(), in.number()), in.number(), in.small());
+          new StoredCounters.Counter(entry.id(), name, in.number(), in.number(), in.number(), in.number(), in.truth(),
+              in.number()),
+          in.number(), in.small());
       case TABLE -> new TableDefinition(oid, schema, name, in.list(() -> column(in)),
-          in.list(() -> new IndexDefinition(in.number(), in.text(), layout(entry.layout(), in.number()), in.truth(), in.text(), in.list(in::text))),
+          in.list(() -> new IndexDefinition(in.number(), in.text(), layout(entry.layout(), in.number()), in.truth(),
+              in.text(), in.list(in::text))),
           in.list(() -> constraint(in)), entry.layout());
       case VIEW -> new ViewDefinition(oid, schema, name, in.list(() -> column(in)), in.text(),
-          in.list(() -> new ViewDefinition.Use(in.list(in::text), in.number(), in.map(in::small, in::text), new TreeSet<>(in.list(in::small)))));
+          in.list(() -> new ViewDefinition.Use(in.list(in::text), in.number(), in.map(in::small, in::text),
+              new TreeSet<>(in.list(in::small)))));
       case INDEX, UNIQUE_CONSTRAINT, CONSTRAINT -> throw malformed();
     };
     if (in.position != in.fields.size()) throw malformed();
@@ -112,28 +126,39 @@ final class CatalogCodec {
 
   private static SqlError malformed() { return SqlState.DATA_CORRUPTED.error("an entry of the catalog is malformed"); }
 
-  static IndexLayout layout(TableLayout table, long id) { return table.all().stream().filter(index -> index.id() == id).findAny().orElseThrow(CatalogCodec::malformed); }
+  static IndexLayout layout(TableLayout table, long id) {
+    return table.all().stream().filter(index -> index.id() == id).findAny().orElseThrow(CatalogCodec::malformed);
+  }
 
-  private static void write(Out out, ObjectGrants grants) { out.map(grants.said(), ofRole -> out.map(ofRole, out::add)); }
+  private static void write(Out out, ObjectGrants grants) {
+    out.map(grants.said(), ofRole -> out.map(ofRole, out::add));
+  }
 
-  private static ObjectGrants grants(In in) { return new ObjectGrants(in.map(in::text, () -> in.map(() -> Privilege.valueOf(in.text()), in::truth))); }
+  private static ObjectGrants grants(In in) {
+    return new ObjectGrants(in.map(in::text, () -> in.map(() -> Privilege.valueOf(in.text()), in::truth)));
+  }
 
   private static void write(Out out, ColumnDefinition column) {
-    out.add(column.number(), column.name(), column.type().oid(), column.type().modifier(), column.notNull(), column.generation(), column.expression(), column.sequence(),
+    out.add(column.number(), column.name(), column.type().oid(), column.type().modifier(), column.notNull(),
+        column.generation(), column.expression(), column.sequence(),
         column.options().onUpdate(), column.options().defaultOnNull(), column.options().invisible());
   }
 
   private static ColumnDefinition column(In in) {
-    return new ColumnDefinition(in.small(), in.text(), ColumnType.ofOid(in.small()).withModifier(in.small()), in.truth(),
-        ColumnDefinition.Generation.valueOf(in.text()), in.text(), in.number(), new ColumnDefinition.H2Options(in.text(), in.truth(), in.truth()));
+    return new ColumnDefinition(in.small(), in.text(), ColumnType.ofOid(in.small()).withModifier(in.small()),
+        in.truth(),
+        ColumnDefinition.Generation.valueOf(in.text()), in.text(), in.number(),
+        new ColumnDefinition.H2Options(in.text(), in.truth(), in.truth()));
   }
 
   private static void write(Out out, TableConstraint constraint) {
     switch (constraint) {
       case TableConstraint.Key key -> out.add("k", key.oid(), key.name(), key.index());
-      case TableConstraint.Check check -> out.add("c", check.oid(), check.name(), check.expression(), check.validated());
-      case TableConstraint.ForeignKey key -> out.add("f", key.oid(), key.name()).list(key.columns()).add(key.parent()).list(key.parentColumns())
-          .add(key.parentIndex(), key.onDelete(), key.onUpdate(), key.timing(), key.validated());
+      case TableConstraint.Check check ->
+        out.add("c", check.oid(), check.name(), check.expression(), check.validated());
+      case TableConstraint.ForeignKey key ->
+        out.add("f", key.oid(), key.name()).list(key.columns()).add(key.parent()).list(key.parentColumns())
+            .add(key.parentIndex(), key.onDelete(), key.onUpdate(), key.timing(), key.validated());
     }
   }
 
@@ -141,8 +166,10 @@ final class CatalogCodec {
     return switch (in.text()) {
       case "k" -> new TableConstraint.Key(in.number(), in.text(), in.number());
       case "c" -> new TableConstraint.Check(in.number(), in.text(), in.text(), in.truth());
-      case "f" -> new TableConstraint.ForeignKey(in.number(), in.text(), in.list(in::small), in.number(), in.list(in::small), in.number(),
-          TableConstraint.Action.valueOf(in.text()), TableConstraint.Action.valueOf(in.text()), TableConstraint.Timing.valueOf(in.text()), in.truth());
+      case "f" -> new TableConstraint.ForeignKey(in.number(), in.text(), in.list(in::small), in.number(),
+          in.list(in::small), in.number(),
+          TableConstraint.Action.valueOf(in.text()), TableConstraint.Action.valueOf(in.text()),
+          TableConstraint.Timing.valueOf(in.text()), in.truth());
       default -> throw malformed();
     };
   }

@@ -43,7 +43,8 @@ final class CommentStatement {
   /** H2 does not name the table. */
   private static long constraint(CatalogChange change, TokenReader in) {
     List<String> name = in.nameParts();
-    TableDefinition table = in.skip("on") ? ObjectNames.table(change, in.nameParts())
+    TableDefinition table = in.skip("on")
+        ? ObjectNames.table(change, in.nameParts())
         : ObjectNames.withConstraint(change.catalog(), ObjectNames.schemaFor(change, name), name.getLast());
     if (table == null) throw in.unexpected();
     return CatalogChange.constraint(table, name.getLast()).oid();

@@ -33,7 +33,9 @@ final class Drops {
     cascades = cascades(in);
   }
 
-  static boolean cascades(TokenReader in) { return !in.skip("restrict") && (in.skip("cascade", "constraints") || in.skip("cascade")); }
+  static boolean cascades(TokenReader in) {
+    return !in.skip("restrict") && (in.skip("cascade", "constraints") || in.skip("cascade"));
+  }
 
   /** Reads what follows DROP and the kind. H2 also has IF EXISTS after the names. */
   static void run(CatalogChange change, String kind, TokenReader in) {
@@ -50,11 +52,14 @@ final class Drops {
 
   private long find(String kind, List<String> name, boolean ifExists) {
     if (kind.equals("schema") || kind.equals("extension")) {
-      CatalogObject found = kind.equals("schema") ? change.schema(name.getLast(), ifExists) : Extensions.find(change, name.getLast(), ifExists);
+      CatalogObject found = kind.equals("schema")
+          ? change.schema(name.getLast(), ifExists)
+          : Extensions.find(change, name.getLast(), ifExists);
       return found == null ? 0 : found.oid();
     }
     if (ObjectNames.lookUp(change, name, ifExists) != 0) return ObjectNames.find(change, kind, name, false);
-    change.failUnless(ifExists, kind.equals("index") ? SqlState.UNDEFINED_OBJECT : SqlState.UNDEFINED_TABLE, kind + " \"" + name.getLast() + "\" does not exist");
+    change.failUnless(ifExists, kind.equals("index") ? SqlState.UNDEFINED_OBJECT : SqlState.UNDEFINED_TABLE,
+        kind + " \"" + name.getLast() + "\" does not exist");
     return 0;
   }
 
@@ -63,7 +68,9 @@ final class Drops {
     if (named.contains(holder.oid())) return;
     String dependent = part + holder.kind() + " " + holder.name();
     if (!cascades) {
-      throw SqlState.DEPENDENT_OBJECTS_STILL_EXIST.error("cannot drop " + dropped + " because other objects depend on it\n" + dependent + " depends on " + dropped)
+      throw SqlState.DEPENDENT_OBJECTS_STILL_EXIST
+          .error(
+              "cannot drop " + dropped + " because other objects depend on it\n" + dependent + " depends on " + dropped)
           .with('H', "Use DROP ... CASCADE to drop the dependent objects too.");
     }
     change.requireOwner(holder.oid());
@@ -82,14 +89,19 @@ final class Drops {
     named.add(oid);
     String dropped = object.kind() + " " + object.name();
     if (object instanceof SchemaDefinition) {
-      dependents(catalog().all(CatalogObject.class).stream().filter(each -> each.oid() != oid && each.schema().equals(object.name())
-          && !(each instanceof SequenceDefinition sequence && sequence.table() != 0)).toList(), dropped);
+      dependents(catalog().all(CatalogObject.class).stream()
+          .filter(each -> each.oid() != oid && each.schema().equals(object.name())
+              && !(each instanceof SequenceDefinition sequence && sequence.table() != 0))
+          .toList(), dropped);
     }
-    if (object instanceof SequenceDefinition sequence && !named.contains(sequence.table()) && SequenceStatements.isIdentity(catalog(), sequence))
-      throw SqlState.DEPENDENT_OBJECTS_STILL_EXIST.error("cannot drop " + dropped + " because an identity column requires it");
+    if (object instanceof SequenceDefinition sequence && !named.contains(sequence.table())
+        && SequenceStatements.isIdentity(catalog(), sequence))
+      throw SqlState.DEPENDENT_OBJECTS_STILL_EXIST
+          .error("cannot drop " + dropped + " because an identity column requires it");
     if (object instanceof Relation relation) {
       dependents(viewsOf(catalog(), oid, 0), dropped);
-      for (TableDefinition table : catalog().all(TableDefinition.class, each -> !named.contains(each.oid()))) expressions(table, relation, dropped);
+      for (TableDefinition table : catalog().all(TableDefinition.class, each -> !named.contains(each.oid())))
+        expressions(table, relation, dropped);
     }
     if (object instanceof TableDefinition table) {
       ExistingRows.requireNoDeferredChecks(change.scope(), table, "DROP TABLE");
@@ -102,7 +114,9 @@ final class Drops {
   /** @param column a number; 0 for any use of the relation */
   static List<ViewDefinition> viewsOf(SqlCatalog catalog, long relation, int column) {
     return catalog.all(ViewDefinition.class).stream()
-        .filter(view -> view.uses().stream().anyMatch(use -> use.oid() == relation && (column == 0 || use.used().contains(column)))).toList();
+        .filter(view -> view.uses().stream()
+            .anyMatch(use -> use.oid() == relation && (column == 0 || use.used().contains(column))))
+        .toList();
   }
 
   private void dependents(List<? extends CatalogObject> objects, String dropped) {
@@ -120,12 +134,15 @@ final class Drops {
       change.put(change.table(table.oid()).with(column.withGeneration(ColumnDefinition.Generation.NONE, 0)));
     }
     for (ColumnDefinition column : change.table(table.oid()).columns()) {
-      if (!StoredExpressions.usesRelation(change.scope(), table, column.options().onUpdate(), column.type(), used)) continue;
+      if (!StoredExpressions.usesRelation(change.scope(), table, column.options().onUpdate(), column.type(), used))
+        continue;
       allow(table, "ON UPDATE for column " + column.name() + " of ", dropped);
       change.put(change.table(table.oid()).with(column.withOnUpdate(null)));
     }
     for (TableConstraint each : table.constraints()) {
-      if (!(each instanceof TableConstraint.Check check) || !StoredExpressions.usesRelation(change.scope(), table, check.expression(), PgType.BOOL.single(), used)) continue;
+      if (!(each instanceof TableConstraint.Check check)
+          || !StoredExpressions.usesRelation(change.scope(), table, check.expression(), PgType.BOOL.single(), used))
+        continue;
       allow(table, "constraint " + check.name() + " on ", dropped);
       part(check.oid());
     }
@@ -147,7 +164,8 @@ final class Drops {
   private void index(TableDefinition table, IndexDefinition index) {
     if (table.keyOf(index) != null) {
       throw SqlState.DEPENDENT_OBJECTS_STILL_EXIST
-          .error("cannot drop index " + index.name() + " because constraint " + table.keyOf(index).name() + " on table " + table.name() + " requires it");
+          .error("cannot drop index " + index.name() + " because constraint " + table.keyOf(index).name() + " on table "
+              + table.name() + " requires it");
     }
     foreignKeys(table.oid(), key -> key.parentIndex() == index.oid(), "index " + index.name());
     part(index.oid());
@@ -158,7 +176,8 @@ final class Drops {
     if (!(constraint instanceof TableConstraint.Key key)) return;
     SqlCatalog.TableIndex of = catalog().index(key.index());
     // A key of format 1 may use an index that is not its own.
-    if (of.index().name().equals(key.name()) || (of.index().isPrimary() && of.table().keyOf(of.index()) == null)) index(of.table(), of.index());
+    if (of.index().name().equals(key.name()) || (of.index().isPrimary() && of.table().keyOf(of.index()) == null))
+      index(of.table(), of.index());
     else FirstFormatWriter.require(!change.writesFirstFormat(), "dropping a constraint that shares an index");
   }
 
@@ -168,25 +187,30 @@ final class Drops {
     String dropped = "column " + column.name() + " of table " + table.name();
     dependents(viewsOf(catalog(), oid, number), dropped);
     for (ColumnDefinition other : table.columns()) {
-      if (!StoredExpressions.usesColumn(change.scope(), table, other.expression(), other.type(), column.name())) continue;
+      if (!StoredExpressions.usesColumn(change.scope(), table, other.expression(), other.type(), column.name()))
+        continue;
       allow(table, "column " + other.name() + " of ", dropped);
       column(change.table(oid), other);
     }
-    for (TableConstraint constraint : change.table(oid).constraints()) if (uses(table, constraint, column)) part(constraint.oid());
+    for (TableConstraint constraint : change.table(oid).constraints())
+      if (uses(table, constraint, column)) part(constraint.oid());
     foreignKeys(oid, key -> key.parentColumns().contains(number), dropped);
     for (IndexDefinition index : change.table(oid).indexes()) if (index.columns().contains(number)) part(index.oid());
     change.put(change.table(oid).with(column.withGeneration(ColumnDefinition.Generation.NONE, 0)));
-    for (SequenceDefinition sequence : catalog().sequencesOf(oid)) if (sequence.column() == number) object(sequence.oid());
+    for (SequenceDefinition sequence : catalog().sequencesOf(oid))
+      if (sequence.column() == number) object(sequence.oid());
     change.alterTraits(oid, traits -> traits.withComment(number, null));
     TableDefinition rest = change.table(oid);
-    change.put(rest.withColumns(rest.columns().stream().filter(each -> each.number() != number).toList(), rest.layout().missing()));
+    change.put(rest.withColumns(rest.columns().stream().filter(each -> each.number() != number).toList(),
+        rest.layout().missing()));
   }
 
   private boolean uses(TableDefinition table, TableConstraint constraint, ColumnDefinition column) {
     return switch (constraint) {
       case TableConstraint.Key key -> table.index(key.index()).columns().contains(column.number());
       case TableConstraint.ForeignKey key -> key.columns().contains(column.number());
-      case TableConstraint.Check check -> StoredExpressions.usesColumn(change.scope(), table, check.expression(), PgType.BOOL.single(), column.name());
+      case TableConstraint.Check check ->
+        StoredExpressions.usesColumn(change.scope(), table, check.expression(), PgType.BOOL.single(), column.name());
     };
   }
 }

@@ -19,8 +19,11 @@ final class Extensions {
     List<String> place = in.skip("schema") ? List.of(in.name(), name) : List.of(name);
     SchemaStatements.refuse(in, "version");
     in.skip("cascade");
-    if (name.equals(ALWAYS_THERE) || named(change, name) != null) change.failUnless(ifNotExists, SqlState.DUPLICATE_OBJECT, "extension \"" + name + "\" already exists");
-    else if (ExtensionDefinition.VERSIONS.containsKey(name)) change.create(new ExtensionDefinition(change.newOid(), ObjectNames.schemaFor(change, place), name, ExtensionDefinition.VERSIONS.get(name)));
+    if (name.equals(ALWAYS_THERE) || named(change, name) != null)
+      change.failUnless(ifNotExists, SqlState.DUPLICATE_OBJECT, "extension \"" + name + "\" already exists");
+    else if (ExtensionDefinition.VERSIONS.containsKey(name))
+      change.create(new ExtensionDefinition(change.newOid(), ObjectNames.schemaFor(change, place), name,
+          ExtensionDefinition.VERSIONS.get(name)));
     else throw SqlError.unsupported("the extension " + name);
   }
 
@@ -28,11 +31,13 @@ final class Extensions {
   static ExtensionDefinition find(CatalogChange change, String name, boolean ifExists) {
     if (name.equals(ALWAYS_THERE)) throw SqlError.unsupported("a change of " + name);
     ExtensionDefinition found = named(change, name);
-    if (found == null) change.failUnless(ifExists, SqlState.UNDEFINED_OBJECT, "extension \"" + name + "\" does not exist");
+    if (found == null)
+      change.failUnless(ifExists, SqlState.UNDEFINED_OBJECT, "extension \"" + name + "\" does not exist");
     return found;
   }
 
   private static ExtensionDefinition named(CatalogChange change, String name) {
-    return change.catalog().all(ExtensionDefinition.class).stream().filter(each -> each.name().equals(name)).findAny().orElse(null);
+    return change.catalog().all(ExtensionDefinition.class).stream().filter(each -> each.name().equals(name)).findAny()
+        .orElse(null);
   }
 }

@@ -43,7 +43,8 @@ import org.slf4j.LoggerFactory;
  */
 final class FirstFormatReader {
   private static final Logger LOG = LoggerFactory.getLogger(FirstFormatReader.class);
-  private static final Set<String> AFTER_TYPE = Set.of("invisible", "generated", "default", "on", "selectivity", "comment", "not");
+  private static final Set<String> AFTER_TYPE = Set.of("invisible", "generated", "default", "on", "selectivity",
+      "comment", "not");
 
   private final StoredCatalog stored;
   private final Map<CatalogEntry.Place, CatalogObject> objects = new TreeMap<>();
@@ -59,9 +60,11 @@ final class FirstFormatReader {
     this.stored = stored;
     for (CatalogObject given : SqlCatalog.EMPTY.all(CatalogObject.class)) objects.put(CatalogCodec.place(given), given);
     for (CatalogEntry entry : stored.entries())
-      if (entry.layout() != null || entry.place().kind() == CatalogEntry.Kind.VIEW) taken.add(List.of(entry.place().schema(), entry.place().name()));
+      if (entry.layout() != null || entry.place().kind() == CatalogEntry.Kind.VIEW)
+        taken.add(List.of(entry.place().schema(), entry.place().name()));
     for (CatalogEntry entry : stored.entries()) {
-      String[] parts = ((String) entry.definition()).split(" AS\n", entry.place().kind() == CatalogEntry.Kind.VIEW ? 2 : 1);
+      String[] parts = ((String) entry.definition()).split(" AS\n",
+          entry.place().kind() == CatalogEntry.Kind.VIEW ? 2 : 1);
       TokenReader in = new TokenReader(SqlLexer.tokens(parts[0]));
       CatalogObject object = switch (entry.place().kind()) {
         case SCHEMA -> new SchemaDefinition(oid, entry.place().schema());
@@ -79,12 +82,15 @@ final class FirstFormatReader {
   }
 
   /** An object's own entry, and then those of its parts. */
-  List<CatalogEntry> entriesOf(long object) { return sources.getOrDefault(object, List.of()); }
+  List<CatalogEntry> entriesOf(long object) {
+    return sources.getOrDefault(object, List.of());
+  }
 
   SqlCatalog catalog(SqlContext context, SqlEngine engine) {
     Map<CatalogObject, ObjectTraits> all = new HashMap<>();
     for (CatalogObject object : objects.values()) all.put(object, traits.getOrDefault(object.oid(), ObjectTraits.NONE));
-    StatementScope scope = new StatementScope(context, engine, SqlCatalog.of(all, stored), null, context.clock().instant());
+    StatementScope scope = new StatementScope(context, engine, SqlCatalog.of(all, stored), null,
+        context.clock().instant());
     Set<Long> done = new HashSet<>();
     for (ViewDefinition view : scope.catalog().all(ViewDefinition.class)) analyse(scope, view, done);
     return scope.catalog();
@@ -96,19 +102,25 @@ final class FirstFormatReader {
     List<ViewDefinition.Use> named = new ArrayList<>();
     ViewDefinition analysed;
     try {
-    List<SqlToken> query = H2Syntax.unambiguous(SqlLexer.tokens(view.query()));
-    Tokens.visit(query, (list, at) -> {
-      Relation used = Tokens.has(list, at + 1, ".") ? scope.catalog().relation(list.get(at).text(), Tokens.at(list, at + 2).text()) : null;
-      if (used == null) return;
-      if (used instanceof ViewDefinition inner) analyse(scope, inner, done);
-      Map<Integer, String> columns = used.columns().stream().collect(Collectors.toMap(ColumnDefinition::number, ColumnDefinition::name));
-      named.add(new ViewDefinition.Use(List.of(used.schema(), used.name()), used.oid(), columns, columns.keySet()));
-    });
-      analysed = ViewStatements.define(scope, view.oid(), view.schema(), view.name(), StoredExpressions.columnNames(view), query, true);
+      List<SqlToken> query = H2Syntax.unambiguous(SqlLexer.tokens(view.query()));
+      Tokens.visit(query, (list, at) -> {
+        Relation used = Tokens.has(list, at + 1, ".")
+            ? scope.catalog().relation(list.get(at).text(), Tokens.at(list, at + 2).text())
+            : null;
+        if (used == null) return;
+        if (used instanceof ViewDefinition inner) analyse(scope, inner, done);
+        Map<Integer, String> columns = used.columns().stream()
+            .collect(Collectors.toMap(ColumnDefinition::number, ColumnDefinition::name));
+        named.add(new ViewDefinition.Use(List.of(used.schema(), used.name()), used.oid(), columns, columns.keySet()));
+      });
+      analysed = ViewStatements.define(scope, view.oid(), view.schema(), view.name(),
+          StoredExpressions.columnNames(view), query, true);
     } catch (SqlError failure) {
       scope.check();
-      LOG.warn("the view {}.{} cannot be used, and must be dropped and created again: {}", view.schema(), view.name(), failure.getMessage());
-      analysed = new ViewDefinition(view.oid(), view.schema(), view.name(), view.columns(), view.query(), named.stream().distinct().toList());
+      LOG.warn("the view {}.{} cannot be used, and must be dropped and created again: {}", view.schema(), view.name(),
+          failure.getMessage());
+      analysed = new ViewDefinition(view.oid(), view.schema(), view.name(), view.columns(), view.query(),
+          named.stream().distinct().toList());
     }
     scope.use(scope.catalog().with(analysed, scope.catalog().traits(view.oid())));
   }
@@ -119,35 +131,44 @@ final class FirstFormatReader {
     return in.nameParts();
   }
 
-  private static CatalogEntry.Place place(CatalogEntry.Kind kind, List<String> name) { return new CatalogEntry.Place(kind, name.getFirst(), name.getLast()); }
+  private static CatalogEntry.Place place(CatalogEntry.Kind kind, List<String> name) {
+    return new CatalogEntry.Place(kind, name.getFirst(), name.getLast());
+  }
 
-  private TableDefinition tableAfter(String word, TokenReader in) { return (TableDefinition) objects.get(place(CatalogEntry.Kind.TABLE, nameAfter(word, in))); }
+  private TableDefinition tableAfter(String word, TokenReader in) {
+    return (TableDefinition) objects.get(place(CatalogEntry.Kind.TABLE, nameAfter(word, in)));
+  }
 
   private String freeName(CatalogEntry entry) {
     String name = entry.place().name();
-    for (int number = 1; !taken.add(List.of(entry.place().schema(), name)); number++) name = entry.place().name() + number;
+    for (int number = 1; !taken.add(List.of(entry.place().schema(), name)); number++)
+      name = entry.place().name() + number;
     return name;
   }
 
   private void comment(TokenReader in, long holder, long subject) {
-    if (in.skip("comment")) traits.put(holder, traits.getOrDefault(holder, ObjectTraits.NONE).withComment(subject, in.next().text()));
+    if (in.skip("comment"))
+      traits.put(holder, traits.getOrDefault(holder, ObjectTraits.NONE).withComment(subject, in.next().text()));
   }
 
   private SequenceDefinition sequence(CatalogEntry entry, TokenReader in) {
     nameAfter("sequence", in);
     // H2 also counts in numeric and floating types. These become bigint.
     if (!in.has("as", "smallint") && !in.has("as", "integer")) in.until("start");
-    return new SequenceOptions(new TokenReader(in.until("belongs_to_table"))).asStored(oid, entry.place().schema(), freeName(entry), entry.id());
+    return new SequenceOptions(new TokenReader(in.until("belongs_to_table"))).asStored(oid, entry.place().schema(),
+        freeName(entry), entry.id());
   }
 
   private TableDefinition table(CatalogEntry entry, TokenReader in) {
-    if (!in.skip("create", "memory") && !in.skip("create", "cached")) throw SqlError.unsupported("the stored definition of " + entry.place().name());
+    if (!in.skip("create", "memory") && !in.skip("create", "cached"))
+      throw SqlError.unsupported("the stored definition of " + entry.place().name());
     nameAfter("table", in);
     comment(in, oid, oid);
     List<List<SqlToken>> texts = Tokens.split(in.next(SqlToken::isGroup).inner(), ",");
     List<ColumnDefinition> columns = new ArrayList<>();
     for (int field : entry.layout().fields()) columns.add(column(field, texts.get(columns.size())));
-    return new TableDefinition(oid, entry.place().schema(), entry.place().name(), List.copyOf(columns), List.of(), List.of(), entry.layout());
+    return new TableDefinition(oid, entry.place().schema(), entry.place().name(), List.copyOf(columns), List.of(),
+        List.of(), entry.layout());
   }
 
   /** The clauses have a fixed order. They are taken from the end, so that the expression need not be parsed. */
@@ -161,15 +182,20 @@ final class FirstFormatReader {
     end = Math.min(Math.min(end, onNull), Math.min(comment, Tokens.find(tokens, 1, "selectivity")));
     int onUpdate = Math.min(end, Tokens.find(tokens, 1, "on", "update"));
     TokenReader in = new TokenReader(tokens.subList(0, onUpdate));
-    ColumnDefinition column = ColumnDefinition.of(number, in.name(), type(in)).withNotNull(notNull).withOptions(new ColumnDefinition.H2Options(
-        onUpdate == end ? null : Tokens.sql(H2Syntax.unambiguous(tokens.subList(onUpdate + 2, end))), onNull < tokens.size(), in.skip("invisible")));
+    ColumnDefinition column = ColumnDefinition.of(number, in.name(), type(in)).withNotNull(notNull)
+        .withOptions(new ColumnDefinition.H2Options(
+            onUpdate == end ? null : Tokens.sql(H2Syntax.unambiguous(tokens.subList(onUpdate + 2, end))),
+            onNull < tokens.size(), in.skip("invisible")));
     if (in.atEnd()) return column;
     if (in.skip("default")) return column.withExpression(Tokens.sql(H2Syntax.unambiguous(in.rest())));
     in.expect("generated");
     ColumnDefinition.Generation generation = ColumnClause.identityKind(in);
     in.expect("as");
-    if (!in.skip("identity")) return column.withGeneration(ColumnDefinition.Generation.STORED, 0).withExpression(Tokens.sql(H2Syntax.unambiguous(in.rest())));
-    CatalogObject sequence = objects.compute(place(CatalogEntry.Kind.SEQUENCE, nameAfter("sequence", new TokenReader(tokens))),
+    if (!in.skip("identity"))
+      return column.withGeneration(ColumnDefinition.Generation.STORED, 0)
+          .withExpression(Tokens.sql(H2Syntax.unambiguous(in.rest())));
+    CatalogObject sequence = objects.compute(
+        place(CatalogEntry.Kind.SEQUENCE, nameAfter("sequence", new TokenReader(tokens))),
         (_, free) -> ((SequenceDefinition) free).ownedBy(oid, number));
     return column.withGeneration(generation, sequence.oid());
   }
@@ -184,10 +210,17 @@ final class FirstFormatReader {
       case "json" -> ColumnType.EITHER_JSON;
       case "binary" -> PgType.BYTEA.single();
       case "decfloat" -> PgType.NUMERIC.single();
-      case "numeric", "decimal" -> PgType.NUMERIC.single().withModifier(((size < 0 ? Short.MAX_VALUE : (int) Math.min(size, Short.MAX_VALUE)) << Short.SIZE)
-          + (sizes.size() > 1 ? Math.min(Integer.parseInt(sizes.getLast().text()), Short.MAX_VALUE) : 0) + ColumnType.MODIFIER_OFFSET);
-      case "character" -> !Tokens.has(type, 1, "varying") ? PgType.BPCHAR.single().withModifier((int) Math.max(size, 1) + ColumnType.MODIFIER_OFFSET)
-          : size < 0 || size > StatementScope.VALUE_LENGTH_MAX ? PgType.TEXT.single() : PgType.VARCHAR.single().withModifier((int) size + ColumnType.MODIFIER_OFFSET);
+      case "numeric",
+          "decimal" ->
+        PgType.NUMERIC.single()
+            .withModifier(((size < 0 ? Short.MAX_VALUE : (int) Math.min(size, Short.MAX_VALUE)) << Short.SIZE)
+                + (sizes.size() > 1 ? Math.min(Integer.parseInt(sizes.getLast().text()), Short.MAX_VALUE) : 0)
+                + ColumnType.MODIFIER_OFFSET);
+      case "character" -> !Tokens.has(type, 1, "varying")
+          ? PgType.BPCHAR.single().withModifier((int) Math.max(size, 1) + ColumnType.MODIFIER_OFFSET)
+          : size < 0 || size > StatementScope.VALUE_LENGTH_MAX
+              ? PgType.TEXT.single()
+              : PgType.VARCHAR.single().withModifier((int) size + ColumnType.MODIFIER_OFFSET);
       case "time" -> PgType.TIME.single().withModifier(size == FirstFormatWriter.TIME_DIGITS ? -1 : (int) size);
       default -> TypeNames.read(new TokenReader(type));
     };
@@ -197,7 +230,8 @@ final class FirstFormatReader {
     TableDefinition table = tableAfter("on", in);
     comment(in, table.oid(), oid);
     indexOids.put(List.of(table.schema(), entry.place().name()), oid);
-    return table.with(new IndexDefinition(oid, freeName(entry), CatalogCodec.layout(table.layout(), entry.id()))).withLayout(table.layout());
+    return table.with(new IndexDefinition(oid, freeName(entry), CatalogCodec.layout(table.layout(), entry.id())))
+        .withLayout(table.layout());
   }
 
   private TableDefinition constraint(CatalogEntry entry, TokenReader in) {
@@ -205,7 +239,9 @@ final class FirstFormatReader {
     String name = entry.place().name();
     nameAfter("constraint", in);
     comment(in, table.oid(), oid);
-    if (in.skip("check")) return table.with(new TableConstraint.Check(oid, name, Tokens.sql(H2Syntax.unambiguous(in.next().inner())), true));
+    if (in.skip("check"))
+      return table
+          .with(new TableConstraint.Check(oid, name, Tokens.sql(H2Syntax.unambiguous(in.next().inner())), true));
     boolean primary = in.has("primary");
     while (!in.peek().isGroup()) in.next();
     List<Integer> columns = columns(table, in);
@@ -219,11 +255,13 @@ final class FirstFormatReader {
         if (primary && key.index() == index.oid() && key.oid() != oid) table = table.without(key.oid()).with(key);
       return table;
     }
-    if (own != null && !own.isUnique()) table = table.with(new IndexDefinition(own.oid(), own.name(), own.layout(), true));
+    if (own != null && !own.isUnique())
+      table = table.with(new IndexDefinition(own.oid(), own.name(), own.layout(), true));
     TableDefinition parent = tableAfter("references", in);
     List<Integer> referenced = columns(parent, in);
     ForeignKeyClause.Actions actions = ForeignKeyClause.actions(in);
-    return table.with(new TableConstraint.ForeignKey(oid, name, columns, parent.oid(), referenced, uniqueIndex(parent, referenced).oid(),
+    return table.with(new TableConstraint.ForeignKey(oid, name, columns, parent.oid(), referenced,
+        uniqueIndex(parent, referenced).oid(),
         actions.onDelete(), actions.onUpdate(), TableConstraint.Timing.NOT_DEFERRABLE, true));
   }
 
@@ -234,14 +272,16 @@ final class FirstFormatReader {
   }
 
   private static List<Integer> columns(TableDefinition table, TokenReader in) {
-    return Tokens.split(in.next().inner(), ",").stream().map(part -> CatalogChange.column(table, part.getFirst().text()).number()).toList();
+    return Tokens.split(in.next().inner(), ",").stream()
+        .map(part -> CatalogChange.column(table, part.getFirst().text()).number()).toList();
   }
 
   private ViewDefinition view(CatalogEntry entry, TokenReader in, String query) {
     nameAfter("view", in);
     comment(in, oid, oid);
     List<ColumnDefinition> columns = new ArrayList<>();
-    if (in.peek().isGroup()) for (String name : in.names()) columns.add(ColumnDefinition.of(columns.size() + 1, name, PgType.TEXT.single()));
+    if (in.peek().isGroup())
+      for (String name : in.names()) columns.add(ColumnDefinition.of(columns.size() + 1, name, PgType.TEXT.single()));
     return new ViewDefinition(oid, entry.place().schema(), entry.place().name(), columns, query, List.of());
   }
 }

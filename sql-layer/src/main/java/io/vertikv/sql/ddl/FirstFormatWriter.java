@@ -55,20 +55,24 @@ final class FirstFormatWriter {
     FirstFormatWriter writer = new FirstFormatWriter(old, catalog);
     for (CatalogObject object : catalog.all(CatalogObject.class)) {
       if (object instanceof ViewDefinition view && !changed.contains(view.oid())) writer.requireSameMeaning(view);
-      if (changed.contains(object.oid()) || (object instanceof TableDefinition table && writer.namesRenamed(table))) writer.add(object);
+      if (changed.contains(object.oid()) || (object instanceof TableDefinition table && writer.namesRenamed(table)))
+        writer.add(object);
       else writer.entries.addAll(writer.stored.entriesOf(object.oid()));
     }
     Set<List<String>> constraints = new HashSet<>();
     for (TableDefinition table : catalog.all(TableDefinition.class))
-      for (TableConstraint each : table.constraints()) require(constraints.add(List.of(table.schema(), each.name())), "a second constraint " + each.name());
+      for (TableConstraint each : table.constraints())
+        require(constraints.add(List.of(table.schema(), each.name())), "a second constraint " + each.name());
     StoredCatalog written = StoredCatalog.of(writer.entries);
     require(written.entries().size() == writer.entries.size(), "an index with the name of a foreign key's index");
     return written;
   }
 
   private boolean namesRenamed(TableDefinition table) {
-    return table.foreignKeys().stream().anyMatch(key -> !target(old, key).equals(target(catalog, key))) || table.columns().stream()
-        .anyMatch(column -> column.isIdentity() && !name(old.sequence(column.sequence())).equals(name(catalog.sequence(column.sequence()))));
+    return table.foreignKeys().stream().anyMatch(key -> !target(old, key).equals(target(catalog, key)))
+        || table.columns().stream()
+            .anyMatch(column -> column.isIdentity()
+                && !name(old.sequence(column.sequence())).equals(name(catalog.sequence(column.sequence()))));
   }
 
   static void require(boolean possible, String what) {
@@ -76,7 +80,8 @@ final class FirstFormatWriter {
   }
 
   static SqlError tooNew(String what) {
-    return SqlState.FEATURE_NOT_SUPPORTED.error(what + " needs cluster version " + StoredCatalog.SECOND_FORMAT_VERSION + ": finish the upgrade of all nodes first");
+    return SqlState.FEATURE_NOT_SUPPORTED.error(what + " needs cluster version " + StoredCatalog.SECOND_FORMAT_VERSION
+        + ": finish the upgrade of all nodes first");
   }
 
   /** H2 looks the names of a view's query up at each load. */
@@ -85,43 +90,64 @@ final class FirstFormatWriter {
       Relation before = old.relation(use.oid());
       Relation now = catalog.relation(use.oid());
       if (before == null || before.equals(now)) continue;
-      require(name(before).equals(name(now)) && Stream.concat(before.columns().stream(), now.columns().stream()).map(ColumnDefinition::name)
-          .noneMatch(column -> (before.positionOf(column) < 0 || now.positionOf(column) < 0) && view.query().contains(Tokens.quoted(column))),
+      require(
+          name(before).equals(name(now))
+              && Stream.concat(before.columns().stream(), now.columns().stream()).map(ColumnDefinition::name)
+                  .noneMatch(column -> (before.positionOf(column) < 0 || now.positionOf(column) < 0)
+                      && view.query().contains(Tokens.quoted(column))),
           "a change of a name that the view " + view.name() + " uses");
     }
   }
 
   private void add(CatalogObject object) {
     ObjectTraits traits = catalog.traits(object.oid());
-    require(traits.equals(new ObjectTraits(ObjectTraits.NONE.owner(), ObjectGrants.NONE, Map.of(), traits.comments(), false)), "OWNER TO, GRANT, REVOKE or DISABLE TRIGGER");
+    require(
+        traits
+            .equals(new ObjectTraits(ObjectTraits.NONE.owner(), ObjectGrants.NONE, Map.of(), traits.comments(), false)),
+        "OWNER TO, GRANT, REVOKE or DISABLE TRIGGER");
     require(object instanceof TableDefinition || traits.comments().isEmpty(), "a comment on a " + object.kind());
     if (object instanceof TableDefinition table) addTable(table);
     else if (object instanceof SequenceDefinition sequence) addSequence(sequence);
     else if (object instanceof SchemaDefinition)
-      entries.add(new CatalogEntry(CatalogCodec.place(object), "CREATE SCHEMA IF NOT EXISTS " + Tokens.quoted(object.name()), 0, null));
+      entries.add(new CatalogEntry(CatalogCodec.place(object),
+          "CREATE SCHEMA IF NOT EXISTS " + Tokens.quoted(object.name()), 0, null));
     else throw tooNew("a new or changed " + object.kind());
   }
 
   private void addSequence(SequenceDefinition sequence) {
     StoredCounters.Counter counter = sequence.counter();
-    require(sequence.table() == 0 || catalog.table(sequence.table()).column(sequence.column()).sequence() == sequence.oid(), "OWNED BY");
+    require(
+        sequence.table() == 0 || catalog.table(sequence.table()).column(sequence.column()).sequence() == sequence.oid(),
+        "OWNED BY");
     boolean hasCache = counter.block() != SequenceDefinition.BLOCK;
     long steps = Long.divideUnsigned(counter.max() - counter.min(), Math.abs(counter.step()));
     require(Long.compareUnsigned(hasCache ? counter.block() : 1, steps) <= 0, "a sequence of so few numbers");
-    entries.add(new CatalogEntry(CatalogCodec.place(sequence), "CREATE SEQUENCE " + name(sequence) + " AS " + sequence.type().sqlName() + " START WITH "
-        + counter.start() + " INCREMENT BY " + counter.step() + " MINVALUE " + counter.min() + " MAXVALUE " + counter.max()
-        + (counter.cycles() ? " CYCLE" : "") + (hasCache ? " CACHE " + counter.block() : "") + (sequence.table() == 0 ? "" : " BELONGS_TO_TABLE"), counter.id(), null));
+    entries.add(new CatalogEntry(CatalogCodec.place(sequence),
+        "CREATE SEQUENCE " + name(sequence) + " AS " + sequence.type().sqlName() + " START WITH "
+            + counter.start() + " INCREMENT BY " + counter.step() + " MINVALUE " + counter.min() + " MAXVALUE "
+            + counter.max()
+            + (counter.cycles() ? " CYCLE" : "") + (hasCache ? " CACHE " + counter.block() : "")
+            + (sequence.table() == 0 ? "" : " BELONGS_TO_TABLE"),
+        counter.id(), null));
   }
 
   private void addTable(TableDefinition table) {
     entries.add(new CatalogEntry(CatalogCodec.place(table),
-        "CREATE MEMORY TABLE " + name(table) + comment(table.oid(), 0) + list(table.columns().stream().map(column -> column(table, column))), 0, table.layout()));
+        "CREATE MEMORY TABLE " + name(table) + comment(table.oid(), 0)
+            + list(table.columns().stream().map(column -> column(table, column))),
+        0, table.layout()));
     for (IndexDefinition index : table.indexes())
-      entries.add(new CatalogEntry(new CatalogEntry.Place(CatalogEntry.Kind.INDEX, table.schema(), index.name()), index(table, index), index.layout().id(), null));
+      entries.add(new CatalogEntry(new CatalogEntry.Place(CatalogEntry.Kind.INDEX, table.schema(), index.name()),
+          index(table, index), index.layout().id(), null));
     for (TableConstraint constraint : table.constraints()) {
-      CatalogEntry.Kind kind = constraint instanceof TableConstraint.Key ? CatalogEntry.Kind.UNIQUE_CONSTRAINT : CatalogEntry.Kind.CONSTRAINT;
-      entries.add(new CatalogEntry(new CatalogEntry.Place(kind, table.schema(), constraint.name()), "ALTER TABLE " + name(table) + " ADD CONSTRAINT "
-          + name(table.schema(), constraint.name()) + comment(constraint.oid(), 0) + " " + constraint(table, constraint), 0, null));
+      CatalogEntry.Kind kind = constraint instanceof TableConstraint.Key
+          ? CatalogEntry.Kind.UNIQUE_CONSTRAINT
+          : CatalogEntry.Kind.CONSTRAINT;
+      entries.add(new CatalogEntry(new CatalogEntry.Place(kind, table.schema(), constraint.name()),
+          "ALTER TABLE " + name(table) + " ADD CONSTRAINT "
+              + name(table.schema(), constraint.name()) + comment(constraint.oid(), 0) + " "
+              + constraint(table, constraint),
+          0, null));
     }
   }
 
@@ -130,21 +156,28 @@ final class FirstFormatWriter {
     if (before != null && before.columns().contains(column) && !column.isIdentity()
         && Objects.equals(old.comment(table.oid(), column.number()), catalog.comment(table.oid(), column.number()))) {
       List<SqlToken> statement = SqlLexer.tokens((String) stored.entriesOf(table.oid()).getFirst().definition());
-      return Tokens.sql(Tokens.split(statement.stream().filter(SqlToken::isGroup).findFirst().orElseThrow().inner(), ",").get(before.columns().indexOf(column)));
+      return Tokens
+          .sql(Tokens.split(statement.stream().filter(SqlToken::isGroup).findFirst().orElseThrow().inner(), ",")
+              .get(before.columns().indexOf(column)));
     }
     ColumnDefinition.H2Options options = column.options();
-    return Tokens.quoted(column.name()) + " " + type(column.type()) + (options.invisible() ? " INVISIBLE" : "") + switch (column.generation()) {
-      case NONE -> column.expression() == null ? "" : " DEFAULT " + expression(table, column.expression());
-      case STORED -> " GENERATED ALWAYS AS (" + expression(table, column.expression()) + ")";
-      case IDENTITY_ALWAYS -> " GENERATED ALWAYS AS IDENTITY";
-      case IDENTITY_BY_DEFAULT -> " GENERATED BY DEFAULT AS IDENTITY";
-    } + (options.onUpdate() == null ? "" : " ON UPDATE " + expression(table, options.onUpdate())) + (options.defaultOnNull() ? " DEFAULT ON NULL" : "")
-        + (column.isIdentity() ? " SEQUENCE " + name(catalog.sequence(column.sequence())) : "") + comment(table.oid(), column.number()) + (column.notNull() ? " NOT NULL" : "");
+    return Tokens.quoted(column.name()) + " " + type(column.type()) + (options.invisible() ? " INVISIBLE" : "")
+        + switch (column.generation()) {
+          case NONE -> column.expression() == null ? "" : " DEFAULT " + expression(table, column.expression());
+          case STORED -> " GENERATED ALWAYS AS (" + expression(table, column.expression()) + ")";
+          case IDENTITY_ALWAYS -> " GENERATED ALWAYS AS IDENTITY";
+          case IDENTITY_BY_DEFAULT -> " GENERATED BY DEFAULT AS IDENTITY";
+        } + (options.onUpdate() == null ? "" : " ON UPDATE " + expression(table, options.onUpdate()))
+        + (options.defaultOnNull() ? " DEFAULT ON NULL" : "")
+        + (column.isIdentity() ? " SEQUENCE " + name(catalog.sequence(column.sequence())) : "")
+        + comment(table.oid(), column.number()) + (column.notNull() ? " NOT NULL" : "");
   }
 
   private String expression(TableDefinition table, String text) {
     TableDefinition before = old.table(table.oid());
-    return before != null && StoredExpressions.of(before).anyMatch(text::equals) ? text : FirstFormatExpressions.of(table, text);
+    return before != null && StoredExpressions.of(before).anyMatch(text::equals)
+        ? text
+        : FirstFormatExpressions.of(table, text);
   }
 
   private static String type(ColumnType type) {
@@ -163,9 +196,11 @@ final class FirstFormatWriter {
 
   private String index(TableDefinition table, IndexDefinition index) {
     require(Set.copyOf(index.columns()).size() == index.columns().size(), "an index that has a column twice");
-    return "CREATE " + uniqueness(index) + (index.isPrimary() ? "" : "INDEX ") + name(table.schema(), index.name()) + " ON " + name(table) + comment(index.oid(), 0)
-        + list(index.layout().parts().stream().map(part -> Tokens.quoted(table.column(part.field()).name()) + (part.descending() ? " DESC" : "")
-            + (part.descending() != part.nullsLast() ? "" : part.nullsLast() ? " NULLS LAST" : " NULLS FIRST")));
+    return "CREATE " + uniqueness(index) + (index.isPrimary() ? "" : "INDEX ") + name(table.schema(), index.name())
+        + " ON " + name(table) + comment(index.oid(), 0)
+        + list(index.layout().parts().stream()
+            .map(part -> Tokens.quoted(table.column(part.field()).name()) + (part.descending() ? " DESC" : "")
+                + (part.descending() != part.nullsLast() ? "" : part.nullsLast() ? " NULLS LAST" : " NULLS FIRST")));
   }
 
   private static String uniqueness(IndexDefinition index) {
@@ -183,17 +218,20 @@ final class FirstFormatWriter {
       case TableConstraint.Check check -> "CHECK(" + expression(table, check.expression()) + ") NOCHECK";
       case TableConstraint.Key key -> {
         IndexDefinition index = table.index(key.index());
-        require(index.name().equals(key.name()), "a change of a table whose constraint " + key.name() + " shares an index");
+        require(index.name().equals(key.name()),
+            "a change of a table whose constraint " + key.name() + " shares an index");
         yield uniqueness(index) + columns(table, index.columns()) + " INDEX " + name(table.schema(), index.name());
       }
       case TableConstraint.ForeignKey key -> {
         TableDefinition parent = catalog.table(key.parent());
         require(key.timing() == TableConstraint.Timing.NOT_DEFERRABLE, "DEFERRABLE");
-        require(parent.keyOf(parent.index(key.parentIndex())) != null, "a foreign key to an index without a constraint");
+        require(parent.keyOf(parent.index(key.parentIndex())) != null,
+            "a foreign key to an index without a constraint");
         yield "FOREIGN KEY" + columns(table, key.columns())
             + table.indexes().stream().filter(index -> index.hidden() && index.isOn(key.columns())).findFirst()
                 .map(index -> " INDEX " + name(table.schema(), index.name())).orElse("")
-            + " REFERENCES " + target(catalog, key) + (" ON DELETE " + key.onDelete() + " ON UPDATE " + key.onUpdate()).replace('_', ' ') + " NOCHECK";
+            + " REFERENCES " + target(catalog, key)
+            + (" ON DELETE " + key.onDelete() + " ON UPDATE " + key.onUpdate()).replace('_', ' ') + " NOCHECK";
       }
     };
   }
@@ -207,7 +245,9 @@ final class FirstFormatWriter {
     return text == null ? "" : " COMMENT '" + text.replace("'", "''") + "'";
   }
 
-  private static String columns(TableDefinition table, List<Integer> numbers) { return list(table.namesOf(numbers).stream().map(Tokens::quoted)); }
+  private static String columns(TableDefinition table, List<Integer> numbers) {
+    return list(table.namesOf(numbers).stream().map(Tokens::quoted));
+  }
 
   private static String list(Stream<String> items) { return items.collect(Collectors.joining(", ", "(", ")")); }
 

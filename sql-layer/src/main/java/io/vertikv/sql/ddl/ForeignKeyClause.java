@@ -39,7 +39,8 @@ record ForeignKeyClause(List<String> columns, List<String> parent, List<String> 
   }
 
   private static TableConstraint.Action action(TokenReader in) {
-    for (TableConstraint.Action action : TableConstraint.Action.values()) if (in.skip(action.name().toLowerCase(Locale.ROOT).split("_", -1))) return action;
+    for (TableConstraint.Action action : TableConstraint.Action.values())
+      if (in.skip(action.name().toLowerCase(Locale.ROOT).split("_", -1))) return action;
     throw in.unexpected();
   }
 
@@ -52,44 +53,65 @@ record ForeignKeyClause(List<String> columns, List<String> parent, List<String> 
       else if (in.skip("initially", "deferred")) deferred = true;
       else if (!in.skip("initially", "immediate")) break;
     }
-    if (!deferred) return Boolean.TRUE.equals(deferrable) ? TableConstraint.Timing.INITIALLY_IMMEDIATE : TableConstraint.Timing.NOT_DEFERRABLE;
-    if (Boolean.FALSE.equals(deferrable)) throw SqlState.SYNTAX_ERROR.error("constraint declared INITIALLY DEFERRED must be DEFERRABLE");
+    if (!deferred)
+      return Boolean.TRUE.equals(deferrable)
+          ? TableConstraint.Timing.INITIALLY_IMMEDIATE
+          : TableConstraint.Timing.NOT_DEFERRABLE;
+    if (Boolean.FALSE.equals(deferrable))
+      throw SqlState.SYNTAX_ERROR.error("constraint declared INITIALLY DEFERRED must be DEFERRABLE");
     return TableConstraint.Timing.INITIALLY_DEFERRED;
   }
 
-  TableConstraint.ForeignKey define(CatalogChange change, TableDefinition table, String name, TableConstraint.Timing timing, boolean validated) {
+  TableConstraint.ForeignKey define(CatalogChange change, TableDefinition table, String name,
+      TableConstraint.Timing timing, boolean validated) {
     // H2 looks for the parent in the schema of the child.
-    boolean isBeside = parent.size() == 1 && change.scope().relation(parent) == null && change.catalog().oidOf(table.schema(), parent.getFirst()) != 0;
+    boolean isBeside = parent.size() == 1 && change.scope().relation(parent) == null
+        && change.catalog().oidOf(table.schema(), parent.getFirst()) != 0;
     TableDefinition target = ObjectNames.table(change, isBeside ? List.of(table.schema(), parent.getFirst()) : parent);
     change.scope().require(Privilege.REFERENCES, target, null);
     List<Integer> own = numbers(table, columns);
     if (Set.copyOf(own).size() < own.size()) throw SqlError.unsupported("a foreign key that has a column twice");
-    if (referenced.isEmpty() && target.primaryKey() == null) throw SqlState.UNDEFINED_OBJECT.error("there is no primary key for referenced table \"" + target.name() + "\"");
+    if (referenced.isEmpty() && target.primaryKey() == null)
+      throw SqlState.UNDEFINED_OBJECT.error("there is no primary key for referenced table \"" + target.name() + "\"");
     List<Integer> theirs = referenced.isEmpty() ? target.primaryKey().columns() : numbers(target, referenced);
-    IndexDefinition index = referenced.isEmpty() ? target.primaryKey() : target.indexes().stream().filter(each -> each.isUnique() && each.isOn(theirs)).findFirst()
-        .orElseThrow(() -> SqlState.INVALID_FOREIGN_KEY.error("there is no unique constraint matching given keys for referenced table \"" + target.name() + "\""));
-    if (own.size() != theirs.size()) throw SqlState.INVALID_FOREIGN_KEY.error("number of referencing and referenced columns for foreign key disagree");
-    if (own.stream().anyMatch(number -> table.column(number).isGenerated()) && (sets(actions.onDelete) || sets(actions.onUpdate) || actions.onUpdate == TableConstraint.Action.CASCADE))
+    IndexDefinition index = referenced.isEmpty()
+        ? target.primaryKey()
+        : target.indexes().stream().filter(each -> each.isUnique() && each.isOn(theirs)).findFirst()
+            .orElseThrow(() -> SqlState.INVALID_FOREIGN_KEY.error(
+                "there is no unique constraint matching given keys for referenced table \"" + target.name() + "\""));
+    if (own.size() != theirs.size())
+      throw SqlState.INVALID_FOREIGN_KEY.error("number of referencing and referenced columns for foreign key disagree");
+    if (own.stream().anyMatch(number -> table.column(number).isGenerated())
+        && (sets(actions.onDelete) || sets(actions.onUpdate) || actions.onUpdate == TableConstraint.Action.CASCADE))
       throw SqlState.SYNTAX_ERROR.error("invalid action for foreign key constraint containing generated column");
-    TableConstraint.ForeignKey key = new TableConstraint.ForeignKey(change.newOid(), name, own, target.oid(), theirs, index.oid(), actions.onDelete, actions.onUpdate, timing, validated);
+    TableConstraint.ForeignKey key = new TableConstraint.ForeignKey(change.newOid(), name, own, target.oid(), theirs,
+        index.oid(), actions.onDelete, actions.onUpdate, timing, validated);
     requireComparable(change.scope(), table, key);
     return key;
   }
 
-  private static boolean sets(TableConstraint.Action action) { return action == TableConstraint.Action.SET_NULL || action == TableConstraint.Action.SET_DEFAULT; }
+  private static boolean sets(TableConstraint.Action action) {
+    return action == TableConstraint.Action.SET_NULL || action == TableConstraint.Action.SET_DEFAULT;
+  }
 
-  private static List<Integer> numbers(TableDefinition table, List<String> names) { return names.stream().map(name -> CatalogChange.column(table, name).number()).toList(); }
+  private static List<Integer> numbers(TableDefinition table, List<String> names) {
+    return names.stream().map(name -> CatalogChange.column(table, name).number()).toList();
+  }
 
   static void requireComparable(StatementScope scope, TableDefinition table, TableConstraint.ForeignKey key) {
     for (int i = 0; i < key.columns().size(); i++) {
       ColumnType own = table.column(key.columns().get(i)).type();
       ColumnType theirs = scope.catalog().table(key.parent()).column(key.parentColumns().get(i)).type();
       if (own.isSameAs(theirs) || (ColumnRetyping.isInteger(own) && ColumnRetyping.isInteger(theirs))) continue;
-      FunctionTable.Conversion cast = own.array() || theirs.array() ? null : scope.engine().functions().cast(own.element(), theirs.element());
+      FunctionTable.Conversion cast = own.array() || theirs.array()
+          ? null
+          : scope.engine().functions().cast(own.element(), theirs.element());
       if (cast != null && cast.coercion() == FunctionTable.Coercion.IMPLICIT) continue;
       String types = own.sqlName() + " and " + theirs.sqlName();
-      if (cast != null && (own.element().category() == 'D' || theirs.is(PgType.FLOAT4))) throw SqlError.unsupported("a foreign key between " + types);
-      throw SqlState.DATATYPE_MISMATCH.error("foreign key constraint \"" + key.name() + "\" cannot be implemented\nKey columns are of incompatible types: " + types + ".");
+      if (cast != null && (own.element().category() == 'D' || theirs.is(PgType.FLOAT4)))
+        throw SqlError.unsupported("a foreign key between " + types);
+      throw SqlState.DATATYPE_MISMATCH.error("foreign key constraint \"" + key.name()
+          + "\" cannot be implemented\nKey columns are of incompatible types: " + types + ".");
     }
   }
 }

@@ -24,5 +24,7 @@ public final class IndexNeeded extends RuntimeException {
   public IndexLayout shape() { return shape; }
 
   /** Makes the error for a row that the index refuses. */
-  public BiFunction<IndexLayout, Object[], RuntimeException> duplicate() { return duplicate; }
+  public BiFunction<IndexLayout, Object[], RuntimeException> duplicate() {
+    return duplicate;
+  }
 }

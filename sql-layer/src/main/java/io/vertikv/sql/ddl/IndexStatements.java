@@ -18,7 +18,8 @@ import java.util.Set;
 final class IndexStatements {
   private static final int COLUMNS_MAX = 32;
   private static final Set<String> OF_ORDER = Set.of("asc", "desc", "nulls");
-  private static final Set<String> OF_PATTERNS = Set.of("text_pattern_ops", "varchar_pattern_ops", "bpchar_pattern_ops");
+  private static final Set<String> OF_PATTERNS = Set.of("text_pattern_ops", "varchar_pattern_ops",
+      "bpchar_pattern_ops");
 
   /** @param operatorClass empty for the default */
   record Part(String column, String operatorClass, boolean descending, boolean nullsLast) {}
@@ -43,17 +44,22 @@ final class IndexStatements {
     kind = nulls(in, kind);
     skipStorage(in);
     if (in.has("where")) throw SqlError.unsupported("a partial index");
-    if (method.equals("hash") && (kind != IndexLayout.Kind.PLAIN || parts.size() > 1)) throw SqlError.unsupported("a hash index that is unique or has several columns");
+    if (method.equals("hash") && (kind != IndexLayout.Kind.PLAIN || parts.size() > 1))
+      throw SqlError.unsupported("a hash index that is unique or has several columns");
     ExistingRows.requireNoDeferredChecks(change.scope(), table, "CREATE INDEX");
     IndexLayout layout = layout(table, kind, parts);
-    if (name == null) name = ObjectNames.forRelation(change.catalog(), table, parts.stream().map(Part::column).toList(), "idx");
+    if (name == null)
+      name = ObjectNames.forRelation(change.catalog(), table, parts.stream().map(Part::column).toList(), "idx");
     if (ObjectNames.claim(change, table.schema(), name, ifNotExists))
-      change.put(table.with(new IndexDefinition(change.newOid(), name, layout, false, method, parts.stream().map(Part::operatorClass).toList())));
+      change.put(table.with(new IndexDefinition(change.newOid(), name, layout, false, method,
+          parts.stream().map(Part::operatorClass).toList())));
   }
 
   static IndexLayout.Kind nulls(TokenReader in, IndexLayout.Kind kind) {
     in.skip("nulls", "distinct");
-    return in.skip("nulls", "not", "distinct") && kind == IndexLayout.Kind.UNIQUE ? IndexLayout.Kind.UNIQUE_WITH_NULLS : kind;
+    return in.skip("nulls", "not", "distinct") && kind == IndexLayout.Kind.UNIQUE
+        ? IndexLayout.Kind.UNIQUE_WITH_NULLS
+        : kind;
   }
 
   /** Passes what only tunes PostgreSQL's storage. */
@@ -67,18 +73,22 @@ final class IndexStatements {
   static List<Part> parts(TokenReader in) { return in.inside(inner -> inner.list(IndexStatements::part)); }
 
   private static Part part(TokenReader in) {
-    if (in.peek().isGroup() || in.peek(1).isGroup() || in.peek(1).is(".")) throw SqlError.unsupported("an index on an expression");
+    if (in.peek().isGroup() || in.peek(1).isGroup() || in.peek(1).is("."))
+      throw SqlError.unsupported("an index on an expression");
     String column = in.name();
     ColumnClause.skipCollation(in);
     String operatorClass = in.peek().isName() && !in.peek().isOneOf(OF_ORDER) ? in.nameParts().getLast() : "";
-    if (!operatorClass.isEmpty() && !OF_PATTERNS.contains(operatorClass)) throw SqlError.unsupported("the operator class " + operatorClass);
+    if (!operatorClass.isEmpty() && !OF_PATTERNS.contains(operatorClass))
+      throw SqlError.unsupported("the operator class " + operatorClass);
     boolean descending = !in.skip("asc") && in.skip("desc");
-    return new Part(column, operatorClass, descending, in.skip("nulls", "last") || (!in.skip("nulls", "first") && !descending));
+    return new Part(column, operatorClass, descending,
+        in.skip("nulls", "last") || (!in.skip("nulls", "first") && !descending));
   }
 
   /** It has no id yet. */
   static IndexLayout layout(TableDefinition table, IndexLayout.Kind kind, List<Part> parts) {
-    if (parts.size() > COLUMNS_MAX) throw SqlState.TOO_MANY_COLUMNS.error("cannot use more than " + COLUMNS_MAX + " columns in an index");
+    if (parts.size() > COLUMNS_MAX)
+      throw SqlState.TOO_MANY_COLUMNS.error("cannot use more than " + COLUMNS_MAX + " columns in an index");
     return new IndexLayout(0, kind, parts.stream().map(part -> {
       ColumnDefinition column = CatalogChange.column(table, part.column);
       requireIndexable(column.type(), part.operatorClass);
@@ -89,6 +99,7 @@ final class IndexStatements {
   static void requireIndexable(ColumnType type, String operatorClass) {
     StoredFields.requireIndexable(type);
     if (!operatorClass.isEmpty() && (type.array() || type.element().category() != 'S'))
-      throw SqlState.DATATYPE_MISMATCH.error("operator class \"" + operatorClass + "\" does not accept data type " + type.sqlName());
+      throw SqlState.DATATYPE_MISMATCH
+          .error("operator class \"" + operatorClass + "\" does not accept data type " + type.sqlName());
   }
 }

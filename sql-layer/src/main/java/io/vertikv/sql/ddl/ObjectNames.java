@@ -18,13 +18,18 @@ final class ObjectNames {
 
   private ObjectNames() {}
 
-  static boolean isSystemSchema(String name) { return name.equals(StatementScope.PG_CATALOG) || name.equals("information_schema") || name.equals("pg_functions"); }
+  static boolean isSystemSchema(String name) {
+    return name.equals(StatementScope.PG_CATALOG) || name.equals("information_schema") || name.equals("pg_functions");
+  }
 
-  static SqlError ofTheSystem() { return SqlState.INSUFFICIENT_PRIVILEGE.error("the system's schemas cannot be changed"); }
+  static SqlError ofTheSystem() {
+    return SqlState.INSUFFICIENT_PRIVILEGE.error("the system's schemas cannot be changed");
+  }
 
   /** Null if the name has none. */
   private static String schemaOf(List<String> name) {
-    if (name.size() > 2 && !name.getFirst().equals(SessionSettings.DATABASE)) throw SqlError.unsupported("a reference to another database");
+    if (name.size() > 2 && !name.getFirst().equals(SessionSettings.DATABASE))
+      throw SqlError.unsupported("a reference to another database");
     return name.size() > 1 ? name.get(name.size() - 2) : null;
   }
 
@@ -32,7 +37,8 @@ final class ObjectNames {
   static String schemaFor(CatalogChange change, List<String> name) {
     String schema = schemaOf(name);
     if (schema == null) {
-      schema = change.scope().context().settings().searchPath().stream().filter(each -> isSystemSchema(each) || change.catalog().hasSchema(each)).findFirst()
+      schema = change.scope().context().settings().searchPath().stream()
+          .filter(each -> isSystemSchema(each) || change.catalog().hasSchema(each)).findFirst()
           .orElseThrow(() -> SqlState.INVALID_SCHEMA_NAME.error("no schema has been selected to create in"));
     }
     if (schema.equals("pg_temp")) throw SqlError.unsupported("a temporary table");
@@ -62,17 +68,24 @@ final class ObjectNames {
   /** Returns an OID, or 0 if the object is absent and may be. @param kind table, view, sequence or index; relation for any of them */
   static long find(CatalogChange change, String kind, List<String> name, boolean ifExists) {
     long oid = lookUp(change, name, ifExists);
-    if (oid == 0) change.failUnless(ifExists, SqlState.UNDEFINED_TABLE, "relation \"" + String.join(".", name) + "\" does not exist");
-    else if (!kind.equals("relation") && !kind.equals(change.catalog().object(oid) == null ? "index" : change.catalog().object(oid).kind()))
-      throw SqlState.WRONG_OBJECT_TYPE.error("\"" + name.getLast() + "\" is not " + (kind.equals("index") ? "an " : "a ") + kind);
+    if (oid == 0)
+      change.failUnless(ifExists, SqlState.UNDEFINED_TABLE,
+          "relation \"" + String.join(".", name) + "\" does not exist");
+    else if (!kind.equals("relation")
+        && !kind.equals(change.catalog().object(oid) == null ? "index" : change.catalog().object(oid).kind()))
+      throw SqlState.WRONG_OBJECT_TYPE
+          .error("\"" + name.getLast() + "\" is not " + (kind.equals("index") ? "an " : "a ") + kind);
     return oid;
   }
 
-  static TableDefinition table(CatalogChange change, List<String> name) { return change.table(find(change, "table", name, false)); }
+  static TableDefinition table(CatalogChange change, List<String> name) {
+    return change.table(find(change, "table", name, false));
+  }
 
   /** For an index or a sequence of a table. */
   static String forRelation(SqlCatalog catalog, TableDefinition table, List<String> columns, String suffix) {
-    return choose(table.name(), columns, suffix, name -> catalog.oidOf(table.schema(), name) != 0 || table.constraint(name) != null);
+    return choose(table.name(), columns, suffix,
+        name -> catalog.oidOf(table.schema(), name) != 0 || table.constraint(name) != null);
   }
 
   static String forConstraint(SqlCatalog catalog, TableDefinition table, List<String> columns, String suffix) {
@@ -81,7 +94,8 @@ final class ObjectNames {
 
   /** Null if no table of the schema has a constraint of this name. */
   static TableDefinition withConstraint(SqlCatalog catalog, String schema, String name) {
-    return catalog.all(TableDefinition.class, table -> table.schema().equals(schema) && table.constraint(name) != null).stream().findFirst().orElse(null);
+    return catalog.all(TableDefinition.class, table -> table.schema().equals(schema) && table.constraint(name) != null)
+        .stream().findFirst().orElse(null);
   }
 
   /** The longer of the two first parts is shortened until the name fits. A number makes it unique. */

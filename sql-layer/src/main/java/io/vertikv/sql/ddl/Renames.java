@@ -24,7 +24,8 @@ final class Renames {
     Relation relation = change.catalog().relation(oid);
     if (relation == null) index(change, oid, newName(in));
     else if (in.has("to")) move(change, List.of(relation), relation.schema(), newName(in));
-    else if (relation instanceof TableDefinition table && in.skip("constraint")) constraint(change, table, CatalogChange.constraint(table, in.name()), newName(in));
+    else if (relation instanceof TableDefinition table && in.skip("constraint"))
+      constraint(change, table, CatalogChange.constraint(table, in.name()), newName(in));
     else {
       in.skip("column");
       column(change, relation, CatalogChange.column(relation, in.name()), newName(in));
@@ -45,36 +46,43 @@ final class Renames {
   }
 
   private static void constraint(CatalogChange change, TableDefinition table, TableConstraint constraint, String name) {
-    if (constraint instanceof TableConstraint.Key key && table.index(key.index()).name().equals(key.name())) index(change, key.index(), name);
+    if (constraint instanceof TableConstraint.Key key && table.index(key.index()).name().equals(key.name()))
+      index(change, key.index(), name);
     else change.put(table.with(constraint.with(TableElements.freeConstraint(table, name), constraint.validated())));
   }
 
   static void column(CatalogChange change, Relation relation, ColumnDefinition column, String name) {
     TableElements.requireFreeColumn(relation, name);
     if (relation instanceof TableDefinition table) {
-      List<Runnable> rewriting = StoredExpressions.rewriting(change, table, (text, type) -> StoredExpressions.usesColumn(change.scope(), table, text, type, column.name()));
+      List<Runnable> rewriting = StoredExpressions.rewriting(change, table,
+          (text, type) -> StoredExpressions.usesColumn(change.scope(), table, text, type, column.name()));
       change.put(table.with(column.named(name)));
       rewriting.forEach(Runnable::run);
     } else if (relation instanceof ViewDefinition view) {
-      change.put(new ViewDefinition(view.oid(), view.schema(), view.name(), view.columns().stream().map(each -> each.equals(column) ? each.named(name) : each).toList(),
+      change.put(new ViewDefinition(view.oid(), view.schema(), view.name(),
+          view.columns().stream().map(each -> each.equals(column) ? each.named(name) : each).toList(),
           view.query(), view.uses()));
     } else throw SqlState.WRONG_OBJECT_TYPE.error("cannot rename columns of relation \"" + relation.name() + "\"");
   }
 
   static void setSchema(CatalogChange change, Relation relation, String schema) {
-    if (relation instanceof SequenceDefinition sequence && sequence.table() != 0) throw SqlState.FEATURE_NOT_SUPPORTED.error("cannot move an owned sequence into another schema");
+    if (relation instanceof SequenceDefinition sequence && sequence.table() != 0)
+      throw SqlState.FEATURE_NOT_SUPPORTED.error("cannot move an owned sequence into another schema");
     if (!ObjectNames.schemaFor(change, List.of(schema, relation.name())).equals(relation.schema()))
-      move(change, Stream.concat(Stream.of(relation), change.catalog().sequencesOf(relation.oid()).stream()).toList(), schema, null);
+      move(change, Stream.concat(Stream.of(relation), change.catalog().sequencesOf(relation.oid()).stream()).toList(),
+          schema, null);
   }
 
   static void schema(CatalogChange change, SchemaDefinition schema, String name) {
-    List<Relation> relations = change.catalog().all(Relation.class).stream().filter(each -> each.schema().equals(schema.name())).toList();
+    List<Relation> relations = change.catalog().all(Relation.class).stream()
+        .filter(each -> each.schema().equals(schema.name())).toList();
     change.requireOwner(schema.oid());
     for (Relation relation : relations) change.requireOwner(relation.oid());
     move(change, relations, name, null);
     change.put(new SchemaDefinition(schema.oid(), name));
     for (ExtensionDefinition each : change.catalog().all(ExtensionDefinition.class))
-      if (each.schema().equals(schema.name())) change.put(new ExtensionDefinition(each.oid(), name, each.name(), each.version()));
+      if (each.schema().equals(schema.name()))
+        change.put(new ExtensionDefinition(each.oid(), name, each.name(), each.version()));
   }
 
   /** @param newName null if each keeps its name */
@@ -82,15 +90,18 @@ final class Renames {
     List<Runnable> rewriting = new ArrayList<>();
     for (TableDefinition table : change.catalog().all(TableDefinition.class)) {
       rewriting.addAll(StoredExpressions.rewriting(change, table,
-          (text, type) -> text != null && relations.stream().anyMatch(moved -> StoredExpressions.usesRelation(change.scope(), table, text, type, moved))));
+          (text, type) -> text != null && relations.stream()
+              .anyMatch(moved -> StoredExpressions.usesRelation(change.scope(), table, text, type, moved))));
     }
     for (Relation relation : relations) {
       String name = newName == null ? relation.name() : newName;
       ObjectNames.claim(change, schema, name, false);
       if (relation instanceof TableDefinition table) {
-        if (newName == null) for (IndexDefinition index : table.visibleIndexes()) ObjectNames.claim(change, schema, index.name(), false);
+        if (newName == null)
+          for (IndexDefinition index : table.visibleIndexes()) ObjectNames.claim(change, schema, index.name(), false);
         change.put(table.named(schema, name));
-      } else if (relation instanceof ViewDefinition view) change.put(new ViewDefinition(view.oid(), schema, name, view.columns(), view.query(), view.uses()));
+      } else if (relation instanceof ViewDefinition view)
+        change.put(new ViewDefinition(view.oid(), schema, name, view.columns(), view.query(), view.uses()));
       else change.put(((SequenceDefinition) relation).named(schema, name));
     }
     rewriting.forEach(Runnable::run);

@@ -56,7 +56,9 @@ final class RowWork {
   void compute(int column, Function<Object[], Object> value) { computed.put(column, value); }
 
   /** @param constraint the OID of a check or a foreign key, which the rows must satisfy unless it is NOT VALID */
-  void check(long constraint) { unchecked.add(constraint); }
+  void check(long constraint) {
+    unchecked.add(constraint);
+  }
 
   void discardRows() { discards = true; }
 
@@ -72,7 +74,8 @@ final class RowWork {
     IndexLayout rows = table().layout().rows();
     IndexDefinition primary = table().primaryKey();
     boolean lostOrder = !rows.parts().isEmpty() && (primary == null || !primary.layout().equals(rows));
-    if (discards || lostOrder || !computed.isEmpty() || (primary != null && primary.layout().id() == 0 && isEmpty())) moveToNewIds();
+    if (discards || lostOrder || !computed.isEmpty() || (primary != null && primary.layout().id() == 0 && isEmpty()))
+      moveToNewIds();
     else addIndexes();
   }
 
@@ -81,10 +84,13 @@ final class RowWork {
     TableDefinition table = table();
     List<IndexDefinition> kept = new ArrayList<>(table.visibleIndexes());
     for (TableConstraint.ForeignKey key : table.foreignKeys()) {
-      Predicate<IndexDefinition> serves = index -> change.writesFirstFormat() ? index.isOn(key.columns()) : index.beginsWith(key.columns());
+      Predicate<IndexDefinition> serves = index -> change.writesFirstFormat()
+          ? index.isOn(key.columns())
+          : index.beginsWith(key.columns());
       if (kept.stream().anyMatch(serves)) continue;
       kept.add(table.indexes().stream().filter(serves).findFirst().orElseGet(() -> new IndexDefinition(change.newOid(),
-          ObjectNames.choose(key.name(), List.of(), "idx", name -> change.catalog().oidOf(table.schema(), name) != 0), hiddenLayout(key, serves), true)));
+          ObjectNames.choose(key.name(), List.of(), "idx", name -> change.catalog().oidOf(table.schema(), name) != 0),
+          hiddenLayout(key, serves), true)));
     }
     if (!Set.copyOf(kept).equals(Set.copyOf(table.indexes()))) change.put(table.withIndexes(List.copyOf(kept)));
   }
@@ -92,26 +98,33 @@ final class RowWork {
   /** A dropped index keeps its entries for the foreign key if it can, so DROP INDEX also works on a full disk. */
   private IndexLayout hiddenLayout(TableConstraint.ForeignKey key, Predicate<IndexDefinition> serves) {
     return Stream.ofNullable(old).flatMap(table -> table.indexes().stream())
-        .filter(index -> serves.test(index) && !index.isUnique() && table().layout().fields().containsAll(index.columns())).findFirst()
+        .filter(
+            index -> serves.test(index) && !index.isUnique() && table().layout().fields().containsAll(index.columns()))
+        .findFirst()
         .map(index -> index.layout().withId(0))
-        .orElseGet(() -> new IndexLayout(0, IndexLayout.Kind.PLAIN, key.columns().stream().map(number -> new IndexLayout.Part(number, false, true)).toList()));
+        .orElseGet(() -> new IndexLayout(0, IndexLayout.Kind.PLAIN,
+            key.columns().stream().map(number -> new IndexLayout.Part(number, false, true)).toList()));
   }
 
   private void moveToNewIds() {
     TableDefinition table = table();
     long rowsId = change.newId();
-    TableDefinition moved = table.withLayout(TableLayout.empty(rowsId)).withColumns(table.columns(), Collections.nCopies(table.layout().missing().size(), null))
+    TableDefinition moved = table.withLayout(TableLayout.empty(rowsId))
+        .withColumns(table.columns(), Collections.nCopies(table.layout().missing().size(), null))
         .withIndexes(table.indexes().stream()
-            .map(index -> index.withLayout(index.isPrimary() ? asRows(index).withId(rowsId) : index.layout().withId(change.newId()))).toList());
+            .map(index -> index
+                .withLayout(index.isPrimary() ? asRows(index).withId(rowsId) : index.layout().withId(change.newId())))
+            .toList());
     change.put(moved);
     if (isEmpty()) return;
     List<Function<Object[], Object>> values = table.columns().stream().map(column -> source(table, column)).toList();
     Supplier<StoredRow> rows = TableRows.of(scope, old).all(0);
     // The constraints are checked afterwards, because those that are NOT VALID do not hold for old rows.
-    TableLoad.fill(scope, new TableDefinition(oid, moved.schema(), moved.name(), moved.columns(), moved.indexes(), List.of(), moved.layout()), () -> {
-      StoredRow row = rows.get();
-      return row == null ? null : values.stream().map(value -> value.apply(row.values())).toArray();
-    });
+    TableLoad.fill(scope, new TableDefinition(oid, moved.schema(), moved.name(), moved.columns(), moved.indexes(),
+        List.of(), moved.layout()), () -> {
+          StoredRow row = rows.get();
+          return row == null ? null : values.stream().map(value -> value.apply(row.values())).toArray();
+        });
   }
 
   private Function<Object[], Object> source(TableDefinition table, ColumnDefinition column) {
@@ -122,7 +135,9 @@ final class RowWork {
     return _ -> constant;
   }
 
-  private static IndexLayout asRows(IndexDefinition primary) { return new IndexLayout(0, IndexLayout.Kind.ROWS, primary.layout().parts()); }
+  private static IndexLayout asRows(IndexDefinition primary) {
+    return new IndexLayout(0, IndexLayout.Kind.ROWS, primary.layout().parts());
+  }
 
   private void addIndexes() {
     List<IndexDefinition> all = table().indexes();
@@ -130,13 +145,16 @@ final class RowWork {
     TableDefinition table = table().withIndexes(all.stream().filter(index -> index.layout().id() != 0).toList());
     for (IndexDefinition index : all) {
       // Entries of other indexes hold the keys of the rows, which must then stay.
-      if (index.layout().id() == 0) table = table.with(filled(table, index.isPrimary() && all.size() == 1 ? index.withLayout(asRows(index)) : index));
+      if (index.layout().id() == 0)
+        table = table
+            .with(filled(table, index.isPrimary() && all.size() == 1 ? index.withLayout(asRows(index)) : index));
     }
     change.put(table);
   }
 
   private IndexDefinition filled(TableDefinition table, IndexDefinition index) {
-    Stream<IndexLayout> complete = old.layout().building().stream().filter(each -> built != null && built.contains(each.id()));
+    Stream<IndexLayout> complete = old.layout().building().stream()
+        .filter(each -> built != null && built.contains(each.id()));
     Optional<IndexLayout> spare = Stream.concat(old.layout().indexes().stream(), complete)
         .filter(each -> each.hasShapeOf(index.layout()) && !table.layout().indexes().contains(each)).findFirst();
     if (spare.isPresent()) return index.withLayout(spare.get());
@@ -154,12 +172,16 @@ final class RowWork {
     IndexDefinition primary = table.primaryKey();
     for (ColumnDefinition column : table.columns()) {
       int number = column.number();
-      boolean wasFilled = old.layout().fields().contains(number) ? old.column(number).notNull() : table.layout().missing().get(number) != null;
+      boolean wasFilled = old.layout().fields().contains(number)
+          ? old.column(number).notNull()
+          : table.layout().missing().get(number) != null;
       // A copy and a primary key have refused nulls already.
-      if (column.notNull() && !wasFilled && computed.isEmpty() && (primary == null || !primary.columns().contains(number)))
+      if (column.notNull() && !wasFilled && computed.isEmpty()
+          && (primary == null || !primary.columns().contains(number)))
         ExistingRows.requireNotNull(scope, table, table.positionOf(column.name()));
     }
     for (TableConstraint constraint : table.constraints())
-      if (constraint.validated() && unchecked.contains(constraint.oid())) ExistingRows.require(scope, table, constraint);
+      if (constraint.validated() && unchecked.contains(constraint.oid()))
+        ExistingRows.require(scope, table, constraint);
   }
 }

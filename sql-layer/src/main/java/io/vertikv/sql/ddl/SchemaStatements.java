@@ -28,15 +28,21 @@ public final class SchemaStatements {
   private static final Set<String> WITHOUT_EFFECT = Set.of("unlogged", "force");
   private static final Set<String> OF_CODE_OR_FILES = Set.of("alias", "linked");
   /** Scripts drop these before they know whether there are any. */
-  private static final List<String> NEVER_THERE = List.of("type", "domain", "function", "procedure", "trigger", "materialized view");
-  private static final Set<String> MISSING_KINDS = Set.of("access", "aggregate", "all", "cast", "collation", "constant", "constraint", "conversion", "database", "default", "domain", "event", "foreign",
-      "function", "global", "group", "language", "large", "local", "materialized", "operator", "owned", "policy", "procedural", "procedure", "publication", "recursive", "role",
-      "routine", "rule", "server", "statistics", "subscription", "synonym", "system", "tablespace", "temp", "temporary", "text", "transform", "trigger", "trusted", "type", "user");
+  private static final List<String> NEVER_THERE = List.of("type", "domain", "function", "procedure", "trigger",
+      "materialized view");
+  private static final Set<String> MISSING_KINDS = Set.of("access", "aggregate", "all", "cast", "collation", "constant",
+      "constraint", "conversion", "database", "default", "domain", "event", "foreign",
+      "function", "global", "group", "language", "large", "local", "materialized", "operator", "owned", "policy",
+      "procedural", "procedure", "publication", "recursive", "role",
+      "routine", "rule", "server", "statistics", "subscription", "synonym", "system", "tablespace", "temp", "temporary",
+      "text", "transform", "trigger", "trusted", "type", "user");
 
   private SchemaStatements() {}
 
   public static SqlCatalog load(StoredCatalog stored, SqlContext context, SqlEngine engine) {
-    return stored.isReleasedFormat() ? new FirstFormatReader(stored).catalog(context, engine) : CatalogCodec.read(stored);
+    return stored.isReleasedFormat()
+        ? new FirstFormatReader(stored).catalog(context, engine)
+        : CatalogCodec.read(stored);
   }
 
   /**
@@ -45,14 +51,18 @@ public final class SchemaStatements {
    * @param built ids of complete indexes to choose from; null: an index is filled in this transaction
    * @throws IndexNeeded if there is none to choose
    */
-  public static String run(StatementScope scope, Statements statements, SqlStatement.Definition statement, Set<Long> built) {
+  public static String run(StatementScope scope, Statements statements, SqlStatement.Definition statement,
+      Set<Long> built) {
     // Even a statement that changes nothing keeps the lock of the catalog.
     scope.rights().requireAny();
-    long bytesMax = Math.max(Math.max(CATALOG_BYTES_MIN, scope.context().memoryBytes() / CATALOG_PART), scope.catalog().stored().bytes());
+    long bytesMax = Math.max(Math.max(CATALOG_BYTES_MIN, scope.context().memoryBytes() / CATALOG_PART),
+        scope.catalog().stored().bytes());
     CatalogChange change = new CatalogChange(scope, built);
     String tag = new TokenReader(statement.tokens()).whole(in -> run(change, statements, in));
     change.finish();
-    if (scope.catalog().stored().bytes() > bytesMax) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("the catalog would be larger than " + bytesMax + " bytes: see sql.memory");
+    if (scope.catalog().stored().bytes() > bytesMax)
+      throw SqlState.PROGRAM_LIMIT_EXCEEDED
+          .error("the catalog would be larger than " + bytesMax + " bytes: see sql.memory");
     return tag.toUpperCase(Locale.ROOT);
   }
 
@@ -88,15 +98,19 @@ public final class SchemaStatements {
   private static String kind(String verb, TokenReader in) {
     String statement = (verb + " " + in.peek().text()).toUpperCase(Locale.ROOT);
     if (in.peek().isOneOf(OF_CODE_OR_FILES)) throw SqlError.forbidden(statement);
-    if (!in.peek().isOneOf(MISSING_KINDS) && !statement.equals("ALTER EXTENSION")) return in.next(word -> word.isOneOf(KINDS)).text();
+    if (!in.peek().isOneOf(MISSING_KINDS) && !statement.equals("ALTER EXTENSION"))
+      return in.next(word -> word.isOneOf(KINDS)).text();
     // H2's triggers and aggregates end with the name or the source of a class.
-    boolean namesClass = (in.has("trigger") || in.has("aggregate")) && verb.equals("create") && !in.rest().getLast().isGroup();
+    boolean namesClass = (in.has("trigger") || in.has("aggregate")) && verb.equals("create")
+        && !in.rest().getLast().isGroup();
     throw namesClass ? SqlError.forbidden(statement) : SqlError.unsupported(statement);
   }
 
   /** Fails with 0A000 if one of these clauses comes next. */
   static void refuse(TokenReader in, String... clauses) {
-    for (String clause : clauses) if (in.has(clause.split(" ", -1))) throw SqlError.unsupported(clause.toUpperCase(Locale.ROOT) + " in this statement");
+    for (String clause : clauses)
+      if (in.has(clause.split(" ", -1)))
+        throw SqlError.unsupported(clause.toUpperCase(Locale.ROOT) + " in this statement");
   }
 
   private static String create(CatalogChange change, Statements statements, TokenReader in) {
@@ -118,7 +132,8 @@ public final class SchemaStatements {
 
   private static void alter(CatalogChange change, String kind, TokenReader in) {
     boolean ifExists = in.skip("if", "exists");
-    long oid = ObjectNames.find(change, kind.equals("table") ? "relation" : kind, TableStatements.nameWithOnly(in), ifExists);
+    long oid = ObjectNames.find(change, kind.equals("table") ? "relation" : kind, TableStatements.nameWithOnly(in),
+        ifExists);
     if (in.atEnd()) throw in.unexpected();
     if (oid == 0) {
       in.rest();
@@ -130,14 +145,19 @@ public final class SchemaStatements {
     else if (relation != null && in.skip("set", "schema")) Renames.setSchema(change, relation, in.name());
     else if (relation instanceof TableDefinition table) TableActions.run(change, table, in);
     else if (relation != null && in.skip("owner", "to")) GrantStatements.changeOwner(change, oid, in);
-    else if (kind.equals("sequence") && !in.has("set")) SequenceStatements.alter(change, (SequenceDefinition) relation, new SequenceOptions(in));
-    else if (in.has("add") || in.has("drop")) throw SqlState.WRONG_OBJECT_TYPE.error("this action can only be performed on a table");
-    else if (relation instanceof ViewDefinition || !TableActions.skipTuning(in)) throw SqlError.unsupported("this action on anything but a table");
+    else if (kind.equals("sequence") && !in.has("set"))
+      SequenceStatements.alter(change, (SequenceDefinition) relation, new SequenceOptions(in));
+    else if (in.has("add") || in.has("drop"))
+      throw SqlState.WRONG_OBJECT_TYPE.error("this action can only be performed on a table");
+    else if (relation instanceof ViewDefinition || !TableActions.skipTuning(in))
+      throw SqlError.unsupported("this action on anything but a table");
   }
 
   private static void createSchema(CatalogChange change, TokenReader in) {
     boolean ifNotExists = in.skip("if", "not", "exists");
-    String name = in.has("authorization") ? GrantStatements.role(change, new TokenReader(List.of(in.peek(1)))) : in.name();
+    String name = in.has("authorization")
+        ? GrantStatements.role(change, new TokenReader(List.of(in.peek(1))))
+        : in.name();
     if (claimSchema(change, name, ifNotExists)) {
       SchemaDefinition schema = new SchemaDefinition(change.newOid(), name);
       change.create(schema);

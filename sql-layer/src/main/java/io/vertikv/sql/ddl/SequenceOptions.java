@@ -36,15 +36,19 @@ final class SequenceOptions {
   /** H2 also writes NO and the option as one word. */
   private void option(TokenReader in) {
     boolean no = in.skip("no") || in.peek().text().startsWith("no");
-    String option = in.next(word -> word.text().matches(no ? "(no)?(minvalue|maxvalue|cycle|cache)" : "minvalue|maxvalue|cycle|cache|increment|start|restart"))
+    String option = in
+        .next(word -> word.text().matches(
+            no ? "(no)?(minvalue|maxvalue|cycle|cache)" : "minvalue|maxvalue|cycle|cache|increment|start|restart"))
         .text().replaceFirst("^no", "");
     if (given.containsKey(option)) throw SqlState.SYNTAX_ERROR.error("conflicting or redundant options");
     boolean announced = in.skip(option.equals("increment") ? "by" : "with");
     if (option.equals(no ? "cache" : "cycle")) given.put(option, 1L);
-    else if (no || (option.equals("restart") && !announced && (in.atEnd() || in.peek().isName()))) given.put(option, null);
+    else if (no || (option.equals("restart") && !announced && (in.atEnd() || in.peek().isName())))
+      given.put(option, null);
     else {
       String sign = in.has("-") || in.has("+") ? in.next().text() : "";
-      given.put(option, (Long) TextForm.read(PgType.INT8.single(), sign + in.next(token -> token.kind() == SqlToken.Kind.NUMBER).text(), ZoneOffset.UTC));
+      given.put(option, (Long) TextForm.read(PgType.INT8.single(),
+          sign + in.next(token -> token.kind() == SqlToken.Kind.NUMBER).text(), ZoneOffset.UTC));
     }
   }
 
@@ -54,7 +58,8 @@ final class SequenceOptions {
   static SequenceOptions like(SequenceDefinition sequence) {
     StoredCounters.Counter counter = sequence.counter();
     SequenceOptions options = none();
-    options.given.putAll(Map.of("start", counter.start(), "increment", counter.step(), "minvalue", counter.min(), "maxvalue", counter.max(), "cache", counter.block(),
+    options.given.putAll(Map.of("start", counter.start(), "increment", counter.step(), "minvalue", counter.min(),
+        "maxvalue", counter.max(), "cache", counter.block(),
         "cycle", counter.cycles() ? 1L : 0L));
     return options;
   }
@@ -94,8 +99,10 @@ final class SequenceOptions {
     long step = value("increment", 1);
     long min = value("minvalue", step > 0 ? 1 : ~greatest(width));
     long max = value("maxvalue", step > 0 ? greatest(width) : -1);
-    return new SequenceDefinition(oid, schema, width, new StoredCounters.Counter(id, sequence, value("start", step > 0 ? min : max), step, min, max,
-        value("cycle", 0) != 0, value("cache", SequenceDefinition.BLOCK)), 0, 0);
+    return new SequenceDefinition(oid, schema, width,
+        new StoredCounters.Counter(id, sequence, value("start", step > 0 ? min : max), step, min, max,
+            value("cycle", 0) != 0, value("cache", SequenceDefinition.BLOCK)),
+        0, 0);
   }
 
   SequenceDefinition define(long oid, String schema, String sequence, long id) {
@@ -104,7 +111,8 @@ final class SequenceOptions {
     require(counter.step() != 0, "INCREMENT must not be zero");
     require(counter.max() <= greatest(defined.type()) && counter.min() >= ~greatest(defined.type()),
         "MINVALUE or MAXVALUE is out of range for sequence data type " + defined.type().sqlName());
-    require(counter.min() < counter.max(), "MINVALUE (" + counter.min() + ") must be less than MAXVALUE (" + counter.max() + ")");
+    require(counter.min() < counter.max(),
+        "MINVALUE (" + counter.min() + ") must be less than MAXVALUE (" + counter.max() + ")");
     require(counter.block() > 0, "CACHE (" + counter.block() + ") must be greater than zero");
     requireWithin("START", counter.start(), counter);
     return defined;
@@ -121,8 +129,10 @@ final class SequenceOptions {
   }
 
   static void requireWithin(String what, long value, StoredCounters.Counter counter) {
-    require(value >= counter.min(), what + " value (" + value + ") cannot be less than MINVALUE (" + counter.min() + ")");
-    require(value <= counter.max(), what + " value (" + value + ") cannot be greater than MAXVALUE (" + counter.max() + ")");
+    require(value >= counter.min(),
+        what + " value (" + value + ") cannot be less than MINVALUE (" + counter.min() + ")");
+    require(value <= counter.max(),
+        what + " value (" + value + ") cannot be greater than MAXVALUE (" + counter.max() + ")");
   }
 
   private static void require(boolean holds, String message) {

@@ -26,10 +26,14 @@ final class SequenceStatements {
   }
 
   /** For a serial or an identity. */
-  static SequenceDefinition createFor(CatalogChange change, TableDefinition table, ColumnDefinition column, SequenceOptions options) {
-    String name = options.name() == null ? ObjectNames.forRelation(change.catalog(), table, List.of(column.name()), "seq") : options.name().getLast();
+  static SequenceDefinition createFor(CatalogChange change, TableDefinition table, ColumnDefinition column,
+      SequenceOptions options) {
+    String name = options.name() == null
+        ? ObjectNames.forRelation(change.catalog(), table, List.of(column.name()), "seq")
+        : options.name().getLast();
     ObjectNames.claim(change, table.schema(), name, false);
-    SequenceDefinition sequence = options.forColumn(column.type()).define(change.newOid(), table.schema(), name, change.newId()).ownedBy(table.oid(), column.number());
+    SequenceDefinition sequence = options.forColumn(column.type())
+        .define(change.newOid(), table.schema(), name, change.newId()).ownedBy(table.oid(), column.number());
     change.create(sequence);
     change.alterTraits(sequence.oid(), traits -> traits.withOwner(change.catalog().traits(table.oid()).owner()));
     if (options.restarts()) alter(change, sequence, options);
@@ -41,18 +45,21 @@ final class SequenceStatements {
     if (options.owner() != null) sequence = owned(change, sequence, options.owner());
     if (options.restarts() || !continues(old.counter(), sequence.counter())) {
       StoredCounters.Access counters = change.scope().context().counters();
-      StoredCounters.CounterState state = options.restarts() ? new StoredCounters.CounterState(options.restart(sequence.counter()), false)
+      StoredCounters.CounterState state = options.restarts()
+          ? new StoredCounters.CounterState(options.restart(sequence.counter()), false)
           : counters.finalState(old.counter(), change.scope().transaction());
       SequenceOptions.requireWithin("RESTART", state.lastValue(), sequence.counter());
       sequence = withNewCounter(change, sequence);
-      if (state.called() || state.lastValue() != sequence.counter().start()) counters.set(sequence.counter(), state.lastValue(), state.called());
+      if (state.called() || state.lastValue() != sequence.counter().start())
+        counters.set(sequence.counter(), state.lastValue(), state.called());
     }
     change.put(sequence);
   }
 
   /** Whether the stored number and the blocks of all processes stay right. */
   private static boolean continues(StoredCounters.Counter old, StoredCounters.Counter next) {
-    return next.start() == old.start() && next.step() == old.step() && next.block() == old.block() && next.min() <= old.min() && next.max() >= old.max();
+    return next.start() == old.start() && next.step() == old.step() && next.block() == old.block()
+        && next.min() <= old.min() && next.max() >= old.max();
   }
 
   /** It is at its start, and currval stays. */
@@ -64,16 +71,19 @@ final class SequenceStatements {
   }
 
   static boolean isIdentity(SqlCatalog catalog, SequenceDefinition sequence) {
-    return sequence.table() != 0 && catalog.table(sequence.table()).column(sequence.column()).sequence() == sequence.oid();
+    return sequence.table() != 0
+        && catalog.table(sequence.table()).column(sequence.column()).sequence() == sequence.oid();
   }
 
   private static SequenceDefinition owned(CatalogChange change, SequenceDefinition sequence, List<String> column) {
-    if (isIdentity(change.catalog(), sequence)) throw SqlState.FEATURE_NOT_SUPPORTED.error("cannot change ownership of identity sequence");
+    if (isIdentity(change.catalog(), sequence))
+      throw SqlState.FEATURE_NOT_SUPPORTED.error("cannot change ownership of identity sequence");
     if (column.equals(List.of("none"))) return sequence.ownedBy(0, 0);
     if (column.size() == 1) throw SqlState.SYNTAX_ERROR.error("invalid OWNED BY option");
     TableDefinition table = ObjectNames.table(change, column.subList(0, column.size() - 1));
     change.requireOwner(table.oid());
-    if (!table.schema().equals(sequence.schema())) throw SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE.error("sequence must be in same schema as table it is linked to");
+    if (!table.schema().equals(sequence.schema()))
+      throw SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE.error("sequence must be in same schema as table it is linked to");
     return sequence.ownedBy(table.oid(), CatalogChange.column(table, column.getLast()).number());
   }
 }

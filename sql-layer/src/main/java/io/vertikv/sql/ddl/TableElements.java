@@ -10,8 +10,8 @@ import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.store.IndexLayout;
 import io.vertikv.sql.table.StoredFields;
-import io.vertikv.sql.text.Expression;
-import io.vertikv.sql.text.ExpressionParser;
+import io.vertikv.sql.text.SqlExpr;
+import io.vertikv.sql.text.OperatorParser;
 import io.vertikv.sql.text.SqlToken;
 import io.vertikv.sql.text.TokenReader;
 import io.vertikv.sql.type.ColumnType;
@@ -56,16 +56,22 @@ final class TableElements {
 
   /** Takes the steps of all phases up to this one. */
   void finish(Phase last) {
-    for (Phase phase : EnumSet.range(Phase.DEFAULTS, last)) if (steps.containsKey(phase)) steps.remove(phase).forEach(Runnable::run);
+    for (Phase phase : EnumSet.range(Phase.DEFAULTS, last))
+      if (steps.containsKey(phase)) steps.remove(phase).forEach(Runnable::run);
   }
 
-  static boolean isConstraint(TokenReader in) { return in.peek().isOneOf(OF_CONSTRAINTS) || in.has("exclude", "using") || (in.has("exclude") && in.peek(1).isGroup()); }
+  static boolean isConstraint(TokenReader in) {
+    return in.peek().isOneOf(OF_CONSTRAINTS) || in.has("exclude", "using")
+        || (in.has("exclude") && in.peek(1).isGroup());
+  }
 
   /** The columns and constraints within the parentheses that come next. */
   void readAll(TokenReader outer) {
     TokenReader in = new TokenReader(outer.next(SqlToken::isGroup).inner());
     if (in.atEnd()) return;
-    do read(in); while (in.skip(","));
+    do
+      read(in);
+    while (in.skip(","));
     in.expectEnd();
   }
 
@@ -82,7 +88,8 @@ final class TableElements {
     StoredFields.requireStorable(type);
     requireFreeColumn(table, name);
     List<Object> missing = new ArrayList<>(table.layout().missing());
-    if (missing.size() > COLUMNS_MAX) throw SqlState.TOO_MANY_COLUMNS.error("tables can have at most " + COLUMNS_MAX + " columns");
+    if (missing.size() > COLUMNS_MAX)
+      throw SqlState.TOO_MANY_COLUMNS.error("tables can have at most " + COLUMNS_MAX + " columns");
     ColumnDefinition column = ColumnDefinition.of(missing.size(), name, type);
     missing.add(null);
     change.put(table.withColumns(Stream.concat(table.columns().stream(), Stream.of(column)).toList(), missing));
@@ -96,23 +103,26 @@ final class TableElements {
 
   static String freeConstraint(TableDefinition table, String name) {
     if (table.constraint(name) == null) return name;
-    throw SqlState.DUPLICATE_OBJECT.error("constraint \"" + name + "\" for relation \"" + table.name() + "\" already exists");
+    throw SqlState.DUPLICATE_OBJECT
+        .error("constraint \"" + name + "\" for relation \"" + table.name() + "\" already exists");
   }
 
   /** @param name null if it is to be chosen @param column null for a constraint of the table */
   void constraint(TokenReader in, String name, String column) {
     if (in.has("exclude")) throw SqlError.unsupported("EXCLUDE");
     if (in.skip("check")) {
-      Expression condition = in.inside(ExpressionParser::expression);
+      SqlExpr condition = in.inside(OperatorParser::expression);
       boolean validated = immediate(in).validated;
-      later(Phase.CHECKS, () -> addCheck(name, RowExpression.of(change.scope(), table(), condition, PgType.BOOL.single()), validated));
+      later(Phase.CHECKS,
+          () -> addCheck(name, RowExpression.of(change.scope(), table(), condition, PgType.BOOL.single()), validated));
     } else if (in.skip("primary", "key")) key(in, name, column, IndexLayout.Kind.PRIMARY);
     else if (in.skip("unique")) key(in, name, column, IndexStatements.nulls(in, IndexLayout.Kind.UNIQUE));
     else {
       if (column == null) in.expect("foreign", "key");
       ForeignKeyClause clause = ForeignKeyClause.read(column == null ? in.names() : List.of(column), in);
       Attributes attributes = attributes(in);
-      later(Phase.FOREIGN_KEYS, () -> add(clause.define(change, table(), nameOf(name, clause.columns(), "fkey"), attributes.timing, attributes.validated)));
+      later(Phase.FOREIGN_KEYS, () -> add(clause.define(change, table(), nameOf(name, clause.columns(), "fkey"),
+          attributes.timing, attributes.validated)));
     }
   }
 
@@ -125,12 +135,15 @@ final class TableElements {
 
   private Attributes immediate(TokenReader in) {
     Attributes attributes = attributes(in);
-    if (attributes.timing != TableConstraint.Timing.NOT_DEFERRABLE) throw SqlError.unsupported("a deferrable constraint other than a foreign key");
+    if (attributes.timing != TableConstraint.Timing.NOT_DEFERRABLE)
+      throw SqlError.unsupported("a deferrable constraint other than a foreign key");
     return attributes;
   }
 
   private String nameOf(String given, List<String> columns, String suffix) {
-    return given == null ? ObjectNames.forConstraint(change.catalog(), table(), columns, suffix) : freeConstraint(table(), given);
+    return given == null
+        ? ObjectNames.forConstraint(change.catalog(), table(), columns, suffix)
+        : freeConstraint(table(), given);
   }
 
   private void add(TableConstraint constraint) {
@@ -149,9 +162,12 @@ final class TableElements {
     in.skip("hash");
     if (column == null && in.skip("using", "index")) {
       String index = in.name();
-      later(phase, () -> adopt(name == null ? index : name, ObjectNames.find(change, "index", List.of(table().schema(), index), false), kind));
+      later(phase, () -> adopt(name == null ? index : name,
+          ObjectNames.find(change, "index", List.of(table().schema(), index), false), kind));
     } else {
-      List<IndexStatements.Part> parts = column == null ? IndexStatements.parts(in) : List.of(new IndexStatements.Part(column, "", false, true));
+      List<IndexStatements.Part> parts = column == null
+          ? IndexStatements.parts(in)
+          : List.of(new IndexStatements.Part(column, "", false, true));
       IndexStatements.skipStorage(in);
       later(phase, () -> addKey(name, IndexStatements.layout(table(), kind, parts)));
     }
@@ -161,17 +177,24 @@ final class TableElements {
   /** @param name null if it is to be chosen */
   void addKey(String name, IndexLayout layout) {
     List<String> columns = table().namesOf(layout.parts().stream().map(IndexLayout.Part::field).toList());
-    if (Set.copyOf(columns).size() < columns.size()) throw SqlState.DUPLICATE_COLUMN.error("a column appears twice in a primary key or unique constraint");
+    if (Set.copyOf(columns).size() < columns.size())
+      throw SqlState.DUPLICATE_COLUMN.error("a column appears twice in a primary key or unique constraint");
     boolean primary = layout.kind() == IndexLayout.Kind.PRIMARY;
     for (IndexDefinition same : table().indexes()) {
       // CREATE TABLE makes one key of those that say the same.
       if (primary || !isNewTable() || !same.layout().parts().equals(layout.parts())
-          || layout.kind() != (same.isPrimary() ? IndexLayout.Kind.UNIQUE : same.layout().kind())) continue;
-      if (name != null && unnamed.remove(same.oid()) && !name.equals(same.name())) Renames.index(change, same.oid(), name);
+          || layout.kind() != (same.isPrimary() ? IndexLayout.Kind.UNIQUE : same.layout().kind()))
+        continue;
+      if (name != null && unnamed.remove(same.oid()) && !name.equals(same.name()))
+        Renames.index(change, same.oid(), name);
       return;
     }
     IndexDefinition index = new IndexDefinition(change.newOid(),
-        name != null ? name : ObjectNames.forRelation(change.catalog(), table(), primary ? List.of() : columns, primary ? "pkey" : "key"), layout);
+        name != null
+            ? name
+            : ObjectNames.forRelation(change.catalog(), table(), primary ? List.of() : columns,
+                primary ? "pkey" : "key"),
+        layout);
     if (name == null) unnamed.add(index.oid());
     addKey(index);
   }
@@ -179,18 +202,24 @@ final class TableElements {
   private void addKey(IndexDefinition index) {
     TableDefinition table = table();
     if (index.isPrimary()) {
-      if (table.primaryKey() != null) throw SqlState.INVALID_TABLE_DEFINITION.error("multiple primary keys for table \"" + table.name() + "\" are not allowed");
+      if (table.primaryKey() != null)
+        throw SqlState.INVALID_TABLE_DEFINITION
+            .error("multiple primary keys for table \"" + table.name() + "\" are not allowed");
       for (int number : index.columns()) table = table.with(table.column(number).withNotNull(true));
     }
-    if (change.catalog().oidOf(table.schema(), index.name()) != index.oid()) ObjectNames.claim(change, table.schema(), index.name(), false);
-    change.put(table.with(index).with(new TableConstraint.Key(change.newOid(), freeConstraint(table, index.name()), index.oid())));
+    if (change.catalog().oidOf(table.schema(), index.name()) != index.oid())
+      ObjectNames.claim(change, table.schema(), index.name(), false);
+    change.put(table.with(index)
+        .with(new TableConstraint.Key(change.newOid(), freeConstraint(table, index.name()), index.oid())));
   }
 
   private void adopt(String name, long indexOid, IndexLayout.Kind kind) {
     IndexDefinition index = table().index(indexOid);
-    if (index == null || table().keyOf(index) != null) throw SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE.error("the index belongs to another table or to a constraint");
+    if (index == null || table().keyOf(index) != null)
+      throw SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE.error("the index belongs to another table or to a constraint");
     if (!index.isUnique() || index.layout().parts().stream().anyMatch(part -> part.descending() || !part.nullsLast()))
       throw SqlState.WRONG_OBJECT_TYPE.error("\"" + index.name() + "\" is not a unique index with the default order");
-    addKey(index.named(name).withLayout(kind == IndexLayout.Kind.PRIMARY ? new IndexLayout(0, kind, index.layout().parts()) : index.layout()));
+    addKey(index.named(name).withLayout(
+        kind == IndexLayout.Kind.PRIMARY ? new IndexLayout(0, kind, index.layout().parts()) : index.layout()));
   }
 }

@@ -33,7 +33,8 @@ import java.util.Set;
 
 /** CREATE TABLE and TRUNCATE. */
 final class TableStatements {
-  private static final Set<String> LIKE_OPTIONS = Set.of("comments", "compression", "constraints", "defaults", "generated", "identity", "indexes", "statistics", "storage");
+  private static final Set<String> LIKE_OPTIONS = Set.of("comments", "compression", "constraints", "defaults",
+      "generated", "identity", "indexes", "statistics", "storage");
   private static final BoundParameters NO_PARAMETERS = BoundParameters.of(List.of(), List.of());
 
   private TableStatements() {}
@@ -48,8 +49,10 @@ final class TableStatements {
     List<SqlToken> group = query == null || in.peek().isGroup() ? List.of(in.next(SqlToken::isGroup)) : List.of();
     skipOptions(in);
     String schema = ObjectNames.schemaFor(change, name);
-    if (!ObjectNames.claim(change, schema, name.getLast(), ifNotExists)) return query == null ? "CREATE TABLE" : "CREATE TABLE AS";
-    TableDefinition table = new TableDefinition(change.newOid(), schema, name.getLast(), List.of(), List.of(), List.of(), TableLayout.empty(0));
+    if (!ObjectNames.claim(change, schema, name.getLast(), ifNotExists))
+      return query == null ? "CREATE TABLE" : "CREATE TABLE AS";
+    TableDefinition table = new TableDefinition(change.newOid(), schema, name.getLast(), List.of(), List.of(),
+        List.of(), TableLayout.empty(0));
     if (query != null) return createAs(change, statements, table, group, query);
     define(change, table, group);
     return "CREATE TABLE";
@@ -71,24 +74,29 @@ final class TableStatements {
     elements.finish(TableElements.Phase.FOREIGN_KEYS);
   }
 
-  private static String createAs(CatalogChange change, Statements statements, TableDefinition table, List<SqlToken> group, List<SqlToken> rest) {
+  private static String createAs(CatalogChange change, Statements statements, TableDefinition table,
+      List<SqlToken> group, List<SqlToken> rest) {
     StatementScope scope = change.scope();
     boolean empty = Tokens.has(rest, rest.size() - 3, "with", "no", "data");
-    List<SqlToken> tokens = rest.subList(0, rest.size() - (empty ? 3 : Tokens.has(rest, rest.size() - 2, "with", "data") ? 2 : 0));
+    List<SqlToken> tokens = rest.subList(0,
+        rest.size() - (empty ? 3 : Tokens.has(rest, rest.size() - 2, "with", "data") ? 2 : 0));
     SqlStatement.Data query = ViewStatements.query(tokens);
     // H2 allows whole definitions of columns here.
     if (!group.isEmpty() && Tokens.at(group.getFirst().inner(), 1).isName()) {
       define(change, table, group);
       change.settle();
       List<SqlToken> name = SqlLexer.tokens(Tokens.quoted(table.schema()) + "." + Tokens.quoted(table.name()));
-      if (!empty) statements.run(scope, DataStatements.parse(Tokens.template("insert into $1 $2", name, tokens)), NO_PARAMETERS);
+      if (!empty)
+        statements.run(scope, DataStatements.parse(Tokens.template("insert into $1 $2", name, tokens)), NO_PARAMETERS);
       return "CREATE TABLE";
     }
     Statements.Outcome outcome = empty ? null : statements.run(scope, query, NO_PARAMETERS);
     List<ResultColumn> columns = empty ? statements.describe(scope, query, List.of()).columns() : outcome.columns();
     change.create(table);
     TableElements elements = new TableElements(change, table.oid());
-    for (ColumnDefinition column : ViewStatements.columns(columns, group.isEmpty() ? List.of() : new TokenReader(group).names())) elements.addColumn(column.name(), column.type());
+    for (ColumnDefinition column : ViewStatements.columns(columns,
+        group.isEmpty() ? List.of() : new TokenReader(group).names()))
+      elements.addColumn(column.name(), column.type());
     change.settle();
     return empty ? "CREATE TABLE AS" : "SELECT " + TableLoad.fill(scope, elements.table(), outcome.rows());
   }
@@ -108,34 +116,50 @@ final class TableStatements {
     for (ColumnDefinition column : source.columns()) {
       ColumnDefinition copy = elements.addColumn(column.name(), column.type()).withNotNull(column.notNull());
       if (included.contains(column.isIdentity() ? "identity" : column.isGenerated() ? "generated" : "defaults")) {
-        long sequence = column.isIdentity() ? SequenceStatements.createFor(change, elements.table(), copy, SequenceOptions.like(change.catalog().sequence(column.sequence()))).oid() : 0;
+        long sequence = column.isIdentity()
+            ? SequenceStatements.createFor(change, elements.table(), copy,
+                SequenceOptions.like(change.catalog().sequence(column.sequence()))).oid()
+            : 0;
         copy = copy.withGeneration(column.generation(), sequence).withExpression(column.expression());
       }
       change.put(elements.table().with(copy));
-      if (included.contains("comments")) comment(elements, copy.number(), change.catalog().comment(source.oid(), column.number()));
+      if (included.contains("comments"))
+        comment(elements, copy.number(), change.catalog().comment(source.oid(), column.number()));
     }
-    if (source instanceof TableDefinition table) elements.later(TableElements.Phase.UNIQUE_KEYS, () -> copyParts(elements, table, included));
+    if (source instanceof TableDefinition table)
+      elements.later(TableElements.Phase.UNIQUE_KEYS, () -> copyParts(elements, table, included));
   }
 
-  private static void comment(TableElements elements, long subject, String text) { elements.change().alterTraits(elements.table().oid(), traits -> traits.withComment(subject, text)); }
+  private static void comment(TableElements elements, long subject, String text) {
+    elements.change().alterTraits(elements.table().oid(), traits -> traits.withComment(subject, text));
+  }
 
   private static void copyParts(TableElements elements, TableDefinition source, Set<String> included) {
     CatalogChange change = elements.change();
-    for (TableConstraint.Check check : included.contains("constraints") ? source.constraints(TableConstraint.Check.class) : List.<TableConstraint.Check>of()) {
-      elements.addCheck(check.name(), RowExpression.of(change.scope(), elements.table(), check.expression(), PgType.BOOL.single()), true);
-      if (included.contains("comments")) comment(elements, elements.table().constraints().getLast().oid(), change.catalog().comment(check.oid(), 0));
+    for (TableConstraint.Check check : included.contains("constraints")
+        ? source.constraints(TableConstraint.Check.class)
+        : List.<TableConstraint.Check>of()) {
+      elements.addCheck(check.name(),
+          RowExpression.of(change.scope(), elements.table(), check.expression(), PgType.BOOL.single()), true);
+      if (included.contains("comments"))
+        comment(elements, elements.table().constraints().getLast().oid(), change.catalog().comment(check.oid(), 0));
     }
     if (!included.contains("indexes")) return;
     for (IndexDefinition index : source.visibleIndexes()) {
       TableDefinition table = elements.table();
-      IndexLayout layout = IndexStatements.layout(table, index.isPrimary() ? IndexLayout.Kind.PRIMARY : index.layout().kind(), index.layout().parts().stream()
-          .map(part -> new IndexStatements.Part(source.column(part.field()).name(), "", part.descending(), part.nullsLast())).toList());
+      IndexLayout layout = IndexStatements.layout(table,
+          index.isPrimary() ? IndexLayout.Kind.PRIMARY : index.layout().kind(), index.layout().parts().stream()
+              .map(part -> new IndexStatements.Part(source.column(part.field()).name(), "", part.descending(),
+                  part.nullsLast()))
+              .toList());
       if (source.keyOf(index) != null) elements.addKey(null, layout);
       else {
-        change.put(table.with(new IndexDefinition(change.newOid(), ObjectNames.forRelation(change.catalog(), table, source.namesOf(index.columns()), "idx"), layout, false,
+        change.put(table.with(new IndexDefinition(change.newOid(),
+            ObjectNames.forRelation(change.catalog(), table, source.namesOf(index.columns()), "idx"), layout, false,
             index.method(), index.operatorClasses())));
       }
-      if (included.contains("comments")) comment(elements, elements.table().indexes().getLast().oid(), change.catalog().comment(index.oid(), 0));
+      if (included.contains("comments"))
+        comment(elements, elements.table().indexes().getLast().oid(), change.catalog().comment(index.oid(), 0));
     }
   }
 
@@ -152,7 +176,9 @@ final class TableStatements {
       for (SqlCatalog.Referrer child : change.catalog().referrers(table.oid())) {
         if (tables.contains(child.table().oid())) continue;
         if (!cascades) {
-          throw SqlState.FEATURE_NOT_SUPPORTED.error("cannot truncate a table referenced in a foreign key constraint\nTable \"" + child.table().name() + "\" references \"" + table.name() + "\".");
+          throw SqlState.FEATURE_NOT_SUPPORTED
+              .error("cannot truncate a table referenced in a foreign key constraint\nTable \"" + child.table().name()
+                  + "\" references \"" + table.name() + "\".");
         }
         change.notice(SqlState.SUCCESSFUL_COMPLETION, "truncate cascades to table \"" + child.table().name() + "\"");
         tables.add(child.table().oid());

@@ -54,9 +54,11 @@ final class ViewStatements {
     return query;
   }
 
-  static ViewDefinition define(StatementScope scope, long oid, String schema, String name, List<String> columns, List<SqlToken> query, boolean stored) {
+  static ViewDefinition define(StatementScope scope, long oid, String schema, String name, List<String> columns,
+      List<SqlToken> query, boolean stored) {
     StatementAnalyzer.View analysed = StatementAnalyzer.view(scope, query, stored);
-    return new ViewDefinition(oid, schema, name, columns(analysed.columns(), columns), Tokens.sql(query), List.copyOf(analysed.uses()));
+    return new ViewDefinition(oid, schema, name, columns(analysed.columns(), columns), Tokens.sql(query),
+        List.copyOf(analysed.uses()));
   }
 
   /** @param names of the first ones */
@@ -65,8 +67,11 @@ final class ViewStatements {
     Map<String, ColumnDefinition> columns = new LinkedHashMap<>();
     for (ResultColumn result : results) {
       String name = columns.size() < names.size() ? names.get(columns.size()) : result.name();
-      if (result.type().element().category() == 'P') throw SqlError.unsupported("a column of type " + result.type().sqlName());
-      if (columns.put(name, ColumnDefinition.of(columns.size() + 1, name, result.type().is(PgType.UNKNOWN) ? PgType.TEXT.single() : result.type())) != null)
+      if (result.type().element().category() == 'P')
+        throw SqlError.unsupported("a column of type " + result.type().sqlName());
+      if (columns.put(name,
+          ColumnDefinition.of(columns.size() + 1, name,
+              result.type().is(PgType.UNKNOWN) ? PgType.TEXT.single() : result.type())) != null)
         throw SqlState.DUPLICATE_COLUMN.error("column \"" + name + "\" specified more than once");
     }
     return List.copyOf(columns.values());
@@ -75,18 +80,24 @@ final class ViewStatements {
   private static void replace(CatalogChange change, ViewDefinition view) {
     change.requireOwner(view.oid());
     List<ColumnDefinition> old = change.catalog().relation(view.oid()).columns();
-    if (view.columns().size() < old.size()) throw SqlState.INVALID_TABLE_DEFINITION.error("cannot drop columns from view");
+    if (view.columns().size() < old.size())
+      throw SqlState.INVALID_TABLE_DEFINITION.error("cannot drop columns from view");
     for (ColumnDefinition column : old) {
-      if (!view.columns().contains(column)) throw SqlState.INVALID_TABLE_DEFINITION.error("cannot change name or data type of view column \"" + column.name() + "\"");
+      if (!view.columns().contains(column))
+        throw SqlState.INVALID_TABLE_DEFINITION
+            .error("cannot change name or data type of view column \"" + column.name() + "\"");
     }
-    if (reads(change.catalog(), view, view.oid(), new HashSet<>())) throw SqlError.unsupported("a view that reads itself");
+    if (reads(change.catalog(), view, view.oid(), new HashSet<>()))
+      throw SqlError.unsupported("a view that reads itself");
     change.put(view);
     // A view reads with its owner's rights, which another user's query must not get.
-    if (!change.scope().rights().mayGrant(view.oid())) change.alterTraits(view.oid(), traits -> traits.withOwner(change.scope().context().user()));
+    if (!change.scope().rights().mayGrant(view.oid()))
+      change.alterTraits(view.oid(), traits -> traits.withOwner(change.scope().context().user()));
   }
 
   private static boolean reads(SqlCatalog catalog, ViewDefinition view, long oid, Set<Long> seen) {
     return view.uses().stream().anyMatch(use -> use.oid() == oid
-        || (seen.add(use.oid()) && catalog.relation(use.oid()) instanceof ViewDefinition inner && reads(catalog, inner, oid, seen)));
+        || (seen.add(use.oid()) && catalog.relation(use.oid()) instanceof ViewDefinition inner
+            && reads(catalog, inner, oid, seen)));
   }
 }

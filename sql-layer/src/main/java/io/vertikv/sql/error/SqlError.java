@@ -28,7 +28,9 @@ public final class SqlError extends RuntimeException {
   }
 
   /** What follows the first line of the message, which a client gets as DETAIL. */
-  public String detail() { return getMessage().lines().skip(1).collect(Collectors.joining("\n")); }
+  public String detail() {
+    return getMessage().lines().skip(1).collect(Collectors.joining("\n"));
+  }
 
   public Map<Character, String> fields() { return fields; }
 

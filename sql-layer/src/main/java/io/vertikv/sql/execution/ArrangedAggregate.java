@@ -30,25 +30,35 @@ final class ArrangedAggregate implements AggregateState {
     this.call = call;
     count = call.call().arguments().size();
     direct = comesReversed() || call.distinct() || !call.order().isEmpty() ? null : newState();
-    rows = call.distinct() ? new TreeSet<>((one, other) -> Arrays.compare(one, 0, count, other, 0, count, SqlValues::compare)) : new ArrayList<>();
+    rows = call.distinct()
+        ? new TreeSet<>((one, other) -> Arrays.compare(one, 0, count, other, 0, count, SqlValues::compare))
+        : new ArrayList<>();
   }
 
   /** For such a frame, H2 adds the rows from the last to the first. That matters unless the result is exact. */
   private boolean comesReversed() {
     ColumnType type = call.call().type();
-    return call.over() != null && call.over().frame().endsWith("unbounded following") && !call.over().frame().contains("unbounded preceding")
+    return call.over() != null && call.over().frame().endsWith("unbounded following")
+        && !call.over().frame().contains("unbounded preceding")
         && !type.is(PgType.INT8) && !type.is(PgType.NUMERIC);
   }
 
-  private AggregateState newState() { return call.call().function() == null ? new PlainAggregate(call.call().name()) : (AggregateState) call.call().function().body().apply(null); }
+  private AggregateState newState() {
+    return call.call().function() == null
+        ? new PlainAggregate(call.call().name())
+        : (AggregateState) call.call().function().body().apply(null);
+  }
 
   @Override
   public void add(CallArguments row) {
     scope.check();
-    if (call.call().function() == null || call.call().function().strict()) for (int i = 0; i < count; i++) if (row.get(i) == null) return;
+    if (call.call().function() == null || call.call().function().strict())
+      for (int i = 0; i < count; i++) if (row.get(i) == null) return;
     long bytes = SqlValues.bytes(row.values());
     // Any state may be as large as the largest row.
-    long more = direct != null ? Math.max(0, bytes - ENTRY_BYTES - heldBytes) : rows.add(row.values()) ? ENTRY_BYTES + bytes : 0;
+    long more = direct != null
+        ? Math.max(0, bytes - ENTRY_BYTES - heldBytes)
+        : rows.add(row.values()) ? ENTRY_BYTES + bytes : 0;
     scope.hold(more);
     heldBytes += more;
     if (direct != null) direct.add(row);
@@ -65,14 +75,16 @@ final class ArrangedAggregate implements AggregateState {
 
   private Object ofRows() {
     AggregateState state = newState();
-    (comesReversed() ? List.copyOf(rows).reversed() : rows).stream().sorted(this::compare).forEachOrdered(row -> state.add(new CallArguments(scope, call.call().argumentTypes(), Arrays.copyOf(row, count))));
+    (comesReversed() ? List.copyOf(rows).reversed() : rows).stream().sorted(this::compare).forEachOrdered(
+        row -> state.add(new CallArguments(scope, call.call().argumentTypes(), Arrays.copyOf(row, count))));
     return state.result();
   }
 
   private int compare(Object[] one, Object[] other) {
     scope.check();
     int order = 0;
-    for (int i = 0; order == 0 && i < call.order().size(); i++) order = call.order().get(i).compare(one[count + i], other[count + i]);
+    for (int i = 0; order == 0 && i < call.order().size(); i++)
+      order = call.order().get(i).compare(one[count + i], other[count + i]);
     return order;
   }
 }

@@ -43,12 +43,14 @@ final class ChangeRun {
       changes.completeUpdate(plan.target().table(), values, present, plan.upsert().action().assigned());
       return values;
     };
-    return changes.upsert(plan.target().table(), offered, plan.upsert().arbiters(), update).stream().map(row -> returning(plan, row)).toList();
+    return changes.upsert(plan.target().table(), offered, plan.upsert().arbiters(), update).stream()
+        .map(row -> returning(plan, row)).toList();
   }
 
   /** The new or the deleted row; null if nothing is done. */
   private Object[] applied(ChangePlan plan) {
-    ChangePlan.Action action = plan.actions().stream().filter(each -> terms.holds(each.condition())).findFirst().orElse(null);
+    ChangePlan.Action action = plan.actions().stream().filter(each -> terms.holds(each.condition())).findFirst()
+        .orElse(null);
     if (action == null || action.kind() == ChangePlan.Kind.NOTHING) return null;
     Object[] values = action.kind() == ChangePlan.Kind.DELETE ? null : values(plan, action);
     if (action.kind() == ChangePlan.Kind.INSERT) {
@@ -64,7 +66,8 @@ final class ChangeRun {
 
   private Object[] values(ChangePlan plan, ChangePlan.Action action) {
     Object[] values = terms.values(action.values());
-    for (int i = 0; i < values.length; i++) if (ChangePlan.DEFAULT.value().equals(values[i])) values[i] = changes.defaultValue(plan.target().table(), i);
+    for (int i = 0; i < values.length; i++)
+      if (ChangePlan.DEFAULT.value().equals(values[i])) values[i] = changes.defaultValue(plan.target().table(), i);
     return values;
   }
 

@@ -29,7 +29,8 @@ final class CodePointOrder implements Supplier<StoredRow> {
   private boolean ended;
 
   /** @param fixed how many of the first columns are in order already */
-  CodePointOrder(StatementScope scope, TableDefinition table, IndexDefinition index, int fixed, boolean backwards, Supplier<StoredRow> rows) {
+  CodePointOrder(StatementScope scope, TableDefinition table, IndexDefinition index, int fixed, boolean backwards,
+      Supplier<StoredRow> rows) {
     this.rows = rows;
     this.fixed = fixed;
     positions = table.positionsOf(index);
@@ -38,7 +39,8 @@ final class CodePointOrder implements Supplier<StoredRow> {
     for (int i = 0; i < positions.size(); i++) {
       int position = positions.get(i);
       IndexLayout.Part part = index.layout().parts().get(i);
-      order = order.thenComparing(row -> row.values()[position], new SortTerm(null, part.descending(), !part.nullsLast())::compare);
+      order = order.thenComparing(row -> row.values()[position],
+          new SortTerm(null, part.descending(), !part.nullsLast())::compare);
     }
     sorted = new PriorityQueue<>(backwards ? order.reversed() : order);
   }
@@ -60,7 +62,9 @@ final class CodePointOrder implements Supplier<StoredRow> {
   private Object[] safeKey(StoredRow row) {
     for (int i = fixed; row != null && i < positions.size(); i++) {
       String safe = safePart(row.values()[positions.get(i)]);
-      if (safe != null) return Stream.concat(positions.stream().limit(i).map(position -> row.values()[position]), Stream.of(safe)).toArray();
+      if (safe != null)
+        return Stream.concat(positions.stream().limit(i).map(position -> row.values()[position]), Stream.of(safe))
+            .toArray();
     }
     return null;
   }
@@ -73,7 +77,8 @@ final class CodePointOrder implements Supplier<StoredRow> {
     ahead = null;
     Object[] key = safeKey(row);
     if (key == null) return row;
-    for (ahead = row; safeKey(ahead) instanceof Object[] next && next.length == key.length && SqlValues.compareRows(next, key) == 0; ahead = rows.get()) {
+    for (ahead = row; safeKey(ahead) instanceof Object[] next && next.length == key.length
+        && SqlValues.compareRows(next, key) == 0; ahead = rows.get()) {
       memory.hold(ahead.values());
       sorted.add(ahead);
     }

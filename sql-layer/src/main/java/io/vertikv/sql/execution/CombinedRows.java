@@ -65,9 +65,11 @@ final class CombinedRows {
     HeldMemory memory = renewed(both).memory;
     Map<Object[], int[]> counts = new TreeMap<>(SqlValues::compareRows);
     Supplier<Object[]> right = run.open(both.right(), 0);
-    for (Object[] row = right.get(); row != null; row = right.get()) if (counts.computeIfAbsent(row, _ -> new int[1])[0]++ == 0) memory.hold(row);
+    for (Object[] row = right.get(); row != null; row = right.get())
+      if (counts.computeIfAbsent(row, _ -> new int[1])[0]++ == 0) memory.hold(row);
     boolean intersects = both.operator().equals("intersect");
-    return StatementRun.filtered(run.open(both.left(), 0), row -> (counts.get(row) instanceof int[] count && count[0]-- > 0) == intersects);
+    return StatementRun.filtered(run.open(both.left(), 0),
+        row -> (counts.get(row) instanceof int[] count && count[0]-- > 0) == intersects);
   }
 
   private Supplier<Object[]> concatenated(RowSource.Combined both) {
@@ -100,5 +102,7 @@ final class CombinedRows {
     };
   }
 
-  Supplier<Object[]> open(RowSource.Working working) { return run.each(((Kept) run.value(working.previous())).rows.iterator()); }
+  Supplier<Object[]> open(RowSource.Working working) {
+    return run.each(((Kept) run.value(working.previous())).rows.iterator());
+  }
 }

@@ -30,12 +30,17 @@ final class ListSearch {
     }
     boolean searches = sorted != null && !hasNull(value);
     if (searches && Arrays.binarySearch(sorted, value, SqlValues::compare) >= 0) return true;
-    return TermEvaluator.junction(searches ? withNulls : items, item -> ofRows ? equalFields(value, item) : equal(value, item), true);
+    return TermEvaluator.junction(searches ? withNulls : items,
+        item -> ofRows ? equalFields(value, item) : equal(value, item), true);
   }
 
-  private boolean hasNull(Object value) { return ofRows ? ((RecordValue) value).values().contains(null) : value == null; }
+  private boolean hasNull(Object value) {
+    return ofRows ? ((RecordValue) value).values().contains(null) : value == null;
+  }
 
-  private static Object equal(Object one, Object other) { return one == null || other == null ? null : SqlValues.compare(one, other) == 0; }
+  private static Object equal(Object one, Object other) {
+    return one == null || other == null ? null : SqlValues.compare(one, other) == 0;
+  }
 
   private static Object equalFields(Object one, Object other) {
     Iterator<Object> others = ((RecordValue) other).values().iterator();

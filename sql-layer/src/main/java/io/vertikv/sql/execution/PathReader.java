@@ -76,7 +76,8 @@ final class PathReader {
     boolean repeats = Arrays.equals(selected, before);
     if (!repeats) forget();
     // A volatile query gives the same rows to each row that it is joined with.
-    boolean keeps = isVolatile ? !path.isFirst() && selectors.isEmpty()
+    boolean keeps = isVolatile
+        ? !path.isFirst() && selectors.isEmpty()
         : repeats && !isTooLarge && (!path.keys().isEmpty() || (!path.isFirst() && path.index() == null));
     if (keeps && kept == null) keep(open(backwards, 0));
     if (kept == null) return open(backwards, wanted);
@@ -119,8 +120,12 @@ final class PathReader {
       return () -> rows.get() instanceof Object[] row ? needed(row, true) : null;
     }
     for (int i = 0; i < path.prefix().size(); i++) if (selected[i] == null) return () -> null;
-    Supplier<StoredRow> found = path.index() == null ? run.rowsOf(table).all(wanted) : indexed(table, backwards, wanted);
-    Supplier<StoredRow> rows = path.givesOrder() ? new CodePointOrder(run.scope, table.table(), path.index(), path.prefix().size(), backwards, found) : found;
+    Supplier<StoredRow> found = path.index() == null
+        ? run.rowsOf(table).all(wanted)
+        : indexed(table, backwards, wanted);
+    Supplier<StoredRow> rows = path.givesOrder()
+        ? new CodePointOrder(run.scope, table.table(), path.index(), path.prefix().size(), backwards, found)
+        : found;
     return () -> {
       long before = run.scope.transaction().bytesRead();
       StoredRow row = rows.get();
@@ -149,8 +154,10 @@ final class PathReader {
       if (path.prefix().get(i).isList()) listAt = i;
       prefix.add(path.prefix().get(i).symbol().equals("is null") ? null : selected[i]);
     }
-    if (listAt >= 0) return run.rowsOf(table).withKeys(path.index(), keys(prefix, listAt, backwards), backwards, table.intended());
-    return run.rowsOf(table).range(path.index(), bound(prefix, true), bound(prefix, false), backwards, wanted, table.intended());
+    if (listAt >= 0)
+      return run.rowsOf(table).withKeys(path.index(), keys(prefix, listAt, backwards), backwards, table.intended());
+    return run.rowsOf(table).range(path.index(), bound(prefix, true), bound(prefix, false), backwards, wanted,
+        table.intended());
   }
 
   private Comparator<Object> orderOf(int column, boolean backwards) {
@@ -178,7 +185,8 @@ final class PathReader {
     if (path.range().isEmpty() || prefix.size() < column) return prefix;
     String side = path.index().layout().parts().get(column).descending() == start ? "<" : ">";
     List<Object> bound = new ArrayList<>(prefix);
-    IntStream.range(0, path.range().size()).filter(i -> path.range().get(i).symbol().startsWith(side)).mapToObj(i -> selected[column + i])
+    IntStream.range(0, path.range().size()).filter(i -> path.range().get(i).symbol().startsWith(side))
+        .mapToObj(i -> selected[column + i])
         .filter(value -> value != null && value != FAILED).max(orderOf(column, !start))
         .map(value -> CodePointOrder.widened(value, side.equals("<"))).ifPresent(bound::add);
     return bound;

@@ -19,7 +19,8 @@ final class PlainAggregate implements AggregateState {
     if (name.equals("count")) return;
     int order = SqlValues.compare(row.get(0), extreme);
     // Of equal values such as 1.0 and 1.00, PostgreSQL gives the last, except for char.
-    if (extreme == null || (order == 0 ? !(extreme instanceof PaddedText) : (order < 0) == name.equals("min"))) extreme = row.get(0);
+    if (extreme == null || (order == 0 ? !(extreme instanceof PaddedText) : (order < 0) == name.equals("min")))
+      extreme = row.get(0);
   }
 
   @Override

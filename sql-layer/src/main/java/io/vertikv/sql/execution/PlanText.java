@@ -58,24 +58,29 @@ final class PlanText {
     if (planned.lookUp() != null) add(planned.lookUp(), depth + 1);
     else if (planned.engine() == null) add(planned.input().sources().getFirst().source(), depth + 1);
     else planned.engine().paths().forEach(path -> add(path, depth + 1));
-    Stream.concat(planned.input().where().stream(), block.outputs().stream()).forEach(term -> addSubqueries(term, depth + 1));
+    Stream.concat(planned.input().where().stream(), block.outputs().stream())
+        .forEach(term -> addSubqueries(term, depth + 1));
   }
 
   private void addSubqueries(Term term, int depth) {
     if (term instanceof Term.Subquery subquery) add("SubPlan", depth, subquery.rows());
-    else if (term instanceof Applied applied && shown.add(term)) applied.arguments().forEach(argument -> addSubqueries(argument, depth));
+    else if (term instanceof Applied applied && shown.add(term))
+      applied.arguments().forEach(argument -> addSubqueries(argument, depth));
   }
 
   private void add(AccessPath path, int depth) {
     if (path.index() == null) add(path.source(), depth);
-    else add("Index Scan using " + path.index().name() + " on " + ((RowSource.Stored) path.source()).table().name(), depth);
+    else
+      add("Index Scan using " + path.index().name() + " on " + ((RowSource.Stored) path.source()).table().name(),
+          depth);
     for (Restriction each : path.prefix()) add("Index Cond", each, depth);
     for (Restriction each : path.range()) add("Index Cond", each, depth);
     if (!path.looksUp()) for (Restriction each : path.keys()) add("Join Key", each, depth);
   }
 
   private void add(String use, Restriction restriction, int depth) {
-    add(use + ": " + name(restriction.own()) + " " + restriction.symbol() + (restriction.symbol().equals("is null") ? "" : " " + name(restriction.value())), depth + 1);
+    add(use + ": " + name(restriction.own()) + " " + restriction.symbol()
+        + (restriction.symbol().equals("is null") ? "" : " " + name(restriction.value())), depth + 1);
   }
 
   private static String name(Term term) { return term instanceof Term.Variable column ? column.name() : "?"; }

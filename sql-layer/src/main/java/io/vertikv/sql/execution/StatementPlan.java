@@ -38,17 +38,22 @@ final class StatementPlan {
   StatementPlan(H2Session session, StatementAnalyzer.Analyzed analyzed, boolean explains) {
     this.session = session;
     this.analyzed = analyzed;
-    List<ResultColumn> columns = explains ? List.of(new ResultColumn("QUERY PLAN", PgType.TEXT.single())) : StatementAnalyzer.columnsOf(analyzed.rows());
-    description = new Description(analyzed.parameters(), columns.isEmpty() && analyzed.rows() instanceof ChangePlan ? null : columns);
+    List<ResultColumn> columns = explains
+        ? List.of(new ResultColumn("QUERY PLAN", PgType.TEXT.single()))
+        : StatementAnalyzer.columnsOf(analyzed.rows());
+    description = new Description(analyzed.parameters(),
+        columns.isEmpty() && analyzed.rows() instanceof ChangePlan ? null : columns);
   }
 
   Planned planned(SelectBlock block) {
     return blocks.computeIfAbsent(block, _ -> {
       JoinedRows input = Pushdown.of(block);
-      boolean isPlain = input.sources().size() == 1 && !block.isGrouped() && block.calls().isEmpty() && block.arrangement().keys().isEmpty()
+      boolean isPlain = input.sources().size() == 1 && !block.isGrouped() && block.calls().isEmpty()
+          && block.arrangement().keys().isEmpty()
           && Inputs.of(input.where()).without(input.variables()).variables().isEmpty();
       AccessPath lookUp = isPlain ? lookUp(block, input) : null;
-      boolean passes = isPlain && (lookUp != null || !(input.sources().getFirst().source() instanceof RowSource.Stored));
+      boolean passes = isPlain
+          && (lookUp != null || !(input.sources().getFirst().source() instanceof RowSource.Stored));
       long bytes = passes ? 0 : H2Block.heapBytes(block, input);
       RunningWork.hold(bytes);
       heapBytes += bytes;

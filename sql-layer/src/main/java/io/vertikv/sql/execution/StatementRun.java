@@ -66,7 +66,9 @@ final class StatementRun implements BlockHost {
     return rows;
   }
 
-  private List<Object[]> all(Supplier<Object[]> rows) { return Stream.generate(rows).takeWhile(Objects::nonNull).toList(); }
+  private List<Object[]> all(Supplier<Object[]> rows) {
+    return Stream.generate(rows).takeWhile(Objects::nonNull).toList();
+  }
 
   Supplier<Object[]> each(Iterator<Object[]> rows) {
     return () -> {
@@ -84,12 +86,17 @@ final class StatementRun implements BlockHost {
         yield () -> rows.hasNext() ? terms.values(rows.next()) : null;
       }
       case ChangePlan change -> each(changes.run(change).iterator());
-      case RowSource.Listed(_, Relation relation) -> each(systemRows.computeIfAbsent(List.of(relation.schema(), relation.name()),
-          _ -> relation instanceof SystemTable table ? new HeldMemory(scope).hold(table.rows().apply(scope)) : List.<Object[]>of(TableRows.ofSequence(scope, relation))).iterator());
+      case RowSource.Listed(_, Relation relation) ->
+        each(systemRows.computeIfAbsent(List.of(relation.schema(), relation.name()),
+            _ -> relation instanceof SystemTable table
+                ? new HeldMemory(scope).hold(table.rows().apply(scope))
+                : List.<Object[]>of(TableRows.ofSequence(scope, relation)))
+            .iterator());
       case RowSource.Calls calls -> calls(calls.calls());
       case RowSource.Locked locked -> filtered(open(locked.input(), wanted), row -> lock(row, locked.tables()));
       case RowSource.Combined both -> combined.open(both);
-      case RowSource.Shared(_, CommonTable table) -> table.isInline() ? open(table.rows(), wanted) : combined.shared(table);
+      case RowSource.Shared(_, CommonTable table) ->
+        table.isInline() ? open(table.rows(), wanted) : combined.shared(table);
       case RowSource.Recursive recursive -> combined.open(recursive);
       case RowSource.Working working -> combined.open(working);
       case RowSource.Stored _ -> throw new IllegalArgumentException("a table is read by a path");
@@ -106,7 +113,9 @@ final class StatementRun implements BlockHost {
 
   private Supplier<Object[]> block(SelectBlock block, int wanted) {
     long offset = rowCount(block.arrangement().offset(), 0, SqlState.INVALID_ROW_COUNT_IN_RESULT_OFFSET_CLAUSE);
-    long limit = Math.min(rowCount(block.arrangement().limit(), Long.MAX_VALUE, SqlState.INVALID_ROW_COUNT_IN_LIMIT_CLAUSE), Long.MAX_VALUE - offset);
+    long limit = Math.min(
+        rowCount(block.arrangement().limit(), Long.MAX_VALUE, SqlState.INVALID_ROW_COUNT_IN_LIMIT_CLAUSE),
+        Long.MAX_VALUE - offset);
     if (limit == 0) return () -> null;
     int rowsWanted = offset + limit < WANTED_MAX ? (int) (offset + limit) : wanted;
     StatementPlan.Planned planned = plan.planned(block);
@@ -114,12 +123,13 @@ final class StatementRun implements BlockHost {
     Joined only = planned.input().sources().getFirst();
     AccessPath lookUp = planned.lookUp();
     long[] passed = {0};
-    Supplier<Object[]> rows = filtered(lookUp != null ? read(lookUp, false, rowsWanted) : open(only.source(), rowsWanted), row -> {
-      bind(lookUp != null ? lookUp.variables() : only.source().columns(), row);
-      if (only.present() != null) bind(List.of(only.present()), new Object[]{true});
-      for (Term condition : planned.input().where()) if (!terms.holds(condition)) return false;
-      return passed[0]++ >= offset;
-    });
+    Supplier<Object[]> rows = filtered(
+        lookUp != null ? read(lookUp, false, rowsWanted) : open(only.source(), rowsWanted), row -> {
+          bind(lookUp != null ? lookUp.variables() : only.source().columns(), row);
+          if (only.present() != null) bind(List.of(only.present()), new Object[]{true});
+          for (Term condition : planned.input().where()) if (!terms.holds(condition)) return false;
+          return passed[0]++ >= offset;
+        });
     return () -> passed[0] - offset < limit && rows.get() != null ? terms.values(block.outputs()) : null;
   }
 
@@ -140,7 +150,9 @@ final class StatementRun implements BlockHost {
         if (!sets.get(i).hasNext()) continue;
         Object value = sets.get(i).next();
         terms.results.made(calls.get(i), value);
-        row[i] = value instanceof Object[] fields ? new RecordValue(calls.get(i).type().fields(), Arrays.asList(fields)) : value;
+        row[i] = value instanceof Object[] fields
+            ? new RecordValue(calls.get(i).type().fields(), Arrays.asList(fields))
+            : value;
         found = true;
       }
       row[sets.size()] = ++number[0];
@@ -149,17 +161,21 @@ final class StatementRun implements BlockHost {
   }
 
   private Iterator<?> results(Term call) {
-    if (!(call instanceof Applied set && set.function() != null && set.function().kind() == SqlFunction.Kind.SET)) return Collections.singleton(value(call)).iterator();
+    if (!(call instanceof Applied set && set.function() != null && set.function().kind() == SqlFunction.Kind.SET))
+      return Collections.singleton(value(call)).iterator();
     return terms.computed(set) instanceof Iterator<?> values ? values : Collections.emptyIterator();
   }
 
   private boolean lock(Object[] row, List<RowSource.Stored> locked) {
     int at = row.length - locked.size();
-    for (RowSource.Stored table : locked) if (row[at++] instanceof StoredRow stored && !rowsOf(table).lock(stored, table.intended())) return false;
+    for (RowSource.Stored table : locked)
+      if (row[at++] instanceof StoredRow stored && !rowsOf(table).lock(stored, table.intended())) return false;
     return true;
   }
 
-  TableRows rowsOf(RowSource.Stored source) { return tables.computeIfAbsent(source.table().oid(), _ -> TableRows.of(scope, source.table())); }
+  TableRows rowsOf(RowSource.Stored source) {
+    return tables.computeIfAbsent(source.table().oid(), _ -> TableRows.of(scope, source.table()));
+  }
 
   @Override
   public StatementScope scope() { return scope; }
@@ -171,7 +187,9 @@ final class StatementRun implements BlockHost {
   public void bind(List<Term.Variable> variables, Object[] row) { terms.bind(variables, row); }
 
   @Override
-  public Supplier<Object[]> read(AccessPath path, boolean backwards, int wanted) { return readers.computeIfAbsent(path, _ -> new PathReader(this, path)).read(backwards, wanted); }
+  public Supplier<Object[]> read(AccessPath path, boolean backwards, int wanted) {
+    return readers.computeIfAbsent(path, _ -> new PathReader(this, path)).read(backwards, wanted);
+  }
 
   @Override
   public long count(RowSource.Stored table) { return rowsOf(table).count(); }
@@ -182,7 +200,8 @@ final class StatementRun implements BlockHost {
     int position = table.table().positionsOf(index).getFirst();
     if (row != null && CodePointOrder.safePart(row.values()[position]) != null) {
       List<Object> end = List.of(row.values()[position]);
-      row = new CodePointOrder(scope, table.table(), index, 0, !first, rowsOf(table).range(index, first ? end : List.of(), first ? List.of() : end, !first, 0, null)).get();
+      row = new CodePointOrder(scope, table.table(), index, 0, !first,
+          rowsOf(table).range(index, first ? end : List.of(), first ? List.of() : end, !first, 0, null)).get();
     }
     return row == null ? null : row.values();
   }
@@ -191,7 +210,9 @@ final class StatementRun implements BlockHost {
   public CallArguments arguments(GroupCall call) {
     List<Term> own = call.call().arguments();
     return new CallArguments(scope, call.call().argumentTypes(),
-        terms.values(call.order().isEmpty() ? own : Stream.concat(own.stream(), call.order().stream().map(SortTerm::term)).toList()));
+        terms.values(call.order().isEmpty()
+            ? own
+            : Stream.concat(own.stream(), call.order().stream().map(SortTerm::term)).toList()));
   }
 
   @Override

@@ -51,7 +51,8 @@ public final class Statements {
   private Circumstances circumstances;
 
   private Circumstances adaptTo(StatementScope scope) {
-    Circumstances present = new Circumstances(scope.catalog().identity(), scope.context().settings().searchPath(), scope.zone());
+    Circumstances present = new Circumstances(scope.catalog().identity(), scope.context().settings().searchPath(),
+        scope.zone());
     if (plans == null) plans = new KeptPlans<>(scope.context().memory());
     if (!present.equals(circumstances)) {
       plans.clear();
@@ -69,13 +70,16 @@ public final class Statements {
     }
     MemoryLease memory = scope.context().memory().current();
     long before = memory.held();
-    StatementPlan plan = new StatementPlan(session, StatementAnalyzer.analyze(scope, statement, key.declared), statement.verb().equals("EXPLAIN"));
+    StatementPlan plan = new StatementPlan(session, StatementAnalyzer.analyze(scope, statement, key.declared),
+        statement.verb().equals("EXPLAIN"));
     plan.heapBytes = memory.held() - before + 2L * key.text.length();
     return plan;
   }
 
   private void keep(PlanKey key, StatementPlan plan) {
-    if (plan.analyzed.parameters().isEmpty() || key.text.length() > KEPT_TEXT_LENGTH_MAX || plan.analyzed.slots() > KEPT_SLOTS_MAX) return;
+    if (plan.analyzed.parameters().isEmpty() || key.text.length() > KEPT_TEXT_LENGTH_MAX
+        || plan.analyzed.slots() > KEPT_SLOTS_MAX)
+      return;
     plan.close();
     plans.keep(key, plan);
   }
@@ -93,18 +97,23 @@ public final class Statements {
     List<ResultColumn> columns = plan.description.columns();
     if (parameters.expectedColumns() != null && !parameters.expectedColumns().equals(columns))
       throw SqlState.FEATURE_NOT_SUPPORTED.error(SqlError.RESULT_TYPE_CHANGED);
-    for (StatementAnalyzer.Right right : plan.analyzed.rights()) scope.require(right.privilege(), right.relation(), right.through());
+    for (StatementAnalyzer.Right right : plan.analyzed.rights())
+      scope.require(right.privilege(), right.relation(), right.through());
     Object[] values = new Object[statement.parameters()];
     Arrays.setAll(values, i -> scope.decoded(parameters.value(i, plan.description.parameters().get(i))));
     StatementRun run = new StatementRun(scope, plan, values);
     List<Object[]> changed = statement.changes() ? run.change() : List.of();
-    Supplier<Object[]> rows = statement.changes() || !statement.runs() ? run.each(changed.iterator()) : run.open(plan.analyzed.rows(), 0);
+    Supplier<Object[]> rows = statement.changes() || !statement.runs()
+        ? run.each(changed.iterator())
+        : run.open(plan.analyzed.rows(), 0);
     if (statement.verb().equals("EXPLAIN")) {
       while (rows.get() != null) scope.check();
       return new Outcome(columns, run.each(PlanText.of(plan).iterator()), 0);
     }
     if (columns == null) keep(key, plan);
-    return columns == null ? new Outcome(null, () -> null, changed.size()) : new Outcome(columns, ending(rows, () -> keep(key, plan)), 0);
+    return columns == null
+        ? new Outcome(null, () -> null, changed.size())
+        : new Outcome(columns, ending(rows, () -> keep(key, plan)), 0);
   }
 
   private static Supplier<Object[]> ending(Supplier<Object[]> rows, Runnable end) {
@@ -121,7 +130,8 @@ public final class Statements {
   /** See {@link SqlEngine#formula}. */
   public Function<Object[], Object> formula(StatementScope scope, TableDefinition table, String text, ColumnType type) {
     adaptTo(scope);
-    RowExpression expression = formulas.computeIfAbsent(new FormulaKey(table.columns(), text, type), _ -> RowExpression.of(scope, table, text, type));
+    RowExpression expression = formulas.computeIfAbsent(new FormulaKey(table.columns(), text, type),
+        _ -> RowExpression.of(scope, table, text, type));
     TermEvaluator terms = new TermEvaluator(scope, expression.slots(), null, null);
     return row -> {
       if (!expression.term().inputs().variables().isEmpty()) terms.bind(expression.row(), row);

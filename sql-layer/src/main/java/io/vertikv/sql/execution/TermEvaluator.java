@@ -33,7 +33,8 @@ final class TermEvaluator {
   private final Map<Term, ListSearch> searches = new IdentityHashMap<>(2);
 
   /** @param queries opens a subquery of which so many rows are wanted */
-  TermEvaluator(StatementScope scope, int slots, Object[] parameters, BiFunction<RowSource, Integer, Supplier<Object[]>> queries) {
+  TermEvaluator(StatementScope scope, int slots, Object[] parameters,
+      BiFunction<RowSource, Integer, Supplier<Object[]>> queries) {
     this.scope = scope;
     results = new LargeResults(scope);
     variables = new Object[slots];
@@ -61,17 +62,21 @@ final class TermEvaluator {
     if (term instanceof Term.Parameter parameter) return parameters[parameter.index()];
     Inputs inputs = term.inputs();
     // A list for IN must stay the same object, so that its set is built once.
-    if (term instanceof Applied applied && !(inputs.isFixed() && (applied.type().array() || applied.form() == Applied.Form.CALL))) return computed(applied);
+    if (term instanceof Applied applied
+        && !(inputs.isFixed() && (applied.type().array() || applied.form() == Applied.Form.CALL)))
+      return computed(applied);
     Object[] arguments = values(inputs.variables());
     Known last = known.get(term);
-    if (last != null && (arguments.length == 0 || (!inputs.isVolatile() && Arrays.equals(arguments, last.arguments)))) return last.value;
+    if (last != null && (arguments.length == 0 || (!inputs.isVolatile() && Arrays.equals(arguments, last.arguments))))
+      return last.value;
     if (last != null) scope.release(last.bytes);
     Object value = term instanceof Applied applied ? computed(applied) : result((Term.Subquery) term);
     Known fresh = new Known(arguments, value, SqlValues.bytes(value));
     results.forget(term);
     // A call that is known needs its arguments no more.
     if (term instanceof Applied applied)
-      for (Term argument : applied.arguments()) if (argument instanceof Applied && known.remove(argument) instanceof Known used) scope.release(used.bytes);
+      for (Term argument : applied.arguments())
+        if (argument instanceof Applied && known.remove(argument) instanceof Known used) scope.release(used.bytes);
     scope.hold(fresh.bytes);
     known.put(term, fresh);
     return value;
@@ -82,7 +87,8 @@ final class TermEvaluator {
     Object[] row = rows.get();
     if (subquery.kind() == Term.Subquery.Kind.EXISTS) return row != null;
     if (subquery.kind() == Term.Subquery.Kind.SCALAR) {
-      if (row != null && rows.get() != null) throw SqlState.CARDINALITY_VIOLATION.error("more than one row returned by a subquery used as an expression");
+      if (row != null && rows.get() != null)
+        throw SqlState.CARDINALITY_VIOLATION.error("more than one row returned by a subquery used as an expression");
       return row == null ? null : row[0];
     }
     List<Object> items = new ArrayList<>();
@@ -101,8 +107,13 @@ final class TermEvaluator {
       case COALESCE -> firstValue(term.arguments());
       case CASE -> chosen(term.arguments());
       case LET -> with(term, value(term.argument(1)));
-      case ANY, ALL -> value(term.argument(1)) instanceof List<?> items ? junction(items, item -> with(term, item), term.form() == Applied.Form.ANY) : null;
-      case MEMBER -> searches.computeIfAbsent(term, _ -> new ListSearch(term.name().equals("rows"))).test(value(term.argument(0)), (List<?>) value(term.argument(1)));
+      case ANY,
+          ALL ->
+        value(term.argument(1)) instanceof List<?> items
+            ? junction(items, item -> with(term, item), term.form() == Applied.Form.ANY)
+            : null;
+      case MEMBER -> searches.computeIfAbsent(term, _ -> new ListSearch(term.name().equals("rows")))
+          .test(value(term.argument(0)), (List<?>) value(term.argument(1)));
     };
   }
 

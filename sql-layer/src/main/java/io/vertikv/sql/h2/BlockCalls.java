@@ -26,17 +26,23 @@ public final class BlockCalls {
     public void add(Object number) { state = GROUPING.get().add(state, ((BigDecimal) number).intValue()); }
 
     @Override
-    public Object getResult() { return state == null ? null : new OpaqueValue(GROUPING.get().memory.aggregated(state.result())); }
+    public Object getResult() {
+      return state == null ? null : new OpaqueValue(GROUPING.get().memory.aggregated(state.result()));
+    }
   }
 
   private BlockCalls() {}
 
-  private static Object computed(Value[] arguments) { return ((H2Block) OpaqueValue.content(arguments[0])).compute(arguments[1].getInt()); }
+  private static Object computed(Value[] arguments) {
+    return ((H2Block) OpaqueValue.content(arguments[0])).compute(arguments[1].getInt());
+  }
 
   public static Value opaque(Value... arguments) { return OpaqueValue.of(computed(arguments)); }
 
   /** A column of each table that the condition needs follows, so that H2 checks it at the right place in the join. */
-  public static boolean holds(Value... arguments) { return Objects.equals(computed(arguments), true); }
+  public static boolean holds(Value... arguments) {
+    return Objects.equals(computed(arguments), true);
+  }
 
   /** For the offsets of windows, with which H2 computes. */
   public static BigDecimal measure(Value... arguments) {

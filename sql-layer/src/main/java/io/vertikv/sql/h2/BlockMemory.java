@@ -69,7 +69,9 @@ final class BlockMemory {
     public Expression optimize(SessionLocal session) { return this; }
 
     @Override
-    public StringBuilder getUnenclosedSQL(StringBuilder builder, int flags) { return arg.getUnenclosedSQL(builder, flags); }
+    public StringBuilder getUnenclosedSQL(StringBuilder builder, int flags) {
+      return arg.getUnenclosedSQL(builder, flags);
+    }
   }
 
   BlockMemory(SelectBlock select, Select query, List<SourceTable> tables, int[] keys) {

@@ -41,24 +41,36 @@ final class BlockText {
     Set<Term> sorted = new HashSet<>();
     String order = order(arrangement.order().stream().filter(each -> sorted.add(each.term())).toList(), key);
     if (outputs.isEmpty()) output(select.isGrouped() ? "count(*)" : "0");
-    StringBuilder sql = new StringBuilder("select ").append(distinct).append(String.join(", ", outputs)).append(" from t0");
+    StringBuilder sql = new StringBuilder("select ").append(distinct).append(String.join(", ", outputs))
+        .append(" from t0");
     for (int i = 1; i < input.sources().size(); i++) {
       List<Term> on = input.sources().get(i).on();
-      sql.append(on == null ? " cross join t" + i : " left join t" + i + " on " + condition(on, block.tablesOf(Inputs.of(on).and(input.sources().get(i).source().inputs()))));
+      sql.append(on == null
+          ? " cross join t" + i
+          : " left join t" + i + " on "
+              + condition(on, block.tablesOf(Inputs.of(on).and(input.sources().get(i).source().inputs()))));
     }
     Map<BitSet, List<Term>> where = input.where().stream().collect(Collectors.groupingBy(
-        term -> block.tablesOf(term.inputs().isVolatile() ? Inputs.of(input.variables()) : term.inputs()), LinkedHashMap::new, Collectors.toList()));
+        term -> block.tablesOf(term.inputs().isVolatile() ? Inputs.of(input.variables()) : term.inputs()),
+        LinkedHashMap::new, Collectors.toList()));
     // Without a condition, H2 takes a count or an end from the table, and ignores FILTER.
-    if (where.isEmpty() && select.calls().stream().anyMatch(call -> !call.filter().equals(Term.TRUE))) where.put(new BitSet(), List.of());
-    if (!where.isEmpty()) sql.append(where.entrySet().stream().map(each -> condition(each.getValue(), each.getKey())).collect(Collectors.joining(" and ", " where ", "")));
+    if (where.isEmpty() && select.calls().stream().anyMatch(call -> !call.filter().equals(Term.TRUE)))
+      where.put(new BitSet(), List.of());
+    if (!where.isEmpty())
+      sql.append(where.entrySet().stream().map(each -> condition(each.getValue(), each.getKey()))
+          .collect(Collectors.joining(" and ", " where ", "")));
     if (select.isGrouped()) sql.append(list(" group by ", select.outputs(), key, ""));
     sql.append(order);
-    if (arrangement.isLimited()) sql.append(" offset ?2 rows fetch first ?3 rows ").append(arrangement.withTies() ? "with ties" : "only");
+    if (arrangement.isLimited())
+      sql.append(" offset ?2 rows fetch first ?3 rows ").append(arrangement.withTies() ? "with ties" : "only");
     return sql.toString();
   }
 
   /** After {@link #write}: the positions of the outputs by which rows are grouped or distinct. */
-  int[] keys() { return (select.isGrouped() ? select.outputs() : select.arrangement().distinct()).stream().mapToInt(positions::get).toArray(); }
+  int[] keys() {
+    return (select.isGrouped() ? select.outputs() : select.arrangement().distinct()).stream().mapToInt(positions::get)
+        .toArray();
+  }
 
   private int output(String value) {
     outputs.add(value + " o" + outputs.size());
@@ -70,11 +82,13 @@ final class BlockText {
   }
 
   private static String order(List<SortTerm> order, Function<Term, String> key) {
-    return list(" order by ", order, each -> key.apply(each.term()) + (each.descending() ? " desc" : "") + (each.nullsFirst() ? " nulls first" : " nulls last"), "");
+    return list(" order by ", order, each -> key.apply(each.term()) + (each.descending() ? " desc" : "")
+        + (each.nullsFirst() ? " nulls first" : " nulls last"), "");
   }
 
   private String condition(List<Term> conjuncts, BitSet tables) {
-    return "holds(?1, " + block.condition(Predicates.and(conjuncts), tables) + tables.stream().mapToObj(table -> ", t" + table + ".r").collect(Collectors.joining()) + ")";
+    return "holds(?1, " + block.condition(Predicates.and(conjuncts), tables)
+        + tables.stream().mapToObj(table -> ", t" + table + ".r").collect(Collectors.joining()) + ")";
   }
 
   /** A column is named, so that H2 can take its order or its ends from an index. */
@@ -86,23 +100,33 @@ final class BlockText {
   private String measure(Term term) { return "measure(?1, " + block.computation(term) + ")"; }
 
   private String call(GroupCall call) {
-    String text = !block.gathers(call) ? ofEngine(call.call(), call.distinct()) : "gather(measure(?1, " + block.gathering(call) + "))";
+    String text = !block.gathers(call)
+        ? ofEngine(call.call(), call.distinct())
+        : "gather(measure(?1, " + block.gathering(call) + "))";
     if (!call.filter().equals(Term.TRUE)) text += " filter (where holds(?1, " + block.computation(call.filter()) + "))";
     return call.over() == null ? text : text + " over (" + window(call.over(), call.call().name()) + ")";
   }
 
   private String ofEngine(Applied call, boolean distinct) {
     StringJoiner text = new StringJoiner(", ", call.name() + (distinct ? "(distinct " : "("), ")");
-    for (int i = 0; i < call.arguments().size(); i++) text.add((i == 1 && !call.name().equals("nth_value")) || call.name().equals("ntile") ? measure(call.argument(i)) : opaque(call.argument(i)));
+    for (int i = 0; i < call.arguments().size(); i++)
+      text.add((i == 1 && !call.name().equals("nth_value")) || call.name().equals("ntile")
+          ? measure(call.argument(i))
+          : opaque(call.argument(i)));
     return call.name().equals("count") && call.arguments().isEmpty() ? "count(*)" : text.toString();
   }
 
   private String window(GroupCall.Window window, String function) {
     boolean ignoresFrame = function.matches("row_number|.*rank|cume_dist|ntile|lag|lead");
-    String frame = ignoresFrame ? "" : window.frame().replace("?", "%s").formatted(window.offsets().stream().map(this::measure).toArray());
+    String frame = ignoresFrame
+        ? ""
+        : window.frame().replace("?", "%s").formatted(window.offsets().stream().map(this::measure).toArray());
     // H2 wants an order for some functions and frames. By a constant, all rows are peers.
-    List<SortTerm> order = window.order().isEmpty() && (ignoresFrame || !frame.isEmpty()) ? List.of(new SortTerm(Term.TRUE, false, false)) : window.order();
+    List<SortTerm> order = window.order().isEmpty() && (ignoresFrame || !frame.isEmpty())
+        ? List.of(new SortTerm(Term.TRUE, false, false))
+        : window.order();
     boolean measures = frame.startsWith("range") && !window.offsets().isEmpty();
-    return list("partition by ", window.partition(), this::opaque, "") + order(order, measures ? this::measure : this::opaque) + " " + frame;
+    return list("partition by ", window.partition(), this::opaque, "")
+        + order(order, measures ? this::measure : this::opaque) + " " + frame;
   }
 }

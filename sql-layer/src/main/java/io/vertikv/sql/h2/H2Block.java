@@ -56,13 +56,15 @@ public final class H2Block {
   private int wanted;
 
   public H2Block(H2Session session, SelectBlock select, JoinedRows input) {
-    if (input.sources().size() > SOURCES_MAX) throw SqlState.STATEMENT_TOO_COMPLEX.error("a join may have " + SOURCES_MAX + " tables");
+    if (input.sources().size() > SOURCES_MAX)
+      throw SqlState.STATEMENT_TOO_COMPLEX.error("a join may have " + SOURCES_MAX + " tables");
     this.select = select;
     for (Joined joined : input.sources()) {
       tables.add(new SourceTable(this, tables.size(), joined, input.where()));
       for (Term.Variable variable : tables.getLast().variables) owners.put(variable, tables.getLast());
     }
-    precondition = Predicates.and(input.where().stream().filter(term -> !term.inputs().isVolatile() && tablesOf(term.inputs()).isEmpty()).toList());
+    precondition = Predicates.and(input.where().stream()
+        .filter(term -> !term.inputs().isVolatile() && tablesOf(term.inputs()).isEmpty()).toList());
     BlockText text = new BlockText(this, select);
     String sql = text.write(input);
     query = inH2(() -> session.prepare(sql, tables));
@@ -74,27 +76,34 @@ public final class H2Block {
       SourceTable table = (SourceTable) filter.getTable();
       later.clear(table.getId());
       if (table.missed(later) == null) throw SqlError.unsupported("this combination of joins");
-      table.path = AccessPath.of(table.joined, ((SourceIndex) filter.getIndex()).definition, table.knownWithout(later), select.used(), paths.isEmpty(), select.arrangement().order());
+      table.path = AccessPath.of(table.joined, ((SourceIndex) filter.getIndex()).definition, table.knownWithout(later),
+          select.used(), paths.isEmpty(), select.arrangement().order());
       paths.add(table.path);
     }
   }
 
   /** An estimate of the block's plan. */
   public static long heapBytes(SelectBlock select, JoinedRows input) {
-    return SOURCE_BYTES * input.sources().size() + COLUMN_BYTES * (input.variables().size() + select.columns().size() + select.arrangement().keys().size());
+    return SOURCE_BYTES * input.sources().size()
+        + COLUMN_BYTES * (input.variables().size() + select.columns().size() + select.arrangement().keys().size());
   }
 
   /** False if H2 computes the call itself: it then keeps little, and can be stopped. */
   boolean gathers(GroupCall call) {
     if (call.call().function() != null || call.distinct()) return true;
     // Equal values may differ in their text, and H2 would choose another than PostgreSQL does without an index.
-    if (call.call().name().matches("min|max") && (call.call().type().is(PgType.NUMERIC) || call.call().type().is(PgType.INTERVAL))
-        && !isIndexed(call.call().argument(0))) return true;
+    if (call.call().name().matches("min|max")
+        && (call.call().type().is(PgType.NUMERIC) || call.call().type().is(PgType.INTERVAL))
+        && !isIndexed(call.call().argument(0)))
+      return true;
     if (call.over() != null) return call.call().name().equals("count") && !call.over().frame().isEmpty();
     return !select.outputs().isEmpty() && call.call().type().length() < 0;
   }
 
-  private boolean isIndexed(Term term) { return owners.get(term) instanceof SourceTable table && Pushdown.isIndexed(table.joined.source(), table.variables.indexOf(term)); }
+  private boolean isIndexed(Term term) {
+    return owners.get(term) instanceof SourceTable table
+        && Pushdown.isIndexed(table.joined.source(), table.variables.indexOf(term));
+  }
 
   /** In the order of the join. */
   public List<AccessPath> paths() { return paths; }
@@ -103,7 +112,8 @@ public final class H2Block {
 
   BitSet tablesOf(Inputs inputs) {
     BitSet numbers = new BitSet();
-    for (Term.Variable variable : inputs.variables()) if (owners.containsKey(variable)) numbers.set(owners.get(variable).getId());
+    for (Term.Variable variable : inputs.variables())
+      if (owners.containsKey(variable)) numbers.set(owners.get(variable).getId());
     return numbers;
   }
 
@@ -219,7 +229,8 @@ public final class H2Block {
         if (cause instanceof Error fatal) throw fatal;
       }
       throw switch (failure.getErrorCode()) {
-        case ErrorCode.INVALID_PRECEDING_OR_FOLLOWING_1 -> SqlState.INVALID_PRECEDING_OR_FOLLOWING_SIZE.error("the offset of a frame must not be null or negative");
+        case ErrorCode.INVALID_PRECEDING_OR_FOLLOWING_1 ->
+          SqlState.INVALID_PRECEDING_OR_FOLLOWING_SIZE.error("the offset of a frame must not be null or negative");
         case ErrorCode.INVALID_VALUE_2 -> SqlError.unsupported("this offset or count in a window function");
         case ErrorCode.TOO_MANY_COLUMNS_1 -> SqlState.PROGRAM_LIMIT_EXCEEDED.error("the query has too many columns");
         default -> new SqlError(SqlState.INTERNAL_ERROR, failure.getMessage(), failure);

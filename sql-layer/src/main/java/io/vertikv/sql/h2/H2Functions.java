@@ -56,7 +56,8 @@ public final class H2Functions {
   public static void addTo(FunctionTable table) {
     for (String type : List.of("date", "time", "timestamp")) add(table, OF_TIMES.replace("#", type), "");
     add(table, OF_TIMES.replace("#", "timestamptz"), " stable");
-    add(table, OF_TIMES.replace(") #", ") timestamp").replace("datediff(text, #, #) int8; ", "").replace("#", "text"), " stable");
+    add(table, OF_TIMES.replace(") #", ") timestamp").replace("datediff(text, #, #) int8; ", "").replace("#", "text"),
+        " stable");
     for (String type : List.of("int2", "int4", "int8")) add(table, OF_INTEGERS.replace("#", type), "");
     add(table, OTHERS, "");
     table.addFallback("+(text) text", call -> call.get(0));
@@ -71,12 +72,16 @@ public final class H2Functions {
   }
 
   private static Object compute(String name, PgType result, CallArguments call) {
-    if (SqlValues.bytes(call.values()) > ARGUMENT_BYTES_MAX) throw SqlError.unsupported(name + " of more than " + ARGUMENT_BYTES_MAX + " bytes");
+    if (SqlValues.bytes(call.values()) > ARGUMENT_BYTES_MAX)
+      throw SqlError.unsupported(name + " of more than " + ARGUMENT_BYTES_MAX + " bytes");
     // The field of dateadd and datediff must be written in the call.
     int first = name.startsWith("date") ? 1 : 0;
-    if (first == 1 && !call.text(0).matches("\\w+")) throw SqlState.INVALID_PARAMETER_VALUE.error("unit \"" + call.text(0) + "\" not recognized");
+    if (first == 1 && !call.text(0).matches("\\w+"))
+      throw SqlState.INVALID_PARAMETER_VALUE.error("unit \"" + call.text(0) + "\" not recognized");
     String sql = IntStream.range(0, call.count())
-        .mapToObj(i -> i < first ? "'" + call.text(0).toLowerCase(Locale.ROOT) + "'" : "cast(? as " + typeName(call.type(i)) + ")")
+        .mapToObj(i -> i < first
+            ? "'" + call.text(0).toLowerCase(Locale.ROOT) + "'"
+            : "cast(? as " + typeName(call.type(i)) + ")")
         .collect(Collectors.joining(", ", "select " + name + "(", ")"));
     try {
       Select query = call.scope().shared(new Text(sql), () -> new H2Session().prepare(sql, List.of()));
@@ -86,7 +91,8 @@ public final class H2Functions {
       for (int i = first; i < call.count(); i++) {
         if (Times.infinity(call.get(i)) != 0) throw Times.outOfRange("timestamp");
         Object argument = call.get(i) instanceof OffsetDateTime time ? time.atZoneSameInstant(zone) : call.get(i);
-        query.getParameters().get(i - first).setValue(ValueToObjectConverter.objectToValue(session, argument, Value.UNKNOWN));
+        query.getParameters().get(i - first)
+            .setValue(ValueToObjectConverter.objectToValue(session, argument, Value.UNKNOWN));
       }
       return value(query.getExpressions().getFirst().getValue(session), result, session, zone);
     } catch (DbException | ArithmeticException | DateTimeException | IllegalArgumentException refused) {

@@ -16,7 +16,8 @@ public final class H2Session {
   private static final ScopedValue<List<SourceTable>> TABLES = ScopedValue.newInstance();
   static final Schema SCHEMA = schema();
 
-  private final SessionLocal session = new SessionLocal(SCHEMA.getDatabase(), SCHEMA.getDatabase().getSystemUser(), Short.MAX_VALUE);
+  private final SessionLocal session = new SessionLocal(SCHEMA.getDatabase(), SCHEMA.getDatabase().getSystemUser(),
+      Short.MAX_VALUE);
 
   public H2Session() {
     session.setCurrentSchema(SCHEMA);
@@ -25,14 +26,18 @@ public final class H2Session {
 
   private static Schema schema() {
     // Made directly, it is in no registry and needs no closing.
-    Database database = new Database(new ConnectionInfo("jdbc:h2:mem:blocks;TRACE_LEVEL_FILE=0;OPTIMIZE_REUSE_RESULTS=FALSE", null, "", ""), null);
+    Database database = new Database(
+        new ConnectionInfo("jdbc:h2:mem:blocks;TRACE_LEVEL_FILE=0;OPTIMIZE_REUSE_RESULTS=FALSE", null, "", ""), null);
     Schema schema = new Schema(database, database.allocateObjectId(), "BLOCK", database.getSystemUser(), false) {
       @Override
-      public Table findTableOrView(SessionLocal session, String name) { return TABLES.get().get(Integer.parseInt(name.substring(1))); }
+      public Table findTableOrView(SessionLocal session, String name) {
+        return TABLES.get().get(Integer.parseInt(name.substring(1)));
+      }
     };
     database.addDatabaseObject(database.getSystemSession(), schema);
     for (String method : List.of("opaque", "holds", "measure")) {
-      FunctionAlias alias = FunctionAlias.newInstance(schema, 0, method.toUpperCase(Locale.ROOT), BlockCalls.class.getName() + "." + method, false);
+      FunctionAlias alias = FunctionAlias.newInstance(schema, 0, method.toUpperCase(Locale.ROOT),
+          BlockCalls.class.getName() + "." + method, false);
       // Otherwise H2 computes all rows before it gives the first. The parameter in each call keeps it from becoming a constant.
       alias.setDeterministic(true);
       schema.add(alias);

@@ -51,7 +51,9 @@ final class OpaqueValue extends Value {
   public StringBuilder getSQL(StringBuilder builder, int flags) { return builder.append(getString()); }
 
   @Override
-  public boolean equals(Object other) { return other instanceof OpaqueValue that && SqlValues.compare(content, that.content) == 0; }
+  public boolean equals(Object other) {
+    return other instanceof OpaqueValue that && SqlValues.compare(content, that.content) == 0;
+  }
 
   @Override
   public int hashCode() { return SqlValues.hash(content); }

@@ -53,38 +53,50 @@ final class SourceIndex extends Index {
   }
 
   private static IndexColumn[] columns(SourceTable owner, IndexDefinition index) {
-    IndexColumn[] columns = IndexColumn.wrap(owner.stored().table().positionsOf(index).stream().map(owner::getColumn).toArray(Column[]::new));
+    IndexColumn[] columns = IndexColumn
+        .wrap(owner.stored().table().positionsOf(index).stream().map(owner::getColumn).toArray(Column[]::new));
     for (int i = 0; i < columns.length; i++) {
       IndexLayout.Part part = index.layout().parts().get(i);
-      columns[i].sortType = (part.descending() ? SortOrder.DESCENDING : 0) | (part.nullsLast() ? SortOrder.NULLS_LAST : SortOrder.NULLS_FIRST);
+      columns[i].sortType = (part.descending() ? SortOrder.DESCENDING : 0)
+          | (part.nullsLast() ? SortOrder.NULLS_LAST : SortOrder.NULLS_FIRST);
     }
     return columns;
   }
 
   @Override
-  public double getCost(SessionLocal session, int[] masks, TableFilter[] filters, int filter, SortOrder order, AllColumnsForPlan used, boolean isSelect) {
+  public double getCost(SessionLocal session, int[] masks, TableFilter[] filters, int filter, SortOrder order,
+      AllColumnsForPlan used, boolean isSelect) {
     RunningWork.check();
     BitSet later = new BitSet();
     for (int i = filter + 1; i < filters.length; i++) later.set(filters[i].getTable().getId());
     BitSet missed = owner.missed(later);
-    return missed == null ? IMPOSSIBLE_COST : costs.computeIfAbsent(new Place(missed, filter == 0),
-        place -> cost(AccessPath.of(owner.joined, definition, owner.knownWithout(missed), Inputs.NONE, place.isFirst, List.of()), filters));
+    return missed == null
+        ? IMPOSSIBLE_COST
+        : costs.computeIfAbsent(new Place(missed, filter == 0),
+            place -> cost(AccessPath.of(owner.joined, definition, owner.knownWithout(missed), Inputs.NONE,
+                place.isFirst, List.of()), filters));
   }
 
   private double cost(AccessPath path, TableFilter[] filters) {
     // Its rows change with each step, so the table that it joins is the one to keep.
     if (path.source() instanceof RowSource.Working) return QUERY_COST;
-    if (!(path.source() instanceof RowSource.Stored)) return path.looksUp() ? QUERY_LOOKUP_COST : path.keys().isEmpty() ? QUERY_COST : KEPT_QUERY_COST;
+    if (!(path.source() instanceof RowSource.Stored))
+      return path.looksUp() ? QUERY_LOOKUP_COST : path.keys().isEmpty() ? QUERY_COST : KEPT_QUERY_COST;
     // One bound that changes from row to row would read half of the table each time.
-    if (path.prefix().isEmpty() && !path.keys().isEmpty() && path.range().stream().filter(Restriction::varies).count() != 1)
+    if (path.prefix().isEmpty() && !path.keys().isEmpty()
+        && path.range().stream().filter(Restriction::varies).count() != 1)
       return KEPT_TABLE_COST - Math.min(2, path.range().size());
     int[] masks = new int[owner.getColumns().length];
     for (int i = 0; i < path.prefix().size(); i++) masks[columnIds[i]] = IndexCondition.EQUALITY;
-    for (Restriction bound : path.range()) masks[columnIds[path.prefix().size()]] |= bound.symbol().startsWith(">") ? IndexCondition.START : IndexCondition.END;
+    for (Restriction bound : path.range())
+      masks[columnIds[path.prefix().size()]] |= bound.symbol().startsWith(">")
+          ? IndexCondition.START
+          : IndexCondition.END;
     SortOrder order = path.isFirst() && path.prefix().isEmpty() ? filters[0].getSelect().getSortOrder() : null;
     double cost = getCostRangeIndex(masks, SourceTable.ROWS_ASSUMED, filters, 0, order, definition == null, null, true);
     // H2 does not tell these apart. The more selective comes first.
-    return cost - (path.isUnique() ? 8 : 0) - Math.min(4, path.prefix().size()) + (definition == null || definition.isPrimary() ? 0 : 1)
+    return cost - (path.isUnique() ? 8 : 0) - Math.min(4, path.prefix().size())
+        + (definition == null || definition.isPrimary() ? 0 : 1)
         + path.prefix().stream().mapToInt(each -> each.symbol().equals("=") ? 0 : each.isList() ? 3 : 20).sum();
   }
 

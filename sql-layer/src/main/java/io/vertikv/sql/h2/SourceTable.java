@@ -45,7 +45,8 @@ final class SourceTable extends VirtualTable {
     this.block = block;
     this.joined = joined;
     variables = joined.variables();
-    restrictions = (joined.on() == null ? where : joined.on()).stream().flatMap(condition -> Restriction.of(condition, joined).stream()).toList();
+    restrictions = (joined.on() == null ? where : joined.on()).stream()
+        .flatMap(condition -> Restriction.of(condition, joined).stream()).toList();
     Column[] all = new Column[variables.size() + 1];
     Arrays.setAll(all, i -> new Column(i == variables.size() ? "R" : "C" + i, TypeInfo.TYPE_JAVA_OBJECT));
     setColumns(all);
@@ -65,7 +66,8 @@ final class SourceTable extends VirtualTable {
   /** Those of the later tables whose place matters to this one; null if it cannot come before them. */
   BitSet missed(BitSet later) {
     if (required == null) {
-      required = block.tablesOf(joined.source().inputs().and(Inputs.of(Objects.requireNonNullElse(joined.on(), List.of()))));
+      required = block
+          .tablesOf(joined.source().inputs().and(Inputs.of(Objects.requireNonNullElse(joined.on(), List.of()))));
       helpful = block.tablesOf(Inputs.of(restrictions.stream().map(Restriction::value).toList()));
     }
     if (later.intersects(required)) return null;
@@ -75,7 +77,9 @@ final class SourceTable extends VirtualTable {
   }
 
   List<Restriction> knownWithout(BitSet later) {
-    return later.isEmpty() ? restrictions : restrictions.stream().filter(each -> !block.tablesOf(each.value().inputs()).intersects(later)).toList();
+    return later.isEmpty()
+        ? restrictions
+        : restrictions.stream().filter(each -> !block.tablesOf(each.value().inputs()).intersects(later)).toList();
   }
 
   @Override

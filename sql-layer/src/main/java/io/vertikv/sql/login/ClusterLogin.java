@@ -50,12 +50,14 @@ public final class ClusterLogin implements SqlRoles {
   public VertikvClient logIn(Questions questions, RandomGenerator random) {
     try {
       String method = method();
-      client = listed.connect(method == null ? atOlderNode(questions) : open(prove(method, questions), random), confined);
+      client = listed.connect(method == null ? atOlderNode(questions) : open(prove(method, questions), random),
+          confined);
       return waits.await(client);
     } catch (SqlError refused) {
       if (refused.state() != SqlState.INVALID_PASSWORD) throw refused;
       throw confined
-          ? SqlState.INVALID_AUTHORIZATION_SPECIFICATION.error("the user \"" + user + "\" has no right to raw keys, so this sql-server needs a valid --user of its own")
+          ? SqlState.INVALID_AUTHORIZATION_SPECIFICATION.error(
+              "the user \"" + user + "\" has no right to raw keys, so this sql-server needs a valid --user of its own")
           : SqlState.INVALID_PASSWORD.error("password authentication failed for user \"" + user + "\"");
     }
   }
@@ -82,7 +84,9 @@ public final class ClusterLogin implements SqlRoles {
     return proof;
   }
 
-  private String step(String name, String argument) { return waits.await(listed.ask(ListedSession.COMMAND, name, argument)); }
+  private String step(String name, String argument) {
+    return waits.await(listed.ask(ListedSession.COMMAND, name, argument));
+  }
 
   private ClientOptions open(String proof, RandomGenerator random) {
     byte[] bytes = new byte[TOKEN_BYTES];
@@ -90,11 +94,14 @@ public final class ClusterLogin implements SqlRoles {
     String token = HexFormat.of().formatHex(bytes);
     boolean takesTickets = waits.await(listed.open(token, proof));
     confined = listed.rights().equals("confined");
-    return withPassword(takesTickets || proof.startsWith("k") ? "sql-session:" + token + ":" + proof : proof.substring(1));
+    return withPassword(
+        takesTickets || proof.startsWith("k") ? "sql-session:" + token + ":" + proof : proof.substring(1));
   }
 
   private ClientOptions withPassword(String password) {
-    return password.isEmpty() && user.equals(DEFAULT_USER) ? ClientOptions.defaults() : ClientOptions.defaults().withUser(user).withPassword(password);
+    return password.isEmpty() && user.equals(DEFAULT_USER)
+        ? ClientOptions.defaults()
+        : ClientOptions.defaults().withUser(user).withPassword(password);
   }
 
   /** Such a node lists no sessions. */
@@ -119,21 +126,26 @@ public final class ClusterLogin implements SqlRoles {
 
   /** @throws SqlError if the user has lost the right to SQL */
   public void requireSql() {
-    if (listed.rights().equals("none")) throw SqlState.INSUFFICIENT_PRIVILEGE.error("the user \"" + user + "\" no longer has +sql.login");
+    if (listed.rights().equals("none"))
+      throw SqlState.INSUFFICIENT_PRIVILEGE.error("the user \"" + user + "\" no longer has +sql.login");
   }
 
   @Override
   public SqlRole current() { return role(confined ? "confined" : listed.rights(), user); }
 
-  private static SqlRole role(String rights, String name) { return new SqlRole(name, rights.equals("administrator"), rights.equals("confined")); }
+  private static SqlRole role(String rights, String name) {
+    return new SqlRole(name, rights.equals("administrator"), rights.equals("confined"));
+  }
 
   @Override
   public List<SqlRole> all() {
     if (roles != null) return roles;
     try {
-      roles = waits.await(client.result().command(ListedSession.COMMAND, "ROLES")).items().stream().map(line -> line.text().split(" ", 2)).map(words -> role(words[0], words[1])).toList();
+      roles = waits.await(client.result().command(ListedSession.COMMAND, "ROLES")).items().stream()
+          .map(line -> line.text().split(" ", 2)).map(words -> role(words[0], words[1])).toList();
     } catch (SqlError failure) {
-      if (!(failure.getCause() instanceof VertikvException cause) || cause.kind() != FailureKind.UNKNOWN_COMMAND) throw failure;
+      if (!(failure.getCause() instanceof VertikvException cause) || cause.kind() != FailureKind.UNKNOWN_COMMAND)
+        throw failure;
       roles = List.of(current());
     }
     return roles;

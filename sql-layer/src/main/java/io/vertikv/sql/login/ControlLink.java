@@ -31,12 +31,14 @@ final class ControlLink {
   /** On the loop. @param news takes what the node says unasked */
   static Future<ControlLink> open(Context loop, ClusterAccess cluster, int node, Consumer<String> news) {
     ControlLink link = new ControlLink(loop, news);
-    RecordParser lines = RecordParser.newDelimited("\r\n", line -> link.received(line.toString())).maxRecordSize(LINE_BYTES_MAX).exceptionHandler(_ -> link.close());
+    RecordParser lines = RecordParser.newDelimited("\r\n", line -> link.received(line.toString()))
+        .maxRecordSize(LINE_BYTES_MAX).exceptionHandler(_ -> link.close());
     Promise<ControlLink> opened = Promise.promise();
-    cluster.open(node, bytes -> loop.runOnContext(_ -> lines.handle(bytes)), link::close).onComplete(wire -> loop.runOnContext(_ -> {
-      link.wire = wire;
-      opened.complete(link);
-    }), failure -> loop.runOnContext(_ -> opened.fail(unavailable(failure.getMessage()))));
+    cluster.open(node, bytes -> loop.runOnContext(_ -> lines.handle(bytes)), link::close)
+        .onComplete(wire -> loop.runOnContext(_ -> {
+          link.wire = wire;
+          opened.complete(link);
+        }), failure -> loop.runOnContext(_ -> opened.fail(unavailable(failure.getMessage()))));
     return opened.future();
   }
 
@@ -45,7 +47,8 @@ final class ControlLink {
   /** Fails with a {@link SqlError}. A reply that takes longer closes the link. */
   Future<String> ask(long millisMax, String... words) {
     Buffer command = Buffer.buffer("*" + words.length + "\r\n");
-    for (String word : words) command.appendString("$" + word.getBytes(StandardCharsets.UTF_8).length + "\r\n" + word + "\r\n");
+    for (String word : words)
+      command.appendString("$" + word.getBytes(StandardCharsets.UTF_8).length + "\r\n" + word + "\r\n");
     Promise<String> reply = Promise.promise();
     loop.runOnContext(_ -> {
       if (isLost()) {
@@ -78,10 +81,14 @@ final class ControlLink {
     };
   }
 
-  private static SqlError unavailable(String why) { return SqlState.CANNOT_CONNECT_NOW.error("no node takes the login: " + why); }
+  private static SqlError unavailable(String why) {
+    return SqlState.CANNOT_CONNECT_NOW.error("no node takes the login: " + why);
+  }
 
   /** Any thread. */
-  void close() { loop.runOnContext(_ -> lose(unavailable("the connection has ended, or got no answer"))); }
+  void close() {
+    loop.runOnContext(_ -> lose(unavailable("the connection has ended, or got no answer")));
+  }
 
   private void lose(SqlError why) {
     if (isLost()) return;

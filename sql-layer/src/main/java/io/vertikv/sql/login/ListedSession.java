@@ -41,7 +41,8 @@ public final class ListedSession {
   private boolean closed;
 
   /** @param preferred the node that has last answered any session @param end is called on the loop */
-  public ListedSession(Context loop, ClusterAccess cluster, AtomicInteger preferred, Applicant applicant, Consumer<SqlError> end) {
+  public ListedSession(Context loop, ClusterAccess cluster, AtomicInteger preferred, Applicant applicant,
+      Consumer<SqlError> end) {
     this.loop = loop;
     this.cluster = cluster;
     this.preferred = preferred;
@@ -66,12 +67,17 @@ public final class ListedSession {
       link = opened;
       node = tried;
       if (closed) opened.close();
-      return opened.ask(left == 1 ? ANSWER_MILLIS : FIRST_ANSWER_MILLIS, COMMAND, "START", applicant.user, applicant.peerAddress, applicant.localAddress, applicant.clearText ? "ANY" : "SCRAM");
-    }).onSuccess(_ -> preferred.set(tried)).recover(failure ->
-        left > 1 && !closed && (proof != null || is(failure, SqlState.CANNOT_CONNECT_NOW)) ? start((tried + 1) % cluster.nodes(), left - 1) : Future.failedFuture(failure));
+      return opened.ask(left == 1 ? ANSWER_MILLIS : FIRST_ANSWER_MILLIS, COMMAND, "START", applicant.user,
+          applicant.peerAddress, applicant.localAddress, applicant.clearText ? "ANY" : "SCRAM");
+    }).onSuccess(_ -> preferred.set(tried))
+        .recover(failure -> left > 1 && !closed && (proof != null || is(failure, SqlState.CANNOT_CONNECT_NOW))
+            ? start((tried + 1) % cluster.nodes(), left - 1)
+            : Future.failedFuture(failure));
   }
 
-  private static boolean is(Throwable failure, SqlState state) { return failure instanceof SqlError error && error.state() == state; }
+  private static boolean is(Throwable failure, SqlState state) {
+    return failure instanceof SqlError error && error.state() == state;
+  }
 
   Future<String> ask(String... words) { return link.ask(ANSWER_MILLIS, words); }
 
@@ -87,10 +93,13 @@ public final class ListedSession {
     });
   }
 
-  Future<VertikvClient> connect(ClientOptions user, boolean confined) { return cluster.connect(user, confined, () -> node); }
+  Future<VertikvClient> connect(ClientOptions user, boolean confined) {
+    return cluster.connect(user, confined, () -> node);
+  }
 
   private void hear(String news) {
-    if (news.equals("ended")) end.accept(SqlState.ADMIN_SHUTDOWN.error("terminating connection due to administrator command"));
+    if (news.equals("ended"))
+      end.accept(SqlState.ADMIN_SHUTDOWN.error("terminating connection due to administrator command"));
     else rights = news;
   }
 
@@ -101,7 +110,8 @@ public final class ListedSession {
   public void tick() {
     if (closed || proof == null || !busy.isComplete()) return;
     if (link.isLost()) {
-      busy = start(preferred.get(), cluster.nodes()).compose(_ -> ask(COMMAND, "PROVE", proof)).compose(_ -> open(token, proof)).onFailure(this::notMoved);
+      busy = start(preferred.get(), cluster.nodes()).compose(_ -> ask(COMMAND, "PROVE", proof))
+          .compose(_ -> open(token, proof)).onFailure(this::notMoved);
     } else if (activeAs != null) {
       String application = activeAs;
       activeAs = null;
@@ -114,7 +124,8 @@ public final class ListedSession {
   private void notMoved(Throwable failure) {
     link.close();
     if (is(failure, SqlState.INVALID_PASSWORD) || is(failure, SqlState.INVALID_AUTHORIZATION_SPECIFICATION))
-      end.accept(SqlState.ADMIN_SHUTDOWN.error("terminating connection: its node is lost, and its login is no longer valid"));
+      end.accept(
+          SqlState.ADMIN_SHUTDOWN.error("terminating connection: its node is lost, and its login is no longer valid"));
   }
 
   /** Any thread. */

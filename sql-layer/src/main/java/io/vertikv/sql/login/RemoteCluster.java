@@ -46,6 +46,8 @@ public final class RemoteCluster implements ClusterAccess {
 
   @Override
   public Future<VertikvClient> connect(ClientOptions user, boolean confined, IntSupplier home) {
-    return confined ? VertikvClient.connect(vertx, tcp, account) : VertikvClient.connect(vertx, tcp.withLoginFallback(home), user);
+    return confined
+        ? VertikvClient.connect(vertx, tcp, account)
+        : VertikvClient.connect(vertx, tcp.withLoginFallback(home), user);
   }
 }

@@ -44,7 +44,9 @@ public final class ConnectionMemory {
 
   void change(long bytes) {
     long needed = (held + bytes) & -BLOCK_BYTES;
-    if (needed > limit) throw SqlState.OUT_OF_MEMORY.error("out of memory: the statement needs more than sql.memory, " + limit + " bytes");
+    if (needed > limit)
+      throw SqlState.OUT_OF_MEMORY
+          .error("out of memory: the statement needs more than sql.memory, " + limit + " bytes");
     if (needed > taken) shared.take(needed - taken, taken);
     else if (needed < taken) shared.give(taken - needed);
     taken = needed;
@@ -52,9 +54,13 @@ public final class ConnectionMemory {
   }
 
   /** Whether memory that only saves time may be held. */
-  public boolean canSpare(long bytes) { return held + bytes < BLOCK_BYTES || staysBelow(2, bytes); }
+  public boolean canSpare(long bytes) {
+    return held + bytes < BLOCK_BYTES || staysBelow(2, bytes);
+  }
 
-  private boolean staysBelow(int part, long bytes) { return held + bytes < limit / part && shared.used() + bytes < shared.limit() / part; }
+  private boolean staysBelow(int part, long bytes) {
+    return held + bytes < limit / part && shared.used() + bytes < shared.limit() / part;
+  }
 
   /** Adds to the lease of a cache; false if there is no memory to spare. */
   public boolean cache(MemoryLease lease, long bytes) {

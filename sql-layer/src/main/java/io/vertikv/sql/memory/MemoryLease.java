@@ -10,7 +10,9 @@ public final class MemoryLease implements AutoCloseable {
   public long held() { return held; }
 
   /** @throws SqlError if there is no room; nothing more is held then */
-  public void hold(long bytes) { resize(held + bytes); }
+  public void hold(long bytes) {
+    resize(held + bytes);
+  }
 
   public void release(long bytes) { resize(Math.max(0, held - bytes)); }
 

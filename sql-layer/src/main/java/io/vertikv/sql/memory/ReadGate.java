@@ -45,7 +45,9 @@ public final class ReadGate {
   public boolean hasLongValues(long table) { return longest.getOrDefault(table, 0) > LONG_VALUE_BYTES; }
 
   /** How many values one request may ask for. */
-  public int valuesAtOnce(long table) { return Math.max(1, UNKNOWN_BYTES / longest.getOrDefault(table, UNKNOWN_BYTES)); }
+  public int valuesAtOnce(long table) {
+    return Math.max(1, UNKNOWN_BYTES / longest.getOrDefault(table, UNKNOWN_BYTES));
+  }
 
   /** Blocks. */
   public <T> T pass(long table, int values, Supplier<T> read) {
@@ -64,7 +66,8 @@ public final class ReadGate {
     try {
       for (long waited = 0; !room.tryAcquire(bytes, LOOK_MILLIS, TimeUnit.MILLISECONDS); waited += LOOK_MILLIS) {
         RunningWork.check();
-        if (waited >= WAIT_MILLIS_MAX) throw SqlState.OUT_OF_MEMORY.error("out of memory: too many long rows are being read at once");
+        if (waited >= WAIT_MILLIS_MAX)
+          throw SqlState.OUT_OF_MEMORY.error("out of memory: too many long rows are being read at once");
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

@@ -15,7 +15,9 @@ public final class RunningWork {
   private RunningWork() {}
 
   /** @param check throws if the statement was stopped */
-  public static void run(ConnectionMemory memory, Runnable check, Runnable work) { ScopedValue.where(LIMITS, new Limits(memory, check)).run(work); }
+  public static void run(ConnectionMemory memory, Runnable check, Runnable work) {
+    ScopedValue.where(LIMITS, new Limits(memory, check)).run(work);
+  }
 
   public static void check() {
     if (LIMITS.isBound()) LIMITS.get().check.run();
@@ -33,5 +35,7 @@ public final class RunningWork {
   }
 
   /** Whether the transaction's cache of reads may have this size. */
-  public static boolean mayCache(long bytes) { return !LIMITS.isBound() || LIMITS.get().memory.cacheReads(bytes); }
+  public static boolean mayCache(long bytes) {
+    return !LIMITS.isBound() || LIMITS.get().memory.cacheReads(bytes);
+  }
 }

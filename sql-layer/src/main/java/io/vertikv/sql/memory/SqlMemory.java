@@ -30,7 +30,8 @@ public final class SqlMemory {
     long reserved = limit / RESERVED_PART;
     long room = (own + bytes > reserved ? limit - reserved : limit) - bytes;
     if (used.getAndUpdate(before -> before > room ? before : before + bytes) > room)
-      throw SqlState.OUT_OF_MEMORY.error("out of memory: all SQL connections together may hold " + limit + " bytes (sql.memory)");
+      throw SqlState.OUT_OF_MEMORY
+          .error("out of memory: all SQL connections together may hold " + limit + " bytes (sql.memory)");
   }
 
   public void give(long bytes) { used.addAndGet(-bytes); }

@@ -9,7 +9,9 @@ final class CopyLines {
 
   /** @param field null for NULL */
   static String field(String field, CopyFormat format) {
-    return field == null ? format.nullText() : format.csv() ? csv(field, format) : Backslashes.escape(field, format.delimiter());
+    return field == null
+        ? format.nullText()
+        : format.csv() ? csv(field, format) : Backslashes.escape(field, format.delimiter());
   }
 
   private static String csv(String field, CopyFormat format) {

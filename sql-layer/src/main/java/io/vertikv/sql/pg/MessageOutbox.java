@@ -76,7 +76,8 @@ final class MessageOutbox {
   void makeRoom(Object value) {
     long bytes = SqlValues.bytes(value) * (value instanceof byte[] ? 2 : 1);
     if (bytes + out.length() < 2 * FLUSH_BYTES) return;
-    if (out.length() > ROW_BYTES_MAX + FLUSH_BYTES) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a row of the result is longer than " + ROW_BYTES_MAX + " bytes");
+    if (out.length() > ROW_BYTES_MAX + FLUSH_BYTES)
+      throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a row of the result is longer than " + ROW_BYTES_MAX + " bytes");
     unsent.resize(out.length() + bytes);
     RunningWork.scratch(out.length() + 2 * bytes);
   }

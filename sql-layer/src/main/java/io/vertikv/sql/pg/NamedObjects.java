@@ -29,7 +29,8 @@ final class NamedObjects<T> {
     if (name.isEmpty()) remove(name);
     if ((name.isEmpty() || held.size() < COUNT_MAX) && held.putIfAbsent(name, object) == null) return;
     close.accept(object);
-    throw held.containsKey(name) ? duplicate.error(kind + " \"" + name + "\" already exists")
+    throw held.containsKey(name)
+        ? duplicate.error(kind + " \"" + name + "\" already exists")
         : SqlState.PROGRAM_LIMIT_EXCEEDED.error("a connection may have " + COUNT_MAX + " " + kind + "s");
   }
 

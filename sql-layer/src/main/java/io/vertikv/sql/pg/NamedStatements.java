@@ -21,9 +21,11 @@ import java.util.Objects;
 
 /** The prepared statements, portals and cursors of a connection, and the statements of SQL that name them. */
 final class NamedStatements {
-  final NamedObjects<PreparedQuery> statements = new NamedObjects<>("prepared statement", SqlState.INVALID_SQL_STATEMENT_NAME,
+  final NamedObjects<PreparedQuery> statements = new NamedObjects<>("prepared statement",
+      SqlState.INVALID_SQL_STATEMENT_NAME,
       SqlState.DUPLICATE_PREPARED_STATEMENT, prepared -> prepared.memory.close());
-  final NamedObjects<Portal> portals = new NamedObjects<>("portal", SqlState.INVALID_CURSOR_NAME, SqlState.DUPLICATE_CURSOR, Portal::close);
+  final NamedObjects<Portal> portals = new NamedObjects<>("portal", SqlState.INVALID_CURSOR_NAME,
+      SqlState.DUPLICATE_CURSOR, Portal::close);
 
   private record Mark(String savepoint, long cursors, long bytes) {}
 
@@ -44,7 +46,8 @@ final class NamedStatements {
   Description describe(SqlStatement statement, List<ColumnType> types) {
     return switch (statement) {
       case SqlStatement.Declare declare -> new Description(session.describe(declare.query(), types).parameters(), null);
-      case SqlStatement.Execute execute -> new Description(List.of(), describe(statements.get(execute.name())).columns());
+      case SqlStatement.Execute execute ->
+        new Description(List.of(), describe(statements.get(execute.name())).columns());
       case SqlStatement.Fetch fetch when !fetch.moves() -> {
         StatementResult result = portals.get(fetch.name()).result;
         yield new Description(List.of(), result == null ? null : result.columns());
@@ -91,7 +94,8 @@ final class NamedStatements {
         statements.put(name, kept(query, session.describe(query, types).parameters()));
         yield new StatementResult("PREPARE");
       }
-      case SqlStatement.Execute execute -> execute(statements.get(execute.name()), execute.arguments(), parameters.expectedColumns(), last);
+      case SqlStatement.Execute execute ->
+        execute(statements.get(execute.name()), execute.arguments(), parameters.expectedColumns(), last);
       case SqlStatement.Declare declare -> declare(declare, parameters, last);
       case SqlStatement.Fetch fetch -> {
         StatementResult result = portals.get(fetch.name()).fetch(fetch);
@@ -114,7 +118,8 @@ final class NamedStatements {
   }
 
   private void discard() {
-    if (session.status() != SqlSession.Status.IDLE) throw SqlState.ACTIVE_SQL_TRANSACTION.error("DISCARD ALL cannot run inside a transaction block");
+    if (session.status() != SqlSession.Status.IDLE)
+      throw SqlState.ACTIVE_SQL_TRANSACTION.error("DISCARD ALL cannot run inside a transaction block");
     portals.removeIf(portal -> portal.serial > 0);
     session.settings().reset();
     session.unlockAll();
@@ -126,14 +131,21 @@ final class NamedStatements {
     return new PreparedQuery(query, types, lease);
   }
 
-  private StatementResult execute(PreparedQuery prepared, List<List<SqlToken>> arguments, List<ResultColumn> expected, boolean last) {
-    if (!(prepared.statement instanceof SqlStatement.Data data)) throw SqlError.unsupported("EXECUTE of this kind of statement");
-    if (prepared.types.size() < data.parameters() || prepared.types.stream().anyMatch(Objects::isNull)) prepared.types = describe(prepared).parameters();
-    if (!prepared.types.isEmpty() && arguments.size() != prepared.types.size()) throw SqlState.SYNTAX_ERROR.error("wrong number of parameters for prepared statement");
+  private StatementResult execute(PreparedQuery prepared, List<List<SqlToken>> arguments, List<ResultColumn> expected,
+      boolean last) {
+    if (!(prepared.statement instanceof SqlStatement.Data data))
+      throw SqlError.unsupported("EXECUTE of this kind of statement");
+    if (prepared.types.size() < data.parameters() || prepared.types.stream().anyMatch(Objects::isNull))
+      prepared.types = describe(prepared).parameters();
+    if (!prepared.types.isEmpty() && arguments.size() != prepared.types.size())
+      throw SqlState.SYNTAX_ERROR.error("wrong number of parameters for prepared statement");
     List<SqlToken> select = new ArrayList<>();
     for (int i = 0; i < prepared.types.size(); i++)
-      select.addAll(Tokens.template((i == 0 ? "select" : ",") + " ($1)::" + prepared.types.get(i).declaration(), arguments.get(i)));
-    Object[] values = select.isEmpty() ? new Object[0] : session.run(DataStatements.parse(select), BoundParameters.NONE, last).next();
+      select.addAll(Tokens.template((i == 0 ? "select" : ",") + " ($1)::" + prepared.types.get(i).declaration(),
+          arguments.get(i)));
+    Object[] values = select.isEmpty()
+        ? new Object[0]
+        : session.run(DataStatements.parse(select), BoundParameters.NONE, last).next();
     if (values == null) throw SqlError.unsupported("a set-returning function in a parameter");
     Portal bound = new Portal(prepared, (index, _) -> values[index], Formats.TEXT, memory.current());
     bound.expected = expected;
@@ -157,7 +169,8 @@ final class NamedStatements {
   }
 
   private void endCursors(boolean committed) {
-    if (cursors > cursorsBefore) portals.removeIf(portal -> portal.serial > cursorsBefore && !(committed && portal.isHeld));
+    if (cursors > cursorsBefore)
+      portals.removeIf(portal -> portal.serial > cursorsBefore && !(committed && portal.isHeld));
     cursorsBefore = cursors;
     marks.clear();
     ofMarks.close();

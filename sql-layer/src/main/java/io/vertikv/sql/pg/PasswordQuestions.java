@@ -36,5 +36,7 @@ record PasswordQuestions(MessageInbox in, MessageOutbox out) implements ClusterL
   }
 
   @Override
-  public void scramAccepted(String serverSignature) { out.send('R', body -> body.appendInt(SASL_FINAL).appendString("v=" + serverSignature)); }
+  public void scramAccepted(String serverSignature) {
+    out.send('R', body -> body.appendInt(SASL_FINAL).appendString("v=" + serverSignature));
+  }
 }

@@ -124,7 +124,8 @@ final class PgConnection {
   }
 
   private static String address(SocketAddress address) {
-    return (address.hostAddress().contains(":") ? "[" + address.hostAddress() + "]" : address.hostAddress()) + ":" + address.port();
+    return (address.hostAddress().contains(":") ? "[" + address.hostAddress() + "]" : address.hostAddress()) + ":"
+        + address.port();
   }
 
   private static boolean isLocal(SocketAddress peer) {
@@ -154,7 +155,9 @@ final class PgConnection {
     SqlError reason = null;
     String peer = address(socket.remoteAddress());
     ListedSession listed = new ListedSession(loop, shared.cluster(), shared.preferredNode(),
-        new ListedSession.Applicant(login.user(), peer, address(socket.localAddress()), !isLocal(socket.remoteAddress()), shared.options().clearText()), this::end);
+        new ListedSession.Applicant(login.user(), peer, address(socket.localAddress()),
+            !isLocal(socket.remoteAddress()), shared.options().clearText()),
+        this::end);
     ClusterLogin user = new ClusterLogin(listed, waits);
     long listing = loop.owner().setPeriodic(LISTING_MILLIS, _ -> loop.runOnContext(_ -> listed.tick()));
     SqlSession session = null;
@@ -162,13 +165,16 @@ final class PgConnection {
       VertikvClient client = login.authenticate(in, out, user, shared.random());
       SessionSettings settings = new SessionSettings(login.settings(), Map.of("session_authorization", login.user(),
           "default_transaction_isolation", shared.options().readCommitted() ? "read committed" : "serializable",
-          "is_superuser", user.current().isAdministrator() ? "on" : "off", "max_connections", Integer.toString(shared.options().connectionsMax())));
+          "is_superuser", user.current().isAdministrator() ? "on" : "off", "max_connections",
+          Integer.toString(shared.options().connectionsMax())));
       user.name(settings.get("application_name"));
       loop.owner().cancelTimer(loginTimer);
       out.send('K', body -> body.appendInt(id).appendInt(secret));
       SqlContext context = new SqlContext(login.user(), id, settings, shared.counters().through(client.raw(), waits),
-          waits, memory, new LinkedHashMap<>(), InstantSource.system(), shared.random(), user, new SqlNotices(settings, out::notice));
-      session = new SqlSession(context, client.raw(), shared.catalogs(), shared.transactions(), context.notices()::warning);
+          waits, memory, new LinkedHashMap<>(), InstantSource.system(), shared.random(), user,
+          new SqlNotices(settings, out::notice));
+      session = new SqlSession(context, client.raw(), shared.catalogs(), shared.transactions(),
+          context.notices()::warning);
       serve(session, new StatementMeter(shared.monitor(), context, user, peer));
     } catch (ConnectionEnded end) {
       reason = end.reason();

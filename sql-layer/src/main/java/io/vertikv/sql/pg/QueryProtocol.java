@@ -44,7 +44,8 @@ final class QueryProtocol {
   /** After an error in an extended query, messages are dropped until Sync. */
   private boolean skips;
 
-  QueryProtocol(MessageInbox in, MessageOutbox out, SqlSession session, StatementWatch.Watched watched, StatementMeter meter) {
+  QueryProtocol(MessageInbox in, MessageOutbox out, SqlSession session, StatementWatch.Watched watched,
+      StatementMeter meter) {
     this.in = in;
     this.out = out;
     this.session = session;
@@ -81,7 +82,8 @@ final class QueryProtocol {
   }
 
   private void fail(SqlError failure) {
-    if (failure.state() == SqlState.CONNECTION_FAILURE || failure.state() == SqlState.ADMIN_SHUTDOWN || failure.state() == SqlState.INVALID_PASSWORD)
+    if (failure.state() == SqlState.CONNECTION_FAILURE || failure.state() == SqlState.ADMIN_SHUTDOWN
+        || failure.state() == SqlState.INVALID_PASSWORD)
       throw new ConnectionEnded(failure);
     if (failure.state() == SqlState.INTERNAL_ERROR) LOG.error("a SQL statement has failed", failure);
     watched.end();
@@ -99,7 +101,8 @@ final class QueryProtocol {
     boolean isIdle = session.status() == SqlSession.Status.IDLE;
     if (isIdle) named.idle(!skips);
     skips = false;
-    watched.idle(session.settings().millis(isIdle ? "idle_session_timeout" : "idle_in_transaction_session_timeout"), !isIdle);
+    watched.idle(session.settings().millis(isIdle ? "idle_session_timeout" : "idle_in_transaction_session_timeout"),
+        !isIdle);
     session.settings()
         .report((name, value) -> out.send('S', body -> MessageOutbox.string(MessageOutbox.string(body, name), value)));
     out.send('Z', body -> body.appendByte((byte) session.status().code()));
@@ -184,14 +187,18 @@ final class QueryProtocol {
     valueFormats.requireFor(values.size());
     Formats formats = Formats.read(message);
     message.end();
-    SqlStatement query = prepared.statement instanceof SqlStatement.Declare declare ? declare.query() : prepared.statement;
+    SqlStatement query = prepared.statement instanceof SqlStatement.Declare declare
+        ? declare.query()
+        : prepared.statement;
     int needed = Math.max(prepared.types.size(), query instanceof SqlStatement.Data data ? data.parameters() : 0);
     if (values.size() != needed)
       throw PgMessage.violation(
           "bind message supplies " + values.size() + " parameters, but the prepared statement requires " + needed);
     // A named portal may outlast its statement.
-    memory.current().resize(OBJECT_BYTES + 2 * SqlValues.bytes(values) + name.length() + (name.isEmpty() ? 0 : prepared.memory.held()));
-    portals.put(name, new Portal(prepared, (index, type) -> value(values, valueFormats, index, type), formats, memory.current().handOver()));
+    memory.current().resize(
+        OBJECT_BYTES + 2 * SqlValues.bytes(values) + name.length() + (name.isEmpty() ? 0 : prepared.memory.held()));
+    portals.put(name, new Portal(prepared, (index, type) -> value(values, valueFormats, index, type), formats,
+        memory.current().handOver()));
     out.send('2');
   }
 
@@ -199,7 +206,9 @@ final class QueryProtocol {
     if (index >= values.size()) throw SqlState.UNDEFINED_PARAMETER.error("there is no parameter $" + (index + 1));
     byte[] bytes = values.get(index);
     if (bytes == null) return null;
-    return formats.isBinary(index) ? BinaryForm.read(type, bytes) : TextForm.read(type, TextForm.utf8(bytes), session.settings().zone());
+    return formats.isBinary(index)
+        ? BinaryForm.read(type, bytes)
+        : TextForm.read(type, TextForm.utf8(bytes), session.settings().zone());
   }
 
   private void describe(PgMessage message) {
@@ -264,7 +273,8 @@ final class QueryProtocol {
     // A client cannot wait for this result before it has sent Sync or Flush.
     PgMessage next = in.peek();
     portal.expected = portal.describes ? null : prepared.toldColumns;
-    portal.result = memory.within(portal.memory, () -> run(prepared.statement, portal, next != null && next.type() == 'S'));
+    portal.result = memory.within(portal.memory,
+        () -> run(prepared.statement, portal, next != null && next.type() == 'S'));
     if (portal.result.columns() != null) portal.formats.requireFor(portal.result.columns().size());
     if (!portal.describes) return;
     prepared.toldColumns = portal.result.columns();
@@ -290,7 +300,8 @@ final class QueryProtocol {
 
   private StatementResult run(SqlStatement statement, BoundParameters parameters, boolean last) {
     if (!(statement instanceof SqlStatement.Copy copy)) return named.run(statement, parameters, last);
-    return new StatementResult("COPY " + (copy.table() == null ? copyOut(copy, last) : session.copyIn(copy, this::beginCopyIn)));
+    return new StatementResult(
+        "COPY " + (copy.table() == null ? copyOut(copy, last) : session.copyIn(copy, this::beginCopyIn)));
   }
 
   private void announceCopy(char type, int columns) {
@@ -319,7 +330,8 @@ final class QueryProtocol {
     StatementResult result = session.run(copy.rows(), BoundParameters.NONE, last);
     List<ResultColumn> columns = Objects.requireNonNullElse(result.columns(), List.of());
     announceCopy('H', columns.size());
-    if (copy.format().header()) copyLine(columns.stream().map(ResultColumn::name).toArray(), _ -> PgType.TEXT.single(), copy.format());
+    if (copy.format().header())
+      copyLine(columns.stream().map(ResultColumn::name).toArray(), _ -> PgType.TEXT.single(), copy.format());
     long count = 0;
     for (Object[] row; (row = result.next()) != null; count++) copyLine(row, i -> columns.get(i).type(), copy.format());
     out.send('c');
@@ -331,7 +343,8 @@ final class QueryProtocol {
       for (int i = 0; i < row.length; i++) {
         out.makeRoom(row[i]);
         if (i > 0) body.appendString(String.valueOf(format.delimiter()));
-        body.appendString(CopyLines.field(row[i] == null ? null : TextForm.write(types.apply(i), row[i], session.settings().style()), format));
+        body.appendString(CopyLines
+            .field(row[i] == null ? null : TextForm.write(types.apply(i), row[i], session.settings().style()), format));
       }
       body.appendByte((byte) '\n');
     });

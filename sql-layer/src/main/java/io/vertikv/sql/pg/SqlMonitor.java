@@ -6,7 +6,8 @@ import java.util.function.Supplier;
 
 /** Takes the figures of a {@link SqlServer}. Any thread calls it. */
 public interface SqlMonitor {
-  List<String> KINDS = List.of("select", "insert", "update", "delete", "merge", "copy", "schema", "transaction", "other");
+  List<String> KINDS = List.of("select", "insert", "update", "delete", "merge", "copy", "schema", "transaction",
+      "other");
 
   long nanoTime();
 

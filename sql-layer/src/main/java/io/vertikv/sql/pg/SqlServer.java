@@ -43,9 +43,11 @@ public final class SqlServer extends VerticleBase {
 
   /** @param random an unpredictable one; any thread */
   public SqlServer(SqlOptions options, ClusterAccess cluster, SqlMonitor monitor, RandomGenerator random) {
-    SqlMemory memory = new SqlMemory(Math.max(options.memoryBytes(), Runtime.getRuntime().maxMemory() / SqlOptions.HEAP_PARTS));
+    SqlMemory memory = new SqlMemory(
+        Math.max(options.memoryBytes(), Runtime.getRuntime().maxMemory() / SqlOptions.HEAP_PARTS));
     int budget = Math.clamp(memory.limit() / MESSAGES_PART, MessageInbox.MESSAGE_BYTES_MAX, Integer.MAX_VALUE);
-    shared = new Shared(options, cluster, monitor, random, new CatalogCache(), new ProcessTransactions(options.readCommitted(), memory, monitor::nanoTime), new StoredCounters(random),
+    shared = new Shared(options, cluster, monitor, random, new CatalogCache(),
+        new ProcessTransactions(options.readCommitted(), memory, monitor::nanoTime), new StoredCounters(random),
         new Semaphore(budget), memory, new AtomicInteger());
   }
 

@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 record StatementMeter(SqlMonitor monitor, SqlContext context, ClusterLogin login, String peerAddress) {
   private static final int TEXT_LENGTH_MAX = 1_024;
   /** A name or a parameter, which is kept; or a string or a number. The text may end within any of them. */
-  private static final Pattern VALUE = Pattern.compile("(\"[^\"]*+\"?|[\\p{L}_$][\\p{L}\\w$]*+)|(?:'[^']*+'?)++|\\d[\\w.]*+");
+  private static final Pattern VALUE = Pattern
+      .compile("(\"[^\"]*+\"?|[\\p{L}_$][\\p{L}\\w$]*+)|(?:'[^']*+'?)++|\\d[\\w.]*+");
 
   void time(SqlStatement statement, Runnable work) {
     long start = monitor.nanoTime();
@@ -22,7 +23,8 @@ record StatementMeter(SqlMonitor monitor, SqlContext context, ClusterLogin login
       String application = context.settings().get("application_name");
       login.endStatement(application);
       monitor.retried(context.waits().takeRetries());
-      monitor.statement(kind(statement), monitor.nanoTime() - start, () -> withoutValues(text(statement)), peerAddress, application);
+      monitor.statement(kind(statement), monitor.nanoTime() - start, () -> withoutValues(text(statement)), peerAddress,
+          application);
     }
   }
 
@@ -35,7 +37,8 @@ record StatementMeter(SqlMonitor monitor, SqlContext context, ClusterLogin login
       case SqlStatement.Copy _ -> "copy";
       case SqlStatement.Definition _ -> "schema";
       case SqlStatement.Begin _, SqlStatement.Commit _, SqlStatement.Rollback _, SqlStatement.Savepoint _,
-          SqlStatement.Release _, SqlStatement.RollbackTo _ -> "transaction";
+          SqlStatement.Release _, SqlStatement.RollbackTo _ ->
+        "transaction";
       default -> "other";
     };
   }
@@ -44,7 +47,8 @@ record StatementMeter(SqlMonitor monitor, SqlContext context, ClusterLogin login
     return switch (statement) {
       case SqlStatement.Data data -> data.text();
       case SqlStatement.Definition definition -> Tokens.sql(definition.tokens());
-      case SqlStatement.Copy copy -> "copy " + (copy.table() == null ? copy.rows().text() : String.join(".", copy.table()));
+      case SqlStatement.Copy copy ->
+        "copy " + (copy.table() == null ? copy.rows().text() : String.join(".", copy.table()));
       case SqlStatement.Declare declare -> "declare " + declare.query().text();
       case SqlStatement.Execute execute -> "execute " + execute.name();
       default -> statement.getClass().getSimpleName().toLowerCase(Locale.ROOT);
@@ -52,6 +56,7 @@ record StatementMeter(SqlMonitor monitor, SqlContext context, ClusterLogin login
   }
 
   private static String withoutValues(String text) {
-    return VALUE.matcher(text.substring(0, Math.min(text.length(), TEXT_LENGTH_MAX))).replaceAll(found -> found.group(1) == null ? "?" : "$1");
+    return VALUE.matcher(text.substring(0, Math.min(text.length(), TEXT_LENGTH_MAX)))
+        .replaceAll(found -> found.group(1) == null ? "?" : "$1");
   }
 }

@@ -81,9 +81,11 @@ final class StatementWatch {
         allocatedAtStart = threads.getThreadAllocatedBytes(thread.threadId());
       } else millis += TICK_MILLIS;
       if ((phase & 1) == 1) lookAtStatement();
-      else if (millis >= limitMillis) end.accept(inTransaction
-          ? SqlState.IDLE_IN_TRANSACTION_SESSION_TIMEOUT.error("terminating connection due to idle-in-transaction timeout")
-          : SqlState.IDLE_SESSION_TIMEOUT.error("terminating connection due to idle-session timeout"));
+      else if (millis >= limitMillis)
+        end.accept(inTransaction
+            ? SqlState.IDLE_IN_TRANSACTION_SESSION_TIMEOUT
+                .error("terminating connection due to idle-in-transaction timeout")
+            : SqlState.IDLE_SESSION_TIMEOUT.error("terminating connection due to idle-session timeout"));
     }
 
     private void lookAtStatement() {
@@ -91,7 +93,8 @@ final class StatementWatch {
       heapAtLeast = Math.min(heapAtLeast, heap);
       if (millis >= limitMillis) stop(SqlState.QUERY_CANCELED.error("canceling statement due to statement timeout"));
       else if (heap > heapMax * FULL_SHARE && heap - heapAtLeast > heapMax * GROWTH_SHARE
-          && threads.getThreadAllocatedBytes(thread.threadId()) - allocatedAtStart > SUSPECT_BYTES && collectedHeap() > heapMax * FULL_SHARE)
+          && threads.getThreadAllocatedBytes(thread.threadId()) - allocatedAtStart > SUSPECT_BYTES
+          && collectedHeap() > heapMax * FULL_SHARE)
         stop(SqlState.OUT_OF_MEMORY.error("out of memory: the server's heap is nearly full"));
     }
   }
@@ -102,8 +105,10 @@ final class StatementWatch {
       .getThreadMXBean();
   private final List<MemoryPoolMXBean> longLived = ManagementFactory.getMemoryPoolMXBeans().stream()
       .filter(pool -> pool.getType() == MemoryType.HEAP && !pool.getName().matches(".*(Eden|Young).*")).toList();
-  private final long heapMax = longLived.stream().mapToLong(pool -> pool.getUsage().getMax()).filter(max -> max > 0).max().orElse(Runtime.getRuntime().maxMemory());
-  private final List<GarbageCollectorMXBean> collectors = ManagementFactory.getPlatformMXBeans(GarbageCollectorMXBean.class);
+  private final long heapMax = longLived.stream().mapToLong(pool -> pool.getUsage().getMax()).filter(max -> max > 0)
+      .max().orElse(Runtime.getRuntime().maxMemory());
+  private final List<GarbageCollectorMXBean> collectors = ManagementFactory
+      .getPlatformMXBeans(GarbageCollectorMXBean.class);
   private final Set<Watched> all = new HashSet<>();
   private long timer;
 
@@ -116,10 +121,13 @@ final class StatementWatch {
 
   /** Without the garbage, as far as the collectors have found it. G1 frees long arrays in young collections too. */
   private long collectedHeap() {
-    long least = longLived.stream().map(MemoryPoolMXBean::getCollectionUsage).filter(Objects::nonNull).mapToLong(MemoryUsage::getUsed).sum();
+    long least = longLived.stream().map(MemoryPoolMXBean::getCollectionUsage).filter(Objects::nonNull)
+        .mapToLong(MemoryUsage::getUsed).sum();
     for (GarbageCollectorMXBean collector : collectors) {
       GcInfo last = collector.getName().contains("Young") ? collector.getLastGcInfo() : null;
-      if (last != null) least = Math.min(least, longLived.stream().mapToLong(pool -> last.getMemoryUsageAfterGc().get(pool.getName()).getUsed()).sum());
+      if (last != null)
+        least = Math.min(least,
+            longLived.stream().mapToLong(pool -> last.getMemoryUsageAfterGc().get(pool.getName()).getUsed()).sum());
     }
     return least;
   }

@@ -63,19 +63,25 @@ public final class Applied implements Term {
     long count = 1;
     for (Term argument : arguments) count += argument instanceof Applied inner ? inner.parts : 1;
     parts = count;
-    if (parts > PARTS_MAX) throw SqlState.STATEMENT_TOO_COMPLEX.error("an expression has more than " + PARTS_MAX + " parts");
+    if (parts > PARTS_MAX)
+      throw SqlState.STATEMENT_TOO_COMPLEX.error("an expression has more than " + PARTS_MAX + " parts");
     RunningWork.hold(TERM_BYTES + (long) Long.BYTES * arguments.size() + INPUT_BYTES * inputs.variables().size());
     hash = Objects.hash(name, arguments);
   }
 
-  public static Applied of(Form form, ColumnType type, List<Term> arguments) { return new Applied(form, "", type, null, arguments); }
-
-  /** The name, the type and the arguments must determine the body. */
-  public static Applied special(String name, ColumnType type, boolean strict, List<Term> arguments, Function<CallArguments, Object> body) {
-    return new Applied(Form.SPECIAL, name, type, function(type, strict, SqlFunction.Volatility.IMMUTABLE, body), arguments);
+  public static Applied of(Form form, ColumnType type, List<Term> arguments) {
+    return new Applied(form, "", type, null, arguments);
   }
 
-  public static SqlFunction function(ColumnType type, boolean strict, SqlFunction.Volatility volatility, Function<CallArguments, Object> body) {
+  /** The name, the type and the arguments must determine the body. */
+  public static Applied special(String name, ColumnType type, boolean strict, List<Term> arguments,
+      Function<CallArguments, Object> body) {
+    return new Applied(Form.SPECIAL, name, type, function(type, strict, SqlFunction.Volatility.IMMUTABLE, body),
+        arguments);
+  }
+
+  public static SqlFunction function(ColumnType type, boolean strict, SqlFunction.Volatility volatility,
+      Function<CallArguments, Object> body) {
     return new SqlFunction("", SqlFunction.Kind.SCALAR, List.of(), false, type, null, strict, volatility, body);
   }
 
@@ -105,15 +111,18 @@ public final class Applied implements Term {
     return whole != null ? whole : withEach(argument -> argument.replaced(replacement));
   }
 
-  public Applied withEach(UnaryOperator<Term> change) { return new Applied(form, name, type, function, arguments.stream().map(change).toList()); }
+  public Applied withEach(UnaryOperator<Term> change) {
+    return new Applied(form, name, type, function, arguments.stream().map(change).toList());
+  }
 
   @Override
   public Term bare() { return form == Form.CAST && function == null ? argument(0).bare() : this; }
 
   @Override
   public boolean equals(Object other) {
-    return this == other || (other instanceof Applied that && hash == that.hash && form == that.form && name.equals(that.name)
-        && type.equals(that.type) && arguments.equals(that.arguments));
+    return this == other
+        || (other instanceof Applied that && hash == that.hash && form == that.form && name.equals(that.name)
+            && type.equals(that.type) && arguments.equals(that.arguments));
   }
 
   @Override

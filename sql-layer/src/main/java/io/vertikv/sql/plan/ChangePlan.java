@@ -12,7 +12,8 @@ import java.util.List;
  * @param upsert null without ON CONFLICT
  * @param once it is an error if two rows of the input change the same row
  */
-public record ChangePlan(List<Term.Variable> columns, Stored target, RowSource input, List<Action> actions, Upsert upsert, boolean once,
+public record ChangePlan(List<Term.Variable> columns, Stored target, RowSource input, List<Action> actions,
+    Upsert upsert, boolean once,
     List<Term> returning) implements RowSource {
   /** Its value stands for a column's default. */
   public static final Term.Constant DEFAULT = new Term.Constant(PgType.UNKNOWN.single(), new Object());

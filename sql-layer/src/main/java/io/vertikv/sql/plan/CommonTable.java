@@ -25,5 +25,7 @@ public final class CommonTable {
   }
 
   /** Once the statement is analysed: whether its only reader may run the query itself. */
-  public boolean isInline() { return readers == 1 && !materialized; }
+  public boolean isInline() {
+    return readers == 1 && !materialized;
+  }
 }

@@ -15,13 +15,18 @@ public record GroupCall(Applied call, boolean distinct, List<SortTerm> order, Te
   public record Window(List<Term> partition, List<SortTerm> order, String frame, List<Term> offsets) {}
 
   public GroupCall withEach(UnaryOperator<Term> change) {
-    Window window = over == null ? null : new Window(over.partition.stream().map(change).toList(),
-        over.order.stream().map(key -> key.with(change)).toList(), over.frame, over.offsets.stream().map(change).toList());
-    return new GroupCall(call.withEach(change), distinct, order.stream().map(key -> key.with(change)).toList(), change.apply(filter), window);
+    Window window = over == null
+        ? null
+        : new Window(over.partition.stream().map(change).toList(),
+            over.order.stream().map(key -> key.with(change)).toList(), over.frame,
+            over.offsets.stream().map(change).toList());
+    return new GroupCall(call.withEach(change), distinct, order.stream().map(key -> key.with(change)).toList(),
+        change.apply(filter), window);
   }
 
   public GroupCall withPartition(UnaryOperator<Term> change) {
-    return new GroupCall(call, distinct, order, filter, new Window(over.partition.stream().map(change).toList(), over.order, over.frame, over.offsets));
+    return new GroupCall(call, distinct, order, filter,
+        new Window(over.partition.stream().map(change).toList(), over.order, over.frame, over.offsets));
   }
 
   public Inputs inputs() {

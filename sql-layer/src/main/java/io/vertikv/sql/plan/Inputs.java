@@ -31,7 +31,8 @@ public record Inputs(Set<Term.Variable> variables, SqlFunction.Volatility volati
       both = new HashSet<>(variables);
       both.addAll(other.variables);
     }
-    return new Inputs(both, volatility.compareTo(other.volatility) > 0 ? volatility : other.volatility, hasSubquery || other.hasSubquery);
+    return new Inputs(both, volatility.compareTo(other.volatility) > 0 ? volatility : other.volatility,
+        hasSubquery || other.hasSubquery);
   }
 
   public Inputs without(Collection<? extends Term> bound) {
@@ -45,7 +46,9 @@ public record Inputs(Set<Term.Variable> variables, SqlFunction.Volatility volati
   public boolean isVolatile() { return volatility == SqlFunction.Volatility.VOLATILE; }
 
   /** It has one value for the whole statement. */
-  public boolean isFixed() { return variables.isEmpty() && !isVolatile(); }
+  public boolean isFixed() {
+    return variables.isEmpty() && !isVolatile();
+  }
 
   public boolean usesAny(Collection<Term.Variable> others) { return !Collections.disjoint(variables, others); }
 }

@@ -20,5 +20,7 @@ public record Joined(RowSource source, Term.Variable present, List<Term> on) {
     return all;
   }
 
-  public static List<Term.Variable> variables(List<Joined> sources) { return sources.stream().flatMap(each -> each.variables().stream()).toList(); }
+  public static List<Term.Variable> variables(List<Joined> sources) {
+    return sources.stream().flatMap(each -> each.variables().stream()).toList();
+  }
 }

@@ -10,7 +10,8 @@ public record JoinedRows(List<Joined> sources, List<Term> where) {
   public List<Term.Variable> variables() { return Joined.variables(sources); }
 
   public JoinedRows join(JoinedRows other) {
-    return new JoinedRows(Stream.concat(sources.stream(), other.sources.stream()).toList(), Stream.concat(where.stream(), other.where.stream()).toList());
+    return new JoinedRows(Stream.concat(sources.stream(), other.sources.stream()).toList(),
+        Stream.concat(where.stream(), other.where.stream()).toList());
   }
 
   public JoinedRows filtered(Term condition) {
@@ -21,7 +22,9 @@ public record JoinedRows(List<Joined> sources, List<Term> where) {
   public JoinedRows leftJoin(JoinedRows right, Term on) {
     JoinedRows matching = right.filtered(on);
     Joined first = right.sources.getFirst();
-    Joined optional = right.sources.size() == 1 ? new Joined(first.source(), first.present(), matching.where) : new Joined(matching.whole(), null, List.of());
+    Joined optional = right.sources.size() == 1
+        ? new Joined(first.source(), first.present(), matching.where)
+        : new Joined(matching.whole(), null, List.of());
     return join(new JoinedRows(List.of(optional), List.of()));
   }
 
@@ -30,19 +33,27 @@ public record JoinedRows(List<Joined> sources, List<Term> where) {
     JoinedRows one = new JoinedRows(new CommonTable(whole(), true).reader(variables()));
     JoinedRows other = new JoinedRows(new CommonTable(right.whole(), true).reader(right.variables()));
     RowSource matched = one.leftJoin(other, on).whole();
-    Term matches = new Term.Subquery(Predicates.BOOL, Term.Subquery.Kind.EXISTS, one.filtered(on).select(List.of(), List.of()));
-    List<Term> padded = Stream.<Term>concat(variables().stream().map(column -> new Term.Constant(column.type(), null)), right.variables().stream()).toList();
-    return new JoinedRows(new RowSource.Combined(matched.columns(), "union", matched, other.filtered(Predicates.not(matches)).select(matched.columns(), padded)));
+    Term matches = new Term.Subquery(Predicates.BOOL, Term.Subquery.Kind.EXISTS,
+        one.filtered(on).select(List.of(), List.of()));
+    List<Term> padded = Stream.<Term>concat(variables().stream().map(column -> new Term.Constant(column.type(), null)),
+        right.variables().stream()).toList();
+    return new JoinedRows(new RowSource.Combined(matched.columns(), "union", matched,
+        other.filtered(Predicates.not(matches)).select(matched.columns(), padded)));
   }
 
   private RowSource whole() { return select(variables(), variables()); }
 
   /** Those of its variables that are needed. */
-  public List<Term.Variable> variablesOf(Inputs needed) { return variables().stream().filter(needed.variables()::contains).toList(); }
+  public List<Term.Variable> variablesOf(Inputs needed) {
+    return variables().stream().filter(needed.variables()::contains).toList();
+  }
 
-  public RowSource select(List<Term.Variable> columns, List<? extends Term> outputs) { return select(columns, outputs, SelectBlock.Arrangement.NONE); }
+  public RowSource select(List<Term.Variable> columns, List<? extends Term> outputs) {
+    return select(columns, outputs, SelectBlock.Arrangement.NONE);
+  }
 
-  public RowSource select(List<Term.Variable> columns, List<? extends Term> outputs, SelectBlock.Arrangement arrangement) {
+  public RowSource select(List<Term.Variable> columns, List<? extends Term> outputs,
+      SelectBlock.Arrangement arrangement) {
     return new SelectBlock(columns, this, outputs, false, List.of(), arrangement);
   }
 }

@@ -13,7 +13,8 @@ import java.util.function.IntPredicate;
 public final class Predicates {
   public static final ColumnType BOOL = PgType.BOOL.single();
 
-  private static final Map<String, IntPredicate> COMPARISONS = Map.of("=", order -> order == 0, "<>", order -> order != 0,
+  private static final Map<String, IntPredicate> COMPARISONS = Map.of("=", order -> order == 0, "<>",
+      order -> order != 0,
       "<", order -> order < 0, "<=", order -> order <= 0, ">", order -> order > 0, ">=", order -> order >= 0);
 
   private Predicates() {}
@@ -22,20 +23,29 @@ public final class Predicates {
 
   public static Term compare(String symbol, Term left, Term right) {
     IntPredicate holds = COMPARISONS.get(symbol);
-    return Applied.special(symbol, BOOL, true, List.of(left, right), both -> holds.test(SqlValues.compare(both.get(0), both.get(1))));
+    return Applied.special(symbol, BOOL, true, List.of(left, right),
+        both -> holds.test(SqlValues.compare(both.get(0), both.get(1))));
   }
 
-  public static Term not(Term condition) { return Applied.special("not", BOOL, true, List.of(condition), one -> !one.truth(0)); }
+  public static Term not(Term condition) {
+    return Applied.special("not", BOOL, true, List.of(condition), one -> !one.truth(0));
+  }
 
   /** A row is null if all its fields are, and not null if none is. */
   public static Term isNull(Term value, boolean not) {
     return Applied.special(not ? "is not null" : "is null", BOOL, false, List.of(value),
-        one -> one.get(0) instanceof RecordValue row ? row.values().stream().allMatch(field -> (field != null) == not) : (one.get(0) != null) == not);
+        one -> one.get(0) instanceof RecordValue row
+            ? row.values().stream().allMatch(field -> (field != null) == not)
+            : (one.get(0) != null) == not);
   }
 
-  public static Term and(List<Term> conditions) { return conditions.size() == 1 ? conditions.getFirst() : Applied.of(Applied.Form.AND, BOOL, conditions); }
+  public static Term and(List<Term> conditions) {
+    return conditions.size() == 1 ? conditions.getFirst() : Applied.of(Applied.Form.AND, BOOL, conditions);
+  }
 
-  public static Term or(List<Term> conditions) { return conditions.size() == 1 ? conditions.getFirst() : Applied.of(Applied.Form.OR, BOOL, conditions); }
+  public static Term or(List<Term> conditions) {
+    return conditions.size() == 1 ? conditions.getFirst() : Applied.of(Applied.Form.OR, BOOL, conditions);
+  }
 
   public static List<Term> conjuncts(Term condition) { return parts(condition, Applied.Form.AND); }
 
@@ -46,6 +56,7 @@ public final class Predicates {
 
   /** The items may be arrays, for a list that no client sees. */
   public static Term array(ColumnType item, List<Term> items) {
-    return Applied.special("array", item.array() ? item : item.asArray(), false, items, all -> Arrays.asList(all.values()));
+    return Applied.special("array", item.array() ? item : item.asArray(), false, items,
+        all -> Arrays.asList(all.values()));
   }
 }

@@ -21,7 +21,8 @@ public final class Pushdown {
       RowSource source = each.source();
       for (Iterator<Term> rest = conditions.iterator(); rest.hasNext();) {
         Term condition = rest.next();
-        boolean isOwn = condition.inputs().usesAny(source.columns()) && !condition.inputs().without(source.columns()).usesAny(local);
+        boolean isOwn = condition.inputs().usesAny(source.columns())
+            && !condition.inputs().without(source.columns()).usesAny(local);
         RowSource narrowed = isOwn ? filtered(source, condition) : null;
         if (narrowed == null) continue;
         source = narrowed;
@@ -39,7 +40,8 @@ public final class Pushdown {
     if (block.inputs().isVolatile() && !block.inputs().variables().isEmpty()) return source;
     List<Term> outputs = new ArrayList<>(block.outputs());
     for (int i = 0; i < outputs.size(); i++)
-      if (block.arrangement().distinct().isEmpty() && !used.variables().contains(block.columns().get(i)) && !outputs.get(i).inputs().isVolatile())
+      if (block.arrangement().distinct().isEmpty() && !used.variables().contains(block.columns().get(i))
+          && !outputs.get(i).inputs().isVolatile())
         outputs.set(i, new Term.Constant(outputs.get(i).type(), null));
     return block.input().select(block.columns(), outputs, block.arrangement());
   }
@@ -50,11 +52,16 @@ public final class Pushdown {
     return switch (source) {
       case SelectBlock block when passes(block) -> {
         Term inner = translated(condition, block.columns(), block.outputs());
-        yield inner == null ? null : new SelectBlock(block.columns(), block.input().filtered(inner), block.outputs(), block.isGrouped(), block.calls(), block.arrangement());
+        yield inner == null
+            ? null
+            : new SelectBlock(block.columns(), block.input().filtered(inner), block.outputs(), block.isGrouped(),
+                block.calls(), block.arrangement());
       }
-      case RowSource.Shared shared when shared.table().isInline() -> filtered(renamed(shared.table().rows(), shared.columns()), condition);
+      case RowSource.Shared shared when shared.table().isInline() ->
+        filtered(renamed(shared.table().rows(), shared.columns()), condition);
       // A condition may fail for a row that EXCEPT removes, or tell equal values apart.
-      case RowSource.Combined(var columns, String operator, RowSource left, RowSource right) when !operator.equals("except") -> {
+      case RowSource.Combined(var columns, String operator, RowSource left, RowSource right) when !operator
+          .equals("except") -> {
         RowSource first = filtered(renamed(left, columns), condition);
         RowSource second = filtered(renamed(right, columns), condition);
         yield first == null || second == null ? null : new RowSource.Combined(columns, operator, first, second);
@@ -63,7 +70,9 @@ public final class Pushdown {
     };
   }
 
-  private static RowSource renamed(RowSource source, List<Term.Variable> columns) { return new JoinedRows(source).select(columns, source.columns()); }
+  private static RowSource renamed(RowSource source, List<Term.Variable> columns) {
+    return new JoinedRows(source).select(columns, source.columns());
+  }
 
   private static boolean passes(SelectBlock block) {
     List<Term> distinct = block.arrangement().distinct();
@@ -87,11 +96,13 @@ public final class Pushdown {
   /** Whether an equality on the column would reach the first column of an index. */
   public static boolean isIndexed(RowSource source, int position) {
     return switch (source) {
-      case RowSource.Stored stored -> stored.table().indexes().stream().anyMatch(index -> stored.table().positionsOf(index).getFirst() == position);
-      case SelectBlock block -> passes(block) && position < block.outputs().size() && block.input().sources().stream().anyMatch(each -> {
-        int inner = each.source().columns().indexOf(block.outputs().get(position).bare());
-        return each.on() == null && inner >= 0 && isIndexed(each.source(), inner);
-      });
+      case RowSource.Stored stored ->
+        stored.table().indexes().stream().anyMatch(index -> stored.table().positionsOf(index).getFirst() == position);
+      case SelectBlock block ->
+        passes(block) && position < block.outputs().size() && block.input().sources().stream().anyMatch(each -> {
+          int inner = each.source().columns().indexOf(block.outputs().get(position).bare());
+          return each.on() == null && inner >= 0 && isIndexed(each.source(), inner);
+        });
       case RowSource.Shared shared -> shared.table().isInline() && isIndexed(shared.table().rows(), position);
       case RowSource.Combined both -> isIndexed(both.left(), position) && isIndexed(both.right(), position);
       default -> false;

@@ -7,7 +7,8 @@ import io.vertikv.sql.type.RowLock;
 import java.util.List;
 
 /** What gives rows. Its reader binds the variables of the columns to each row's values. */
-public sealed interface RowSource permits SelectBlock, ChangePlan, RowSource.Stored, RowSource.Listed, RowSource.Values, RowSource.Calls,
+public sealed interface RowSource
+    permits SelectBlock, ChangePlan, RowSource.Stored, RowSource.Listed, RowSource.Values, RowSource.Calls,
     RowSource.Combined, RowSource.Shared, RowSource.Recursive, RowSource.Working, RowSource.Locked {
   RowSource ONE_ROW = new Values(List.of(), List.of(List.of()));
 
@@ -16,7 +17,8 @@ public sealed interface RowSource permits SelectBlock, ChangePlan, RowSource.Sto
   default Inputs inputs() { return Inputs.NONE; }
 
   /** @param handle its value is the stored row, to be locked or changed @param intended may be null */
-  record Stored(List<Term.Variable> columns, TableDefinition table, Term.Variable handle, RowLock intended) implements RowSource {}
+  record Stored(List<Term.Variable> columns, TableDefinition table, Term.Variable handle,
+      RowLock intended) implements RowSource {}
 
   /** A table of the system, or a sequence. */
   record Listed(List<Term.Variable> columns, Relation relation) implements RowSource {}
@@ -44,7 +46,8 @@ public sealed interface RowSource permits SelectBlock, ChangePlan, RowSource.Sto
   }
 
   /** @param previous its value has the rows of the last step */
-  record Recursive(List<Term.Variable> columns, RowSource start, RowSource step, Term.Variable previous, boolean distinct) implements RowSource {
+  record Recursive(List<Term.Variable> columns, RowSource start, RowSource step, Term.Variable previous,
+      boolean distinct) implements RowSource {
     @Override
     public Inputs inputs() { return start.inputs().and(step.inputs()).without(List.of(previous)); }
   }

@@ -20,7 +20,8 @@ public final class SelectBlock implements RowSource {
     public List<Term> keys() { return Stream.concat(distinct.stream(), order.stream().map(SortTerm::term)).toList(); }
 
     public Arrangement withEach(UnaryOperator<Term> change) {
-      return new Arrangement(distinct.stream().map(change).toList(), order.stream().map(key -> key.with(change)).toList(), limit, withTies, offset);
+      return new Arrangement(distinct.stream().map(change).toList(),
+          order.stream().map(key -> key.with(change)).toList(), limit, withTies, offset);
     }
   }
 
@@ -35,7 +36,8 @@ public final class SelectBlock implements RowSource {
   private Inputs inputs;
 
   /** @param columns for the outputs and then the calls @param grouped by the outputs */
-  public SelectBlock(List<Term.Variable> columns, JoinedRows input, List<? extends Term> outputs, boolean grouped, List<GroupCall> calls, Arrangement arrangement) {
+  public SelectBlock(List<Term.Variable> columns, JoinedRows input, List<? extends Term> outputs, boolean grouped,
+      List<GroupCall> calls, Arrangement arrangement) {
     RunningWork.hold(BLOCK_BYTES + (long) Long.BYTES * outputs.size());
     this.columns = columns;
     this.input = input;
@@ -68,8 +70,10 @@ public final class SelectBlock implements RowSource {
   public Inputs used() {
     Inputs all = Inputs.of(outputs).and(Inputs.of(input.where())).and(Inputs.of(arrangement.keys()));
     for (GroupCall call : calls) all = all.and(call.inputs());
-    for (Term count : Arrays.asList(arrangement.limit, arrangement.offset)) if (count != null) all = all.and(count.inputs());
-    for (Joined each : input.sources()) all = all.and(each.source().inputs()).and(each.on() == null ? Inputs.NONE : Inputs.of(each.on()));
+    for (Term count : Arrays.asList(arrangement.limit, arrangement.offset))
+      if (count != null) all = all.and(count.inputs());
+    for (Joined each : input.sources())
+      all = all.and(each.source().inputs()).and(each.on() == null ? Inputs.NONE : Inputs.of(each.on()));
     return all;
   }
 }

@@ -18,14 +18,18 @@ public sealed interface Term permits Term.Constant, Term.Parameter, Term.Variabl
   default Inputs inputs() { return Inputs.NONE; }
 
   /** @param replacement gives null to keep a term and look into it; subqueries are not looked into */
-  default Term replaced(UnaryOperator<Term> replacement) { return Objects.requireNonNullElse(replacement.apply(this), this); }
+  default Term replaced(UnaryOperator<Term> replacement) {
+    return Objects.requireNonNullElse(replacement.apply(this), this);
+  }
 
   /** Without the casts that leave the value as it is. */
   default Term bare() { return this; }
 
   record Constant(ColumnType type, Object value) implements Term {
     @Override
-    public boolean equals(Object other) { return other instanceof Constant that && type.equals(that.type) && Objects.deepEquals(value, that.value); }
+    public boolean equals(Object other) {
+      return other instanceof Constant that && type.equals(that.type) && Objects.deepEquals(value, that.value);
+    }
 
     @Override
     public int hashCode() { return Arrays.deepHashCode(new Object[]{value}); }
@@ -50,6 +54,8 @@ public sealed interface Term permits Term.Constant, Term.Parameter, Term.Variabl
   record Subquery(ColumnType type, Kind kind, RowSource rows, Inputs inputs) implements Term {
     public enum Kind { SCALAR, EXISTS, ARRAY }
 
-    public Subquery(ColumnType type, Kind kind, RowSource rows) { this(type, kind, rows, rows.inputs().withSubquery()); }
+    public Subquery(ColumnType type, Kind kind, RowSource rows) {
+      this(type, kind, rows, rows.inputs().withSubquery());
+    }
   }
 }

@@ -9,7 +9,9 @@ public record CallArguments(StatementScope scope, List<ColumnType> types, Object
   public int count() { return values.length; }
 
   /** The actual type, also for a polymorphic parameter. */
-  public ColumnType type(int index) { return types.get(index); }
+  public ColumnType type(int index) {
+    return types.get(index);
+  }
 
   public Object get(int index) { return values[index]; }
 

@@ -31,7 +31,8 @@ import java.util.regex.Pattern;
  * A function is strict unless it is {@code nullable}, and immutable unless it is {@code stable} or {@code volatile}.
  */
 public final class FunctionTable {
-  private static final Pattern SIGNATURE = Pattern.compile("([^(]+)\\(([^)]*?)(\\.\\.\\.)?\\) (?:\\(([^)]*)\\)|(\\S+))((?: nullable| stable| volatile| ordered)*)");
+  private static final Pattern SIGNATURE = Pattern
+      .compile("([^(]+)\\(([^)]*?)(\\.\\.\\.)?\\) (?:\\(([^)]*)\\)|(\\S+))((?: nullable| stable| volatile| ordered)*)");
 
   /** Where a cast is applied. Each includes those before it. */
   public enum Coercion { IMPLICIT, ASSIGNMENT, EXPLICIT }
@@ -43,16 +44,24 @@ public final class FunctionTable {
   private final Map<String, List<SqlFunction>> fallbacks = new HashMap<>();
   private final Map<PgType, Map<PgType, Conversion>> casts = new EnumMap<>(PgType.class);
 
-  public void add(String signature, Function<CallArguments, Object> body) { add(parse(signature, SqlFunction.Kind.SCALAR, body)); }
+  public void add(String signature, Function<CallArguments, Object> body) {
+    add(parse(signature, SqlFunction.Kind.SCALAR, body));
+  }
 
-  public void addSet(String signature, Function<CallArguments, Iterator<?>> rows) { add(parse(signature, SqlFunction.Kind.SET, rows::apply)); }
+  public void addSet(String signature, Function<CallArguments, Iterator<?>> rows) {
+    add(parse(signature, SqlFunction.Kind.SET, rows::apply));
+  }
 
   /** The signature of one that is called WITHIN GROUP ends with {@code ordered}. */
   public void addAggregate(String signature, Supplier<AggregateState> state) {
-    add(parse(signature, signature.endsWith(" ordered") ? SqlFunction.Kind.ORDERED_AGGREGATE : SqlFunction.Kind.AGGREGATE, _ -> state.get()));
+    add(parse(signature,
+        signature.endsWith(" ordered") ? SqlFunction.Kind.ORDERED_AGGREGATE : SqlFunction.Kind.AGGREGATE,
+        _ -> state.get()));
   }
 
-  private void add(SqlFunction function) { functions.computeIfAbsent(function.name(), _ -> new ArrayList<>()).add(function); }
+  private void add(SqlFunction function) {
+    functions.computeIfAbsent(function.name(), _ -> new ArrayList<>()).add(function);
+  }
 
   /** @param signature such as {@code (date) timestamptz stable} @param body null if the value stays as it is */
   public void addCast(String signature, Coercion coercion, Function<CallArguments, Object> body) {
@@ -72,21 +81,28 @@ public final class FunctionTable {
   public List<SqlFunction> named(String name) { return functions.getOrDefault(name, List.of()); }
 
   /** By name, and without the casts. */
-  public List<SqlFunction> all() { return functions.keySet().stream().sorted().flatMap(name -> named(name).stream()).toList(); }
+  public List<SqlFunction> all() {
+    return functions.keySet().stream().sorted().flatMap(name -> named(name).stream()).toList();
+  }
 
   /** Null if there is none. */
-  public Conversion cast(PgType from, PgType to) { return casts.getOrDefault(from, Map.of()).get(to); }
+  public Conversion cast(PgType from, PgType to) {
+    return casts.getOrDefault(from, Map.of()).get(to);
+  }
 
   private static SqlFunction parse(String signature, SqlFunction.Kind kind, Function<CallArguments, Object> body) {
     Matcher parts = SIGNATURE.matcher(signature);
     if (!parts.matches()) throw new IllegalArgumentException(signature);
     List<SqlFunction.Parameter> results = parameters(parts.group(4) == null ? parts.group(5) : parts.group(4));
-    ColumnType result = results.size() == 1 ? results.getFirst().type()
+    ColumnType result = results.size() == 1
+        ? results.getFirst().type()
         : ColumnType.recordOf(results.stream().map(each -> new ResultColumn(each.name(), each.type())).toList());
     String traits = parts.group(6);
-    SqlFunction.Volatility volatility = traits.contains("volatile") ? SqlFunction.Volatility.VOLATILE
+    SqlFunction.Volatility volatility = traits.contains("volatile")
+        ? SqlFunction.Volatility.VOLATILE
         : traits.contains("stable") ? SqlFunction.Volatility.STABLE : SqlFunction.Volatility.IMMUTABLE;
-    return new SqlFunction(parts.group(1), kind, parameters(parts.group(2)), parts.group(3) != null, result, results.getFirst().name(),
+    return new SqlFunction(parts.group(1), kind, parameters(parts.group(2)), parts.group(3) != null, result,
+        results.getFirst().name(),
         !traits.contains("nullable"), volatility, body);
   }
 
@@ -98,7 +114,8 @@ public final class FunctionTable {
     String[] sides = text.split(" = ", -1);
     int blank = sides[0].indexOf(' ');
     PgType type = PgType.valueOf(sides[0].substring(blank + 1).replace("[]", "").toUpperCase(Locale.ROOT));
-    return new SqlFunction.Parameter(blank < 0 ? null : text.substring(0, blank), new ColumnType(type, sides[0].endsWith("[]")),
+    return new SqlFunction.Parameter(blank < 0 ? null : text.substring(0, blank),
+        new ColumnType(type, sides[0].endsWith("[]")),
         sides.length > 1 ? sides[1] : null);
   }
 }

@@ -14,7 +14,9 @@ public final class MissingFunctions {
   private MissingFunctions() {}
 
   /** @param name of a function or an operator that the {@link FunctionTable} has no overload of */
-  public static boolean includes(String name) { return name.startsWith("pg_") || NAMES.contains(name); }
+  public static boolean includes(String name) {
+    return name.startsWith("pg_") || NAMES.contains(name);
+  }
 
   private static Set<String> names() {
     try (InputStream in = MissingFunctions.class.getResourceAsStream("postgresql-functions.txt")) {

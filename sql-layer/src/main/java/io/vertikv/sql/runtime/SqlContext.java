@@ -13,8 +13,10 @@ import java.util.random.RandomGenerator;
  *
  * @param currentValues the last number that each sequence has given, by the id of its counter; the latest is the last
  */
-public record SqlContext(String user, int processId, SessionSettings settings, StoredCounters.Access counters, Waits waits,
-    ConnectionMemory memory, LinkedHashMap<Long, Long> currentValues, InstantSource clock, RandomGenerator random, SqlRoles roles, SqlNotices notices) {
+public record SqlContext(String user, int processId, SessionSettings settings, StoredCounters.Access counters,
+    Waits waits,
+    ConnectionMemory memory, LinkedHashMap<Long, Long> currentValues, InstantSource clock, RandomGenerator random,
+    SqlRoles roles, SqlNotices notices) {
   /** What the connection may take. */
   public long memoryBytes() { return memory.limit(); }
 }

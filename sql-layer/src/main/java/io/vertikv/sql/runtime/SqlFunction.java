@@ -13,12 +13,15 @@ import java.util.function.Function;
  * @param body gives the value; for SET an Iterator of values, which are Object[] for a record; for an aggregate a new
  *     {@link AggregateState}
  */
-public record SqlFunction(String name, Kind kind, List<Parameter> parameters, boolean variadic, ColumnType result, String column,
+public record SqlFunction(String name, Kind kind, List<Parameter> parameters, boolean variadic, ColumnType result,
+    String column,
     boolean strict, Volatility volatility, Function<CallArguments, Object> body) {
   public enum Kind { SCALAR, SET, AGGREGATE, ORDERED_AGGREGATE }
 
   /** A stable function gives one result within a statement, and may depend on settings, the time or the catalog. */
-  public enum Volatility { IMMUTABLE, STABLE, VOLATILE }
+  public enum Volatility {
+    IMMUTABLE, STABLE, VOLATILE
+  }
 
   /** @param name may be null @param byDefault as text; null if an argument is needed */
   public record Parameter(String name, ColumnType type, String byDefault) {}

@@ -12,6 +12,8 @@ public interface SqlRoles {
 
   /** Null if there is none. */
   default SqlRole named(String name) {
-    return name.equals(current().name()) ? current() : all().stream().filter(role -> role.name().equals(name)).findFirst().orElse(null);
+    return name.equals(current().name())
+        ? current()
+        : all().stream().filter(role -> role.name().equals(name)).findFirst().orElse(null);
   }
 }

@@ -35,7 +35,8 @@ public final class StatementScope {
   private final MemoryLease memory;
   private SqlCatalog catalog;
 
-  public StatementScope(SqlContext context, SqlEngine engine, SqlCatalog catalog, StoreTransaction transaction, Instant transactionStart) {
+  public StatementScope(SqlContext context, SqlEngine engine, SqlCatalog catalog, StoreTransaction transaction,
+      Instant transactionStart) {
     this.context = context;
     this.engine = engine;
     memory = context.memory().current();
@@ -57,11 +58,14 @@ public final class StatementScope {
   public StoreTransaction transaction() { return transaction; }
 
   /** An older sql-server works on for as long as it can read the catalog, so rows get no new forms before the catalog does. */
-  public boolean writesFirstRows() { return transaction.defines() ? writesFirstFormat() : catalog.stored().isReleasedFormat(); }
+  public boolean writesFirstRows() {
+    return transaction.defines() ? writesFirstFormat() : catalog.stored().isReleasedFormat();
+  }
 
   /** Whether a change of the schema must stay readable for nodes that know only format 1. */
   public boolean writesFirstFormat() {
-    return catalog.stored().isReleasedFormat() && shared(StoredCatalog.class, () -> transaction.clusterVersion() < StoredCatalog.SECOND_FORMAT_VERSION);
+    return catalog.stored().isReleasedFormat()
+        && shared(StoredCatalog.class, () -> transaction.clusterVersion() < StoredCatalog.SECOND_FORMAT_VERSION);
   }
 
   public Instant transactionStart() { return transactionStart; }
@@ -74,9 +78,11 @@ public final class StatementScope {
 
   /** By a name with or without its schema; null if there is none. */
   public Relation relation(List<String> name) {
-    if (name.size() > 2 && !name.getFirst().equals(SessionSettings.DATABASE)) throw SqlError.unsupported("a reference to another database");
+    if (name.size() > 2 && !name.getFirst().equals(SessionSettings.DATABASE))
+      throw SqlError.unsupported("a reference to another database");
     Relation found = relation(name.size() > 1 ? name.get(name.size() - 2) : PG_CATALOG, name.getLast());
-    if (name.size() == 1) for (String schema : context.settings().searchPath()) if (found == null) found = relation(schema, name.getLast());
+    if (name.size() == 1)
+      for (String schema : context.settings().searchPath()) if (found == null) found = relation(schema, name.getLast());
     return found;
   }
 
@@ -87,7 +93,8 @@ public final class StatementScope {
 
   public Relation existingRelation(List<String> name) {
     Relation found = relation(name);
-    if (found == null) throw SqlState.UNDEFINED_TABLE.error("relation \"" + String.join(".", name) + "\" does not exist");
+    if (found == null)
+      throw SqlState.UNDEFINED_TABLE.error("relation \"" + String.join(".", name) + "\" does not exist");
     return found;
   }
 
@@ -121,7 +128,9 @@ public final class StatementScope {
   }
 
   /** In every loop that may be long. @throws SqlError if the statement was stopped */
-  public void check() { context.waits().check(); }
+  public void check() {
+    context.waits().check();
+  }
 
   /** Before a value of so many characters or bytes is made. */
   public void allow(long length) {
@@ -146,5 +155,7 @@ public final class StatementScope {
   }
 
   /** Whether memory that only saves time may be held. */
-  public boolean canSpare(long bytes) { return context.memory().canSpare(bytes); }
+  public boolean canSpare(long bytes) {
+    return context.memory().canSpare(bytes);
+  }
 }

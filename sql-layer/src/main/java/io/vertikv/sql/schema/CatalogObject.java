@@ -1,7 +1,8 @@
 package io.vertikv.sql.schema;
 
 /** What the catalog stores under a key of its own. Indexes and constraints are parts of their tables. */
-public sealed interface CatalogObject permits DatabaseDefinition, SchemaDefinition, ExtensionDefinition, SequenceDefinition, TableDefinition, ViewDefinition {
+public sealed interface CatalogObject permits DatabaseDefinition, SchemaDefinition, ExtensionDefinition,
+    SequenceDefinition, TableDefinition, ViewDefinition {
   long oid();
 
   /** Of a schema, its own name. */

@@ -24,7 +24,9 @@ final class ChunkedMap<K, V> {
 
   ChunkedMap<K, V> copy() { return new ChunkedMap<>(chunkOf, new TreeMap<>(chunks)); }
 
-  V getOrDefault(K key, V absent) { return chunks.getOrDefault(chunkOf.applyAsInt(key), Map.of()).getOrDefault(key, absent); }
+  V getOrDefault(K key, V absent) {
+    return chunks.getOrDefault(chunkOf.applyAsInt(key), Map.of()).getOrDefault(key, absent);
+  }
 
   /** @param value null removes the key */
   void put(K key, V value) {

@@ -12,7 +12,8 @@ import java.util.Set;
  * @param method btree or hash, which are stored alike
  * @param operatorClasses for each column, such as text_pattern_ops; the empty string for the default
  */
-public record IndexDefinition(long oid, String name, IndexLayout layout, boolean hidden, String method, List<String> operatorClasses) {
+public record IndexDefinition(long oid, String name, IndexLayout layout, boolean hidden, String method,
+    List<String> operatorClasses) {
   public IndexDefinition(long oid, String name, IndexLayout layout) { this(oid, name, layout, false); }
 
   public IndexDefinition(long oid, String name, IndexLayout layout, boolean hidden) {
@@ -21,10 +22,14 @@ public record IndexDefinition(long oid, String name, IndexLayout layout, boolean
 
   public boolean isUnique() { return layout.kind() != IndexLayout.Kind.PLAIN; }
 
-  public boolean isPrimary() { return layout.kind() == IndexLayout.Kind.ROWS || layout.kind() == IndexLayout.Kind.PRIMARY; }
+  public boolean isPrimary() {
+    return layout.kind() == IndexLayout.Kind.ROWS || layout.kind() == IndexLayout.Kind.PRIMARY;
+  }
 
   /** Their numbers. */
-  public List<Integer> columns() { return layout.parts().stream().map(IndexLayout.Part::field).toList(); }
+  public List<Integer> columns() {
+    return layout.parts().stream().map(IndexLayout.Part::field).toList();
+  }
 
   /** Whether its first columns are those with these numbers, in any order. */
   public boolean beginsWith(List<Integer> numbers) {
@@ -33,9 +38,15 @@ public record IndexDefinition(long oid, String name, IndexLayout layout, boolean
   }
 
   /** Whether it has exactly these columns, in any order. */
-  public boolean isOn(List<Integer> numbers) { return numbers.size() == layout.parts().size() && Set.copyOf(numbers).equals(Set.copyOf(columns())); }
+  public boolean isOn(List<Integer> numbers) {
+    return numbers.size() == layout.parts().size() && Set.copyOf(numbers).equals(Set.copyOf(columns()));
+  }
 
-  public IndexDefinition named(String other) { return new IndexDefinition(oid, other, layout, hidden, method, operatorClasses); }
+  public IndexDefinition named(String other) {
+    return new IndexDefinition(oid, other, layout, hidden, method, operatorClasses);
+  }
 
-  public IndexDefinition withLayout(IndexLayout other) { return new IndexDefinition(oid, name, other, hidden, method, operatorClasses); }
+  public IndexDefinition withLayout(IndexLayout other) {
+    return new IndexDefinition(oid, name, other, hidden, method, operatorClasses);
+  }
 }

@@ -16,7 +16,9 @@ public record ObjectGrants(Map<String, Map<Privilege, Boolean>> said) {
   public static final String PUBLIC = "";
 
   /** Null if nothing was said. */
-  public Boolean of(String role, Privilege privilege) { return said.getOrDefault(role, Map.of()).get(privilege); }
+  public Boolean of(String role, Privilege privilege) {
+    return said.getOrDefault(role, Map.of()).get(privilege);
+  }
 
   public Set<Privilege> grantedTo(String role) {
     Set<Privilege> granted = EnumSet.allOf(Privilege.class);
@@ -37,7 +39,8 @@ public record ObjectGrants(Map<String, Map<Privilege, Boolean>> said) {
   public ObjectGrants with(ObjectGrants later) {
     ObjectGrants both = this;
     for (String role : later.said.keySet())
-      for (Map.Entry<Privilege, Boolean> each : later.said.get(role).entrySet()) both = both.with(role, each.getKey(), each.getValue());
+      for (Map.Entry<Privilege, Boolean> each : later.said.get(role).entrySet())
+        both = both.with(role, each.getKey(), each.getValue());
     return both;
   }
 }

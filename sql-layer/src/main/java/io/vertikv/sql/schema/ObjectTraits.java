@@ -10,19 +10,29 @@ import java.util.TreeMap;
  * @param comments by the OID of the object, of an index or of a constraint, or by a column's number, which is below all OIDs
  * @param skipsForeignKeys after DISABLE TRIGGER ALL: changes of this table cause no checks or actions of foreign keys
  */
-public record ObjectTraits(String owner, ObjectGrants grants, Map<String, ObjectGrants> defaults, Map<Long, String> comments, boolean skipsForeignKeys) {
+public record ObjectTraits(String owner, ObjectGrants grants, Map<String, ObjectGrants> defaults,
+    Map<Long, String> comments, boolean skipsForeignKeys) {
   public static final ObjectTraits NONE = new ObjectTraits("default", ObjectGrants.NONE, Map.of(), Map.of(), false);
 
   public ObjectGrants forNew(String kind) { return defaults.getOrDefault(kind, ObjectGrants.NONE); }
 
   /** Whether a GRANT or REVOKE has named the role. */
-  public boolean names(String role) { return grants.said().containsKey(role) || defaults.values().stream().anyMatch(each -> each.said().containsKey(role)); }
+  public boolean names(String role) {
+    return grants.said().containsKey(role)
+        || defaults.values().stream().anyMatch(each -> each.said().containsKey(role));
+  }
 
-  public ObjectTraits withOwner(String other) { return new ObjectTraits(other, grants, defaults, comments, skipsForeignKeys); }
+  public ObjectTraits withOwner(String other) {
+    return new ObjectTraits(other, grants, defaults, comments, skipsForeignKeys);
+  }
 
-  public ObjectTraits withGrants(ObjectGrants other) { return new ObjectTraits(owner, other, defaults, comments, skipsForeignKeys); }
+  public ObjectTraits withGrants(ObjectGrants other) {
+    return new ObjectTraits(owner, other, defaults, comments, skipsForeignKeys);
+  }
 
-  public ObjectTraits skippingForeignKeys(boolean skips) { return new ObjectTraits(owner, grants, defaults, comments, skips); }
+  public ObjectTraits skippingForeignKeys(boolean skips) {
+    return new ObjectTraits(owner, grants, defaults, comments, skips);
+  }
 
   public ObjectTraits withForNew(String kind, ObjectGrants other) {
     Map<String, ObjectGrants> all = new TreeMap<>(defaults);

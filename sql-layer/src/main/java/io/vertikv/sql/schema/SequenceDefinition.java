@@ -10,11 +10,15 @@ import java.util.List;
  * @param table the OID of the table whose column owns it; else 0
  * @param column that column's number
  */
-public record SequenceDefinition(long oid, String schema, PgType type, StoredCounters.Counter counter, long table, int column)
-    implements Relation, CatalogObject {
+public record SequenceDefinition(long oid, String schema, PgType type, StoredCounters.Counter counter, long table,
+    int column)
+    implements
+      Relation,
+      CatalogObject {
   /** How many numbers a process reserves if CACHE is not given. */
   public static final long BLOCK = 32;
-  private static final List<ColumnDefinition> COLUMNS = List.of(ColumnDefinition.of(1, "last_value", PgType.INT8.single()).withNotNull(true),
+  private static final List<ColumnDefinition> COLUMNS = List.of(
+      ColumnDefinition.of(1, "last_value", PgType.INT8.single()).withNotNull(true),
       ColumnDefinition.of(2, "log_cnt", PgType.INT8.single()).withNotNull(true),
       ColumnDefinition.of(3, "is_called", PgType.BOOL.single()).withNotNull(true));
 
@@ -27,7 +31,9 @@ public record SequenceDefinition(long oid, String schema, PgType type, StoredCou
   /** As pg_catalog shows it. */
   public long cache() { return counter.block() == BLOCK ? 1 : counter.block(); }
 
-  public SequenceDefinition ownedBy(long newTable, int newColumn) { return new SequenceDefinition(oid, schema, type, counter, newTable, newColumn); }
+  public SequenceDefinition ownedBy(long newTable, int newColumn) {
+    return new SequenceDefinition(oid, schema, type, counter, newTable, newColumn);
+  }
 
   public SequenceDefinition named(String newSchema, String newName) { return with(newSchema, newName, counter.id()); }
 
@@ -35,6 +41,8 @@ public record SequenceDefinition(long oid, String schema, PgType type, StoredCou
 
   private SequenceDefinition with(String newSchema, String newName, long id) {
     return new SequenceDefinition(oid, newSchema, type,
-        new StoredCounters.Counter(id, newName, counter.start(), counter.step(), counter.min(), counter.max(), counter.cycles(), counter.block()), table, column);
+        new StoredCounters.Counter(id, newName, counter.start(), counter.step(), counter.min(), counter.max(),
+            counter.cycles(), counter.block()),
+        table, column);
   }
 }

@@ -17,7 +17,9 @@ public final class SqlCatalog {
   public static final long FIRST_OID = 16_384;
   private static final int CHUNKS_OF_NAMES = 64;
   private static final int OIDS_PER_CHUNK = 256;
-  public static final SqlCatalog EMPTY = of(Map.of(DatabaseDefinition.ONLY, ObjectTraits.NONE, SchemaDefinition.PUBLIC, ObjectTraits.NONE), StoredCatalog.EMPTY);
+  public static final SqlCatalog EMPTY = of(
+      Map.of(DatabaseDefinition.ONLY, ObjectTraits.NONE, SchemaDefinition.PUBLIC, ObjectTraits.NONE),
+      StoredCatalog.EMPTY);
 
   public record TableIndex(TableDefinition table, IndexDefinition index) {}
 
@@ -38,7 +40,8 @@ public final class SqlCatalog {
   private final StoredCatalog stored;
   private final Object identity = new Object();
 
-  private SqlCatalog(Map<Class<?>, ChunkedMap<Long, CatalogObject>> kinds, ChunkedMap<Long, Held> objects, ChunkedMap<Name, Long> oids, ChunkedMap<Long, List<Long>> references, StoredCatalog stored) {
+  private SqlCatalog(Map<Class<?>, ChunkedMap<Long, CatalogObject>> kinds, ChunkedMap<Long, Held> objects,
+      ChunkedMap<Name, Long> oids, ChunkedMap<Long, List<Long>> references, StoredCatalog stored) {
     this.kinds = kinds;
     this.objects = objects;
     this.oids = oids;
@@ -47,7 +50,8 @@ public final class SqlCatalog {
   }
 
   public static SqlCatalog of(Map<CatalogObject, ObjectTraits> all, StoredCatalog stored) {
-    SqlCatalog catalog = new SqlCatalog(new HashMap<>(), byOid(), new ChunkedMap<>(name -> Math.floorMod(name.hashCode(), CHUNKS_OF_NAMES)), byOid(), stored);
+    SqlCatalog catalog = new SqlCatalog(new HashMap<>(), byOid(),
+        new ChunkedMap<>(name -> Math.floorMod(name.hashCode(), CHUNKS_OF_NAMES)), byOid(), stored);
     all.forEach((object, traits) -> catalog.enter(object, new Held(object, traits)));
     return catalog;
   }
@@ -58,7 +62,9 @@ public final class SqlCatalog {
   private static <V> ChunkedMap<Long, V> byOid() { return new ChunkedMap<>(oid -> (int) (oid / OIDS_PER_CHUNK)); }
 
   /** Within a statement that changes the schema, it is that of the statement's start. */
-  public StoredCatalog stored() { return stored; }
+  public StoredCatalog stored() {
+    return stored;
+  }
 
   public SqlCatalog storedAs(StoredCatalog other) { return new SqlCatalog(kinds, objects, oids, references, other); }
 
@@ -67,13 +73,17 @@ public final class SqlCatalog {
   public SchemaDefinition schema(String name) { return (SchemaDefinition) object(oidOf(name, null)); }
 
   /** A table, view or sequence. */
-  public Relation relation(String schema, String name) { return relation(oidOf(schema, name)); }
+  public Relation relation(String schema, String name) {
+    return relation(oidOf(schema, name));
+  }
 
   public Relation relation(long oid) { return object(oid) instanceof Relation relation ? relation : null; }
 
   public TableDefinition table(long oid) { return object(oid) instanceof TableDefinition table ? table : null; }
 
-  public SequenceDefinition sequence(long oid) { return object(oid) instanceof SequenceDefinition sequence ? sequence : null; }
+  public SequenceDefinition sequence(long oid) {
+    return object(oid) instanceof SequenceDefinition sequence ? sequence : null;
+  }
 
   public CatalogObject object(long oid) {
     CatalogObject holder = holder(oid);
@@ -89,11 +99,15 @@ public final class SqlCatalog {
   public TableIndex index(String schema, String name) { return index(oidOf(schema, name)); }
 
   public TableIndex index(long oid) {
-    return holder(oid) instanceof TableDefinition table && table.index(oid) != null ? new TableIndex(table, table.index(oid)) : null;
+    return holder(oid) instanceof TableDefinition table && table.index(oid) != null
+        ? new TableIndex(table, table.index(oid))
+        : null;
   }
 
   /** Of a relation or an index; 0 if the name is free. */
-  public long oidOf(String schema, String name) { return oids.getOrDefault(new Name(schema, name), 0L); }
+  public long oidOf(String schema, String name) {
+    return oids.getOrDefault(new Name(schema, name), 0L);
+  }
 
   public long lastOid() { return Collections.max(objects.keysOfLastChunk()); }
 
@@ -103,7 +117,8 @@ public final class SqlCatalog {
   }
 
   public <T> List<T> all(Class<T> kind, Predicate<T> wanted) {
-    return kinds.keySet().stream().filter(kind::isAssignableFrom).flatMap(each -> kinds.get(each).values()).filter(each -> wanted.test(kind.cast(each)))
+    return kinds.keySet().stream().filter(kind::isAssignableFrom).flatMap(each -> kinds.get(each).values())
+        .filter(each -> wanted.test(kind.cast(each)))
         .sorted(Comparator.comparingLong(CatalogObject::oid)).map(kind::cast).toList();
   }
 
@@ -112,13 +127,16 @@ public final class SqlCatalog {
     List<Referrer> found = new ArrayList<>();
     for (long oid : references.getOrDefault(table, List.of())) {
       TableDefinition child = (TableDefinition) holder(oid);
-      for (TableConstraint each : child.constraints()) if (each instanceof TableConstraint.ForeignKey key && key.oid() == oid) found.add(new Referrer(child, key));
+      for (TableConstraint each : child.constraints())
+        if (each instanceof TableConstraint.ForeignKey key && key.oid() == oid) found.add(new Referrer(child, key));
     }
     return found;
   }
 
   /** Those that the table's columns own. */
-  public List<SequenceDefinition> sequencesOf(long table) { return all(SequenceDefinition.class, each -> each.table() == table); }
+  public List<SequenceDefinition> sequencesOf(long table) {
+    return all(SequenceDefinition.class, each -> each.table() == table);
+  }
 
   /** Of the {@linkplain #holder holder}. Never null. */
   public ObjectTraits traits(long oid) {
@@ -127,7 +145,9 @@ public final class SqlCatalog {
   }
 
   /** @param column a number; 0 for the object, index or constraint itself */
-  public String comment(long oid, int column) { return traits(oid).comments().get(column == 0 ? oid : column); }
+  public String comment(long oid, int column) {
+    return traits(oid).comments().get(column == 0 ? oid : column);
+  }
 
   /** In the place of the object with its OID, if there is one. */
   public SqlCatalog with(CatalogObject object, ObjectTraits traits) {
@@ -146,9 +166,14 @@ public final class SqlCatalog {
   /** @param held null removes the object */
   private void enter(CatalogObject object, Held held) {
     kinds.computeIfAbsent(object.getClass(), _ -> byOid()).put(object.oid(), held == null ? null : object);
-    enter(object.oid(), object instanceof ExtensionDefinition || object instanceof DatabaseDefinition ? null : new Name(object.schema(), object instanceof Relation ? object.name() : null), held);
+    enter(object.oid(),
+        object instanceof ExtensionDefinition || object instanceof DatabaseDefinition
+            ? null
+            : new Name(object.schema(), object instanceof Relation ? object.name() : null),
+        held);
     if (!(object instanceof TableDefinition table)) return;
-    for (IndexDefinition index : table.indexes()) enter(index.oid(), index.hidden() ? null : new Name(table.schema(), index.name()), held);
+    for (IndexDefinition index : table.indexes())
+      enter(index.oid(), index.hidden() ? null : new Name(table.schema(), index.name()), held);
     for (TableConstraint constraint : table.constraints()) enter(constraint.oid(), null, held);
     for (TableConstraint.ForeignKey key : table.foreignKeys()) {
       Set<Long> keys = new TreeSet<>(references.getOrDefault(key.parent(), List.of()));

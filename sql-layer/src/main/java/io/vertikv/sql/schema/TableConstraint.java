@@ -29,10 +29,12 @@ public sealed interface TableConstraint {
   record Check(long oid, String name, String expression, boolean validated) implements TableConstraint {}
 
   /** @param parent the OID of the referenced table @param parentIndex the OID of its unique index on those columns */
-  record ForeignKey(long oid, String name, List<Integer> columns, long parent, List<Integer> parentColumns, long parentIndex,
+  record ForeignKey(long oid, String name, List<Integer> columns, long parent, List<Integer> parentColumns,
+      long parentIndex,
       Action onDelete, Action onUpdate, Timing timing, boolean validated) implements TableConstraint {
     public ForeignKey with(String newName, Timing newTiming, boolean valid) {
-      return new ForeignKey(oid, newName, columns, parent, parentColumns, parentIndex, onDelete, onUpdate, newTiming, valid);
+      return new ForeignKey(oid, newName, columns, parent, parentColumns, parentIndex, onDelete, onUpdate, newTiming,
+          valid);
     }
   }
 }

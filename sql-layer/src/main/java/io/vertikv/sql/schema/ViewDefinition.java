@@ -5,8 +5,11 @@ import java.util.Map;
 import java.util.Set;
 
 /** A view. Its query stays as it was written, and the names in it keep the meaning that they had then. */
-public record ViewDefinition(long oid, String schema, String name, List<ColumnDefinition> columns, String query, List<Use> uses)
-    implements Relation, CatalogObject {
+public record ViewDefinition(long oid, String schema, String name, List<ColumnDefinition> columns, String query,
+    List<Use> uses)
+    implements
+      Relation,
+      CatalogObject {
   /**
    * A relation that the query reads, or names in a literal.
    *
@@ -17,5 +20,7 @@ public record ViewDefinition(long oid, String schema, String name, List<ColumnDe
   public record Use(List<String> written, long oid, Map<Integer, String> columns, Set<Integer> used) {}
 
   /** Null if there is none. */
-  public Use use(List<String> written) { return uses.stream().filter(each -> each.written.equals(written)).findFirst().orElse(null); }
+  public Use use(List<String> written) {
+    return uses.stream().filter(each -> each.written.equals(written)).findFirst().orElse(null);
+  }
 }

@@ -24,7 +24,8 @@ final class AdvisoryLocks {
 
   private static void add(FunctionTable table, String ending, boolean shared) {
     for (String span : List.of("", "xact_")) {
-      table.add("pg_try_advisory_" + span + "lock" + ending + " bool volatile", call -> lock(call, shared, span.isEmpty(), false));
+      table.add("pg_try_advisory_" + span + "lock" + ending + " bool volatile",
+          call -> lock(call, shared, span.isEmpty(), false));
       table.add("pg_advisory_" + span + "lock" + ending + " void volatile", call -> {
         lock(call, shared, span.isEmpty(), true);
         return "";
@@ -46,7 +47,8 @@ final class AdvisoryLocks {
   private static boolean unlock(CallArguments call, boolean shared) {
     SessionLocks locks = call.scope().transaction().locks();
     if (locks.countForSession(locks.advisory(call.values(), shared), -1)) return true;
-    call.scope().context().notices().warning(SqlState.WARNING.error("you don't own a lock of type " + (shared ? "ShareLock" : "ExclusiveLock")));
+    call.scope().context().notices()
+        .warning(SqlState.WARNING.error("you don't own a lock of type " + (shared ? "ShareLock" : "ExclusiveLock")));
     return false;
   }
 }

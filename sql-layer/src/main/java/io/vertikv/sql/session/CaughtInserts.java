@@ -16,7 +16,8 @@ final class CaughtInserts {
   private CaughtInserts() {}
 
   static StatementResult run(SqlSession session, SqlStatement.Data insert) {
-    if (session.status() == SqlSession.Status.IDLE) throw SqlError.unsupported("a temporary function outside of a transaction block");
+    if (session.status() == SqlSession.Status.IDLE)
+      throw SqlError.unsupported("a temporary function outside of a transaction block");
     List<ResultColumn> columns = session.describe(insert, List.of()).columns();
     Object[] row = new Object[columns.size()];
     session.run(new SqlStatement.Savepoint(SAVEPOINT), BoundParameters.NONE, false);

@@ -23,7 +23,8 @@ public final class ConnectionEngine implements SqlEngine {
   public SystemTable systemTable(String schema, String name) { return SystemTables.named(schema, name); }
 
   @Override
-  public Function<Object[], Object> formula(StatementScope scope, TableDefinition table, String expression, ColumnType type) {
+  public Function<Object[], Object> formula(StatementScope scope, TableDefinition table, String expression,
+      ColumnType type) {
     return statements.formula(scope, table, expression, type);
   }
 }

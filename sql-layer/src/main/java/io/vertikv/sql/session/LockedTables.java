@@ -23,14 +23,18 @@ final class LockedTables {
     scope.transaction().locks().require("LOCK TABLE");
     for (List<String> name : statement.names()) {
       Relation relation = scope.existingRelation(name);
-      if (relation instanceof SequenceDefinition) throw SqlState.WRONG_OBJECT_TYPE.error("cannot lock relation \"" + relation.name() + "\"");
-      if (!(relation instanceof TableDefinition table)) throw SqlError.unsupported("LOCK TABLE on a view or a system table");
+      if (relation instanceof SequenceDefinition)
+        throw SqlState.WRONG_OBJECT_TYPE.error("cannot lock relation \"" + relation.name() + "\"");
+      if (!(relation instanceof TableDefinition table))
+        throw SqlError.unsupported("LOCK TABLE on a view or a system table");
       List<Privilege> enough = switch (statement.mode()) {
         case ACCESS_SHARE -> List.of(Privilege.SELECT);
         case ROW_EXCLUSIVE -> List.of(Privilege.INSERT, Privilege.UPDATE, Privilege.DELETE, Privilege.TRUNCATE);
         default -> List.of(Privilege.UPDATE, Privilege.DELETE, Privilege.TRUNCATE);
       };
-      scope.require(enough.stream().filter(each -> scope.rights().has(each, table.oid())).findFirst().orElse(enough.getFirst()), table, null);
+      scope.require(
+          enough.stream().filter(each -> scope.rights().has(each, table.oid())).findFirst().orElse(enough.getFirst()),
+          table, null);
       if (!scope.transaction().tables().lockExplicitly(table.layout(), statement.mode(), statement.mayWait()))
         throw SqlState.LOCK_NOT_AVAILABLE.error("could not obtain lock on relation \"" + table.name() + "\"");
     }
@@ -39,12 +43,15 @@ final class LockedTables {
   /** The tables of the older catalog whose rows must be written in another way under the newer one. */
   static List<TableLayout> changed(SqlCatalog older, SqlCatalog newer) {
     return older.all(TableDefinition.class, table -> !isSame(table, newer.table(table.oid()))
-        || !referringKeys(older, table).equals(referringKeys(newer, table))).stream().map(TableDefinition::layout).toList();
+        || !referringKeys(older, table).equals(referringKeys(newer, table))).stream().map(TableDefinition::layout)
+        .toList();
   }
 
   private static boolean isSame(TableDefinition table, TableDefinition other) {
-    return table.equals(other) || (other != null && table.columns().equals(other.columns()) && table.constraints().equals(other.constraints())
-        && table.layout().all().equals(other.layout().all()) && table.layout().building().equals(other.layout().building()));
+    return table.equals(other)
+        || (other != null && table.columns().equals(other.columns()) && table.constraints().equals(other.constraints())
+            && table.layout().all().equals(other.layout().all())
+            && table.layout().building().equals(other.layout().building()));
   }
 
   private static Set<TableConstraint.ForeignKey> referringKeys(SqlCatalog catalog, TableDefinition table) {

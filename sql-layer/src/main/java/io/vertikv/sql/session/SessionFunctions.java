@@ -35,7 +35,8 @@ final class SessionFunctions {
 
   private static List<String> schemas(CallArguments call, boolean withImplicit) {
     List<String> schemas = new ArrayList<>(settings(call).searchPath());
-    schemas.removeIf(name -> !call.scope().catalog().hasSchema(name) && !name.equals(StatementScope.PG_CATALOG) && !name.equals("information_schema"));
+    schemas.removeIf(name -> !call.scope().catalog().hasSchema(name) && !name.equals(StatementScope.PG_CATALOG)
+        && !name.equals("information_schema"));
     if (withImplicit && !schemas.contains(StatementScope.PG_CATALOG)) schemas.addFirst(StatementScope.PG_CATALOG);
     return schemas;
   }

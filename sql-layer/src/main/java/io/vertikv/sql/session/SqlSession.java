@@ -64,12 +64,13 @@ public final class SqlSession {
   /** Null until a statement needs it. */
   private volatile SqlTransaction current;
 
-  public SqlSession(SqlContext context, RawClient raw, CatalogCache catalogs, ProcessTransactions store, 
+  public SqlSession(SqlContext context, RawClient raw, CatalogCache catalogs, ProcessTransactions store,
       Consumer<SqlError> warnings) {
     this.context = context;
     this.raw = raw;
     this.catalogs = catalogs;
-    locks = new SessionLocks(store, raw, context.waits(), context.random(), () -> context.settings().millis("lock_timeout"));
+    locks = new SessionLocks(store, raw, context.waits(), context.random(),
+        () -> context.settings().millis("lock_timeout"));
     this.warnings = warnings;
   }
 
@@ -104,7 +105,8 @@ public final class SqlSession {
       case SqlStatement.Definition definition -> define(definition, alone);
       case SqlStatement.CaughtInsert caught -> CaughtInserts.run(this, caught.insert());
       case SqlStatement.Show show -> show(show);
-      case SqlStatement.LockTables _ when alone -> throw SqlState.NO_ACTIVE_SQL_TRANSACTION.error("LOCK TABLE can only be used in transaction blocks");
+      case SqlStatement.LockTables _ when alone ->
+        throw SqlState.NO_ACTIVE_SQL_TRANSACTION.error("LOCK TABLE can only be used in transaction blocks");
       default -> new StatementResult(control(statement));
     };
   }
@@ -128,7 +130,7 @@ public final class SqlSession {
       StatementResult result = transaction.run(statement, parameters);
       if (!result.isComplete() && transaction.store().isolation() == StoreTransaction.Isolation.ONE_READ)
         throw new Restart(Restart.Cause.NEEDS_SNAPSHOT);
-      
+
       if (alone && result.isComplete()) commit();
       return result;
     });
@@ -136,7 +138,8 @@ public final class SqlSession {
 
   private StoreTransaction.Isolation isolation(boolean alone) {
     String level = locks.levelsCount() ? settings().get("transaction_isolation") : "serializable";
-    if (level.equals("read committed") || level.equals("read uncommitted")) return StoreTransaction.Isolation.READ_COMMITTED;
+    if (level.equals("read committed") || level.equals("read uncommitted"))
+      return StoreTransaction.Isolation.READ_COMMITTED;
     if (settings().isReadOnly()) return StoreTransaction.Isolation.SNAPSHOT;
     if (level.equals("repeatable read")) return StoreTransaction.Isolation.REPEATABLE_READ;
     return alone ? StoreTransaction.Isolation.ONE_STATEMENT : StoreTransaction.Isolation.SERIALIZABLE;
@@ -180,8 +183,6 @@ public final class SqlSession {
   }
 
   private SqlCatalog load() { return SchemaStatements.load(StoredCatalog.load(raw, context.waits()), context, engine); }
-
-  
 
   private StatementResult define(SqlStatement.Definition statement, boolean alone) {
     requireWritable(statement.tokens().getFirst().text().toUpperCase(Locale.ROOT));
@@ -257,7 +258,8 @@ public final class SqlSession {
         modes.forEach(this::control);
         yield "SET";
       }
-      case SqlStatement.SetConstraints(List<List<String>> names, boolean deferred) -> perform("SET CONSTRAINTS", scope -> ForeignKeys.setConstraints(scope, names, deferred));
+      case SqlStatement.SetConstraints(List<List<String>> names, boolean deferred) ->
+        perform("SET CONSTRAINTS", scope -> ForeignKeys.setConstraints(scope, names, deferred));
       case SqlStatement.LockTables tables -> perform("LOCK TABLE", scope -> LockedTables.lock(scope, tables));
       case SqlStatement.Commit(boolean chains) -> endBlock(status != Status.FAILED, chains);
       case SqlStatement.Rollback(boolean chains) -> endBlock(false, chains);
@@ -307,8 +309,10 @@ public final class SqlSession {
 
   private String endBlock(boolean commits, boolean chains) {
     if (!chains) return endBlock(commits);
-    if (status == Status.IDLE) throw SqlState.NO_ACTIVE_SQL_TRANSACTION.error("AND CHAIN can only be used in transaction blocks");
-    List<SqlStatement.SetSetting> modes = SessionSettings.MODES.stream().map(name -> new SqlStatement.SetSetting(name, settings().get(name), true)).toList();
+    if (status == Status.IDLE)
+      throw SqlState.NO_ACTIVE_SQL_TRANSACTION.error("AND CHAIN can only be used in transaction blocks");
+    List<SqlStatement.SetSetting> modes = SessionSettings.MODES.stream()
+        .map(name -> new SqlStatement.SetSetting(name, settings().get(name), true)).toList();
     return control(new SqlStatement.Begin(endBlock(commits), modes));
   }
 

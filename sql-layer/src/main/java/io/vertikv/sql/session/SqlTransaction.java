@@ -33,7 +33,8 @@ final class SqlTransaction {
   /** How often a commit follows a newer catalog. */
   private static final int FOLLOWS_MAX = 10;
 
-  private record Savepoint(String name, SqlCatalog catalog, SessionSettings.Saved settings, StoreTransaction.Point point) {}
+  private record Savepoint(String name, SqlCatalog catalog, SessionSettings.Saved settings,
+      StoreTransaction.Point point) {}
 
   private final SqlContext context;
   private final UnaryOperator<SqlCatalog> reload;
@@ -49,9 +50,11 @@ final class SqlTransaction {
   private boolean restartsStatements;
 
   /** @param reload gives a catalog in the place of an outdated one */
-  SqlTransaction(SqlContext context, ConnectionEngine engine, SqlCatalog shared, StoreTransaction store, UnaryOperator<SqlCatalog> reload) {
+  SqlTransaction(SqlContext context, ConnectionEngine engine, SqlCatalog shared, StoreTransaction store,
+      UnaryOperator<SqlCatalog> reload) {
     this.reload = reload;
-    restartsStatements = store.isolation() == StoreTransaction.Isolation.READ_COMMITTED || store.isolation() == StoreTransaction.Isolation.REPEATABLE_READ;
+    restartsStatements = store.isolation() == StoreTransaction.Isolation.READ_COMMITTED
+        || store.isolation() == StoreTransaction.Isolation.REPEATABLE_READ;
     this.context = context;
     this.shared = shared;
     this.store = store;
@@ -99,8 +102,10 @@ final class SqlTransaction {
   private void followCatalog() {
     SqlCatalog cached = reload.apply(shared);
     SqlCatalog newer = store.hasSeen(cached.stored()) ? cached : reload.apply(cached);
-    boolean hasOwn = Stream.concat(Stream.of(catalog), savepoints.stream().map(Savepoint::catalog)).anyMatch(each -> !each.stored().isSameAs(shared.stored()));
-    if (hasOwn || LockedTables.changed(shared, newer).stream().anyMatch(store::restsOn)) throw StoreTransaction.schemaChanged();
+    boolean hasOwn = Stream.concat(Stream.of(catalog), savepoints.stream().map(Savepoint::catalog))
+        .anyMatch(each -> !each.stored().isSameAs(shared.stored()));
+    if (hasOwn || LockedTables.changed(shared, newer).stream().anyMatch(store::restsOn))
+      throw StoreTransaction.schemaChanged();
     savepoints.replaceAll(each -> new Savepoint(each.name, newer, each.settings, each.point));
     shared = newer;
     catalog = newer;
@@ -123,11 +128,11 @@ final class SqlTransaction {
     return statement(false, scope -> engine.statements().describe(scope, statement, declared));
   }
 
-  
   StatementResult run(SqlStatement.Data statement, BoundParameters parameters) {
     if (statement.changes()) finishResults();
     StatementResult result = statement(false, scope -> {
-      StatementResult rows = new StatementResult(statement.verb(), engine.statements().run(scope, statement, parameters), context.memory().current());
+      StatementResult rows = new StatementResult(statement.verb(),
+          engine.statements().run(scope, statement, parameters), context.memory().current());
       if (statement.changes() || statement.locks()) rows.readAll();
       else rows.readAhead();
       if (!rows.isComplete()) rows.goOnLater(store);
@@ -141,7 +146,8 @@ final class SqlTransaction {
   /** See {@link CopyIn#run}. */
   long copyIn(SqlStatement.Copy copy, IntFunction<Supplier<byte[]>> begin) {
     finishResults();
-    return statement(false, scope -> CopyIn.run(scope, copy.table(), copy.columns(), copy.format(), begin, layout -> savepoints.isEmpty() && !shared.stored().has(layout)));
+    return statement(false, scope -> CopyIn.run(scope, copy.table(), copy.columns(), copy.format(), begin,
+        layout -> savepoints.isEmpty() && !shared.stored().has(layout)));
   }
 
   /** A query does not see what is changed after it has begun. */
@@ -153,11 +159,12 @@ final class SqlTransaction {
   String define(SqlStatement.Definition statement, Set<Long> built) {
     finishResults();
     return statement(true, scope -> {
-    String tag = SchemaStatements.run(scope, engine.statements(), statement, built);
-    LockedTables.changed(catalog, scope.catalog()).stream().filter(shared.stored()::has).forEach(store.tables()::lockDefinition);
+      String tag = SchemaStatements.run(scope, engine.statements(), statement, built);
+      LockedTables.changed(catalog, scope.catalog()).stream().filter(shared.stored()::has)
+          .forEach(store.tables()::lockDefinition);
       scope.catalog().stored().replace(catalog.stored(), store);
-    catalog = scope.catalog();
-    return tag;
+      catalog = scope.catalog();
+      return tag;
     });
   }
 

@@ -83,7 +83,9 @@ public final class StatementResult {
   }
 
   /** Reads the first rows, so that a short result is known before the client sees any of it. */
-  void readAhead() { readAhead(AHEAD_BYTES_MAX); }
+  void readAhead() {
+    readAhead(AHEAD_BYTES_MAX);
+  }
 
   public void readAll() { readAhead(Long.MAX_VALUE); }
 
@@ -94,8 +96,6 @@ public final class StatementResult {
   }
 
   boolean isComplete() { return source == null || lost; }
-
-  
 
   /** The rows that have not been read are not wanted, or can be read no more. */
   public void close() {

@@ -72,8 +72,10 @@ public final class SessionSettings {
   }
 
   private String normal(Known known, String value) {
-    if (value.length() > VALUE_LENGTH_MAX) throw SqlError.unsupported("a setting of more than " + VALUE_LENGTH_MAX + " characters");
-    if (value.equals(user()) && (known.name().equals("role") || known.name().equals("session_authorization"))) return value;
+    if (value.length() > VALUE_LENGTH_MAX)
+      throw SqlError.unsupported("a setting of more than " + VALUE_LENGTH_MAX + " characters");
+    if (value.equals(user()) && (known.name().equals("role") || known.name().equals("session_authorization")))
+      return value;
     String normal = known.normal().apply(value);
     if (normal == null) throw SqlError.unsupported("the value \"" + value + "\" of " + known.name());
     return normal;
@@ -83,7 +85,9 @@ public final class SessionSettings {
 
   public static String shownName(String name) { return known(name).name(); }
 
-  public static List<String> names() { return KnownSettings.all().stream().map(Known::name).sorted(String.CASE_INSENSITIVE_ORDER).toList(); }
+  public static List<String> names() {
+    return KnownSettings.all().stream().map(Known::name).sorted(String.CASE_INSENSITIVE_ORDER).toList();
+  }
 
   public String get(String name) {
     String value = find(name);
@@ -99,7 +103,8 @@ public final class SessionSettings {
     if (!levelsCount && (shown.equals(LEVEL) || shown.equals("default_" + LEVEL))) return "serializable";
     if (MODES.contains(shown) && !ofTransaction.containsKey(shown)) {
       // A default that is set within a transaction counts from the next one.
-      return (atBegin == null ? ofSession : atBegin.ofSession).getOrDefault("default_" + shown, atStart.get("default_" + shown));
+      return (atBegin == null ? ofSession : atBegin.ofSession).getOrDefault("default_" + shown,
+          atStart.get("default_" + shown));
     }
     return ofTransaction.getOrDefault(shown, ofSession.getOrDefault(shown, atStart.get(shown)));
   }
@@ -113,7 +118,9 @@ public final class SessionSettings {
   /** @param value null: the one at the start @param local until the transaction ends */
   public void set(String name, String value, boolean local) {
     Known known = defined(name);
-    String normal = value != null ? normal(known, value) : atStart.get((MODES.contains(known.name()) ? "default_" : "") + known.name());
+    String normal = value != null
+        ? normal(known, value)
+        : atStart.get((MODES.contains(known.name()) ? "default_" : "") + known.name());
     if (hasQueried && levelsCount && known.name().equals(LEVEL) && !normal.equals(get(LEVEL)))
       throw SqlState.ACTIVE_SQL_TRANSACTION.error("SET TRANSACTION ISOLATION LEVEL must be called before any query");
     if (hasQueried && known.name().equals("transaction_read_only") && isReadOnly() && normal.equals("off"))
@@ -132,7 +139,9 @@ public final class SessionSettings {
   }
 
   /** An estimate of what {@link #save} keeps. */
-  public long heapBytes() { return SqlValues.bytes(ofSession.values().toArray()) + SqlValues.bytes(ofTransaction.values().toArray()); }
+  public long heapBytes() {
+    return SqlValues.bytes(ofSession.values().toArray()) + SqlValues.bytes(ofTransaction.values().toArray());
+  }
 
   public Saved save() { return new Saved(Map.copyOf(ofSession), Map.copyOf(ofTransaction)); }
 
@@ -145,7 +154,9 @@ public final class SessionSettings {
   }
 
   /** While a transaction is open in the store, its modes are fixed. */
-  public void fixModes(boolean fixed) { hasQueried = fixed; }
+  public void fixModes(boolean fixed) {
+    hasQueried = fixed;
+  }
 
   public void endTransaction(boolean committed) {
     if (atBegin == null) return;
@@ -157,7 +168,8 @@ public final class SessionSettings {
     untold = true;
     style = new TextStyle(ZoneSetting.zone(get("timezone")), get("intervalstyle").equals("iso_8601"));
     searchPath = SCHEMA.matcher(get("search_path")).results()
-        .map(name -> name.group(1) == null ? name.group().toLowerCase(Locale.ROOT) : name.group(1).replace("\"\"", "\""))
+        .map(
+            name -> name.group(1) == null ? name.group().toLowerCase(Locale.ROOT) : name.group(1).replace("\"\"", "\""))
         .map(name -> name.equals("$user") ? user() : name).distinct().toList();
     timeoutMillis = millis("statement_timeout");
   }
@@ -172,9 +184,7 @@ public final class SessionSettings {
     }
   }
 
-  public boolean isReadOnly() {
-    return get("transaction_read_only").equals("on");
-  }
+  public boolean isReadOnly() { return get("transaction_read_only").equals("on"); }
 
   public ZoneId zone() { return style.zone(); }
 

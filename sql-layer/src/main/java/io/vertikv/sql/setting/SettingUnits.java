@@ -12,7 +12,8 @@ enum SettingUnits {
   KILOBYTES(Map.of("B", 0x1p-10, "kB", 1.0, "MB", 0x1p10, "GB", 0x1p20, "TB", 0x1p30)),
   NONE(Map.of("", 1.0));
 
-  private static final Pattern AMOUNT = Pattern.compile(" *([-+]?(?:\\d++\\.?\\d*+|\\.\\d++)(?:[eE][-+]?\\d+)?) *([a-zA-Z]*) *");
+  private static final Pattern AMOUNT = Pattern
+      .compile(" *([-+]?(?:\\d++\\.?\\d*+|\\.\\d++)(?:[eE][-+]?\\d+)?) *([a-zA-Z]*) *");
 
   @SuppressWarnings("ImmutableEnumChecker")
   private final Map<String, Double> factors;
@@ -22,7 +23,8 @@ enum SettingUnits {
   /** @throws SqlError if it is malformed */
   long read(String value) {
     Matcher amount = AMOUNT.matcher(value);
-    if (!amount.matches() || (!amount.group(2).isEmpty() && !factors.containsKey(amount.group(2)))) throw invalid(value);
+    if (!amount.matches() || (!amount.group(2).isEmpty() && !factors.containsKey(amount.group(2))))
+      throw invalid(value);
     return (long) Math.rint(Double.parseDouble(amount.group(1)) * factors.getOrDefault(amount.group(2), 1.0));
   }
 
@@ -30,7 +32,8 @@ enum SettingUnits {
   String normal(String value, long min, long max) {
     long amount = read(value);
     if (amount < min || amount > max) throw invalid(value);
-    return factors.entrySet().stream().filter(unit -> amount != 0 && amount % unit.getValue() == 0).max(Map.Entry.comparingByValue())
+    return factors.entrySet().stream().filter(unit -> amount != 0 && amount % unit.getValue() == 0)
+        .max(Map.Entry.comparingByValue())
         .map(unit -> (long) (amount / unit.getValue()) + unit.getKey()).orElse("0");
   }
 

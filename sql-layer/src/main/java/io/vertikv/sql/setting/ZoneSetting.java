@@ -30,17 +30,21 @@ final class ZoneSetting {
       PgInterval offset = IntervalText.read(interval.group(1));
       if (offset.months() != 0 || offset.days() != 0) throw SettingUnits.invalid(value);
       name = ofSeconds(TimeUnit.MICROSECONDS.toSeconds(offset.micros()));
-    } else if (value.matches("[-+]?(\\d++\\.?\\d*+|\\.\\d++)")) name = ofSeconds((long) (Double.parseDouble(value) * TimeUnit.HOURS.toSeconds(1)));
+    } else if (value.matches("[-+]?(\\d++\\.?\\d*+|\\.\\d++)"))
+      name = ofSeconds((long) (Double.parseDouble(value) * TimeUnit.HOURS.toSeconds(1)));
     zone(name);
     return name;
   }
 
   private static String ofSeconds(long east) {
-    if (east > ZoneOffset.MAX.getTotalSeconds() || east < ZoneOffset.MIN.getTotalSeconds()) throw SqlError.unsupported("a time zone with such an offset");
+    if (east > ZoneOffset.MAX.getTotalSeconds() || east < ZoneOffset.MIN.getTotalSeconds())
+      throw SqlError.unsupported("a time zone with such an offset");
     String amount = LocalTime.ofSecondOfDay(Math.abs(east)).toString().replaceFirst(":00$", "");
     return east < 0 ? "<-" + amount + ">+" + amount : "<+" + amount + ">-" + amount;
   }
 
   /** Here a name such as CET is the region with its summer time, and no abbreviation. */
-  static ZoneId zone(String normal) { return REGIONS.containsKey(normal.toLowerCase(Locale.ROOT)) ? ZoneId.of(normal) : ZoneNames.named(normal); }
+  static ZoneId zone(String normal) {
+    return REGIONS.containsKey(normal.toLowerCase(Locale.ROOT)) ? ZoneId.of(normal) : ZoneNames.named(normal);
+  }
 }

@@ -162,7 +162,9 @@ final class BufferedTransaction extends StoreTransaction {
     try {
       return waits.await(read);
     } catch (SqlError failure) {
-      throw failure.isWorthRepeating() && changed() instanceof Restart restart && failedReads++ < FAILED_READS_MAX ? restart : failure;
+      throw failure.isWorthRepeating() && changed() instanceof Restart restart && failedReads++ < FAILED_READS_MAX
+          ? restart
+          : failure;
     }
   }
 
@@ -171,7 +173,8 @@ final class BufferedTransaction extends StoreTransaction {
     view.snapshot = raw.begin(RawMode.READ_ONLY);
     snapshots.add(view.snapshot);
     view.grants = locks.grants();
-    needsSnapshot = !view.firstValues.equals(withoutVersion(await(view.snapshot.getAll(SqlKeys.withVersion(view.firstKeys)))));
+    needsSnapshot = !view.firstValues
+        .equals(withoutVersion(await(view.snapshot.getAll(SqlKeys.withVersion(view.firstKeys)))));
     if (needsSnapshot) throw new Restart(Restart.Cause.NEEDS_SNAPSHOT);
     return view.snapshot;
   }
@@ -208,16 +211,20 @@ final class BufferedTransaction extends StoreTransaction {
   }
 
   /** No other transaction knows the key's table, but a {@link BulkLoad} may have written it since the snapshot. */
-  private boolean isPrivate(Buffer key) { return storedIds != null && SqlKeys.idOf(key) != 0 && !storedIds.contains(SqlKeys.idOf(key)); }
+  private boolean isPrivate(Buffer key) {
+    return storedIds != null && SqlKeys.idOf(key) != 0 && !storedIds.contains(SqlKeys.idOf(key));
+  }
 
-  private boolean isChecked(Buffer key) { return checksReads() || SqlKeys.idOf(key) == 0 || unfinished.contains(SqlKeys.idOf(key)); }
+  private boolean isChecked(Buffer key) {
+    return checksReads() || SqlKeys.idOf(key) == 0 || unfinished.contains(SqlKeys.idOf(key));
+  }
 
-  
   @Override
   List<Buffer> read(List<Buffer> keys) { return completed(keys, pending::written, this::stored); }
 
   private List<Buffer> stored(List<Buffer> keys) {
-    if (keys.stream().map(SqlKeys::idOf).distinct().count() > 1 && keys.stream().anyMatch(key -> isPrivate(key) || isChecked(key)))
+    if (keys.stream().map(SqlKeys::idOf).distinct().count() > 1
+        && keys.stream().anyMatch(key -> isPrivate(key) || isChecked(key)))
       return keys.stream().map(key -> stored(List.of(key)).getFirst()).toList();
     if (isPrivate(keys.getFirst())) return newest(keys);
     if (isChecked(keys.getFirst())) {
@@ -242,7 +249,9 @@ final class BufferedTransaction extends StoreTransaction {
       Scan.Page page = await(asked);
       RawRange range = scan.range();
       if (page.rest() != null)
-        range = scan.isBackwards() ? new RawRange(page.rest().range().to(), range.to()) : new RawRange(range.from(), page.rest().range().from());
+        range = scan.isBackwards()
+            ? new RawRange(page.rest().range().to(), range.to())
+            : new RawRange(range.from(), page.rest().range().from());
       if (isChecked) pending.expect(range, page.entries(), exactly);
       return withWrites(page, pending.written(range), scan.isBackwards());
     };
@@ -252,12 +261,15 @@ final class BufferedTransaction extends StoreTransaction {
     if (written.isEmpty()) return page;
     NavigableMap<Buffer, KeyValue> all = new TreeMap<>(written);
     for (KeyValue entry : page.entries()) all.putIfAbsent(entry.key(), entry);
-    return new Scan.Page((backwards ? all.descendingMap() : all).values().stream().filter(entry -> entry.value() != null).toList(), page.rest());
+    return new Scan.Page(
+        (backwards ? all.descendingMap() : all).values().stream().filter(entry -> entry.value() != null).toList(),
+        page.rest());
   }
 
   @Override
   long count(RawRange range) {
-    if (!checksReads() && pending.written(range).isEmpty()) return await((isPrivate(range.from()) ? raw : snapshot()).count(range));
+    if (!checksReads() && pending.written(range).isEmpty())
+      return await((isPrivate(range.from()) ? raw : snapshot()).count(range));
     long count = 0;
     for (Scan rest = Scan.of(range); rest != null;) {
       Scan.Page page = page(rest).get();
@@ -273,19 +285,23 @@ final class BufferedTransaction extends StoreTransaction {
   @Override
   void lockEarly(List<Buffer> keys, RowLock lock) {
     if (repeatable || view.grants >= 0) return;
-    tables.takeKeys(keys, lock.strength(), lock.strength() == Strength.NO_KEY_UPDATE ? TableLocks.Purpose.WRITE : TableLocks.Purpose.SELECT, false);
+    tables.takeKeys(keys, lock.strength(),
+        lock.strength() == Strength.NO_KEY_UPDATE ? TableLocks.Purpose.WRITE : TableLocks.Purpose.SELECT, false);
   }
 
   /** Of keys that are locked. What was read after the last grant need not be read again. */
   private List<Buffer> current(List<Buffer> keys, boolean anyValue) {
     boolean isCurrent = !repeatable && !checks && view.grants == locks.grants();
-    return completed(keys, key -> pending.known(key, anyValue) instanceof KeyValue known ? known : isCurrent ? view.cache.get(key) : null, this::newest);
+    return completed(keys,
+        key -> pending.known(key, anyValue) instanceof KeyValue known ? known : isCurrent ? view.cache.get(key) : null,
+        this::newest);
   }
 
   private List<Buffer> keep(List<Buffer> keys, List<Buffer> values, Strength strength) {
     tables.keepKeys(keys, strength);
     boolean anyValue = strength == Strength.KEY_SHARE;
-    for (int i = 0; i < keys.size(); i++) if (!anyValue || values.get(i) != null) pending.expect(keys.get(i), values.get(i), anyValue);
+    for (int i = 0; i < keys.size(); i++)
+      if (!anyValue || values.get(i) != null) pending.expect(keys.get(i), values.get(i), anyValue);
     return values;
   }
 
@@ -293,7 +309,8 @@ final class BufferedTransaction extends StoreTransaction {
   List<Buffer> lockAll(List<Buffer> keys, RowLock lock) {
     if (!tables.select(keys, lock)) return null;
     List<Buffer> values = current(keys, false);
-    if (lock.strength() == Strength.KEY_SHARE && !values.contains(null)) return keep(keys, getAll(keys), lock.strength());
+    if (lock.strength() == Strength.KEY_SHARE && !values.contains(null))
+      return keep(keys, getAll(keys), lock.strength());
     // A row that has changed since the statement began was locked during the statement.
     if (lock.waiting() == RowLock.Waiting.SKIP_LOCKED && !repeatable && !values.equals(getAll(keys))) return null;
     return keep(keys, values, lock.strength());
@@ -306,7 +323,10 @@ final class BufferedTransaction extends StoreTransaction {
     List<Buffer> values = current(keys, strength == Strength.KEY_SHARE && !checks);
     if (seen == null) return keep(keys, values, strength);
     for (int i = 0; i < keys.size(); i++) {
-      if (strength == Strength.KEY_SHARE ? seen.get(i) != null && values.get(i) == null : !Objects.equals(seen.get(i), values.get(i))) throw conflict();
+      if (strength == Strength.KEY_SHARE
+          ? seen.get(i) != null && values.get(i) == null
+          : !Objects.equals(seen.get(i), values.get(i)))
+        throw conflict();
     }
     return keep(keys, seen, strength);
   }

@@ -43,7 +43,8 @@ public final class BulkLoad implements AutoCloseable {
   private volatile boolean mayPutAll = true;
 
   /** @param owner has not read or written the indexes, and forgets them if it returns to a savepoint before this */
-  public BulkLoad(StoreTransaction owner, TableLayout table, List<IndexLayout> indexes, BiFunction<IndexLayout, Object[], RuntimeException> duplicate) {
+  public BulkLoad(StoreTransaction owner, TableLayout table, List<IndexLayout> indexes,
+      BiFunction<IndexLayout, Object[], RuntimeException> duplicate) {
     this.owner = owner;
     this.indexes = indexes;
     this.duplicate = duplicate;
@@ -87,25 +88,29 @@ public final class BulkLoad implements AutoCloseable {
     List<Buffer> keys = doubtful.stream().map(each -> each.entry().key()).toList();
     List<Buffer> stored = sent == null ? Collections.nCopies(keys.size(), null) : waits.await(raw.getAll(keys));
     for (int i = 0; i < keys.size(); i++)
-      if (stored.get(i) != null || repeated.contains(keys.get(i))) throw duplicate.apply(doubtful.get(i).index(), doubtful.get(i).row());
+      if (stored.get(i) != null || repeated.contains(keys.get(i)))
+        throw duplicate.apply(doubtful.get(i).index(), doubtful.get(i).row());
   }
 
   /** A user of SQL need not have the right to RAW.MSET. A transaction is also tried again after a passing failure. */
   private Future<Void> put(List<KeyValue> entries) {
     if (!mayPutAll) return putEach(entries);
     return raw.putAll(entries).recover(failure -> {
-      if (!(failure instanceof VertikvException known) || !known.code().nothingDone()) return Future.failedFuture(failure);
+      if (!(failure instanceof VertikvException known) || !known.code().nothingDone())
+        return Future.failedFuture(failure);
       mayPutAll = known.code().worthRepeating();
       return putEach(entries);
     });
   }
 
   private Future<Void> putEach(List<KeyValue> entries) {
-    return raw.run(all -> Future.all(entries.stream().map(entry -> all.put(entry.key(), entry.value())).toList()).mapEmpty());
+    return raw
+        .run(all -> Future.all(entries.stream().map(entry -> all.put(entry.key(), entry.value())).toList()).mapEmpty());
   }
 
   private Future<?> renewLeases() {
-    return Future.all(indexes.stream().map(index -> raw.put(SqlKeys.build(index.id()), Buffer.buffer(), StoreTransaction.LEASE_MILLIS)).toList());
+    return Future.all(indexes.stream()
+        .map(index -> raw.put(SqlKeys.build(index.id()), Buffer.buffer(), StoreTransaction.LEASE_MILLIS)).toList());
   }
 
   private Future<?> mark(Buffer value) { return Future.all(marks.stream().map(key -> raw.put(key, value)).toList()); }
@@ -114,7 +119,8 @@ public final class BulkLoad implements AutoCloseable {
     if (values.stream().allMatch(Buffer.buffer(LOADING)::equals)) return;
     // The last part may have come after the cleaner.
     waits.await(mark(Buffer.buffer()));
-    throw SqlState.SERIALIZATION_FAILURE.error("the loaded rows were removed, because the statement made no progress for a minute");
+    throw SqlState.SERIALIZATION_FAILURE
+        .error("the loaded rows were removed, because the statement made no progress for a minute");
   }
 
   public void finish() {

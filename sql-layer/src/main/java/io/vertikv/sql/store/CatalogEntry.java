@@ -24,7 +24,8 @@ public final class CatalogEntry {
 
   /** @param name empty for a schema */
   public record Place(Kind kind, String schema, String name) implements Comparable<Place> {
-    private static final Comparator<Place> ORDER = Comparator.comparing(Place::kind).thenComparing(Place::schema).thenComparing(Place::name);
+    private static final Comparator<Place> ORDER = Comparator.comparing(Place::kind).thenComparing(Place::schema)
+        .thenComparing(Place::name);
 
     @Override
     public int compareTo(Place other) { return ORDER.compare(this, other); }
@@ -72,19 +73,25 @@ public final class CatalogEntry {
   byte[] hashed() { return hashed; }
 
   /** @param other may be null */
-  public boolean isSameAs(CatalogEntry other) { return other != null && Arrays.equals(hashed, other.hashed); }
+  public boolean isSameAs(CatalogEntry other) {
+    return other != null && Arrays.equals(hashed, other.hashed);
+  }
 
   /** Of all keys and counters that it uses. */
   List<Long> ids() { return ids; }
 
-  Buffer value() { return Tuple.of(isOfFirstFormat() ? FIRST_FORMAT : FORMAT, definition, id, layout == null ? null : layout.pack()).pack(); }
+  Buffer value() {
+    return Tuple.of(isOfFirstFormat() ? FIRST_FORMAT : FORMAT, definition, id, layout == null ? null : layout.pack())
+        .pack();
+  }
 
   static CatalogEntry read(KeyValue stored) {
     Tuple key = Tuple.unpack(stored.key());
     Tuple value = Tuple.unpack(stored.value());
     if (value.getLong(0) > FORMAT)
       throw SqlError.unsupported("format " + value.getLong(0) + " of the catalog, which a newer program has written,");
-    return new CatalogEntry(new Place(Kind.values()[(int) key.getLong(2)], key.getString(3), key.getString(4)), value.get(1),
+    return new CatalogEntry(new Place(Kind.values()[(int) key.getLong(2)], key.getString(3), key.getString(4)),
+        value.get(1),
         value.getLong(2), value.get(3) == null ? null : TableLayout.unpack(value.getBytes(3)));
   }
 }

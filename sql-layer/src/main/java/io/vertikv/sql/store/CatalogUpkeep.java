@@ -87,10 +87,10 @@ public final class CatalogUpkeep {
 
   /** @param ownBuilds ids of indexes that this session has stopped building */
   public void clean(Set<Long> ownBuilds) {
-    transact((transaction, current) -> changeLayouts(transaction, current, table -> table.withBuilding(table.building().stream()
+    transact((transaction, current) -> changeLayouts(transaction, current,
+        table -> table.withBuilding(table.building().stream()
             .filter(index -> !ownBuilds.contains(index.id()) && transaction.get(SqlKeys.build(index.id())) != null)
-            .toList()))
-        );
+            .toList())));
     List<KeyValue> marks = waits.await(raw.scan(Scan.of(RawRange.prefix(SqlKeys.GARBAGE))));
     Set<Long> used = new HashSet<>();
     if (!marks.isEmpty()) transact((_, current) -> used.addAll(current.ids()));

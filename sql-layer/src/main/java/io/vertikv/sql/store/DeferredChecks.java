@@ -53,5 +53,7 @@ public final class DeferredChecks {
     return new DeferredChecks(earlier, latest, changed);
   }
 
-  public boolean defers(long constraint, boolean initially) { return modes.getOrDefault(constraint, modes.getOrDefault(ALL, initially)); }
+  public boolean defers(long constraint, boolean initially) {
+    return modes.getOrDefault(constraint, modes.getOrDefault(ALL, initially));
+  }
 }

@@ -39,7 +39,8 @@ public final class IndexBuild {
   }
 
   /** Leaves an index of this shape complete, and still marked as unfinished. @param tableId of the table's rows @param ids gives new ones */
-  public static void run(CatalogUpkeep upkeep, long tableId, IndexLayout shape, LongSupplier ids, BiFunction<IndexLayout, Object[], RuntimeException> duplicate) {
+  public static void run(CatalogUpkeep upkeep, long tableId, IndexLayout shape, LongSupplier ids,
+      BiFunction<IndexLayout, Object[], RuntimeException> duplicate) {
     if (!new IndexBuild(upkeep, tableId, shape.withId(ids.getAsLong()), duplicate).runAtOnce())
       new IndexBuild(upkeep, tableId, shape.withId(ids.getAsLong()), duplicate).runInSteps();
   }

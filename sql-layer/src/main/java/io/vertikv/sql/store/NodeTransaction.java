@@ -15,12 +15,11 @@ import java.util.function.Supplier;
 
 /** A serializable or read-only transaction, which is open at a node. Its commit checks all reads, so locks only prevent conflicts. */
 final class NodeTransaction extends StoreTransaction {
-  
 
   private final ReadCache cache = new ReadCache();
   /** Changed without a lock. The commit waits for the transactions that have locked them. */
   private final List<Buffer> unlocked = new ArrayList<>();
-  
+
   private Isolation isolation;
   private volatile RawTransaction open;
   private Future<Buffer> storedVersion;
@@ -30,15 +29,12 @@ final class NodeTransaction extends StoreTransaction {
   private boolean bound;
   private volatile Buffer lastLocked;
 
-  
   NodeTransaction(SessionLocks locks, StoredCatalog catalog, Isolation isolation) {
     super(locks, catalog);
     this.isolation = isolation;
-    
-    bound =  isolation != Isolation.SERIALIZABLE;
-  }
 
-  
+    bound = isolation != Isolation.SERIALIZABLE;
+  }
 
   void renewLease(long id) { waits.await(writable().put(SqlKeys.build(id), Buffer.buffer(), LEASE_MILLIS)); }
 
@@ -52,7 +48,9 @@ final class NodeTransaction extends StoreTransaction {
   boolean readsSnapshot() { return isolation == Isolation.ONE_READ || isolation == Isolation.SNAPSHOT; }
 
   /** Migration tools hold an advisory lock in one transaction while they change the schema in another. */
-  private boolean followsCatalog() { return locks.usesAdvisory() || locks.levelsCount(); }
+  private boolean followsCatalog() {
+    return locks.usesAdvisory() || locks.levelsCount();
+  }
 
   @Override
   public void beginStatement(boolean changesSchema) {
@@ -145,7 +143,9 @@ final class NodeTransaction extends StoreTransaction {
 
   @Override
   void lockEarly(List<Buffer> keys, RowLock lock) {
-    if (locks.exist()) lockKeys(keys, lock.strength(), lock.strength() == RowLock.Strength.NO_KEY_UPDATE ? TableLocks.Purpose.WRITE : TableLocks.Purpose.SELECT);
+    if (locks.exist())
+      lockKeys(keys, lock.strength(),
+          lock.strength() == RowLock.Strength.NO_KEY_UPDATE ? TableLocks.Purpose.WRITE : TableLocks.Purpose.SELECT);
     else keys.forEach(this::lock);
   }
 
@@ -171,9 +171,9 @@ final class NodeTransaction extends StoreTransaction {
   }
 
   @Override
-  List<Buffer> lockNew(List<Buffer> keys) { return locks.levelsCount() ? lockAbsent(keys, this::getAll) : getAll(keys); }
-
-  
+  List<Buffer> lockNew(List<Buffer> keys) {
+    return locks.levelsCount() ? lockAbsent(keys, this::getAll) : getAll(keys);
+  }
 
   private RawTransaction writable() {
     if (readsSnapshot()) throw SqlState.READ_ONLY_SQL_TRANSACTION.error("cannot write in a read-only transaction");
@@ -185,7 +185,7 @@ final class NodeTransaction extends StoreTransaction {
     if (key.equals(SqlKeys.VERSION)) bind(false);
     waits.await(value == null ? writable().delete(key) : writable().put(key, value));
     wrote = true;
-    
+
     cache.put(key, value);
   }
 

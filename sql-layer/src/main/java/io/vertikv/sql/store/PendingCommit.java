@@ -56,7 +56,8 @@ final class PendingCommit {
   NavigableMap<Buffer, KeyValue> written(RawRange range) { return within(writes, range); }
 
   private static NavigableMap<Buffer, KeyValue> within(NavigableMap<Buffer, KeyValue> all, RawRange range) {
-    return all.subMap(range.from(), true, SqlKeys.ORDER.compare(range.from(), range.to()) < 0 ? range.to() : range.from(), false);
+    return all.subMap(range.from(), true,
+        SqlKeys.ORDER.compare(range.from(), range.to()) < 0 ? range.to() : range.from(), false);
   }
 
   /** The key as the commit will leave it; null if that is not known. @param anyValue only its presence counts */
@@ -80,12 +81,17 @@ final class PendingCommit {
 
   /** @param exactly else keys may go and values may change */
   void expect(RawRange range, List<KeyValue> entries, boolean exactly) {
-    long bytes = bytes(new KeyValue(range.from(), range.to())) + (exactly ? 0 : entries.stream().mapToLong(PendingCommit::bytes).sum());
+    long bytes = bytes(new KeyValue(range.from(), range.to()))
+        + (exactly ? 0 : entries.stream().mapToLong(PendingCommit::bytes).sum());
     note(bytes, ranges::removeLast);
-    ranges.add(exactly ? new ReadRange(range, null, digest(entries)) : new ReadRange(range, entries.stream().map(KeyValue::key).collect(Collectors.toSet()), 0));
+    ranges.add(exactly
+        ? new ReadRange(range, null, digest(entries))
+        : new ReadRange(range, entries.stream().map(KeyValue::key).collect(Collectors.toSet()), 0));
   }
 
-  private long digest(List<KeyValue> entries) { return entries.stream().mapToLong(entry -> locks.nameOf(Tuple.of(entry.key(), entry.value()).pack())).sum(); }
+  private long digest(List<KeyValue> entries) {
+    return entries.stream().mapToLong(entry -> locks.nameOf(Tuple.of(entry.key(), entry.value()).pack())).sum();
+  }
 
   private void enter(Map<Buffer, KeyValue> keys, KeyValue entry) {
     KeyValue before = keys.get(entry.key());
@@ -93,7 +99,9 @@ final class PendingCommit {
     keys.put(entry.key(), entry);
   }
 
-  private static long bytes(KeyValue entry) { return (long) ENTRY_BYTES + entry.key().length() + (entry.value() == null ? 0 : entry.value().length()); }
+  private static long bytes(KeyValue entry) {
+    return (long) ENTRY_BYTES + entry.key().length() + (entry.value() == null ? 0 : entry.value().length());
+  }
 
   private void note(long bytes, Runnable undoing) {
     locks.shared().memory().take(bytes, heldBytes);
@@ -128,7 +136,9 @@ final class PendingCommit {
         boolean holds = keysHold(transaction, contended) && ranges.stream().allMatch(read -> holds(transaction, read));
         version.accept(waits.await(storedVersion));
         if (!holds) break;
-        for (KeyValue write : writes.values()) waits.await(write.value() == null ? transaction.delete(write.key()) : transaction.put(write.key(), write.value()));
+        for (KeyValue write : writes.values())
+          waits.await(
+              write.value() == null ? transaction.delete(write.key()) : transaction.put(write.key(), write.value()));
         waits.awaitToTheEnd(transaction.commit());
         return;
       } catch (SqlError failure) {
@@ -148,7 +158,9 @@ final class PendingCommit {
     rest.putAll(values);
     while (!rest.isEmpty()) {
       List<Buffer> keys = new ArrayList<>();
-      for (long bytes = 0; !rest.isEmpty() && keys.size() < BATCH_KEYS && bytes < BATCH_BYTES; bytes += bytes(rest.pollFirstEntry().getValue())) keys.add(rest.firstKey());
+      for (long bytes = 0; !rest.isEmpty() && keys.size() < BATCH_KEYS
+          && bytes < BATCH_BYTES; bytes += bytes(rest.pollFirstEntry().getValue()))
+        keys.add(rest.firstKey());
       Iterator<Buffer> stored = waits.await(locking ? transaction.lockAll(keys) : transaction.getAll(keys)).iterator();
       for (Buffer key : keys) if (!holds(key, stored.next())) return false;
     }
@@ -157,7 +169,8 @@ final class PendingCommit {
 
   private boolean holds(Buffer key, Buffer stored) {
     KeyValue expected = values.get(key);
-    return (stored != null || !present.containsKey(key)) && (expected == null || Objects.equals(expected.value(), stored));
+    return (stored != null || !present.containsKey(key))
+        && (expected == null || Objects.equals(expected.value(), stored));
   }
 
   private boolean holds(RawTransaction transaction, ReadRange read) {

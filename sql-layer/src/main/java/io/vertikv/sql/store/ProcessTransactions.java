@@ -40,7 +40,8 @@ public final class ProcessTransactions {
     // An older node answers with a syntax error.
     long told = waits.await(raw.sqlLogin(List.of("VERSION")).map(Reply::integer)
         .recover(failure -> failure instanceof VertikvException refusal && refusal.code() == FailureCode.ERROR
-            ? Future.succeededFuture(LOCKS_VERSION - 1L) : Future.failedFuture(failure)));
+            ? Future.succeededFuture(LOCKS_VERSION - 1L)
+            : Future.failedFuture(failure)));
     askedNanos = nanos.getAsLong();
     return version.accumulateAndGet((int) told, Math::max);
   }

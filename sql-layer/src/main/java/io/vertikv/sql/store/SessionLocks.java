@@ -49,7 +49,8 @@ public final class SessionLocks {
   private boolean tookKeys;
 
   /** @param timeoutMillis of a wait; 0: none */
-  public SessionLocks(ProcessTransactions shared, RawClient raw, Waits waits, RandomGenerator random, LongSupplier timeoutMillis) {
+  public SessionLocks(ProcessTransactions shared, RawClient raw, Waits waits, RandomGenerator random,
+      LongSupplier timeoutMillis) {
     this.shared = shared;
     this.raw = raw;
     this.random = random;
@@ -69,19 +70,24 @@ public final class SessionLocks {
   public boolean exist() { return shared.clusterVersion(raw, waits) >= ProcessTransactions.LOCKS_VERSION; }
 
   /** True if requested isolation levels count. Then all writes and changes of the schema take locks. */
-  public boolean levelsCount() { return shared.readCommitted() && exist(); }
+  public boolean levelsCount() {
+    return shared.readCommitted() && exist();
+  }
 
   public void require(String what) {
     if (!exist()) throw SqlError.unsupported(what + " below cluster version " + ProcessTransactions.LOCKS_VERSION);
   }
 
   /** Two keys with the same hash would only wait for each other. */
-  long nameOf(Buffer key) { return ByteBuffer.wrap(digest.digest(key.getBytes())).getLong() & ~1L; }
+  long nameOf(Buffer key) {
+    return ByteBuffer.wrap(digest.digest(key.getBytes())).getLong() & ~1L;
+  }
 
   public LockClaim advisory(Object[] numbers, boolean isShared) {
     require("an advisory lock");
     tookAdvisory = true;
-    return new LockClaim(nameOf(Tuple.of(numbers).pack()) | 1, isShared ? LockClaim.Mode.SHARE : LockClaim.Mode.EXCLUSIVE);
+    return new LockClaim(nameOf(Tuple.of(numbers).pack()) | 1,
+        isShared ? LockClaim.Mode.SHARE : LockClaim.Mode.EXCLUSIVE);
   }
 
   public boolean usesAdvisory() { return tookAdvisory || !ofSession.isEmpty(); }
@@ -98,7 +104,8 @@ public final class SessionLocks {
   /** False, and nothing is taken, if it would have to wait and may not. */
   public boolean take(List<LockClaim> claims, boolean mayWait) {
     // The spare locks of an earlier try are out of order, and a wait with them could close a cycle.
-    if (mayWait && tries > 0 && tries < YIELDING_TRIES_MAX && !spare.isEmpty() && !request(claims, false)) releaseSpare();
+    if (mayWait && tries > 0 && tries < YIELDING_TRIES_MAX && !spare.isEmpty() && !request(claims, false))
+      releaseSpare();
     return request(claims, mayWait);
   }
 
@@ -106,7 +113,8 @@ public final class SessionLocks {
     Set<LockClaim> missing = new LinkedHashSet<>();
     for (LockClaim claim : claims) if (!holds(claim)) missing.add(claim);
     if (missing.isEmpty()) return true;
-    if (count() + missing.size() > LockOwner.LOCKS_MAX) throw SqlState.OUT_OF_MEMORY.error("a session may hold " + LockOwner.LOCKS_MAX + " locks");
+    if (count() + missing.size() > LockOwner.LOCKS_MAX)
+      throw SqlState.OUT_OF_MEMORY.error("a session may hold " + LockOwner.LOCKS_MAX + " locks");
     if (!ask(List.copyOf(missing), mayWait)) return false;
     spare.addAll(missing);
     grants++;
@@ -119,14 +127,17 @@ public final class SessionLocks {
     Timer timer = millis == 0 ? null : waits.vertx().timer(millis);
     try {
       if (timer != null) waits.await(Future.any(result.otherwiseEmpty(), timer));
-      if (timer != null && !result.isComplete()) throw SqlState.LOCK_NOT_AVAILABLE.error("canceling statement due to lock timeout");
+      if (timer != null && !result.isComplete())
+        throw SqlState.LOCK_NOT_AVAILABLE.error("canceling statement due to lock timeout");
       return switch (waits.await(result)) {
         case GRANTED -> true;
         case TAKEN -> false;
         case DEADLOCK -> throw SqlState.DEADLOCK_DETECTED.error("deadlock detected");
         case FULL -> throw SqlState.OUT_OF_MEMORY.error("the cluster has no room for more locks");
-        case LOST -> throw ofSession.isEmpty() ? SqlState.SERIALIZATION_FAILURE.error("could not serialize access: the transaction has lost its locks")
-            : SqlState.CONNECTION_FAILURE.error("terminating connection because the session has lost its advisory locks");
+        case LOST -> throw ofSession.isEmpty()
+            ? SqlState.SERIALIZATION_FAILURE.error("could not serialize access: the transaction has lost its locks")
+            : SqlState.CONNECTION_FAILURE
+                .error("terminating connection because the session has lost its advisory locks");
       };
     } catch (SqlError failure) {
       waits.awaitToTheEnd(channel.release(claims));
@@ -185,7 +196,8 @@ public final class SessionLocks {
     tries = 0;
     countsBefore.clear();
     releaseSpare();
-    if (tookKeys && !ofTransaction.isEmpty() && !shared.readCommitted() && !usesAdvisory()) channel.giveUpAfter(IDLE_MILLIS_MAX);
+    if (tookKeys && !ofTransaction.isEmpty() && !shared.readCommitted() && !usesAdvisory())
+      channel.giveUpAfter(IDLE_MILLIS_MAX);
   }
 
   public void endTransaction() {

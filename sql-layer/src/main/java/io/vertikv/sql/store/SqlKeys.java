@@ -37,7 +37,8 @@ final class SqlKeys {
   private SqlKeys() {}
 
   private static int compare(Buffer a, Buffer b) {
-    for (int i = 0, common = Math.min(a.length(), b.length()); i < common; i++) if (a.getByte(i) != b.getByte(i)) return Byte.compareUnsigned(a.getByte(i), b.getByte(i));
+    for (int i = 0, common = Math.min(a.length(), b.length()); i < common; i++)
+      if (a.getByte(i) != b.getByte(i)) return Byte.compareUnsigned(a.getByte(i), b.getByte(i));
     return Integer.compare(a.length(), b.length());
   }
 

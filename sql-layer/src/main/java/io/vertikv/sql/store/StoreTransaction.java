@@ -74,7 +74,8 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
 
   /** The caller ends the transaction's locks. */
   public static StoreTransaction begin(SessionLocks locks, StoredCatalog catalog, Isolation isolation) {
-    return isolation == Isolation.READ_COMMITTED || isolation == Isolation.REPEATABLE_READ ? new BufferedTransaction(locks, catalog, isolation)
+    return isolation == Isolation.READ_COMMITTED || isolation == Isolation.REPEATABLE_READ
+        ? new BufferedTransaction(locks, catalog, isolation)
         : new NodeTransaction(locks, catalog, isolation);
   }
 
@@ -101,7 +102,9 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   public boolean hasUsed(TableLayout table) { return tables.hasUsed(table); }
 
   /** True the first time for each counter. */
-  boolean beginsToUse(StoredCounters.Counter counter) { return usedCounters.add(counter.id()); }
+  boolean beginsToUse(StoredCounters.Counter counter) {
+    return usedCounters.add(counter.id());
+  }
 
   public DeferredChecks deferred() { return deferred; }
 
@@ -124,7 +127,9 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   /** What to throw if a locked row is not as it was read. */
   public RuntimeException changed() { return conflict(); }
 
-  static SqlError conflict() { return SqlState.SERIALIZATION_FAILURE.error("could not serialize access due to concurrent update"); }
+  static SqlError conflict() {
+    return SqlState.SERIALIZATION_FAILURE.error("could not serialize access due to concurrent update");
+  }
 
   /** The rest of a query's rows, which may be read during later statements that change nothing. */
   public record LaterRows(Supplier<Object[]> rows, Runnable close) {}
@@ -142,7 +147,9 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   }
 
   /** True if the catalog has the version that was read last. */
-  public boolean hasSeen(StoredCatalog other) { return Objects.equals(seenVersion, other.version()); }
+  public boolean hasSeen(StoredCatalog other) {
+    return Objects.equals(seenVersion, other.version());
+  }
 
   /** True if it cannot go on after a change of the table's definition. */
   public abstract boolean restsOn(TableLayout table);
@@ -150,7 +157,9 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   /** Goes on with a newer catalog. */
   public void follow(StoredCatalog newer) { catalog = newer; }
 
-  public static SqlError schemaChanged() { return SqlState.SERIALIZATION_FAILURE.error("could not serialize access due to a concurrent change of the schema"); }
+  public static SqlError schemaChanged() {
+    return SqlState.SERIALIZATION_FAILURE.error("could not serialize access due to a concurrent change of the schema");
+  }
 
   // ---- reads
 
@@ -160,10 +169,15 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   abstract boolean readsSnapshot();
 
   /** Reads inside see the newest data, and the commit fails if a range of theirs has got a new key. */
-  public <T> T checked(Supplier<T> reads) { return reads.get(); }
+  public <T> T checked(Supplier<T> reads) {
+    return reads.get();
+  }
 
   /** How many keys to read at once. The size of their values is guessed from those that were read. */
-  int batchKeys() { return Math.min(Math.clamp(keysRead * 4, FIRST_BATCH_KEYS, BATCH_KEYS_MAX), Math.max(1, BATCH_BYTES / longestValue)); }
+  int batchKeys() {
+    return Math.min(Math.clamp(keysRead * 4, FIRST_BATCH_KEYS, BATCH_KEYS_MAX),
+        Math.max(1, BATCH_BYTES / longestValue));
+  }
 
   /** An estimate of the heap that all replies so far have taken. */
   public long bytesRead() { return bytesRead; }
@@ -191,7 +205,8 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
     List<Buffer> values = new ArrayList<>(keys.size());
     while (values.size() < keys.size()) {
       RunningWork.scratch(2 * SqlValues.bytes(values));
-      List<Buffer> some = keys.subList(values.size(), Math.min(keys.size(), values.size() + gate().valuesAtOnce(table)));
+      List<Buffer> some = keys.subList(values.size(),
+          Math.min(keys.size(), values.size() + gate().valuesAtOnce(table)));
       values.addAll(gate().pass(table, some.size(), () -> read(some)));
       gate().saw(table, values.stream().mapToInt(value -> value == null ? 0 : value.length()).max().orElse(0));
     }
@@ -243,7 +258,8 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   List<Buffer> lockAbsent(List<Buffer> keys, UnaryOperator<List<Buffer>> reader) {
     tables.takeKeys(keys, RowLock.Strength.NO_KEY_UPDATE, TableLocks.Purpose.INSERT, true);
     List<Buffer> values = reader.apply(keys);
-    tables.keepKeys(IntStream.range(0, keys.size()).filter(i -> values.get(i) == null).mapToObj(keys::get).toList(), RowLock.Strength.NO_KEY_UPDATE);
+    tables.keepKeys(IntStream.range(0, keys.size()).filter(i -> values.get(i) == null).mapToObj(keys::get).toList(),
+        RowLock.Strength.NO_KEY_UPDATE);
     return values;
   }
 

@@ -75,13 +75,19 @@ public final class StoredCatalog {
   }
 
   /** Ordered by kind. */
-  public Collection<CatalogEntry> entries() { return Collections.unmodifiableCollection(entries.values()); }
+  public Collection<CatalogEntry> entries() {
+    return Collections.unmodifiableCollection(entries.values());
+  }
 
   /** Whether programs from before cluster version 20 can read it. */
-  public boolean isReleasedFormat() { return entries.isEmpty() || entries.firstEntry().getValue().isOfFirstFormat(); }
+  public boolean isReleasedFormat() {
+    return entries.isEmpty() || entries.firstEntry().getValue().isOfFirstFormat();
+  }
 
   /** Of all entries as they are stored. */
-  public long bytes() { return entries.values().stream().mapToLong(CatalogEntry::bytes).sum(); }
+  public long bytes() {
+    return entries.values().stream().mapToLong(CatalogEntry::bytes).sum();
+  }
 
   /** Null for the empty catalog. */
   Buffer version() { return version; }
@@ -92,7 +98,8 @@ public final class StoredCatalog {
     List<CatalogEntry> changed = new ArrayList<>();
     for (CatalogEntry entry : entries.values()) {
       TableLayout layout = entry.layout() == null ? null : change.apply(entry.layout());
-      if (!Objects.equals(layout, entry.layout())) changed.add(new CatalogEntry(entry.place(), entry.definition(), entry.id(), layout));
+      if (!Objects.equals(layout, entry.layout()))
+        changed.add(new CatalogEntry(entry.place(), entry.definition(), entry.id(), layout));
     }
     return with(List.of(), changed);
   }
@@ -105,7 +112,9 @@ public final class StoredCatalog {
     return entries.values().stream().anyMatch(entry -> !Collections.disjoint(entry.ids(), ids));
   }
 
-  Set<Long> ids() { return entries.values().stream().flatMap(entry -> entry.ids().stream()).collect(Collectors.toSet()); }
+  Set<Long> ids() {
+    return entries.values().stream().flatMap(entry -> entry.ids().stream()).collect(Collectors.toSet());
+  }
 
   /** Writes what differs from the catalog that the transaction sees, and marks the keys that nothing uses any more. */
   public void replace(StoredCatalog old, StoreTransaction transaction) {
@@ -126,6 +135,7 @@ public final class StoredCatalog {
 
   private List<CatalogEntry> notIn(StoredCatalog other) {
     Set<CatalogEntry> shared = new HashSet<>(other.entries.values());
-    return entries.values().stream().filter(entry -> !shared.contains(entry) && !entry.isSameAs(other.entries.get(entry.place()))).toList();
+    return entries.values().stream()
+        .filter(entry -> !shared.contains(entry) && !entry.isSameAs(other.entries.get(entry.place()))).toList();
   }
 }

@@ -68,7 +68,8 @@ public final class StoredCounters {
     }
 
     public long rowId(TableLayout table, StoreTransaction transaction) {
-      return next(new Counter(table.rows().id(), "row ids", 1, 1, 1, Long.MAX_VALUE, false, ROW_ID_BLOCK), ROW_ID_BLOCK, transaction);
+      return next(new Counter(table.rows().id(), "row ids", 1, 1, 1, Long.MAX_VALUE, false, ROW_ID_BLOCK), ROW_ID_BLOCK,
+          transaction);
     }
 
     /** @param wanted the size of a new block @param transaction that takes the number; a later restore makes it fail */
@@ -151,7 +152,9 @@ public final class StoredCounters {
     }
 
     /** No number that was given is beyond the last value. It is exact if this process has the newest block, and else the end of that. */
-    public CounterState state(Counter counter) { return state(counter, false); }
+    public CounterState state(Counter counter) {
+      return state(counter, false);
+    }
 
     /** For a transaction that replaces the counter. It does not commit if a later number is given meanwhile. */
     public CounterState finalState(Counter counter, StoreTransaction transaction) {
@@ -179,7 +182,8 @@ public final class StoredCounters {
       if (stored == null) return new CounterState(counter.start, false);
       BigInteger next = new BigInteger(stored.toString());
       BigInteger last = next.subtract(BigInteger.valueOf(counter.step));
-      boolean inRange = last.bitLength() < Long.SIZE && last.longValue() >= counter.min && last.longValue() <= counter.max;
+      boolean inRange = last.bitLength() < Long.SIZE && last.longValue() >= counter.min
+          && last.longValue() <= counter.max;
       if (!inRange || !next.toString().equals(stored.toString())) return new CounterState(next.longValue(), false);
       synchronized (block) {
         boolean isNewest = block.left > 0 && block.next + block.left * counter.step == next.longValue();

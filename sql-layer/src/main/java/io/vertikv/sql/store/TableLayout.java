@@ -48,7 +48,9 @@ public record TableLayout(IndexLayout rows, List<IndexLayout> indexes, List<Inde
   public Buffer keyOf(Object[] row) { return rows.key(row, null); }
 
   /** @param stored may be null, or lack the fields of later columns @param row packed */
-  boolean isSame(Buffer stored, Buffer row) { return stored != null && (stored.equals(row) || DetailedField.pack(decode(stored)).equals(row)); }
+  boolean isSame(Buffer stored, Buffer row) {
+    return stored != null && (stored.equals(row) || DetailedField.pack(decode(stored)).equals(row));
+  }
 
   Object[] decode(Buffer value) {
     List<Object> stored = DetailedField.unpack(value);

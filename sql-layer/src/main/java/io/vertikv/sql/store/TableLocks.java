@@ -34,7 +34,9 @@ public final class TableLocks {
   private static LockClaim onRows(long table, Mode mode) { return new LockClaim(table << 2, mode); }
 
   /** Only LOCK TABLE shares it, so a change of the schema can wait for that without waiting for writers. 0 is the catalog. */
-  private static LockClaim onDefinition(long table, Mode mode) { return new LockClaim((table << 2) | 2, mode); }
+  private static LockClaim onDefinition(long table, Mode mode) {
+    return new LockClaim((table << 2) | 2, mode);
+  }
 
   /** LOCK TABLE. False if it would have to wait and may not. */
   public boolean lockExplicitly(TableLayout table, Mode mode, boolean mayWait) {
@@ -88,7 +90,8 @@ public final class TableLocks {
   /** A stronger lock serves too. */
   private LockClaim onKey(Buffer key, Strength strength) {
     long name = locks.nameOf(key);
-    for (Strength enough : EnumSet.range(strength, Strength.UPDATE)) if (locks.holds(onName(name, enough))) return onName(name, enough);
+    for (Strength enough : EnumSet.range(strength, Strength.UPDATE))
+      if (locks.holds(onName(name, enough))) return onName(name, enough);
     return onName(name, strength);
   }
 
@@ -107,7 +110,8 @@ public final class TableLocks {
     // NOWAIT and SKIP LOCKED apply only to rows.
     if (!mayWait) keep(keys.stream().map(key -> onRows(tables.get(SqlKeys.idOf(key)), Mode.ROW_SHARE)).toList(), true);
     if (takeKeys(keys, lock.strength(), Purpose.SELECT, mayWait)) return true;
-    if (lock.waiting() == RowLock.Waiting.NOWAIT) throw SqlState.LOCK_NOT_AVAILABLE.error("could not obtain lock on row");
+    if (lock.waiting() == RowLock.Waiting.NOWAIT)
+      throw SqlState.LOCK_NOT_AVAILABLE.error("could not obtain lock on row");
     return false;
   }
 }

@@ -59,8 +59,10 @@ public final class TableReader {
   private List<Object[]> find(IndexLayout index, List<List<Object>> values, RowLock intended) {
     countLookup(index);
     List<Buffer> keys = prefixes(index, values);
-    if (intended == null && keys.size() == 1 && index.parts().size() == 1 && lookups.get(index.id()) > LOOKUPS_BEFORE_GUESS
-        && transaction.cache().get(keys.getFirst()) == null) readAhead(index, keys.getFirst(), values.getFirst().getFirst());
+    if (intended == null && keys.size() == 1 && index.parts().size() == 1
+        && lookups.get(index.id()) > LOOKUPS_BEFORE_GUESS
+        && transaction.cache().get(keys.getFirst()) == null)
+      readAhead(index, keys.getFirst(), values.getFirst().getFirst());
     if (!hasRows(index)) {
       transaction.open();
       keys = present(transaction.getAll(keys));
@@ -90,12 +92,14 @@ public final class TableReader {
 
   /** Gives for each key of a unique index whether a row has it now. Others cannot take it from that row until this transaction ends. */
   public Supplier<Boolean> keep(IndexLayout index, List<List<Object>> keys) {
-    return flat(inBatches(keys, some -> transaction.lockForWrite(prefixes(index, some), RowLock.Strength.KEY_SHARE).stream().map(Objects::nonNull).toList()));
+    return flat(inBatches(keys, some -> transaction.lockForWrite(prefixes(index, some), RowLock.Strength.KEY_SHARE)
+        .stream().map(Objects::nonNull).toList()));
   }
 
   /** As {@link #keep}, for a change of the schema, which needs no locks. */
   public Supplier<Boolean> has(IndexLayout index, List<List<Object>> keys) {
-    return flat(inBatches(keys, some -> transaction.getAll(prefixes(index, some)).stream().map(Objects::nonNull).toList()));
+    return flat(
+        inBatches(keys, some -> transaction.getAll(prefixes(index, some)).stream().map(Objects::nonNull).toList()));
   }
 
   /** Reserves the free ones among keys of a unique index. Gives the newest rows that have the others, and then null. */
@@ -109,7 +113,8 @@ public final class TableReader {
       List<Buffer> rowKeys = taken.stream().map((hasRows(index) ? keys : found)::get).toList();
       transaction.lockEarly(rowKeys, UPDATING);
       List<Object[]> rows = decode(present(transaction.lockForWrite(rowKeys, UPDATING.strength())));
-      if (prefixes(index, rows.stream().map(index::valuesOf).toList()).equals(taken.stream().map(keys::get).toList())) return rows;
+      if (prefixes(index, rows.stream().map(index::valuesOf).toList()).equals(taken.stream().map(keys::get).toList()))
+        return rows;
       throw transaction.changed();
     }));
   }
@@ -122,11 +127,13 @@ public final class TableReader {
   }
 
   /** Locks and gives the wanted rows among those of the keys, as they are now and not at the statement's start; and then null. */
-  public Supplier<Object[]> newest(IndexLayout index, List<List<Object>> keys, Predicate<Object[]> wanted, RowLock.Strength strength) {
+  public Supplier<Object[]> newest(IndexLayout index, List<List<Object>> keys, Predicate<Object[]> wanted,
+      RowLock.Strength strength) {
     Supplier<List<KeyValue>> pages = pages(index, keys, false);
     Supplier<Buffer> rowKeys = flat(() -> transaction.checked(pages) instanceof List<KeyValue> page
         ? page.stream().filter(entry -> !hasRows(index) || wanted.test(layout.decode(entry.value())))
-            .map(entry -> hasRows(index) ? entry.key() : entry.value()).toList() : null);
+            .map(entry -> hasRows(index) ? entry.key() : entry.value()).toList()
+        : null);
     return flat(() -> {
       List<Buffer> some = take(rowKeys, transaction.batchKeys());
       if (some.isEmpty()) return null;
@@ -149,7 +156,10 @@ public final class TableReader {
     List<Object[]> rows = new ArrayList<>(stored.size());
     for (Buffer row : stored) {
       // Only a snapshot reads an entry and its row at one moment.
-      if (row == null) throw transaction.readsSnapshot() ? SqlState.DATA_CORRUPTED.error("an index has an entry for a row that does not exist") : transaction.changed();
+      if (row == null)
+        throw transaction.readsSnapshot()
+            ? SqlState.DATA_CORRUPTED.error("an index has an entry for a row that does not exist")
+            : transaction.changed();
       rows.add(layout.decode(row));
     }
     return rows;
@@ -196,7 +206,8 @@ public final class TableReader {
         page.addAll(entries);
       }
       if (!hasRows(index)) countLookup(layout.rows());
-      List<Buffer> some = take(() -> page.isEmpty() ? null : page.remove().value(), hasRows(index) ? DECODED_MAX : transaction.batchKeys());
+      List<Buffer> some = take(() -> page.isEmpty() ? null : page.remove().value(),
+          hasRows(index) ? DECODED_MAX : transaction.batchKeys());
       return decode(hasRows(index) ? some : transaction.getAll(some));
     });
   }
@@ -236,7 +247,9 @@ public final class TableReader {
     };
   }
 
-  private Supplier<Object[]> flat(IndexLayout index, Supplier<List<Object[]>> batches) { return flat(batches, rows -> upcoming.note(index.id(), rows)); }
+  private Supplier<Object[]> flat(IndexLayout index, Supplier<List<Object[]>> batches) {
+    return flat(batches, rows -> upcoming.note(index.id(), rows));
+  }
 
   private static <T> Supplier<T> flat(Supplier<List<T>> batches) { return flat(batches, _ -> {}); }
 

@@ -78,7 +78,8 @@ public final class TableWriter {
   }
 
   private boolean keepsKey(IndexLayout index, RowChange change) {
-    if (change.before() == null || change.after() == null || isShared(index) || !keepsValues(index, change)) return false;
+    if (change.before() == null || change.after() == null || isShared(index) || !keepsValues(index, change))
+      return false;
     return index.identifies(index.valuesOf(change.before())) || keepsValues(layout.rows(), change);
   }
 
@@ -89,7 +90,8 @@ public final class TableWriter {
   private void lockUnchanged(List<KeyValue> rows, RowLock.Strength strength) {
     if (rows.isEmpty()) return;
     List<Buffer> newest = transaction.lockForWrite(rows.stream().map(KeyValue::key).toList(), strength);
-    for (int i = 0; i < rows.size(); i++) if (!layout.isSame(newest.get(i), rows.get(i).value())) throw transaction.changed();
+    for (int i = 0; i < rows.size(); i++)
+      if (!layout.isSame(newest.get(i), rows.get(i).value())) throw transaction.changed();
   }
 
   private void addSome(Iterator<RowChange> rest) {
@@ -104,12 +106,14 @@ public final class TableWriter {
         KeyValue entry = entry(index, change.after());
         entries.add(entry);
         bytes += entry.key().length() + entry.value().length();
-        if (!keepsKey && index.identifies(index.valuesOf(change.after()))) unique.add(new NewKey(index, change.after(), entry));
+        if (!keepsKey && index.identifies(index.valuesOf(change.after())))
+          unique.add(new NewKey(index, change.after(), entry));
       }
     }
     if (!unique.isEmpty()) requireFree(unique);
     for (KeyValue entry : entries) {
-      if (entry.value().length() > ReadGate.FREE_BYTES) transaction.gate().saw(SqlKeys.idOf(entry.key()), entry.value().length());
+      if (entry.value().length() > ReadGate.FREE_BYTES)
+        transaction.gate().saw(SqlKeys.idOf(entry.key()), entry.value().length());
       transaction.put(entry.key(), entry.value());
     }
   }
@@ -117,7 +121,8 @@ public final class TableWriter {
   private void requireFree(List<NewKey> keys) {
     Iterator<Buffer> present = transaction.lockNew(keys.stream().map(each -> each.entry.key()).toList()).iterator();
     Set<Buffer> seen = new HashSet<>();
-    for (NewKey each : keys) if (present.next() != null || !seen.add(each.entry.key())) throw duplicate.apply(each.index, each.row);
+    for (NewKey each : keys)
+      if (present.next() != null || !seen.add(each.entry.key())) throw duplicate.apply(each.index, each.row);
   }
 
   /** Gives rows their entries in an index that has none yet, or only those that writers have made. */

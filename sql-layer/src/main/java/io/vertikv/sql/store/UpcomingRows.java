@@ -21,10 +21,12 @@ public final class UpcomingRows {
   List<Object> valuesAfter(Object value, int count) {
     for (List<Object[]> rows : scans.values()) {
       Object[] present = rows.getFirst();
-      int[] fields = IntStream.range(0, present.length).filter(field -> Objects.deepEquals(DetailedField.keyOf(present[field]), value))
+      int[] fields = IntStream.range(0, present.length)
+          .filter(field -> Objects.deepEquals(DetailedField.keyOf(present[field]), value))
           .toArray();
       if (fields.length > 0 && rows.size() > 1)
-        return rows.stream().skip(1).flatMap(row -> Arrays.stream(fields).mapToObj(field -> DetailedField.keyOf(row[field])))
+        return rows.stream().skip(1)
+            .flatMap(row -> Arrays.stream(fields).mapToObj(field -> DetailedField.keyOf(row[field])))
             .filter(Objects::nonNull)
             .distinct().limit(count).toList();
     }

@@ -25,11 +25,13 @@ import java.util.function.Consumer;
 
 /** Privileges. The lists show the owner's and what was granted, and the functions say what a user may really do. */
 final class AccessLists {
-  private static final List<Privilege> ORDER = List.of(Privilege.INSERT, Privilege.SELECT, Privilege.UPDATE, Privilege.DELETE, Privilege.TRUNCATE,
+  private static final List<Privilege> ORDER = List.of(Privilege.INSERT, Privilege.SELECT, Privilege.UPDATE,
+      Privilege.DELETE, Privilege.TRUNCATE,
       Privilege.REFERENCES, Privilege.TRIGGER, Privilege.USAGE, Privilege.CREATE);
   private static final String LETTERS = "arwdDxtUC";
   /** By the letter that {@code acldefault} has for a kind of object. */
-  private static final Map<String, String> OF_OWNER = Map.of("r", "arwdDxt", "s", "rwU", "n", "UC", "d", "CTc", "f", "X", "l", "U", "T", "U", "F", "U", "S", "U", "L", "rw");
+  private static final Map<String, String> OF_OWNER = Map.of("r", "arwdDxt", "s", "rwU", "n", "UC", "d", "CTc", "f",
+      "X", "l", "U", "T", "U", "F", "U", "S", "U", "L", "rw");
   private static final Map<String, String> OF_PUBLIC = Map.of("d", "Tc", "f", "X", "l", "U", "T", "U");
   private static final String GRANT_OPTION = " WITH GRANT OPTION";
   private static final int QUESTION_LENGTH_MAX = 1_024;
@@ -37,7 +39,8 @@ final class AccessLists {
   private AccessLists() {}
 
   static Map<String, Consumer<SystemRows>> sources() {
-    return Map.of("table_privileges", AccessLists::tablePrivileges, "role_table_grants", AccessLists::tablePrivileges, "pg_default_acl", AccessLists::forNewObjects);
+    return Map.of("table_privileges", AccessLists::tablePrivileges, "role_table_grants", AccessLists::tablePrivileges,
+        "pg_default_acl", AccessLists::forNewObjects);
   }
 
   static void register(FunctionTable table) {
@@ -49,10 +52,12 @@ final class AccessLists {
         for (String kind : List.of("table", "sequence", "schema", "any_column", "database"))
           table.add("has_" + kind + "_privilege(" + user + object + ", text) bool stable", call -> has(call, at, kind));
         for (String column : List.of("text", "int2"))
-          table.add("has_column_privilege(" + user + object + ", " + column + ", text) bool stable", call -> has(call, at, "column"));
+          table.add("has_column_privilege(" + user + object + ", " + column + ", text) bool stable",
+              call -> has(call, at, "column"));
       }
       for (String role : List.of("name", "oid"))
-        table.add("pg_has_role(" + user + role + ", text) bool stable", call -> roleName(call, at).equals(rights(call, at).user()) || rights(call, at).isAdministrator());
+        table.add("pg_has_role(" + user + role + ", text) bool stable",
+            call -> roleName(call, at).equals(rights(call, at).user()) || rights(call, at).isAdministrator());
     }
   }
 
@@ -65,25 +70,30 @@ final class AccessLists {
   }
 
   /** @param at the position of the object among the arguments; a user may stand before it */
-  private static UserRights rights(CallArguments call, int at) { return at == 0 ? call.scope().rights() : call.scope().rightsOf(roleName(call, 0)); }
+  private static UserRights rights(CallArguments call, int at) {
+    return at == 0 ? call.scope().rights() : call.scope().rightsOf(roleName(call, 0));
+  }
 
   private static Object has(CallArguments call, int at, String kind) {
     UserRights rights = rights(call, at);
     long oid = object(call, at, kind);
     if (oid == 0) return null;
     String question = call.text(call.count() - 1);
-    if (question.length() > QUESTION_LENGTH_MAX) throw SqlState.INVALID_PARAMETER_VALUE.error("unrecognized privilege type");
+    if (question.length() > QUESTION_LENGTH_MAX)
+      throw SqlState.INVALID_PARAMETER_VALUE.error("unrecognized privilege type");
     boolean any = false;
     for (String each : question.split(",", -1)) {
       String asked = each.strip().toUpperCase(Locale.ROOT);
-      any |= has(rights, kind, oid, asked.replace(GRANT_OPTION, "")) && (!asked.endsWith(GRANT_OPTION) || rights.mayGrant(oid));
+      any |= has(rights, kind, oid, asked.replace(GRANT_OPTION, ""))
+          && (!asked.endsWith(GRANT_OPTION) || rights.mayGrant(oid));
     }
     return any;
   }
 
   private static boolean has(UserRights rights, String kind, long oid, String name) {
     if (!kind.equals("database")) {
-      for (Privilege privilege : Privilege.allOn(kind)) if (privilege.name().equals(name)) return rights.has(privilege, oid);
+      for (Privilege privilege : Privilege.allOn(kind))
+        if (privilege.name().equals(name)) return rights.has(privilege, oid);
     } else if (Set.of("CONNECT", "CREATE", "TEMP", "TEMPORARY").contains(name)) {
       return !name.equals("CREATE") || rights.has(Privilege.CREATE, DatabaseDefinition.ONLY.oid());
     }
@@ -100,9 +110,12 @@ final class AccessLists {
     }
     Relation relation = ObjectTexts.relation(call, at);
     if (relation == null) return 0;
-    if (kind.equals("sequence") && !(relation instanceof SequenceDefinition)) throw SqlState.WRONG_OBJECT_TYPE.error("\"" + relation.name() + "\" is not a sequence");
+    if (kind.equals("sequence") && !(relation instanceof SequenceDefinition))
+      throw SqlState.WRONG_OBJECT_TYPE.error("\"" + relation.name() + "\" is not a sequence");
     if (!kind.equals("column")) return relation.oid();
-    long number = call.get(at + 1) instanceof String name ? ObjectTexts.column(relation, name).number() : call.integer(at + 1);
+    long number = call.get(at + 1) instanceof String name
+        ? ObjectTexts.column(relation, name).number()
+        : call.integer(at + 1);
     return relation.columns().stream().anyMatch(column -> column.number() == number) ? relation.oid() : 0;
   }
 
@@ -110,19 +123,23 @@ final class AccessLists {
   static boolean shows(StatementScope scope, long oid) {
     CatalogObject object = scope.catalog().object(oid);
     UserRights rights = scope.rights();
-    return object == null || rights.mayGrant(oid) || Privilege.allOn(object.kind()).stream().anyMatch(privilege -> rights.has(privilege, oid));
+    return object == null || rights.mayGrant(oid)
+        || Privilege.allOn(object.kind()).stream().anyMatch(privilege -> rights.has(privilege, oid));
   }
 
   private static List<String> byDefault(String kind, String owner) {
     if (!OF_OWNER.containsKey(kind)) throw SqlError.unsupported("acldefault of \"" + kind + "\"");
     String own = item(owner, OF_OWNER.get(kind), owner);
-    return OF_PUBLIC.containsKey(kind) ? List.of(item(ObjectGrants.PUBLIC, OF_PUBLIC.get(kind), owner), own) : List.of(own);
+    return OF_PUBLIC.containsKey(kind)
+        ? List.of(item(ObjectGrants.PUBLIC, OF_PUBLIC.get(kind), owner), own)
+        : List.of(own);
   }
 
   /** As pg_class.relacl; null if nothing was granted or revoked. */
   static List<String> of(SqlCatalog catalog, long oid) {
     CatalogObject object = catalog.object(oid);
-    if (object == null || (catalog.traits(oid).grants().said().isEmpty() && oid != SchemaDefinition.PUBLIC.oid())) return null;
+    if (object == null || (catalog.traits(oid).grants().said().isEmpty() && oid != SchemaDefinition.PUBLIC.oid()))
+      return null;
     return items(grants(catalog, object), RoleRows.owner(catalog, oid));
   }
 
@@ -137,13 +154,16 @@ final class AccessLists {
     List<String> items = new ArrayList<>();
     for (String role : grants.said().keySet()) {
       StringBuilder letters = new StringBuilder();
-      for (int i = 0; i < ORDER.size(); i++) if (grants.grantedTo(role).contains(ORDER.get(i))) letters.append(LETTERS.charAt(i));
+      for (int i = 0; i < ORDER.size(); i++)
+        if (grants.grantedTo(role).contains(ORDER.get(i))) letters.append(LETTERS.charAt(i));
       if (!letters.isEmpty()) items.add(role.equals(owner) ? 0 : items.size(), item(role, letters.toString(), owner));
     }
     return items;
   }
 
-  private static String item(String role, String letters, String grantor) { return inItem(role) + "=" + letters + "/" + inItem(grantor); }
+  private static String item(String role, String letters, String grantor) {
+    return inItem(role) + "=" + letters + "/" + inItem(grantor);
+  }
 
   private static String inItem(String role) { return role.matches("\\w*") ? role : Tokens.quoted(role); }
 
@@ -154,8 +174,10 @@ final class AccessLists {
       ObjectGrants grants = grants(rows.catalog(), object);
       for (String role : grants.said().keySet()) {
         for (Privilege privilege : ORDER.stream().filter(grants.grantedTo(role)::contains).toList()) {
-          rows.add("grantor grantee table_schema table_name", owner, role.equals(ObjectGrants.PUBLIC) ? "PUBLIC" : role, object.schema(), object.name());
-          rows.set("privilege_type is_grantable with_hierarchy", privilege.name(), role.equals(owner), privilege == Privilege.SELECT);
+          rows.add("grantor grantee table_schema table_name", owner, role.equals(ObjectGrants.PUBLIC) ? "PUBLIC" : role,
+              object.schema(), object.name());
+          rows.set("privilege_type is_grantable with_hierarchy", privilege.name(), role.equals(owner),
+              privilege == Privilege.SELECT);
         }
       }
     }
@@ -167,8 +189,10 @@ final class AccessLists {
       boolean everywhere = place instanceof DatabaseDefinition;
       for (String kind : List.of("table", "sequence")) {
         if (items(traits.forNew(kind), traits.owner()).isEmpty()) continue;
-        rows.add("oid defaclrole defaclnamespace", DerivedOid.DEFAULT.of(rows.all().size()), RoleRows.oid(traits.owner()), everywhere ? 0 : place.oid());
-        rows.set("defaclobjtype defaclacl", kind.equals("table") ? "r" : "S", items((everywhere ? allTo(traits.owner(), kind) : ObjectGrants.NONE).with(traits.forNew(kind)), traits.owner()));
+        rows.add("oid defaclrole defaclnamespace", DerivedOid.DEFAULT.of(rows.all().size()),
+            RoleRows.oid(traits.owner()), everywhere ? 0 : place.oid());
+        rows.set("defaclobjtype defaclacl", kind.equals("table") ? "r" : "S", items(
+            (everywhere ? allTo(traits.owner(), kind) : ObjectGrants.NONE).with(traits.forNew(kind)), traits.owner()));
       }
     }
   }

@@ -20,37 +20,46 @@ final class ConstraintRows {
   private ConstraintRows() {}
 
   static Map<String, Consumer<SystemRows>> sources() {
-    return Map.of("pg_index", ConstraintRows::indexes, "pg_indexes", ConstraintRows::indexTexts, "pg_constraint", ConstraintRows::constraints);
+    return Map.of("pg_index", ConstraintRows::indexes, "pg_indexes", ConstraintRows::indexTexts, "pg_constraint",
+        ConstraintRows::constraints);
   }
 
   private static void indexes(SystemRows rows) {
     for (ListedIndex listed : ListedIndex.all(rows.catalog())) {
       IndexDefinition index = listed.index();
       List<ColumnDefinition> columns = listed.columns();
-      rows.add("indexrelid indrelid indnatts indnkeyatts indkey", index.oid(), listed.table().oid(), columns.size(), columns.size(), index.columns());
-      rows.set("indisunique indisprimary indnullsnotdistinct", index.isUnique(), index.isPrimary(), listed.hasEqualNulls());
-      rows.set("indcollation", columns.stream().map(column -> TypeRows.storage(column.type().oid()).collation()).toList());
+      rows.add("indexrelid indrelid indnatts indnkeyatts indkey", index.oid(), listed.table().oid(), columns.size(),
+          columns.size(), index.columns());
+      rows.set("indisunique indisprimary indnullsnotdistinct", index.isUnique(), index.isPrimary(),
+          listed.hasEqualNulls());
+      rows.set("indcollation",
+          columns.stream().map(column -> TypeRows.storage(column.type().oid()).collation()).toList());
       rows.set("indclass", columns.stream().map(listed::operatorClass).toList());
-      rows.set("indoption", index.layout().parts().stream().map(part -> (part.descending() ? DESCENDING : 0) | (part.nullsLast() ? 0 : NULLS_FIRST)).toList());
+      rows.set("indoption", index.layout().parts().stream()
+          .map(part -> (part.descending() ? DESCENDING : 0) | (part.nullsLast() ? 0 : NULLS_FIRST)).toList());
     }
   }
 
   private static void indexTexts(SystemRows rows) {
     for (ListedIndex index : ListedIndex.all(rows.catalog()))
-      rows.add("schemaname tablename indexname indexdef", index.schema(), index.table().name(), index.name(), ObjectTexts.index(rows.scope(), index, false));
+      rows.add("schemaname tablename indexname indexdef", index.schema(), index.table().name(), index.name(),
+          ObjectTexts.index(rows.scope(), index, false));
   }
 
   private static void constraints(SystemRows rows) {
     for (TableDefinition table : rows.catalog().all(TableDefinition.class)) {
       for (TableConstraint constraint : table.constraints()) {
         List<Integer> columns = columns(rows.scope(), table, constraint);
-        rows.add("oid conname connamespace conrelid", constraint.oid(), constraint.name(), RelationNames.schemaOid(rows.catalog(), table.schema()), table.oid());
+        rows.add("oid conname connamespace conrelid", constraint.oid(), constraint.name(),
+            RelationNames.schemaOid(rows.catalog(), table.schema()), table.oid());
         rows.set("conkey confupdtype confdeltype confmatchtype", columns.isEmpty() ? null : columns, " ", " ", " ");
         switch (constraint) {
           case TableConstraint.Key key -> rows.set("contype conindid", table.isPrimary(key) ? "p" : "u", key.index());
-          case TableConstraint.Check check -> rows.set("contype conbin convalidated connoinherit", "c", check.expression(), check.validated(), false);
+          case TableConstraint.Check check ->
+            rows.set("contype conbin convalidated connoinherit", "c", check.expression(), check.validated(), false);
           case TableConstraint.ForeignKey key -> {
-            rows.set("contype conindid confrelid confkey convalidated", "f", key.parentIndex(), key.parent(), key.parentColumns(), key.validated());
+            rows.set("contype conindid confrelid confkey convalidated", "f", key.parentIndex(), key.parent(),
+                key.parentColumns(), key.validated());
             rows.set("confupdtype confdeltype confmatchtype", code(key.onUpdate()), code(key.onDelete()), "s");
             rows.set("condeferrable condeferred", timing(key));
           }
@@ -61,7 +70,8 @@ final class ConstraintRows {
 
   /** Whether it is deferrable, and whether it is deferred at first. */
   static Object[] timing(TableConstraint.ForeignKey key) {
-    return new Object[]{key.timing() != TableConstraint.Timing.NOT_DEFERRABLE, key.timing() == TableConstraint.Timing.INITIALLY_DEFERRED};
+    return new Object[]{key.timing() != TableConstraint.Timing.NOT_DEFERRABLE,
+        key.timing() == TableConstraint.Timing.INITIALLY_DEFERRED};
   }
 
   /** The numbers of the table's columns that it constrains. */
@@ -69,7 +79,9 @@ final class ConstraintRows {
     return switch (constraint) {
       case TableConstraint.Key key -> table.index(key.index()).columns();
       case TableConstraint.ForeignKey key -> key.columns();
-      case TableConstraint.Check check -> ObjectTexts.analyzed(() -> RowExpression.of(scope, table, check.expression(), PgType.BOOL.single()).columns(), Set.<Integer>of()).stream().map(position -> table.columns().get(position).number()).toList();
+      case TableConstraint.Check check ->
+        ObjectTexts.analyzed(() -> RowExpression.of(scope, table, check.expression(), PgType.BOOL.single()).columns(),
+            Set.<Integer>of()).stream().map(position -> table.columns().get(position).number()).toList();
     };
   }
 

@@ -31,12 +31,15 @@ final class DependencyRows {
   /** An object that needs others. @param table the system table that lists it */
   private record Dependent(SystemRows rows, String table, long oid) {
     void needs(String otherTable, long other, String type) {
-      rows.add("classid objid refclassid refobjid deptype", TableShapes.named(table).oid(), oid, TableShapes.named(otherTable).oid(), other, type);
+      rows.add("classid objid refclassid refobjid deptype", TableShapes.named(table).oid(), oid,
+          TableShapes.named(otherTable).oid(), other, type);
     }
 
     /** The relations that an expression names, such as the sequence of a default. */
     void needsNamed(TableDefinition owner, String expression, ColumnType type) {
-      for (long named : ObjectTexts.analyzed(() -> RowExpression.of(rows.scope(), owner, expression, type).relations(), Set.<Long>of())) needs(CLASS, named, NORMAL);
+      for (long named : ObjectTexts.analyzed(() -> RowExpression.of(rows.scope(), owner, expression, type).relations(),
+          Set.<Long>of()))
+        needs(CLASS, named, NORMAL);
     }
 
     /** Without columns, the whole relation. */
@@ -56,12 +59,14 @@ final class DependencyRows {
   private static void all(SystemRows rows) {
     SqlCatalog catalog = rows.catalog();
     for (ExtensionDefinition extension : catalog.all(ExtensionDefinition.class))
-      new Dependent(rows, "pg_extension", extension.oid()).needs("pg_namespace", RelationNames.schemaOid(catalog, extension.schema()), NORMAL);
+      new Dependent(rows, "pg_extension", extension.oid()).needs("pg_namespace",
+          RelationNames.schemaOid(catalog, extension.schema()), NORMAL);
     for (Relation relation : catalog.all(Relation.class)) {
       Dependent self = new Dependent(rows, CLASS, relation.oid());
       self.needs("pg_namespace", RelationNames.schemaOid(catalog, relation.schema()), NORMAL);
       if (relation instanceof SequenceDefinition sequence && sequence.table() != 0)
-        self.needsColumns(sequence.table(), List.of(sequence.column()), isOfIdentity(catalog, sequence) ? INTERNAL : AUTOMATIC);
+        self.needsColumns(sequence.table(), List.of(sequence.column()),
+            isOfIdentity(catalog, sequence) ? INTERNAL : AUTOMATIC);
       if (relation instanceof TableDefinition table) ofTable(rows, table);
       if (relation instanceof ViewDefinition view) ofView(rows, view);
       long type = TypeRows.rowType(relation);
@@ -69,11 +74,13 @@ final class DependencyRows {
       new Dependent(rows, "pg_type", type).needs(CLASS, relation.oid(), INTERNAL);
       new Dependent(rows, "pg_type", DerivedOid.ARRAY_TYPE.of(relation.oid())).needs("pg_type", type, INTERNAL);
     }
-    for (RelationRows.ColumnDefault each : RelationRows.defaultsOf(catalog)) ofDefault(new Dependent(rows, "pg_attrdef", each.oid()), each.table(), each.column());
+    for (RelationRows.ColumnDefault each : RelationRows.defaultsOf(catalog))
+      ofDefault(new Dependent(rows, "pg_attrdef", each.oid()), each.table(), each.column());
   }
 
   static boolean isOfIdentity(SqlCatalog catalog, SequenceDefinition sequence) {
-    return sequence.table() != 0 && catalog.table(sequence.table()).column(sequence.column()).sequence() == sequence.oid();
+    return sequence.table() != 0
+        && catalog.table(sequence.table()).column(sequence.column()).sequence() == sequence.oid();
   }
 
   private static void ofDefault(Dependent self, TableDefinition table, ColumnDefinition column) {
@@ -102,14 +109,16 @@ final class DependencyRows {
     Dependent rule = new Dependent(rows, "pg_rewrite", DerivedOid.RULE.of(view.oid()));
     rule.needs(CLASS, view.oid(), INTERNAL);
     usedColumns(view).forEach((relation, columns) -> rule.needsColumns(relation, columns, NORMAL));
-    for (TableDefinition table : ObjectTexts.analyzed(() -> ViewText.groupedByKey(rows.scope(), view), List.<TableDefinition>of()))
+    for (TableDefinition table : ObjectTexts.analyzed(() -> ViewText.groupedByKey(rows.scope(), view),
+        List.<TableDefinition>of()))
       rule.needs(CONSTRAINT, table.keyOf(table.primaryKey()).oid(), NORMAL);
   }
 
   /** Their numbers, by the OID of their relation. */
   static Map<Long, Set<Integer>> usedColumns(ViewDefinition view) {
     Map<Long, Set<Integer>> used = new TreeMap<>();
-    for (ViewDefinition.Use use : view.uses()) if (use.oid() >= SqlCatalog.FIRST_OID) used.computeIfAbsent(use.oid(), _ -> new TreeSet<>()).addAll(use.used());
+    for (ViewDefinition.Use use : view.uses())
+      if (use.oid() >= SqlCatalog.FIRST_OID) used.computeIfAbsent(use.oid(), _ -> new TreeSet<>()).addAll(use.used());
     return used;
   }
 }

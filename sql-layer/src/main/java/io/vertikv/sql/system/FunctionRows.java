@@ -26,18 +26,25 @@ final class FunctionRows {
 
   private FunctionRows() {}
 
-  static Map<String, Consumer<SystemRows>> sources() { return Map.of("pg_proc", FunctionRows::functions, "pg_cast", FunctionRows::casts); }
+  static Map<String, Consumer<SystemRows>> sources() {
+    return Map.of("pg_proc", FunctionRows::functions, "pg_cast", FunctionRows::casts);
+  }
 
   static void register(FunctionTable table) {
-    table.add("pg_function_is_visible(oid) bool stable", call -> all(call.scope()).containsKey(call.integer(0)) ? true : null);
+    table.add("pg_function_is_visible(oid) bool stable",
+        call -> all(call.scope()).containsKey(call.integer(0)) ? true : null);
     table.add("oidvectortypes(oidvector) text stable", call -> {
       StringJoiner names = new StringJoiner(", ");
-      for (Object type : call.list(0)) call.scope().allow(names.add(type == null ? "-" : OidNames.TYPE.value(call.scope(), (Long) type).name()).length());
+      for (Object type : call.list(0))
+        call.scope()
+            .allow(names.add(type == null ? "-" : OidNames.TYPE.value(call.scope(), (Long) type).name()).length());
       return names.toString();
     });
-    for (String name : List.of("function_result", "function_arguments", "function_identity_arguments", "functiondef", "function_sqlbody"))
+    for (String name : List.of("function_result", "function_arguments", "function_identity_arguments", "functiondef",
+        "function_sqlbody"))
       table.add("pg_get_" + name + "(oid) text stable", call -> {
-        if (all(call.scope()).containsKey(call.integer(0))) throw SqlError.unsupported("the declaration of a built-in function");
+        if (all(call.scope()).containsKey(call.integer(0)))
+          throw SqlError.unsupported("the declaration of a built-in function");
         return null;
       });
   }
@@ -46,22 +53,28 @@ final class FunctionRows {
     return scope.shared(Listed.class, () -> {
       Map<Long, Listed> all = new TreeMap<>();
       for (SqlFunction function : scope.engine().functions().all())
-        if (Character.isLetter(function.name().charAt(0))) all.put(FIRST_OID + all.size(), new Listed(FIRST_OID + all.size(), function.name(), function));
+        if (Character.isLetter(function.name().charAt(0)))
+          all.put(FIRST_OID + all.size(), new Listed(FIRST_OID + all.size(), function.name(), function));
       for (Object[] type : SystemTables.named(StatementScope.PG_CATALOG, "pg_type").rows().apply(scope))
-        for (Object cell : type) if (cell instanceof NamedOid(long oid, String name) && oid != 0) all.put(oid, new Listed(oid, name, null));
+        for (Object cell : type)
+          if (cell instanceof NamedOid(long oid, String name) && oid != 0) all.put(oid, new Listed(oid, name, null));
       return all;
     });
   }
 
   private static void functions(SystemRows rows) {
     for (Listed listed : all(rows.scope()).values()) {
-      rows.add("oid proname prosrc prokind provolatile proargtypes", listed.oid, listed.name, listed.name, "f", "i", List.of());
+      rows.add("oid proname prosrc prokind provolatile proargtypes", listed.oid, listed.name, listed.name, "f", "i",
+          List.of());
       SqlFunction function = listed.function;
       if (function == null) continue;
       boolean set = function.kind() == SqlFunction.Kind.SET;
-      rows.set("prokind proretset proisstrict prorettype", set || function.kind() == SqlFunction.Kind.SCALAR ? "f" : "a", set, function.strict(), function.result().oid());
+      rows.set("prokind proretset proisstrict prorettype",
+          set || function.kind() == SqlFunction.Kind.SCALAR ? "f" : "a", set, function.strict(),
+          function.result().oid());
       rows.set("provolatile", letter(function.volatility()));
-      rows.set("pronargs proargtypes", function.parameters().size(), function.parameters().stream().map(each -> each.type().oid()).toList());
+      rows.set("pronargs proargtypes", function.parameters().size(),
+          function.parameters().stream().map(each -> each.type().oid()).toList());
     }
   }
 
@@ -70,7 +83,9 @@ final class FunctionRows {
     for (PgType from : PgType.values()) {
       for (PgType to : PgType.values()) {
         FunctionTable.Conversion cast = rows.scope().engine().functions().cast(from, to);
-        if (cast != null) rows.add("oid castsource casttarget castcontext castmethod", FIRST_OID + rows.all().size(), from.oid(), to.oid(), letter(cast.coercion()), cast.function() == null ? "b" : "f");
+        if (cast != null)
+          rows.add("oid castsource casttarget castcontext castmethod", FIRST_OID + rows.all().size(), from.oid(),
+              to.oid(), letter(cast.coercion()), cast.function() == null ? "b" : "f");
       }
     }
   }
@@ -82,13 +97,16 @@ final class FunctionRows {
     if (name.size() > 1 && !name.get(name.size() - 2).equals(StatementScope.PG_CATALOG)) return 0;
     List<Listed> found = all(scope).values().stream().filter(each -> each.name.equals(name.getLast())).toList();
     if (found.size() == 1) return found.getFirst().oid;
-    if (!found.isEmpty() || MissingFunctions.includes(name.getLast())) throw SqlError.unsupported("the OID of the function " + name.getLast());
+    if (!found.isEmpty() || MissingFunctions.includes(name.getLast()))
+      throw SqlError.unsupported("the OID of the function " + name.getLast());
     return 0;
   }
 
   /** Null if there is none. */
   static String shown(StatementScope scope, long oid) {
     Listed found = all(scope).get(oid);
-    return found == null ? null : (scope.engine().functions().named(found.name).size() > 1 ? "pg_catalog." : "") + quotedIfNeeded(found.name);
+    return found == null
+        ? null
+        : (scope.engine().functions().named(found.name).size() > 1 ? "pg_catalog." : "") + quotedIfNeeded(found.name);
   }
 }

@@ -18,9 +18,13 @@ record ListedIndex(TableDefinition table, IndexDefinition index) implements Rela
   private static final long BTREE = 403;
   static final long HASH = 405;
 
-  static List<ListedIndex> all(SqlCatalog catalog) { return catalog.all(TableDefinition.class).stream().flatMap(ListedIndex::of).toList(); }
+  static List<ListedIndex> all(SqlCatalog catalog) {
+    return catalog.all(TableDefinition.class).stream().flatMap(ListedIndex::of).toList();
+  }
 
-  static Stream<ListedIndex> of(TableDefinition table) { return table.visibleIndexes().stream().map(index -> new ListedIndex(table, index)); }
+  static Stream<ListedIndex> of(TableDefinition table) {
+    return table.visibleIndexes().stream().map(index -> new ListedIndex(table, index));
+  }
 
   @Override
   public long oid() { return index.oid(); }
@@ -34,7 +38,8 @@ record ListedIndex(TableDefinition table, IndexDefinition index) implements Rela
   @Override
   public List<ColumnDefinition> columns() {
     List<ColumnDefinition> columns = new ArrayList<>();
-    for (int number : index.columns()) columns.add(ColumnDefinition.of(columns.size() + 1, table.column(number).name(), table.column(number).type()));
+    for (int number : index.columns())
+      columns.add(ColumnDefinition.of(columns.size() + 1, table.column(number).name(), table.column(number).type()));
     return columns;
   }
 
@@ -47,10 +52,13 @@ record ListedIndex(TableDefinition table, IndexDefinition index) implements Rela
   long operatorClass(ColumnDefinition column) {
     String given = index.operatorClasses().get(column.number() - 1);
     ColumnType type = column.type();
-    String name = !given.isEmpty() ? given : (type.array() ? "array" : type.is(PgType.VARCHAR) ? "text" : type.element().catalogName()) + "_ops";
+    String name = !given.isEmpty()
+        ? given
+        : (type.array() ? "array" : type.is(PgType.VARCHAR) ? "text" : type.element().catalogName()) + "_ops";
     TableShape classes = TableShapes.named("pg_opclass");
     for (Object[] row : classes.fixedRows())
-      if (classes.value(row, "opcname").equals(name) && classes.value(row, "opcmethod").equals(method())) return (Long) row[0];
+      if (classes.value(row, "opcname").equals(name) && classes.value(row, "opcmethod").equals(method()))
+        return (Long) row[0];
     throw SqlError.unsupported("the operator class " + name);
   }
 }

@@ -25,16 +25,21 @@ final class ObjectComments {
   static void register(FunctionTable table) {
     table.add("obj_description(oid) text stable", call -> comment(ObjectTexts.readable(call), call.integer(0)));
     table.add("obj_description(oid, name) text stable",
-        call -> listedIn(call.scope().catalog(), call.integer(0)).equals(call.text(1)) ? comment(ObjectTexts.readable(call), call.integer(0)) : null);
+        call -> listedIn(call.scope().catalog(), call.integer(0)).equals(call.text(1))
+            ? comment(ObjectTexts.readable(call), call.integer(0))
+            : null);
     table.add("col_description(oid, int4) text stable",
-        call -> ObjectTexts.relation(call, 0) == null || call.integer(1) >= SqlCatalog.FIRST_OID ? null : call.scope().catalog().comment(call.integer(0), (int) call.integer(1)));
+        call -> ObjectTexts.relation(call, 0) == null || call.integer(1) >= SqlCatalog.FIRST_OID
+            ? null
+            : call.scope().catalog().comment(call.integer(0), (int) call.integer(1)));
     // Databases and roles take no comments.
     table.add("shobj_description(oid, name) text stable", _ -> null);
   }
 
   private static String comment(SqlCatalog catalog, long oid) {
     String given = catalog.comment(oid, 0);
-    if (given == null && catalog.object(oid) instanceof ExtensionDefinition extension) return ExtensionRows.COMMENTS.get(extension.name());
+    if (given == null && catalog.object(oid) instanceof ExtensionDefinition extension)
+      return ExtensionRows.COMMENTS.get(extension.name());
     return given == null && oid == SchemaDefinition.PUBLIC.oid() ? OF_PUBLIC : given;
   }
 
@@ -48,14 +53,19 @@ final class ObjectComments {
     SqlCatalog catalog = rows.catalog();
     for (CatalogObject object : catalog.all(CatalogObject.class)) {
       add(rows, object.oid(), 0, comment(catalog, object.oid()));
-      if (object instanceof Relation relation) for (ColumnDefinition column : relation.columns()) add(rows, object.oid(), column.number(), catalog.comment(object.oid(), column.number()));
+      if (object instanceof Relation relation)
+        for (ColumnDefinition column : relation.columns())
+          add(rows, object.oid(), column.number(), catalog.comment(object.oid(), column.number()));
       if (!(object instanceof TableDefinition table)) continue;
       for (IndexDefinition index : table.indexes()) add(rows, index.oid(), 0, comment(catalog, index.oid()));
-      for (TableConstraint constraint : table.constraints()) add(rows, constraint.oid(), 0, comment(catalog, constraint.oid()));
+      for (TableConstraint constraint : table.constraints())
+        add(rows, constraint.oid(), 0, comment(catalog, constraint.oid()));
     }
   }
 
   private static void add(SystemRows rows, long oid, int column, String text) {
-    if (text != null) rows.add("objoid classoid objsubid description", oid, TableShapes.named(listedIn(rows.catalog(), oid)).oid(), column, text);
+    if (text != null)
+      rows.add("objoid classoid objsubid description", oid, TableShapes.named(listedIn(rows.catalog(), oid)).oid(),
+          column, text);
   }
 }

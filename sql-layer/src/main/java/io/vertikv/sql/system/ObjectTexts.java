@@ -37,19 +37,29 @@ final class ObjectTexts {
 
   static void register(FunctionTable table) {
     table.add("format_type(oid, int4) text nullable stable",
-        call -> call.get(0) == null ? null : call.integer(0) == 0 ? "-" : Objects.requireNonNullElse(TypeRows.shown(call.scope(), call.integer(0), call.get(1, Long.class)), "???"));
+        call -> call.get(0) == null
+            ? null
+            : call.integer(0) == 0
+                ? "-"
+                : Objects.requireNonNullElse(TypeRows.shown(call.scope(), call.integer(0), call.get(1, Long.class)),
+                    "???"));
     table.add("pg_get_expr(text, oid, pretty bool = false) text stable", ObjectTexts::expressionOf);
     table.add("pg_get_constraintdef(oid, pretty bool = false) text stable", ObjectTexts::constraintOf);
     table.add("pg_get_indexdef(oid) text stable", call -> indexOf(call, 0, false));
     table.add("pg_get_indexdef(oid, int4, bool) text stable", call -> indexOf(call, call.integer(1), call.truth(2)));
-    for (String type : List.of("oid", "text")) table.add("pg_get_viewdef(" + type + ", pretty bool = false) text stable", ObjectTexts::viewOf);
+    for (String type : List.of("oid", "text"))
+      table.add("pg_get_viewdef(" + type + ", pretty bool = false) text stable", ObjectTexts::viewOf);
     table.add("pg_get_serial_sequence(text, text) text stable", ObjectTexts::serialSequence);
-    table.add("pg_get_ruledef(oid, pretty bool = false) text stable", _ -> { throw SqlError.unsupported("pg_get_ruledef"); });
-    table.add("pg_relation_is_publishable(regclass) bool stable", call -> relation(call, 0) == null ? null : relation(call, 0) instanceof TableDefinition);
+    table.add("pg_get_ruledef(oid, pretty bool = false) text stable",
+        _ -> { throw SqlError.unsupported("pg_get_ruledef"); });
+    table.add("pg_relation_is_publishable(regclass) bool stable",
+        call -> relation(call, 0) == null ? null : relation(call, 0) instanceof TableDefinition);
     table.addSet("pg_options_to_table(text[]) (option_name text, option_value text) stable",
-        call -> call.list(0).stream().map(option -> Arrays.copyOf(String.valueOf(option).split("=", 2), 2, Object[].class)).iterator());
+        call -> call.list(0).stream()
+            .map(option -> Arrays.copyOf(String.valueOf(option).split("=", 2), 2, Object[].class)).iterator());
     // There are no triggers, partitions or statistics objects that an OID could belong to.
-    for (String each : List.of("triggerdef(oid, pretty bool = false)", "partkeydef(oid)", "partition_constraintdef(oid)", "statisticsobjdef(oid)", "statisticsobjdef_columns(oid)"))
+    for (String each : List.of("triggerdef(oid, pretty bool = false)", "partkeydef(oid)",
+        "partition_constraintdef(oid)", "statisticsobjdef(oid)", "statisticsobjdef_columns(oid)"))
       table.add("pg_get_" + each + " text stable", _ -> null);
     table.addSet("pg_partition_ancestors(regclass) (relid regclass) stable", _ -> Collections.emptyIterator());
   }
@@ -74,25 +84,33 @@ final class ObjectTexts {
 
   static ColumnDefinition column(Relation relation, String name) {
     int position = relation.positionOf(name);
-    if (position < 0) throw SqlState.UNDEFINED_COLUMN.error("column \"" + name + "\" of relation \"" + relation.name() + "\" does not exist");
+    if (position < 0)
+      throw SqlState.UNDEFINED_COLUMN
+          .error("column \"" + name + "\" of relation \"" + relation.name() + "\" does not exist");
     return relation.columns().get(position);
   }
 
   private static String serialSequence(CallArguments call) {
     Relation table = relation(call, 0);
     int number = column(table, call.text(1)).number();
-    Map<Long, List<SequenceDefinition>> byTable = call.scope().shared(List.of(SequenceDefinition.class, call.scope().catalog()),
-        () -> call.scope().catalog().all(SequenceDefinition.class).stream().collect(Collectors.groupingBy(SequenceDefinition::table)));
-    return byTable.getOrDefault(table.oid(), List.of()).stream().filter(sequence -> sequence.column() == number).map(RelationNames::qualified).findFirst().orElse(null);
+    Map<Long, List<SequenceDefinition>> byTable = call.scope().shared(
+        List.of(SequenceDefinition.class, call.scope().catalog()),
+        () -> call.scope().catalog().all(SequenceDefinition.class).stream()
+            .collect(Collectors.groupingBy(SequenceDefinition::table)));
+    return byTable.getOrDefault(table.oid(), List.of()).stream().filter(sequence -> sequence.column() == number)
+        .map(RelationNames::qualified).findFirst().orElse(null);
   }
 
   /** The catalog has texts where PostgreSQL has trees. Only a text of the table itself is analyzed. */
   private static String expressionOf(CallArguments call) {
     String stored = call.text(0);
     if (!(relation(call, 1) instanceof TableDefinition table)) return call.integer(1) == 0 ? stored : null;
-    for (ColumnDefinition column : table.columns()) if (stored.equals(column.expression())) return expression(call.scope(), table, stored, column.type(), call.truth(2));
+    for (ColumnDefinition column : table.columns())
+      if (stored.equals(column.expression()))
+        return expression(call.scope(), table, stored, column.type(), call.truth(2));
     for (TableConstraint.Check check : table.constraints(TableConstraint.Check.class))
-      if (stored.equals(check.expression())) return expression(call.scope(), table, stored, PgType.BOOL.single(), call.truth(2));
+      if (stored.equals(check.expression()))
+        return expression(call.scope(), table, stored, PgType.BOOL.single(), call.truth(2));
     throw SqlError.unsupported("pg_get_expr of an expression that the table does not have");
   }
 
@@ -108,14 +126,16 @@ final class ObjectTexts {
     try {
       return analysis.get();
     } catch (SqlError failure) {
-      if (failure.state() == SqlState.FEATURE_NOT_SUPPORTED || failure.state().code().startsWith("42")) return otherwise;
+      if (failure.state() == SqlState.FEATURE_NOT_SUPPORTED || failure.state().code().startsWith("42"))
+        return otherwise;
       throw failure;
     }
   }
 
   private static String viewOf(CallArguments call) {
     Relation relation = relation(call, 0);
-    if (relation instanceof TableShape shape && shape.kind().equals("v")) throw SqlError.unsupported("the definition of a system view");
+    if (relation instanceof TableShape shape && shape.kind().equals("v"))
+      throw SqlError.unsupported("the definition of a system view");
     return relation instanceof ViewDefinition view ? view(call.scope(), view, call.truth(1)) : null;
   }
 
@@ -127,7 +147,9 @@ final class ObjectTexts {
   private static String indexOf(CallArguments call, long column, boolean pretty) {
     if (!(relation(call, 0) instanceof ListedIndex index)) return null;
     if (column == 0) return index(call.scope(), index, pretty);
-    return column < 0 || column > index.columns().size() ? "" : quotedIfNeeded(index.columns().get((int) column - 1).name());
+    return column < 0 || column > index.columns().size()
+        ? ""
+        : quotedIfNeeded(index.columns().get((int) column - 1).name());
   }
 
   static String index(StatementScope scope, ListedIndex listed, boolean pretty) {
@@ -137,15 +159,19 @@ final class ObjectTexts {
       IndexLayout.Part part = index.layout().parts().get(column.number() - 1);
       String operators = index.operatorClasses().get(column.number() - 1);
       String nulls = part.descending() != part.nullsLast() ? "" : part.nullsLast() ? " NULLS LAST" : " NULLS FIRST";
-      columns.add(quotedIfNeeded(column.name()) + (operators.isEmpty() ? "" : " " + operators) + (part.descending() ? " DESC" : "") + nulls);
+      columns.add(quotedIfNeeded(column.name()) + (operators.isEmpty() ? "" : " " + operators)
+          + (part.descending() ? " DESC" : "") + nulls);
     }
     String table = pretty ? RelationNames.shown(scope, listed.table().oid()) : RelationNames.qualified(listed.table());
-    return (index.isUnique() ? "CREATE UNIQUE INDEX " : "CREATE INDEX ") + quotedIfNeeded(index.name()) + " ON " + table + " USING " + index.method() + columns;
+    return (index.isUnique() ? "CREATE UNIQUE INDEX " : "CREATE INDEX ") + quotedIfNeeded(index.name()) + " ON " + table
+        + " USING " + index.method() + columns;
   }
 
   private static String constraintOf(CallArguments call) {
     if (readable(call).holder(call.integer(0)) instanceof TableDefinition table)
-      for (TableConstraint each : table.constraints()) if (each.oid() == call.integer(0)) return kind(table, each) + " " + clause(call.scope(), table, each, call.truth(1));
+      for (TableConstraint each : table.constraints())
+        if (each.oid() == call.integer(0))
+          return kind(table, each) + " " + clause(call.scope(), table, each, call.truth(1));
     return null;
   }
 
@@ -160,9 +186,15 @@ final class ObjectTexts {
   /** What follows the {@link #kind}. */
   static String clause(StatementScope scope, TableDefinition table, TableConstraint constraint, boolean pretty) {
     return switch (constraint) {
-      case TableConstraint.Key key -> (new ListedIndex(table, table.index(key.index())).hasEqualNulls() ? "NULLS NOT DISTINCT " : "") + names(table, table.index(key.index()).columns());
-      case TableConstraint.Check check -> "(" + expression(scope, table, check.expression(), PgType.BOOL.single(), pretty) + (check.validated() ? ")" : ") NOT VALID");
-      case TableConstraint.ForeignKey key -> names(table, key.columns()) + " REFERENCES " + RelationNames.shown(scope, key.parent()) + names(scope.catalog().table(key.parent()), key.parentColumns()) + options(key);
+      case TableConstraint.Key key ->
+        (new ListedIndex(table, table.index(key.index())).hasEqualNulls() ? "NULLS NOT DISTINCT " : "")
+            + names(table, table.index(key.index()).columns());
+      case TableConstraint.Check check ->
+        "(" + expression(scope, table, check.expression(), PgType.BOOL.single(), pretty)
+            + (check.validated() ? ")" : ") NOT VALID");
+      case TableConstraint.ForeignKey key ->
+        names(table, key.columns()) + " REFERENCES " + RelationNames.shown(scope, key.parent())
+            + names(scope.catalog().table(key.parent()), key.parentColumns()) + options(key);
     };
   }
 

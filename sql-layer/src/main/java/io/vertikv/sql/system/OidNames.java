@@ -32,7 +32,8 @@ enum OidNames {
   private static final int TEXT_LENGTH_MAX = 1_024;
   private static final Pattern DIGITS = Pattern.compile("\\d+");
   /** Unlike in a statement, a part without quotes may have any characters. */
-  private static final Pattern PART = Pattern.compile("\\G\\s*+(?:\"((?:[^\"]|\"\")*+)\"|([^\\s.\"][^\\s.]*+))\\s*+(\\.|\\z)");
+  private static final Pattern PART = Pattern
+      .compile("\\G\\s*+(?:\"((?:[^\"]|\"\")*+)\"|([^\\s.\"][^\\s.]*+))\\s*+(\\.|\\z)");
   private static final Pattern CAPITALS = Pattern.compile("[A-Z]+");
 
   private final PgType type;
@@ -48,10 +49,16 @@ enum OidNames {
   static void register(FunctionTable table) {
     for (OidNames kind : values()) kind.addCasts(table, kind.type.catalogName());
     table.add("pg_table_is_visible(oid) bool stable", call -> isVisible(call.scope(), call.integer(0)));
-    table.add("pg_type_is_visible(oid) bool stable", call -> TypeRows.isBuiltIn(call.integer(0)) ? (Object) true : isVisible(call.scope(), TypeRows.relationOf(call.integer(0))));
+    table.add("pg_type_is_visible(oid) bool stable",
+        call -> TypeRows.isBuiltIn(call.integer(0))
+            ? (Object) true
+            : isVisible(call.scope(), TypeRows.relationOf(call.integer(0))));
     table.add("pg_statistics_obj_is_visible(oid) bool stable", _ -> null);
     for (String fixed : List.of("pg_collation", "pg_opclass", "pg_opfamily", "pg_operator"))
-      table.add(fixed + "_is_visible(oid) bool stable", call -> TableShapes.named(fixed).fixedRows().stream().anyMatch(row -> row[0].equals(call.get(0))) ? true : null);
+      table.add(fixed + "_is_visible(oid) bool stable",
+          call -> TableShapes.named(fixed).fixedRows().stream().anyMatch(row -> row[0].equals(call.get(0)))
+              ? true
+              : null);
   }
 
   private static Object isVisible(StatementScope scope, long oid) {
@@ -61,13 +68,18 @@ enum OidNames {
 
   private void addCasts(FunctionTable table, String name) {
     for (String from : List.of("text", "varchar", "name", "bpchar"))
-      table.addCast("(" + from + ") " + name + " stable", this == CLASS && (from.equals("text") || from.equals("varchar")) ? FunctionTable.Coercion.IMPLICIT : FunctionTable.Coercion.EXPLICIT,
+      table.addCast("(" + from + ") " + name + " stable",
+          this == CLASS && (from.equals("text") || from.equals("varchar"))
+              ? FunctionTable.Coercion.IMPLICIT
+              : FunctionTable.Coercion.EXPLICIT,
           call -> value(call.scope(), read(call.scope(), call.get(0).toString())));
     for (String from : List.of("oid", "int2", "int4", "int8"))
-      table.addCast("(" + from + ") " + name + " stable", FunctionTable.Coercion.IMPLICIT, call -> value(call.scope(), number(call.get(0).toString())));
+      table.addCast("(" + from + ") " + name + " stable", FunctionTable.Coercion.IMPLICIT,
+          call -> value(call.scope(), number(call.get(0).toString())));
     table.addCast("(" + name + ") oid", FunctionTable.Coercion.IMPLICIT, call -> call.get(0, NamedOid.class).oid());
     table.addCast("(" + name + ") int8", FunctionTable.Coercion.ASSIGNMENT, call -> call.get(0, NamedOid.class).oid());
-    table.addCast("(" + name + ") int4", FunctionTable.Coercion.ASSIGNMENT, call -> (long) (int) call.get(0, NamedOid.class).oid());
+    table.addCast("(" + name + ") int4", FunctionTable.Coercion.ASSIGNMENT,
+        call -> (long) (int) call.get(0, NamedOid.class).oid());
     table.add("to_" + name + "(text) " + name + " stable", call -> {
       long oid = find(call.scope(), call.text(0));
       return oid == 0 ? null : value(call.scope(), oid);
@@ -76,13 +88,16 @@ enum OidNames {
 
   private static long number(String text) { return (Long) TextForm.read(PgType.OID.single(), text, ZoneOffset.UTC); }
 
-  private long read(StatementScope scope, String text) { return text.equals("-") ? 0 : DIGITS.matcher(text).matches() ? number(text) : existing(scope, text); }
+  private long read(StatementScope scope, String text) {
+    return text.equals("-") ? 0 : DIGITS.matcher(text).matches() ? number(text) : existing(scope, text);
+  }
 
   long existing(StatementScope scope, String text) {
     long oid = find(scope, text);
     if (oid != 0) return oid;
     List<String> parts = this == TYPE ? List.of(text) : parts(text);
-    if (parts.size() == 2 && RelationNames.schemaOid(scope.catalog(), parts.getFirst()) == 0) throw NAMESPACE.absent(parts.getFirst());
+    if (parts.size() == 2 && RelationNames.schemaOid(scope.catalog(), parts.getFirst()) == 0)
+      throw NAMESPACE.absent(parts.getFirst());
     throw absent(String.join(".", parts));
   }
 
@@ -90,7 +105,8 @@ enum OidNames {
 
   /** 0 if there is none. */
   private long find(StatementScope scope, String text) {
-    if (text.length() > TEXT_LENGTH_MAX) throw SqlError.unsupported("a name of more than " + TEXT_LENGTH_MAX + " characters");
+    if (text.length() > TEXT_LENGTH_MAX)
+      throw SqlError.unsupported("a name of more than " + TEXT_LENGTH_MAX + " characters");
     return switch (this) {
       case CLASS -> RelationNames.oid(scope, parts(text));
       case TYPE -> TypeRows.oid(scope, text);
@@ -129,7 +145,9 @@ enum OidNames {
   private static List<String> parts(String text) {
     List<String> parts = new ArrayList<>();
     for (Matcher part = PART.matcher(text); part.find();) {
-      parts.add(ByteText.name(part.group(1) != null ? part.group(1).replace("\"\"", "\"") : CAPITALS.matcher(part.group(2)).replaceAll(letters -> letters.group().toLowerCase(Locale.ROOT))));
+      parts.add(ByteText.name(part.group(1) != null
+          ? part.group(1).replace("\"\"", "\"")
+          : CAPITALS.matcher(part.group(2)).replaceAll(letters -> letters.group().toLowerCase(Locale.ROOT))));
       if (part.group(3).isEmpty()) return parts;
     }
     throw SqlState.INVALID_NAME.error("invalid name syntax");

@@ -19,11 +19,14 @@ import java.util.stream.Stream;
 /** Finds schemas and the relations of pg_class, and names them as the search path requires. */
 final class RelationNames {
   static final SchemaDefinition PG_CATALOG = new SchemaDefinition(11, StatementScope.PG_CATALOG);
-  private static final List<SchemaDefinition> SYSTEM = List.of(PG_CATALOG, new SchemaDefinition(13_207, TableShape.INFORMATION_SCHEMA));
+  private static final List<SchemaDefinition> SYSTEM = List.of(PG_CATALOG,
+      new SchemaDefinition(13_207, TableShape.INFORMATION_SCHEMA));
 
   private RelationNames() {}
 
-  static List<SchemaDefinition> schemas(SqlCatalog catalog) { return Stream.concat(SYSTEM.stream(), catalog.all(SchemaDefinition.class).stream()).toList(); }
+  static List<SchemaDefinition> schemas(SqlCatalog catalog) {
+    return Stream.concat(SYSTEM.stream(), catalog.all(SchemaDefinition.class).stream()).toList();
+  }
 
   /** 0 if there is none. */
   static long schemaOid(SqlCatalog catalog, String name) {
@@ -40,7 +43,8 @@ final class RelationNames {
   /** The schemas of the search path that exist. */
   static List<String> path(StatementScope scope, boolean withImplicit) {
     List<String> path = new ArrayList<>();
-    for (String schema : scope.context().settings().searchPath()) if (schemaOid(scope.catalog(), schema) != 0 && !path.contains(schema)) path.add(schema);
+    for (String schema : scope.context().settings().searchPath())
+      if (schemaOid(scope.catalog(), schema) != 0 && !path.contains(schema)) path.add(schema);
     if (withImplicit && !path.contains(PG_CATALOG.name())) path.addFirst(PG_CATALOG.name());
     return path;
   }
@@ -56,7 +60,9 @@ final class RelationNames {
   static Relation withOid(SqlCatalog catalog, long oid) {
     if (oid < SqlCatalog.FIRST_OID) return TableShapes.withOid(oid);
     SqlCatalog.TableIndex found = catalog.index(oid);
-    return found == null || found.index().hidden() ? catalog.relation(oid) : new ListedIndex(found.table(), found.index());
+    return found == null || found.index().hidden()
+        ? catalog.relation(oid)
+        : new ListedIndex(found.table(), found.index());
   }
 
   /** As pg_class.relkind. */
@@ -70,12 +76,16 @@ final class RelationNames {
     };
   }
 
-  static boolean isTableOrView(Relation relation) { return !(relation instanceof ListedIndex || relation instanceof SequenceDefinition); }
+  static boolean isTableOrView(Relation relation) {
+    return !(relation instanceof ListedIndex || relation instanceof SequenceDefinition);
+  }
 
   /** 0 if there is none. */
   static long oid(StatementScope scope, List<String> name) {
-    if (name.size() > 3) throw SqlState.SYNTAX_ERROR.error("improper relation name (too many dotted names): " + String.join(".", name));
-    if (name.size() == 3 && !name.getFirst().equals(SessionSettings.DATABASE)) throw SqlError.unsupported("a reference to another database");
+    if (name.size() > 3)
+      throw SqlState.SYNTAX_ERROR.error("improper relation name (too many dotted names): " + String.join(".", name));
+    if (name.size() == 3 && !name.getFirst().equals(SessionSettings.DATABASE))
+      throw SqlError.unsupported("a reference to another database");
     for (String schema : name.size() > 1 ? List.of(name.get(name.size() - 2)) : path(scope, true)) {
       SystemTable system = SystemTables.named(schema, name.getLast());
       long oid = system != null ? system.oid() : scope.catalog().oidOf(schema, name.getLast());
@@ -88,12 +98,16 @@ final class RelationNames {
     for (String schema : path(scope, true)) {
       if (schema.equals(relation.schema())) return true;
       if (scope.catalog().oidOf(schema, relation.name()) != 0) return false;
-      if (schema.equals(TableShape.schemaOf(relation.name())) && (TableShapes.named(relation.name()) != null || TableShapes.lacks(relation.name()))) return false;
+      if (schema.equals(TableShape.schemaOf(relation.name()))
+          && (TableShapes.named(relation.name()) != null || TableShapes.lacks(relation.name())))
+        return false;
     }
     return false;
   }
 
-  static String qualified(Relation relation) { return quotedIfNeeded(relation.schema()) + "." + quotedIfNeeded(relation.name()); }
+  static String qualified(Relation relation) {
+    return quotedIfNeeded(relation.schema()) + "." + quotedIfNeeded(relation.name());
+  }
 
   /** With its schema only if that is needed; null if there is no such relation. */
   static String shown(StatementScope scope, long oid) {

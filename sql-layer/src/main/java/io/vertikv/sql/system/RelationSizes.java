@@ -33,16 +33,21 @@ final class RelationSizes {
 
   /** There are no statistics, but programs use these as lists of tables. */
   static Map<String, Consumer<SystemRows>> sources() {
-    Consumer<SystemRows> names = rows -> rows.catalog().all(TableDefinition.class).forEach(table -> rows.add("relid schemaname relname", table.oid(), table.schema(), table.name()));
+    Consumer<SystemRows> names = rows -> rows.catalog().all(TableDefinition.class)
+        .forEach(table -> rows.add("relid schemaname relname", table.oid(), table.schema(), table.name()));
     return Map.of("pg_statio_all_tables", names, "pg_statio_user_tables", names, "pg_stat_user_tables", names);
   }
 
   static void register(FunctionTable table) {
-    for (String name : List.of("pg_relation_size", "pg_table_size")) table.add(name + "(regclass) int8 volatile", call -> size(call, true, false));
+    for (String name : List.of("pg_relation_size", "pg_table_size"))
+      table.add(name + "(regclass) int8 volatile", call -> size(call, true, false));
     table.add("pg_indexes_size(regclass) int8 volatile", call -> size(call, false, true));
     table.add("pg_total_relation_size(regclass) int8 volatile", call -> size(call, true, true));
     for (String type : List.of("name", "oid"))
-      table.add("pg_database_size(" + type + ") int8 volatile", call -> SessionFacts.database(call.get(0)) == 0 ? null : (Object) sum(call.scope(), RelationNames.all(ObjectTexts.readable(call)).stream()));
+      table.add("pg_database_size(" + type + ") int8 volatile",
+          call -> SessionFacts.database(call.get(0)) == 0
+              ? null
+              : (Object) sum(call.scope(), RelationNames.all(ObjectTexts.readable(call)).stream()));
     table.add("pg_size_pretty(int8) text", call -> withUnit(BigDecimal.valueOf(call.integer(0))));
     table.add("pg_size_pretty(numeric) text", call -> withUnit(call.numeric(0)));
   }
@@ -50,10 +55,13 @@ final class RelationSizes {
   private static Object size(CallArguments call, boolean itself, boolean indexes) {
     Relation relation = ObjectTexts.relation(call, 0);
     if (relation == null) return null;
-    return (itself ? bytes(call.scope(), relation) : 0) + (indexes && relation instanceof TableDefinition table ? sum(call.scope(), ListedIndex.of(table)) : 0);
+    return (itself ? bytes(call.scope(), relation) : 0)
+        + (indexes && relation instanceof TableDefinition table ? sum(call.scope(), ListedIndex.of(table)) : 0);
   }
 
-  private static long sum(StatementScope scope, Stream<? extends Relation> relations) { return relations.mapToLong(each -> bytes(scope, each)).sum(); }
+  private static long sum(StatementScope scope, Stream<? extends Relation> relations) {
+    return relations.mapToLong(each -> bytes(scope, each)).sum();
+  }
 
   private static long bytes(StatementScope scope, Relation relation) {
     return PAGE_BYTES * switch (relation) {
@@ -78,7 +86,8 @@ final class RelationSizes {
       bytes[0] += KEY_BYTES;
       for (int i = 0; i < row.values().length; i++) {
         ColumnDefinition column = table.columns().get(i);
-        if (row.values()[i] != null) bytes[column.number()] += TextForm.write(column.type(), row.values()[i], scope.zone()).length();
+        if (row.values()[i] != null)
+          bytes[column.number()] += TextForm.write(column.type(), row.values()[i], scope.zone()).length();
       }
     }
     double factor = count < SAMPLE_ROWS ? 1 : (double) rows.count() / count;
@@ -88,7 +97,8 @@ final class RelationSizes {
   private static String withUnit(BigDecimal bytes) {
     BigDecimal shown = bytes;
     int unit = 0;
-    while (shown.abs().compareTo(UNIT_LIMIT) >= 0 && unit < UNITS.size() - 1) shown = bytes.divide(BigDecimal.valueOf(1L << (UNIT_BITS * ++unit)), 0, RoundingMode.HALF_UP);
+    while (shown.abs().compareTo(UNIT_LIMIT) >= 0 && unit < UNITS.size() - 1)
+      shown = bytes.divide(BigDecimal.valueOf(1L << (UNIT_BITS * ++unit)), 0, RoundingMode.HALF_UP);
     return shown.toPlainString() + " " + UNITS.get(unit);
   }
 }

@@ -23,7 +23,9 @@ final class RoleRows {
 
   private RoleRows() {}
 
-  static Map<String, Consumer<SystemRows>> sources() { return Map.of("pg_roles", RoleRows::roles, "pg_user", RoleRows::users); }
+  static Map<String, Consumer<SystemRows>> sources() {
+    return Map.of("pg_roles", RoleRows::roles, "pg_user", RoleRows::users);
+  }
 
   static long oid(String role) {
     if (FIXED.containsKey(role)) return FIXED.get(role);
@@ -44,7 +46,8 @@ final class RoleRows {
     return scope.shared(RoleRows.class, () -> {
       Set<String> all = new TreeSet<>(FIXED.keySet());
       for (SqlRole role : scope.context().roles().all()) all.add(role.name());
-      for (CatalogObject object : scope.catalog().all(CatalogObject.class)) all.add(owner(scope.catalog(), object.oid()));
+      for (CatalogObject object : scope.catalog().all(CatalogObject.class))
+        all.add(owner(scope.catalog(), object.oid()));
       Map<Long, String> names = new TreeMap<>();
       for (String name : all) names.put(oid(name), name);
       return names;
@@ -55,7 +58,8 @@ final class RoleRows {
     names(rows.scope()).forEach((oid, name) -> {
       SqlRole role = rows.scope().context().roles().named(name);
       rows.add("oid rolname rolcanlogin", oid, name, role != null);
-      if (role != null && role.isAdministrator()) rows.set("rolsuper rolcreaterole rolcreatedb rolreplication rolbypassrls", true, true, true, true, true);
+      if (role != null && role.isAdministrator())
+        rows.set("rolsuper rolcreaterole rolcreatedb rolreplication rolbypassrls", true, true, true, true, true);
     });
   }
 

@@ -22,21 +22,27 @@ import java.util.regex.Pattern;
 final class SessionFacts {
   private static final long UTF8 = 6;
   private static final Pattern DURATION = Pattern.compile("(\\d+) *(ms|s|min|h|d|)");
-  private static final Map<String, Long> UNIT_MILLIS = Map.of("", 1L, "ms", 1L, "s", 1_000L, "min", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
-  private static final Map<String, String> KEYWORD_KINDS = Map.of("U", "unreserved", "C", "unreserved (cannot be function or type name)",
+  private static final Map<String, Long> UNIT_MILLIS = Map.of("", 1L, "ms", 1L, "s", 1_000L, "min", 60_000L, "h",
+      3_600_000L, "d", 86_400_000L);
+  private static final Map<String, String> KEYWORD_KINDS = Map.of("U", "unreserved", "C",
+      "unreserved (cannot be function or type name)",
       "T", "reserved (can be function or type name)", "R", "reserved");
 
   private SessionFacts() {}
 
-  static Map<String, Consumer<SystemRows>> sources() { return Map.of("pg_settings", SessionFacts::settings, "pg_timezone_names", SessionFacts::zones); }
+  static Map<String, Consumer<SystemRows>> sources() {
+    return Map.of("pg_settings", SessionFacts::settings, "pg_timezone_names", SessionFacts::zones);
+  }
 
   static void register(FunctionTable table) {
-    table.addSet("pg_get_keywords() (word text, catcode char, barelabel bool, catdesc text, baredesc text) stable", _ -> keywords());
+    table.addSet("pg_get_keywords() (word text, catcode char, barelabel bool, catdesc text, baredesc text) stable",
+        _ -> keywords());
     table.add("pg_is_in_recovery() bool volatile", _ -> false);
     table.add("pg_my_temp_schema() oid stable", _ -> 0L);
     table.add("pg_is_other_temp_schema(oid) bool stable", _ -> false);
     table.add("pg_tablespace_location(oid) text stable", _ -> "");
-    for (String name : List.of("getdatabaseencoding", "pg_client_encoding")) table.add(name + "() name stable", _ -> "UTF8");
+    for (String name : List.of("getdatabaseencoding", "pg_client_encoding"))
+      table.add(name + "() name stable", _ -> "UTF8");
     table.add("pg_encoding_to_char(int4) name stable", call -> {
       if (call.integer(0) != UTF8) throw SqlError.unsupported("an encoding other than UTF8");
       return "UTF8";
@@ -47,7 +53,8 @@ final class SessionFacts {
   static long database(Object given) {
     Object[] row = TableShapes.named("pg_database").fixedRows().getFirst();
     if (given.equals(row[0]) || given.equals(row[1])) return (Long) row[0];
-    if (given instanceof String name) throw SqlState.INVALID_CATALOG_NAME.error("database \"" + name + "\" does not exist");
+    if (given instanceof String name)
+      throw SqlState.INVALID_CATALOG_NAME.error("database \"" + name + "\" does not exist");
     return 0;
   }
 
@@ -57,7 +64,8 @@ final class SessionFacts {
       List<String> words = TableShapes.words(entry);
       boolean bare = words.get(1).equals("t");
       for (String word : words.subList(2, words.size()))
-        rows.put(word, new Object[]{word, words.getFirst(), bare, KEYWORD_KINDS.get(words.getFirst()), bare ? "can be bare label" : "requires AS"});
+        rows.put(word, new Object[]{word, words.getFirst(), bare, KEYWORD_KINDS.get(words.getFirst()),
+            bare ? "can be bare label" : "requires AS"});
     }
     return rows.values().iterator();
   }
@@ -67,7 +75,8 @@ final class SessionFacts {
       String value = rows.scope().context().settings().get(name);
       rows.add("name setting", name, value);
       Matcher time = DURATION.matcher(value);
-      if (name.endsWith("_timeout") && time.matches()) rows.set("setting unit", Long.parseLong(time.group(1)) * UNIT_MILLIS.get(time.group(2)), "ms");
+      if (name.endsWith("_timeout") && time.matches())
+        rows.set("setting unit", Long.parseLong(time.group(1)) * UNIT_MILLIS.get(time.group(2)), "ms");
     }
   }
 
@@ -75,7 +84,9 @@ final class SessionFacts {
     Instant now = rows.scope().transactionStart();
     for (String name : new TreeSet<>(ZoneId.getAvailableZoneIds())) {
       ZoneRules rules = ZoneId.of(name).getRules();
-      rows.add("name utc_offset is_dst", name, new PgInterval(0, 0, TimeUnit.SECONDS.toMicros(rules.getOffset(now).getTotalSeconds())), rules.isDaylightSavings(now));
+      rows.add("name utc_offset is_dst", name,
+          new PgInterval(0, 0, TimeUnit.SECONDS.toMicros(rules.getOffset(now).getTotalSeconds())),
+          rules.isDaylightSavings(now));
     }
   }
 }

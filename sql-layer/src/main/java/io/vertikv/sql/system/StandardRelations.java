@@ -23,14 +23,17 @@ final class StandardRelations {
   private StandardRelations() {}
 
   static Map<String, Consumer<SystemRows>> sources() {
-    return Map.of("information_schema_catalog_name", rows -> rows.add("catalog_name", SessionSettings.DATABASE), "schemata", StandardRelations::schemas,
-        "tables", StandardRelations::tables, "columns", StandardRelations::columns, "views", StandardRelations::views, "sequences", StandardRelations::sequences,
+    return Map.of("information_schema_catalog_name", rows -> rows.add("catalog_name", SessionSettings.DATABASE),
+        "schemata", StandardRelations::schemas,
+        "tables", StandardRelations::tables, "columns", StandardRelations::columns, "views", StandardRelations::views,
+        "sequences", StandardRelations::sequences,
         "view_table_usage", rows -> viewUsage(rows, false), "view_column_usage", rows -> viewUsage(rows, true));
   }
 
   /** The tables and views that the user has a privilege on. */
   static List<Relation> shown(SystemRows rows) {
-    return RelationNames.all(rows.catalog()).stream().filter(each -> RelationNames.isTableOrView(each) && AccessLists.shows(rows.scope(), each.oid())).toList();
+    return RelationNames.all(rows.catalog()).stream()
+        .filter(each -> RelationNames.isTableOrView(each) && AccessLists.shows(rows.scope(), each.oid())).toList();
   }
 
   static <T extends Relation> List<T> shown(SystemRows rows, Class<T> kind) {
@@ -39,16 +42,20 @@ final class StandardRelations {
 
   private static void schemas(SystemRows rows) {
     for (SchemaDefinition schema : RelationNames.schemas(rows.catalog()))
-      if (AccessLists.shows(rows.scope(), schema.oid())) rows.add("schema_name schema_owner", schema.name(), RoleRows.owner(rows.catalog(), schema.oid()));
+      if (AccessLists.shows(rows.scope(), schema.oid()))
+        rows.add("schema_name schema_owner", schema.name(), RoleRows.owner(rows.catalog(), schema.oid()));
   }
 
   private static void tables(SystemRows rows) {
     for (Relation each : shown(rows))
-      rows.add("table_schema table_name table_type is_insertable_into", each.schema(), each.name(), RelationNames.kind(each).equals("v") ? "VIEW" : "BASE TABLE", each instanceof TableDefinition);
+      rows.add("table_schema table_name table_type is_insertable_into", each.schema(), each.name(),
+          RelationNames.kind(each).equals("v") ? "VIEW" : "BASE TABLE", each instanceof TableDefinition);
   }
 
   private static void views(SystemRows rows) {
-    for (ViewDefinition view : shown(rows, ViewDefinition.class)) rows.add("table_schema table_name view_definition", view.schema(), view.name(), ObjectTexts.view(rows.scope(), view, false));
+    for (ViewDefinition view : shown(rows, ViewDefinition.class))
+      rows.add("table_schema table_name view_definition", view.schema(), view.name(),
+          ObjectTexts.view(rows.scope(), view, false));
   }
 
   private static void viewUsage(SystemRows rows, boolean byColumn) {
@@ -59,7 +66,8 @@ final class StandardRelations {
         String names = "view_schema view_name table_schema table_name";
         if (!byColumn) rows.add(names, view.schema(), view.name(), used.schema(), used.name());
         for (ColumnDefinition column : used.columns())
-          if (byColumn && numbers.contains(column.number())) rows.add(names + " column_name", view.schema(), view.name(), used.schema(), used.name(), column.name());
+          if (byColumn && numbers.contains(column.number()))
+            rows.add(names + " column_name", view.schema(), view.name(), used.schema(), used.name(), column.name());
       });
     }
   }
@@ -77,15 +85,20 @@ final class StandardRelations {
     for (Relation relation : shown(rows)) {
       for (ColumnDefinition column : relation.columns()) {
         ColumnType type = column.type();
-        rows.add("table_schema table_name column_name ordinal_position dtd_identifier", relation.schema(), relation.name(), column.name(), column.number(), column.number());
-        rows.set("is_nullable is_updatable is_generated", !column.notNull(), relation instanceof TableDefinition, column.isGenerated() ? "ALWAYS" : "NEVER");
+        rows.add("table_schema table_name column_name ordinal_position dtd_identifier", relation.schema(),
+            relation.name(), column.name(), column.number(), column.number());
+        rows.set("is_nullable is_updatable is_generated", !column.notNull(), relation instanceof TableDefinition,
+            column.isGenerated() ? "ALWAYS" : "NEVER");
         rows.set("udt_name", (type.array() ? "_" : "") + type.element().catalogName());
         type(rows, type);
         if (column.expression() != null)
-          rows.set(column.isGenerated() ? "generation_expression" : "column_default", ObjectTexts.expression(rows.scope(), relation, column.expression(), type, false));
+          rows.set(column.isGenerated() ? "generation_expression" : "column_default",
+              ObjectTexts.expression(rows.scope(), relation, column.expression(), type, false));
         if (!column.isIdentity()) continue;
-        rows.set("is_identity identity_generation", true, column.generation() == ColumnDefinition.Generation.IDENTITY_ALWAYS ? "ALWAYS" : "BY DEFAULT");
-        rows.set("identity_start identity_increment identity_minimum identity_maximum identity_cycle", RelationRows.options(rows.catalog().sequence(column.sequence())));
+        rows.set("is_identity identity_generation", true,
+            column.generation() == ColumnDefinition.Generation.IDENTITY_ALWAYS ? "ALWAYS" : "BY DEFAULT");
+        rows.set("identity_start identity_increment identity_minimum identity_maximum identity_cycle",
+            RelationRows.options(rows.catalog().sequence(column.sequence())));
       }
     }
   }
@@ -96,13 +109,15 @@ final class StandardRelations {
     boolean plain = type.modifier() < 0;
     int size = type.modifier() - ColumnType.MODIFIER_OFFSET;
     switch (type.element()) {
-      case TEXT, VARCHAR, BPCHAR -> rows.set("character_maximum_length character_octet_length", plain ? null : size, plain ? TEXT_BYTES : size * CHARACTER_BYTES_MAX);
+      case TEXT, VARCHAR, BPCHAR -> rows.set("character_maximum_length character_octet_length", plain ? null : size,
+          plain ? TEXT_BYTES : size * CHARACTER_BYTES_MAX);
       case INT2, INT4, INT8 -> rows.set(NUMBER_SIZE, type.length() * Byte.SIZE, 2, 0);
       case FLOAT4 -> rows.set(NUMBER_SIZE, Float.PRECISION, 2, null);
       case FLOAT8 -> rows.set(NUMBER_SIZE, Double.PRECISION, 2, null);
       case NUMERIC -> rows.set(NUMBER_SIZE, plain ? null : size >> Short.SIZE, 10, plain ? null : size & 0xFFFF);
       case DATE -> rows.set("datetime_precision", 0);
-      case TIME, TIMESTAMP, TIMESTAMPTZ, INTERVAL -> rows.set("datetime_precision", (short) type.modifier() < 0 ? SECOND_DIGITS : type.modifier() & 0xFFFF);
+      case TIME, TIMESTAMP, TIMESTAMPTZ, INTERVAL ->
+        rows.set("datetime_precision", (short) type.modifier() < 0 ? SECOND_DIGITS : type.modifier() & 0xFFFF);
       default -> {}
     }
   }

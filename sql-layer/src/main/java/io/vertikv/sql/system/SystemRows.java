@@ -40,9 +40,11 @@ final class SystemRows {
 
   /** In the last row. */
   void set(String columns, Object... values) {
-    int[] at = positions.computeIfAbsent(columns, _ -> Stream.of(columns.split(" ", -1)).mapToInt(shape::positionOf).toArray());
+    int[] at = positions.computeIfAbsent(columns,
+        _ -> Stream.of(columns.split(" ", -1)).mapToInt(shape::positionOf).toArray());
     if (at.length != values.length) throw new IllegalArgumentException(columns);
-    for (int i = 0; i < at.length; i++) rows.getLast()[at[i]] = converted(values[i], shape.columns().get(at[i]).type().element());
+    for (int i = 0; i < at.length; i++)
+      rows.getLast()[at[i]] = converted(values[i], shape.columns().get(at[i]).type().element());
   }
 
   /** information_schema has truth values and large numbers as text. */

@@ -35,9 +35,12 @@ public final class SystemTables {
 
   private static Map<String, SystemTable> tables() {
     Map<String, Consumer<SystemRows>> sources = new HashMap<>();
-    List.of(RelationRows.sources(), ConstraintRows.sources(), DependencyRows.sources(), TypeRows.sources(), FunctionRows.sources(), RoleRows.sources(), ExtensionRows.sources(), RelationSizes.sources(),
-        ObjectComments.sources(), AccessLists.sources(), SessionFacts.sources(), StandardRelations.sources(), StandardConstraints.sources()).forEach(sources::putAll);
-    return TableShapes.all().stream().collect(Collectors.toUnmodifiableMap(TableShape::name, shape -> table(shape, sources.get(shape.name()))));
+    List.of(RelationRows.sources(), ConstraintRows.sources(), DependencyRows.sources(), TypeRows.sources(),
+        FunctionRows.sources(), RoleRows.sources(), ExtensionRows.sources(), RelationSizes.sources(),
+        ObjectComments.sources(), AccessLists.sources(), SessionFacts.sources(), StandardRelations.sources(),
+        StandardConstraints.sources()).forEach(sources::putAll);
+    return TableShapes.all().stream()
+        .collect(Collectors.toUnmodifiableMap(TableShape::name, shape -> table(shape, sources.get(shape.name()))));
   }
 
   /** @param source null if the table has only its fixed rows */

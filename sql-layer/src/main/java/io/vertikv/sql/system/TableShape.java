@@ -11,11 +11,14 @@ import java.util.List;
  * @param kind as pg_class.relkind, or {@link #UNLISTED}
  * @param fixedRows those that every database has
  */
-record TableShape(long oid, String name, String kind, List<ColumnDefinition> columns, List<Object> defaults, List<Object[]> fixedRows) implements Relation {
+record TableShape(long oid, String name, String kind, List<ColumnDefinition> columns, List<Object> defaults,
+    List<Object[]> fixedRows) implements Relation {
   static final String INFORMATION_SCHEMA = "information_schema";
   static final String UNLISTED = "-";
 
-  static String schemaOf(String table) { return table.startsWith("pg_") ? StatementScope.PG_CATALOG : INFORMATION_SCHEMA; }
+  static String schemaOf(String table) {
+    return table.startsWith("pg_") ? StatementScope.PG_CATALOG : INFORMATION_SCHEMA;
+  }
 
   @Override
   public String schema() { return schemaOf(name); }

@@ -26,7 +26,8 @@ final class TableShapes {
   private static final String REFUSED = "refused ";
   private static final List<String> ENTRIES = entries("system-tables.txt");
   private static final Map<String, TableShape> BY_NAME = read();
-  private static final Map<Long, TableShape> BY_OID = all().stream().collect(Collectors.toUnmodifiableMap(TableShape::oid, shape -> shape));
+  private static final Map<Long, TableShape> BY_OID = all().stream()
+      .collect(Collectors.toUnmodifiableMap(TableShape::oid, shape -> shape));
   private static final Set<String> MISSING = Set.copyOf(words(ENTRIES.getLast().substring(REFUSED.length())));
 
   private TableShapes() {}
@@ -43,12 +44,14 @@ final class TableShapes {
 
   private static Map<String, TableShape> read() {
     Map<String, TableShape> shapes = new LinkedHashMap<>();
-    ENTRIES.stream().filter(entry -> !entry.startsWith(REFUSED)).map(entry -> shape(words(entry))).forEach(shape -> shapes.put(shape.name(), shape));
+    ENTRIES.stream().filter(entry -> !entry.startsWith(REFUSED)).map(entry -> shape(words(entry)))
+        .forEach(shape -> shapes.put(shape.name(), shape));
     for (String entry : entries("system-rows.txt")) {
       List<String> lines = entry.lines().toList();
       List<String> head = words(lines.getFirst());
       TableShape shape = shapes.get(head.getFirst());
-      for (String line : lines.subList(1, lines.size())) shape.fixedRows().add(row(shape, head.subList(1, head.size()), line.strip().split("\\|", -1)));
+      for (String line : lines.subList(1, lines.size()))
+        shape.fixedRows().add(row(shape, head.subList(1, head.size()), line.strip().split("\\|", -1)));
     }
     return Collections.unmodifiableMap(shapes);
   }
@@ -59,13 +62,19 @@ final class TableShapes {
     for (String word : words.subList(3, words.size())) {
       String[] sides = word.split("=", -1);
       String[] parts = sides[0].split(":", -1);
-      ColumnType type = parts.length == 1 ? PgType.NAME.single() : new ColumnType(PgType.valueOf(parts[1].replace("[]", "").toUpperCase(Locale.ROOT)), parts[1].endsWith("[]"));
+      ColumnType type = parts.length == 1
+          ? PgType.NAME.single()
+          : new ColumnType(PgType.valueOf(parts[1].replace("[]", "").toUpperCase(Locale.ROOT)),
+              parts[1].endsWith("[]"));
       boolean notNull = words.get(2).equals("r") && type.length() > 0;
-      String zero = type.is(PgType.BOOL) ? "f" : !notNull ? null : type.is(PgType.REGPROC) ? "0:-" : type.element().category() == 'N' ? "0" : "";
+      String zero = type.is(PgType.BOOL)
+          ? "f"
+          : !notNull ? null : type.is(PgType.REGPROC) ? "0:-" : type.element().category() == 'N' ? "0" : "";
       columns.add(ColumnDefinition.of(columns.size() + 1, parts[0], type).withNotNull(notNull));
       defaults.add(value(type, sides.length > 1 ? sides[1] : zero));
     }
-    return new TableShape(Long.parseLong(words.get(1)), words.getFirst(), words.get(2), List.copyOf(columns), defaults, new ArrayList<>());
+    return new TableShape(Long.parseLong(words.get(1)), words.getFirst(), words.get(2), List.copyOf(columns), defaults,
+        new ArrayList<>());
   }
 
   private static Object[] row(TableShape shape, List<String> columns, String[] cells) {
@@ -88,7 +97,8 @@ final class TableShapes {
 
   static List<String> entries(String resource) {
     try (InputStream in = TableShapes.class.getResourceAsStream(resource)) {
-      return Stream.of(new String(in.readAllBytes(), StandardCharsets.UTF_8).strip().split("\n(?! )", -1)).filter(entry -> !entry.startsWith("#")).toList();
+      return Stream.of(new String(in.readAllBytes(), StandardCharsets.UTF_8).strip().split("\n(?! )", -1))
+          .filter(entry -> !entry.startsWith("#")).toList();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }

@@ -37,7 +37,8 @@ final class TypeRows {
 
   private static Map<Long, Object[]> builtIn() {
     Map<Long, Object[]> rows = new HashMap<>();
-    for (Object[] row : SHAPE.fixedRows()) for (String column : List.of("oid", "typarray")) rows.put((Long) SHAPE.value(row, column), row);
+    for (Object[] row : SHAPE.fixedRows())
+      for (String column : List.of("oid", "typarray")) rows.put((Long) SHAPE.value(row, column), row);
     rows.remove(0L);
     return Map.copyOf(rows);
   }
@@ -49,30 +50,40 @@ final class TypeRows {
     Object alignment = SHAPE.value(row, "typalign");
     Object collation = SHAPE.value(row, "typcollation");
     if (!row[0].equals(oid)) return new Storage(-1L, false, alignment.equals("d") ? "d" : "i", "x", collation);
-    return new Storage(SHAPE.value(row, "typlen"), SHAPE.value(row, "typbyval"), alignment, SHAPE.value(row, "typstorage"), collation);
+    return new Storage(SHAPE.value(row, "typlen"), SHAPE.value(row, "typbyval"), alignment,
+        SHAPE.value(row, "typstorage"), collation);
   }
 
   /** 0 if it has none. */
-  static long rowType(Relation relation) { return relation instanceof TableDefinition || relation instanceof ViewDefinition ? DerivedOid.ROW_TYPE.of(relation.oid()) : 0; }
+  static long rowType(Relation relation) {
+    return relation instanceof TableDefinition || relation instanceof ViewDefinition
+        ? DerivedOid.ROW_TYPE.of(relation.oid())
+        : 0;
+  }
 
   /** Of a row type or its array; else 0. */
-  static long relationOf(long type) { return Math.max(DerivedOid.ROW_TYPE.source(type), DerivedOid.ARRAY_TYPE.source(type)); }
+  static long relationOf(long type) {
+    return Math.max(DerivedOid.ROW_TYPE.source(type), DerivedOid.ARRAY_TYPE.source(type));
+  }
 
   private static void types(SystemRows rows) {
     for (Object[] element : SHAPE.fixedRows()) {
       long oid = (Long) SHAPE.value(element, "typarray");
       if (oid == 0) continue;
       array(rows, oid, element[0], element[1]);
-      rows.set("typalign typcollation typmodin typmodout", storage(oid).alignment, storage(oid).collation, SHAPE.value(element, "typmodin"), SHAPE.value(element, "typmodout"));
+      rows.set("typalign typcollation typmodin typmodout", storage(oid).alignment, storage(oid).collation,
+          SHAPE.value(element, "typmodin"), SHAPE.value(element, "typmodout"));
       if (oid == PgType.RECORD.arrayOid()) rows.set("typtype typcategory", "p", "P");
     }
-    Object[] ofRecords = Stream.of(FUNCTIONS.split(" ", -1)).map(column -> SHAPE.value(BUILT_IN.get((long) PgType.RECORD.oid()), column)).toArray();
+    Object[] ofRecords = Stream.of(FUNCTIONS.split(" ", -1))
+        .map(column -> SHAPE.value(BUILT_IN.get((long) PgType.RECORD.oid()), column)).toArray();
     for (Relation relation : rows.catalog().all(Relation.class)) {
       if (rowType(relation) == 0) continue;
       long schema = RelationNames.schemaOid(rows.catalog(), relation.schema());
       long owner = RoleRows.ownerOid(rows.catalog(), relation.oid());
       long array = DerivedOid.ARRAY_TYPE.of(relation.oid());
-      rows.add("oid typname typnamespace typowner typtype typcategory typrelid typarray", rowType(relation), relation.name(), schema, owner, "c", "C", relation.oid(), array);
+      rows.add("oid typname typnamespace typowner typtype typcategory typrelid typarray", rowType(relation),
+          relation.name(), schema, owner, "c", "C", relation.oid(), array);
       rows.set(FUNCTIONS, ofRecords);
       array(rows, array, rowType(relation), relation.name());
       rows.set("typnamespace typowner", schema, owner);
@@ -81,8 +92,10 @@ final class TypeRows {
 
   private static void array(SystemRows rows, long oid, Object element, Object elementName) {
     rows.add("oid typname typcategory typelem", oid, ByteText.name("_" + elementName), "A", element);
-    rows.set(FUNCTIONS + " typanalyze typsubscript", new NamedOid(750, "array_in"), new NamedOid(751, "array_out"), new NamedOid(2400, "array_recv"),
-        new NamedOid(2401, "array_send"), new NamedOid(3816, "array_typanalyze"), new NamedOid(6179, "array_subscript_handler"));
+    rows.set(FUNCTIONS + " typanalyze typsubscript", new NamedOid(750, "array_in"), new NamedOid(751, "array_out"),
+        new NamedOid(2400, "array_recv"),
+        new NamedOid(2401, "array_send"), new NamedOid(3816, "array_typanalyze"),
+        new NamedOid(6179, "array_subscript_handler"));
   }
 
   /** As {@code format_type}; null if there is no such type. @param modifier may be null */
@@ -97,7 +110,9 @@ final class TypeRows {
     for (PgType each : PgType.values()) {
       if (each.oid() != (Long) row[0]) continue;
       ColumnType type = new ColumnType(each, array);
-      return modifier == null || ((NamedOid) SHAPE.value(row, "typmodout")).oid() == 0 ? type.sqlName() : type.withModifier(modifier.intValue()).declaration();
+      return modifier == null || ((NamedOid) SHAPE.value(row, "typmodout")).oid() == 0
+          ? type.sqlName()
+          : type.withModifier(modifier.intValue()).declaration();
     }
     return row[1] + (array ? "[]" : "");
   }
@@ -114,7 +129,9 @@ final class TypeRows {
       if (failure.state() != SqlState.UNDEFINED_OBJECT) throw failure;
       Relation relation = scope.relation(tokens.stream().filter(SqlToken::isName).map(SqlToken::text).toList());
       if (rowType(relation) == 0) return 0;
-      return tokens.getLast().kind() == SqlToken.Kind.BRACKETS ? DerivedOid.ARRAY_TYPE.of(relation.oid()) : rowType(relation);
+      return tokens.getLast().kind() == SqlToken.Kind.BRACKETS
+          ? DerivedOid.ARRAY_TYPE.of(relation.oid())
+          : rowType(relation);
     }
   }
 }

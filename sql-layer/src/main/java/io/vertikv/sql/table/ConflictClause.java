@@ -30,7 +30,8 @@ final class ConflictClause {
   /** By their keys in the arbiters. */
   private final Map<Buffer, KeyHolder> holders = new HashMap<>();
 
-  ConflictClause(StatementScope scope, TableChanges changes, TableDefinition table, List<IndexDefinition> arbiters, BinaryOperator<Object[]> update) {
+  ConflictClause(StatementScope scope, TableChanges changes, TableDefinition table, List<IndexDefinition> arbiters,
+      BinaryOperator<Object[]> update) {
     this.scope = scope;
     this.changes = changes;
     this.table = table;
@@ -48,7 +49,8 @@ final class ConflictClause {
       KeyHolder present = keys(proposed.get(i)).map(holders::get).filter(Objects::nonNull).findFirst().orElse(null);
       Object[] values = present == null ? rows.get(i) : updated(present, rows.get(i));
       if (values == null) continue;
-      RowChange change = present == null ? new RowChange(null, proposed.get(i))
+      RowChange change = present == null
+          ? new RowChange(null, proposed.get(i))
           : new RowChange(present.fields, changes.fields(table, values, present.fields));
       changes.add(table, change);
       note(change);
@@ -68,16 +70,20 @@ final class ConflictClause {
 
   private Object[] updated(KeyHolder present, Object[] refused) {
     if (update == null) return null;
-    if (present.own) throw SqlState.CARDINALITY_VIOLATION.error("ON CONFLICT DO UPDATE command cannot affect row a second time");
+    if (present.own)
+      throw SqlState.CARDINALITY_VIOLATION.error("ON CONFLICT DO UPDATE command cannot affect row a second time");
     return update.apply(StoredRow.of(table, present.fields).values(), refused);
   }
 
   private void note(RowChange change) {
-    if (change.before() != null) keys(change.before()).forEach(key -> holders.computeIfPresent(key, (_, holder) -> holder.own ? holder : null));
-    if (change.after() != null) keys(change.after()).forEach(key -> holders.put(key, new KeyHolder(change.after(), true)));
+    if (change.before() != null)
+      keys(change.before()).forEach(key -> holders.computeIfPresent(key, (_, holder) -> holder.own ? holder : null));
+    if (change.after() != null)
+      keys(change.after()).forEach(key -> holders.put(key, new KeyHolder(change.after(), true)));
   }
 
   private Stream<Buffer> keys(Object[] row) {
-    return arbiters.stream().filter(index -> index.identifies(index.valuesOf(row))).map(index -> index.prefix(index.valuesOf(row)));
+    return arbiters.stream().filter(index -> index.identifies(index.valuesOf(row)))
+        .map(index -> index.prefix(index.valuesOf(row)));
   }
 }

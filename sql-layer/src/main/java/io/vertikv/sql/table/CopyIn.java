@@ -32,7 +32,8 @@ public final class CopyIn {
     this.scope = scope;
     this.table = table;
     rules = new RowRules(scope, table, false);
-    positions = columns.isEmpty() ? table.visiblePositions().filter(position -> !isGenerated(position)).boxed().toList()
+    positions = columns.isEmpty()
+        ? table.visiblePositions().filter(position -> !isGenerated(position)).boxed().toList()
         : positionsOf(columns);
   }
 
@@ -48,15 +49,19 @@ public final class CopyIn {
     Relation relation = scope.existingRelation(name);
     if (relation instanceof SystemTable) throw SqlError.unsupported("changing a table of the system");
     if (!(relation instanceof TableDefinition table))
-      throw SqlState.WRONG_OBJECT_TYPE.error("cannot copy to " + (relation instanceof ViewDefinition ? "view" : "sequence") + " \"" + relation.name() + "\"");
+      throw SqlState.WRONG_OBJECT_TYPE.error("cannot copy to "
+          + (relation instanceof ViewDefinition ? "view" : "sequence") + " \"" + relation.name() + "\"");
     CopyIn copy = new CopyIn(scope, table, columns);
     scope.require(Privilege.INSERT, table, null);
-    boolean inBulk = isNew.test(table.layout()) && !scope.transaction().hasUsed(table.layout()) && table.foreignKeys().isEmpty();
+    boolean inBulk = isNew.test(table.layout()) && !scope.transaction().hasUsed(table.layout())
+        && table.foreignKeys().isEmpty();
     scope.transaction().forbidRestart(table.layout());
     CopyReader lines = new CopyReader(format, begin.apply(copy.positions.size()));
     try {
       Supplier<Object[]> rows = () -> copy.row(lines.next());
-      return inBulk ? TableLoad.fill(scope, table, rows, copy.rules, new Violations(scope, table)::duplicate) : copy.insert(rows);
+      return inBulk
+          ? TableLoad.fill(scope, table, rows, copy.rules, new Violations(scope, table)::duplicate)
+          : copy.insert(rows);
     } catch (SqlError failure) {
       // Keys are checked some lines later.
       boolean late = failure.state() == SqlState.UNIQUE_VIOLATION || failure.state() == SqlState.FOREIGN_KEY_VIOLATION;
@@ -64,14 +69,17 @@ public final class CopyIn {
     }
   }
 
-  private boolean isGenerated(int position) { return table.columns().get(position).generation() == ColumnDefinition.Generation.STORED; }
+  private boolean isGenerated(int position) {
+    return table.columns().get(position).generation() == ColumnDefinition.Generation.STORED;
+  }
 
   private List<Integer> positionsOf(List<String> columns) {
     List<Integer> found = new ArrayList<>();
     for (String name : columns) {
       int position = table.positionOf(name);
       String column = "column \"" + name + "\"";
-      if (position < 0) throw SqlState.UNDEFINED_COLUMN.error(column + " of relation \"" + table.name() + "\" does not exist");
+      if (position < 0)
+        throw SqlState.UNDEFINED_COLUMN.error(column + " of relation \"" + table.name() + "\" does not exist");
       if (isGenerated(position)) throw SqlState.INVALID_COLUMN_REFERENCE.error(column + " is a generated column");
       if (found.contains(position)) throw SqlState.DUPLICATE_COLUMN.error(column + " specified more than once");
       found.add(position);
@@ -97,16 +105,21 @@ public final class CopyIn {
     Object[] values = new Object[table.columns().size()];
     for (int i = 0; i < positions.size(); i++) {
       ColumnDefinition column = table.columns().get(positions.get(i));
-      if (i == texts.size()) throw SqlState.BAD_COPY_FILE_FORMAT.error("missing data for column \"" + column.name() + "\""
-          + (i == 1 && Objects.toString(texts.getFirst(), "").isEmpty() ? "\nThe line is empty." : ""));
-      if (texts.get(i) != null) values[positions.get(i)] = fitted(column.type(), TextForm.read(column.type(), texts.get(i), scope.zone()));
+      if (i == texts.size())
+        throw SqlState.BAD_COPY_FILE_FORMAT.error("missing data for column \"" + column.name() + "\""
+            + (i == 1 && Objects.toString(texts.getFirst(), "").isEmpty() ? "\nThe line is empty." : ""));
+      if (texts.get(i) != null)
+        values[positions.get(i)] = fitted(column.type(), TextForm.read(column.type(), texts.get(i), scope.zone()));
     }
-    if (positions.size() < values.length) for (int i = 0; i < values.length; i++) if (!positions.contains(i)) values[i] = rules.defaultValue(i);
+    if (positions.size() < values.length)
+      for (int i = 0; i < values.length; i++) if (!positions.contains(i)) values[i] = rules.defaultValue(i);
     return values;
   }
 
   private static Object fitted(ColumnType type, Object value) {
     if (value == null || type.modifier() < 0) return value;
-    return value instanceof List<?> items ? items.stream().map(item -> fitted(type.item(), item)).toList() : TypeModifiers.fit(type, value, false);
+    return value instanceof List<?> items
+        ? items.stream().map(item -> fitted(type.item(), item)).toList()
+        : TypeModifiers.fit(type, value, false);
   }
 }

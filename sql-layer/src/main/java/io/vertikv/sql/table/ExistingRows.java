@@ -25,7 +25,9 @@ public final class ExistingRows {
 
   private ExistingRows() {}
 
-  public static boolean isEmpty(StatementScope scope, TableDefinition table) { return TableRows.of(scope, table).reader().all(1).get() == null; }
+  public static boolean isEmpty(StatementScope scope, TableDefinition table) {
+    return TableRows.of(scope, table).reader().all(1).get() == null;
+  }
 
   public static void requireNotNull(StatementScope scope, TableDefinition table, int position) {
     int field = table.layout().fields().get(position);
@@ -37,7 +39,8 @@ public final class ExistingRows {
   public static void require(StatementScope scope, TableDefinition table, TableConstraint constraint) {
     switch (constraint) {
       case TableConstraint.Check check -> {
-        Function<Object[], Object> test = scope.engine().formula(scope, table, check.expression(), PgType.BOOL.single());
+        Function<Object[], Object> test = scope.engine().formula(scope, table, check.expression(),
+            PgType.BOOL.single());
         inBatches(scope, table, rows -> {
           if (rows.stream().anyMatch(row -> Boolean.FALSE.equals(test.apply(StoredRow.of(table, row).values()))))
             throw new Violations(scope, table).check(check.name(), null);
@@ -46,7 +49,9 @@ public final class ExistingRows {
       case TableConstraint.ForeignKey key -> {
         KeyLink link = new KeyLink(scope, table, key);
         inBatches(scope, table, rows -> {
-          List<List<Object>> missing = link.withoutParent(rows.stream().map(link.child::keyOf).filter(KeyLink::refers).distinct().map(link::asParent).toList(), false);
+          List<List<Object>> missing = link.withoutParent(
+              rows.stream().map(link.child::keyOf).filter(KeyLink::refers).distinct().map(link::asParent).toList(),
+              false);
           if (!missing.isEmpty()) throw link.violation(missing.getFirst(), false);
         });
       }
@@ -56,14 +61,16 @@ public final class ExistingRows {
 
   /** Gives the rows their entries in a new index, in this transaction. */
   public static void fill(StatementScope scope, TableDefinition table, IndexDefinition index) {
-    try (BulkLoad load = new BulkLoad(scope.transaction(), table.layout(), List.of(index.layout()), duplicate(scope, table, index.name()))) {
+    try (BulkLoad load = new BulkLoad(scope.transaction(), table.layout(), List.of(index.layout()),
+        duplicate(scope, table, index.name()))) {
       inBatches(scope, table, rows -> rows.forEach(load::add));
       load.finish();
     }
   }
 
   /** Makes the error for a row that a new unique index refuses. */
-  public static BiFunction<IndexLayout, Object[], RuntimeException> duplicate(StatementScope scope, TableDefinition table, String indexName) {
+  public static BiFunction<IndexLayout, Object[], RuntimeException> duplicate(StatementScope scope,
+      TableDefinition table, String indexName) {
     return (index, row) -> new Violations(scope, table).duplicateInNewIndex(indexName, index, row);
   }
 
@@ -72,7 +79,8 @@ public final class ExistingRows {
     for (DeferredChecks.KeysToCheck check : scope.transaction().deferred().all()) {
       KeyLink link = ForeignKeys.link(scope, check);
       if (link != null && (check.removed() ? link.parent : link.child).table().oid() == table.oid())
-        throw SqlState.OBJECT_IN_USE.error("cannot " + verb + " \"" + table.name() + "\" because it has pending trigger events");
+        throw SqlState.OBJECT_IN_USE
+            .error("cannot " + verb + " \"" + table.name() + "\" because it has pending trigger events");
     }
   }
 

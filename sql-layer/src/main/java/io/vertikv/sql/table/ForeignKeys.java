@@ -73,14 +73,16 @@ public final class ForeignKeys {
     List<List<Object>> keys = new ArrayList<>();
     for (RowChange change : changes) {
       List<Object> key = link.child.keyOf(change.after());
-      if (KeyLink.refers(key) && SqlValues.compare(key, link.child.keyOf(change.before())) != 0 && seen.add(key)) keys.add(link.asParent(key));
+      if (KeyLink.refers(key) && SqlValues.compare(key, link.child.keyOf(change.before())) != 0 && seen.add(key))
+        keys.add(link.asParent(key));
     }
     scope.hold(SqlValues.bytes(keys));
     if (!keys.isEmpty()) expect(link, keys, false);
   }
 
   private void expect(KeyLink link, List<List<Object>> keys, boolean removed) {
-    checks.add(new DeferredChecks.KeysToCheck(link.child.table().oid(), link.constraint.oid(), keys, removed, SqlValues.bytes(keys)));
+    checks.add(new DeferredChecks.KeysToCheck(link.child.table().oid(), link.constraint.oid(), keys, removed,
+        SqlValues.bytes(keys)));
   }
 
   /** False if none was due. */
@@ -88,7 +90,8 @@ public final class ForeignKeys {
     DueAction due = actions.poll();
     if (due == null) return false;
     KeyLink link = due.link;
-    Supplier<Object[]> children = link.children(due.newKeys.keySet(), due.action == TableConstraint.Action.RESTRICT ? RowLock.Strength.KEY_SHARE : RowLock.Strength.NO_KEY_UPDATE);
+    Supplier<Object[]> children = link.children(due.newKeys.keySet(),
+        due.action == TableConstraint.Action.RESTRICT ? RowLock.Strength.KEY_SHARE : RowLock.Strength.NO_KEY_UPDATE);
     for (Object[] fields; (fields = children.get()) != null;) {
       List<Object> old = link.asParent(link.child.keyOf(fields));
       if (due.action == TableConstraint.Action.RESTRICT) throw link.violation(old, true);
@@ -120,8 +123,11 @@ public final class ForeignKeys {
     for (DeferredChecks.KeysToCheck check : checks) {
       KeyLink link = link(scope, check);
       if (!isDeferred(link.constraint, transaction.deferred())) check(link, check.keys(), check.removed());
-      else if (transaction.deferred().bytes() + check.bytes() <= scope.context().memoryBytes()) transaction.defer(transaction.deferred().with(check));
-      else throw SqlState.OUT_OF_MEMORY.error("out of memory: the deferred checks of foreign keys need more than sql.memory");
+      else if (transaction.deferred().bytes() + check.bytes() <= scope.context().memoryBytes())
+        transaction.defer(transaction.deferred().with(check));
+      else
+        throw SqlState.OUT_OF_MEMORY
+            .error("out of memory: the deferred checks of foreign keys need more than sql.memory");
     }
     checks.clear();
   }
@@ -132,19 +138,23 @@ public final class ForeignKeys {
   }
 
   private static boolean isDeferred(TableConstraint.ForeignKey key, DeferredChecks state) {
-    return key.timing() != TableConstraint.Timing.NOT_DEFERRABLE && state.defers(key.oid(), key.timing() == TableConstraint.Timing.INITIALLY_DEFERRED);
+    return key.timing() != TableConstraint.Timing.NOT_DEFERRABLE
+        && state.defers(key.oid(), key.timing() == TableConstraint.Timing.INITIALLY_DEFERRED);
   }
 
   /** Null if the constraint has been dropped. */
   static KeyLink link(StatementScope scope, DeferredChecks.KeysToCheck check) {
     TableDefinition table = scope.catalog().table(check.table());
     if (table == null) return null;
-    for (TableConstraint.ForeignKey key : table.foreignKeys()) if (key.oid() == check.constraint()) return new KeyLink(scope, table, key);
+    for (TableConstraint.ForeignKey key : table.foreignKeys())
+      if (key.oid() == check.constraint()) return new KeyLink(scope, table, key);
     return null;
   }
 
   /** Before the commit. */
-  public static void checkDeferred(StatementScope scope) { setConstraints(scope, List.of(), false); }
+  public static void checkDeferred(StatementScope scope) {
+    setConstraints(scope, List.of(), false);
+  }
 
   /** SET CONSTRAINTS. @param names each with or without its schema; none: all */
   public static void setConstraints(StatementScope scope, List<List<String>> names, boolean deferred) {
@@ -153,20 +163,29 @@ public final class ForeignKeys {
     List<DeferredChecks.KeysToCheck> left = new ArrayList<>();
     // The checks of many statements share their requests.
     for (List<DeferredChecks.KeysToCheck> alike : state.all().stream()
-        .collect(Collectors.groupingBy(check -> Map.entry(check.constraint(), check.removed()), LinkedHashMap::new, Collectors.toList())).values()) {
+        .collect(Collectors.groupingBy(check -> Map.entry(check.constraint(), check.removed()), LinkedHashMap::new,
+            Collectors.toList()))
+        .values()) {
       KeyLink link = link(scope, alike.getFirst());
       if (link == null) continue;
       if (isDeferred(link.constraint, state)) left.addAll(alike);
-      else check(link, alike.stream().flatMap(check -> check.keys().stream()).distinct().toList(), alike.getFirst().removed());
+      else
+        check(link, alike.stream().flatMap(check -> check.keys().stream()).distinct().toList(),
+            alike.getFirst().removed());
     }
     scope.transaction().defer(state.withOnly(left));
   }
 
   private static List<Long> named(StatementScope scope, List<String> name, boolean deferred) {
-    for (String schema : name.size() > 1 ? List.of(name.get(name.size() - 2)) : scope.context().settings().searchPath()) {
-      List<TableConstraint> found = scope.catalog().all(TableDefinition.class).stream().filter(table -> table.schema().equals(schema))
+    for (String schema : name.size() > 1
+        ? List.of(name.get(name.size() - 2))
+        : scope.context().settings().searchPath()) {
+      List<TableConstraint> found = scope.catalog().all(TableDefinition.class).stream()
+          .filter(table -> table.schema().equals(schema))
           .map(table -> table.constraint(name.getLast())).filter(Objects::nonNull).toList();
-      if (deferred && !found.stream().allMatch(each -> each instanceof TableConstraint.ForeignKey key && key.timing() != TableConstraint.Timing.NOT_DEFERRABLE))
+      if (deferred && !found.stream()
+          .allMatch(each -> each instanceof TableConstraint.ForeignKey key
+              && key.timing() != TableConstraint.Timing.NOT_DEFERRABLE))
         throw SqlState.WRONG_OBJECT_TYPE.error("constraint \"" + name.getLast() + "\" is not deferrable");
       if (!found.isEmpty()) return found.stream().map(TableConstraint::oid).toList();
     }

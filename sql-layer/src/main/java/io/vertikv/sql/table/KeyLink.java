@@ -43,7 +43,8 @@ final class KeyLink {
 
     /** The fields of the index's first columns. */
     List<Object> inIndex(IndexDefinition index, List<Object> key) {
-      return index.columns().stream().takeWhile(columns::contains).map(number -> StoredFields.key(key.get(columns.indexOf(number)))).toList();
+      return index.columns().stream().takeWhile(columns::contains)
+          .map(number -> StoredFields.key(key.get(columns.indexOf(number)))).toList();
     }
   }
 
@@ -56,23 +57,31 @@ final class KeyLink {
     this.scope = scope;
     this.constraint = constraint;
     child = new LinkEnd(table, constraint.columns());
-    parent = new LinkEnd(constraint.parent() == table.oid() ? table : scope.catalog().table(constraint.parent()), constraint.parentColumns());
+    parent = new LinkEnd(constraint.parent() == table.oid() ? table : scope.catalog().table(constraint.parent()),
+        constraint.parentColumns());
   }
 
   /** A key with a null refers to nothing. */
-  static boolean refers(List<Object> key) { return key != null && !key.contains(null); }
+  static boolean refers(List<Object> key) {
+    return key != null && !key.contains(null);
+  }
 
   /** A child's key in the parent's types, in which they are compared. */
-  List<Object> asParent(List<Object> key) { return converted(key, child, parent); }
+  List<Object> asParent(List<Object> key) {
+    return converted(key, child, parent);
+  }
 
   private List<Object> converted(List<Object> key, LinkEnd from, LinkEnd to) {
     List<Object> converted = new ArrayList<>(key);
     for (int i = 0; i < key.size(); i++)
-      if (!(key.get(i) instanceof Long && isInteger(to.type(i)))) converted.set(i, cast(key.get(i), from.type(i), to.type(i)));
+      if (!(key.get(i) instanceof Long && isInteger(to.type(i))))
+        converted.set(i, cast(key.get(i), from.type(i), to.type(i)));
     return converted;
   }
 
-  private static boolean isInteger(ColumnType type) { return type.is(PgType.INT2) || type.is(PgType.INT4) || type.is(PgType.INT8); }
+  private static boolean isInteger(ColumnType type) {
+    return type.is(PgType.INT2) || type.is(PgType.INT4) || type.is(PgType.INT8);
+  }
 
   /** A value of the parent's key, assigned to the child's column. */
   Object assigned(int part, Object value) {
@@ -85,7 +94,9 @@ final class KeyLink {
     if (value == null || from.isSameAs(to)) return value;
     FunctionTable.Conversion cast = scope.engine().functions().cast(from.element(), to.element());
     if (cast == null) return TextForm.read(to.plain(), TextForm.write(from, value, scope.zone()), scope.zone());
-    return cast.function() == null ? value : cast.function().body().apply(new CallArguments(scope, List.of(from), new Object[]{value}));
+    return cast.function() == null
+        ? value
+        : cast.function().body().apply(new CallArguments(scope, List.of(from), new Object[]{value}));
   }
 
   /** The keys that no parent has, in their order. @param locks the parents of the others keep their keys until the transaction ends */
@@ -105,22 +116,27 @@ final class KeyLink {
     Set<List<Object>> wanted = new TreeSet<>(KEY_ORDER);
     wanted.addAll(keys);
     IndexDefinition index = hasEqualFields() ? child.table.indexBeginningWith(child.columns) : null;
-    return TableRows.of(scope, child.table).reader().newest(index == null ? child.table.layout().rows() : index.layout(),
+    return TableRows.of(scope, child.table).reader().newest(
+        index == null ? child.table.layout().rows() : index.layout(),
         index == null ? List.of(List.of()) : keys.stream().map(key -> child.inIndex(index, key)).toList(),
         row -> wanted.contains(asParent(child.keyOf(row))), strength);
   }
 
   /** Whether both tables store equal values alike. */
   private boolean hasEqualFields() {
-    return IntStream.range(0, child.columns.size()).allMatch(part -> storedAs(child.type(part)) == storedAs(parent.type(part)));
+    return IntStream.range(0, child.columns.size())
+        .allMatch(part -> storedAs(child.type(part)) == storedAs(parent.type(part)));
   }
 
-  private static PgType storedAs(ColumnType type) { return isInteger(type) ? PgType.INT8 : type.is(PgType.VARCHAR) ? PgType.TEXT : type.element(); }
+  private static PgType storedAs(ColumnType type) {
+    return isInteger(type) ? PgType.INT8 : type.is(PgType.VARCHAR) ? PgType.TEXT : type.element();
+  }
 
   /** @param key in the parent's types @param removed from the parent; else it was added to the child */
   SqlError violation(List<Object> key, boolean removed) {
     LinkEnd changed = removed ? parent : child;
-    String violates = " on table \"" + changed.table.name() + "\" violates foreign key constraint \"" + constraint.name() + "\"";
+    String violates = " on table \"" + changed.table.name() + "\" violates foreign key constraint \""
+        + constraint.name() + "\"";
     String detail = new Violations(scope, changed.table).key(changed.table.positionsOf(changed.columns),
         removed ? key : converted(key, parent, child), UnaryOperator.identity());
     String other = " table \"" + (removed ? child : parent).table.name() + "\"";

@@ -51,23 +51,32 @@ final class RowRules {
   private Object identity(ColumnDefinition column) {
     long number = Sequences.next(scope, (SequenceDefinition) scope.catalog().relation(column.sequence()));
     // The sequence may have a wider type than the column.
-    return column.type().is(PgType.INT8) ? Long.valueOf(number) : TextForm.read(column.type(), Long.toString(number), scope.zone());
+    return column.type().is(PgType.INT8)
+        ? Long.valueOf(number)
+        : TextForm.read(column.type(), Long.toString(number), scope.zone());
   }
 
   private Object compute(int position, Object[] values) {
     ColumnDefinition column = table.columns().get(position);
-    return formulas.computeIfAbsent(position, _ -> scope.engine().formula(scope, table, column.expression(), column.type())).apply(values);
+    return formulas
+        .computeIfAbsent(position, _ -> scope.engine().formula(scope, table, column.expression(), column.type()))
+        .apply(values);
   }
 
   /** Applies DEFAULT ON NULL and ON UPDATE to the new values of a row. @param assigned the positions that the update sets */
   void completeUpdate(Object[] values, Object[] old, Collection<Integer> assigned) {
     List<ColumnDefinition> columns = table.columns();
-    for (int i : assigned) if (values[i] == null && columns.get(i).options().defaultOnNull()) values[i] = columns.get(i).isIdentity() ? old[i] : defaultValue(i);
+    for (int i : assigned)
+      if (values[i] == null && columns.get(i).options().defaultOnNull())
+        values[i] = columns.get(i).isIdentity() ? old[i] : defaultValue(i);
     for (int i = 0; i < values.length; i++) {
       ColumnDefinition column = columns.get(i);
       if (column.options().onUpdate() != null && !assigned.contains(i)
-          && assigned.stream().anyMatch(set -> !columns.get(set).isGenerated() && SqlValues.compare(values[set], old[set]) != 0))
-        values[i] = onUpdate.computeIfAbsent(i, _ -> scope.engine().formula(scope, table, column.options().onUpdate(), column.type())).apply(values);
+          && assigned.stream()
+              .anyMatch(set -> !columns.get(set).isGenerated() && SqlValues.compare(values[set], old[set]) != 0))
+        values[i] = onUpdate
+            .computeIfAbsent(i, _ -> scope.engine().formula(scope, table, column.options().onUpdate(), column.type()))
+            .apply(values);
     }
   }
 
@@ -76,7 +85,8 @@ final class RowRules {
     scope.check();
     List<ColumnDefinition> columns = table.columns();
     for (int i = 0; i < values.length; i++)
-      if (values[i] == null && before == null && !rewrites && columns.get(i).options().defaultOnNull()) values[i] = defaultValue(i);
+      if (values[i] == null && before == null && !rewrites && columns.get(i).options().defaultOnNull())
+        values[i] = defaultValue(i);
     for (int i = 0; i < values.length; i++)
       if (columns.get(i).generation() == ColumnDefinition.Generation.STORED) values[i] = compute(i, values);
     TableLayout layout = table.layout();
@@ -89,7 +99,9 @@ final class RowRules {
       if (Boolean.FALSE.equals(check.apply(values))) throw violations.check(name, rewrites ? null : values);
     });
     if (layout.rows().parts().isEmpty())
-      fields[TableLayout.ROW_ID] = before != null ? before[TableLayout.ROW_ID] : scope.context().counters().rowId(layout, scope.transaction());
+      fields[TableLayout.ROW_ID] = before != null
+          ? before[TableLayout.ROW_ID]
+          : scope.context().counters().rowId(layout, scope.transaction());
     return fields;
   }
 }

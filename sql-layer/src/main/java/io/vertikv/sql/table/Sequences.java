@@ -19,8 +19,10 @@ public final class Sequences {
   private Sequences() {}
 
   public static void register(FunctionTable table) {
-    table.add("nextval(regclass) int8 volatile", call -> next(call.scope(), sequence(call, Privilege.USAGE, Privilege.UPDATE)));
-    table.add("currval(regclass) int8 volatile", call -> current(call.scope(), sequence(call, Privilege.USAGE, Privilege.SELECT)));
+    table.add("nextval(regclass) int8 volatile",
+        call -> next(call.scope(), sequence(call, Privilege.USAGE, Privilege.UPDATE)));
+    table.add("currval(regclass) int8 volatile",
+        call -> current(call.scope(), sequence(call, Privilege.USAGE, Privilege.SELECT)));
     table.add("lastval() int8 volatile", call -> last(call.scope()));
     table.add("setval(regclass, int8) int8 volatile", call -> set(call, true));
     table.add("setval(regclass, int8, bool) int8 volatile", call -> set(call, call.truth(2)));
@@ -56,12 +58,14 @@ public final class Sequences {
   private static long current(StatementScope scope, SequenceDefinition sequence) {
     Long value = scope.context().currentValues().get(sequence.counter().id());
     if (value != null) return value;
-    throw SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE.error("currval of sequence \"" + sequence.name() + "\" is not yet defined in this session");
+    throw SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE
+        .error("currval of sequence \"" + sequence.name() + "\" is not yet defined in this session");
   }
 
   private static long last(StatementScope scope) {
     Map.Entry<Long, Long> last = scope.context().currentValues().lastEntry();
-    if (last == null) throw SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE.error("lastval is not yet defined in this session");
+    if (last == null)
+      throw SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE.error("lastval is not yet defined in this session");
     return last.getValue();
   }
 

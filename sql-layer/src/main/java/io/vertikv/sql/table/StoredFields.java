@@ -47,7 +47,8 @@ public final class StoredFields {
   public static void requireIndexable(ColumnType type) {
     if (type.is(PgType.JSON))
       throw SqlState.UNDEFINED_OBJECT.error("data type json has no default operator class for access method \"btree\"");
-    if (type.array() || type.is(PgType.JSONB)) throw SqlError.unsupported("an index on a column of type " + type.sqlName());
+    if (type.array() || type.is(PgType.JSONB))
+      throw SqlError.unsupported("an index on a column of type " + type.sqlName());
   }
 
   public static Object field(StatementScope scope, ColumnType type, Object value) {
@@ -73,10 +74,12 @@ public final class StoredFields {
   /** Null if the key and the type say all. */
   private static Object detail(ColumnType type, Object value, Object key) {
     return switch (value) {
-      case BigDecimal number when type.modifier() < 0 && number.scale() > Math.max(0, number.stripTrailingZeros().scale()) ->
+      case BigDecimal number when type.modifier() < 0
+          && number.scale() > Math.max(0, number.stripTrailingZeros().scale()) ->
         Long.valueOf(number.scale());
       case Double number when !number.equals(key) -> number;
-      case PaddedText padded when type.modifier() < 0 && !padded.text().equals(key) -> Long.valueOf(padded.text().length() - ((String) key).length());
+      case PaddedText padded when type.modifier() < 0 && !padded.text().equals(key) ->
+        Long.valueOf(padded.text().length() - ((String) key).length());
       case PgInterval span -> Tuple.of(span.months(), span.days(), span.micros()).toByteArray();
       default -> null;
     };
@@ -99,8 +102,11 @@ public final class StoredFields {
       // The addition makes a negative zero positive.
       case Double number -> Double.valueOf(number + 0.0);
       case BigDecimal number -> decimal(number);
-      case UUID id -> ByteBuffer.allocate(2 * Long.BYTES).putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits()).array();
-      case LocalDate date -> Long.valueOf(date.equals(LocalDate.MAX) ? Long.MAX_VALUE : date.equals(LocalDate.MIN) ? Long.MIN_VALUE : date.toEpochDay());
+      case UUID id -> ByteBuffer.allocate(2 * Long.BYTES).putLong(id.getMostSignificantBits())
+          .putLong(id.getLeastSignificantBits()).array();
+      case LocalDate date -> Long.valueOf(date.equals(LocalDate.MAX)
+          ? Long.MAX_VALUE
+          : date.equals(LocalDate.MIN) ? Long.MIN_VALUE : date.toEpochDay());
       case LocalTime time -> Long.valueOf(time.toNanoOfDay() / NANOS_PER_MICRO);
       case LocalDateTime time -> Long.valueOf(micros(time, ZoneOffset.UTC));
       case OffsetDateTime time -> Long.valueOf(micros(time.toLocalDateTime(), time.getOffset()));
@@ -121,12 +127,16 @@ public final class StoredFields {
     if (time.equals(LocalDateTime.MAX)) return Long.MAX_VALUE;
     if (time.equals(LocalDateTime.MIN)) return Long.MIN_VALUE;
     long seconds = time.toEpochSecond(offset);
-    return seconds >= TOO_LATE / MICROS_PER_SECOND ? TOO_LATE : seconds * MICROS_PER_SECOND + time.get(ChronoField.MICRO_OF_SECOND);
+    return seconds >= TOO_LATE / MICROS_PER_SECOND
+        ? TOO_LATE
+        : seconds * MICROS_PER_SECOND + time.get(ChronoField.MICRO_OF_SECOND);
   }
 
   public static Object value(ColumnType type, Object field) {
     if (field == null) return null;
-    if (type.array()) return DetailedField.unpack(Buffer.buffer((byte[]) field)).stream().map(item -> value(type.item(), item)).toList();
+    if (type.array())
+      return DetailedField.unpack(Buffer.buffer((byte[]) field)).stream().map(item -> value(type.item(), item))
+          .toList();
     if (field instanceof DetailedField detailed) return detailed(type, detailed);
     return switch (type.element()) {
       case BOOL -> Boolean.valueOf((Long) field != 0);
@@ -137,10 +147,12 @@ public final class StoredFields {
       }
       case BPCHAR -> {
         String text = (String) field;
-        yield new PaddedText(text + " ".repeat(Math.max(0, type.modifier() - ColumnType.MODIFIER_OFFSET - text.codePointCount(0, text.length()))));
+        yield new PaddedText(text + " "
+            .repeat(Math.max(0, type.modifier() - ColumnType.MODIFIER_OFFSET - text.codePointCount(0, text.length()))));
       }
       case JSONB -> TextForm.read(type, (String) field, ZoneOffset.UTC);
-      case UUID -> new UUID(ByteBuffer.wrap((byte[]) field).getLong(), ByteBuffer.wrap((byte[]) field).getLong(Long.BYTES));
+      case UUID ->
+        new UUID(ByteBuffer.wrap((byte[]) field).getLong(), ByteBuffer.wrap((byte[]) field).getLong(Long.BYTES));
       case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> time(type.element(), (Long) field);
       default -> field;
     };
@@ -148,7 +160,8 @@ public final class StoredFields {
 
   private static Object detailed(ColumnType type, DetailedField field) {
     return switch (type.element()) {
-      case NUMERIC -> decimal((byte[]) field.key()).setScale(((Long) field.detail()).intValue(), RoundingMode.UNNECESSARY);
+      case NUMERIC ->
+        decimal((byte[]) field.key()).setScale(((Long) field.detail()).intValue(), RoundingMode.UNNECESSARY);
       case BPCHAR -> new PaddedText(field.key() + " ".repeat(((Long) field.detail()).intValue()));
       case INTERVAL -> {
         Tuple parts = Tuple.unpack(Buffer.buffer((byte[]) field.detail()));
@@ -159,8 +172,10 @@ public final class StoredFields {
   }
 
   private static Object time(PgType type, long field) {
-    if (field == Long.MAX_VALUE) return type == PgType.DATE ? LocalDate.MAX : type == PgType.TIMESTAMP ? LocalDateTime.MAX : OffsetDateTime.MAX;
-    if (field == Long.MIN_VALUE) return type == PgType.DATE ? LocalDate.MIN : type == PgType.TIMESTAMP ? LocalDateTime.MIN : OffsetDateTime.MIN;
+    if (field == Long.MAX_VALUE)
+      return type == PgType.DATE ? LocalDate.MAX : type == PgType.TIMESTAMP ? LocalDateTime.MAX : OffsetDateTime.MAX;
+    if (field == Long.MIN_VALUE)
+      return type == PgType.DATE ? LocalDate.MIN : type == PgType.TIMESTAMP ? LocalDateTime.MIN : OffsetDateTime.MIN;
     if (type == PgType.DATE) return LocalDate.ofEpochDay(field);
     if (type == PgType.TIME) return LocalTime.ofNanoOfDay(field * NANOS_PER_MICRO);
     LocalDateTime time = LocalDateTime.ofEpochSecond(Math.floorDiv(field, MICROS_PER_SECOND),

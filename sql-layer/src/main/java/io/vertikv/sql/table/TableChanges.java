@@ -38,26 +38,36 @@ public final class TableChanges {
   }
 
   private Pending of(TableDefinition table) {
-    return tables.computeIfAbsent(table.oid(), _ -> new Pending(table, new RowRules(scope, table, false), new ArrayList<>()));
+    return tables.computeIfAbsent(table.oid(),
+        _ -> new Pending(table, new RowRules(scope, table, false), new ArrayList<>()));
   }
 
   /** The default or the next identity; null for a generated column. */
-  public Object defaultValue(TableDefinition table, int position) { return of(table).rules.defaultValue(position); }
+  public Object defaultValue(TableDefinition table, int position) {
+    return of(table).rules.defaultValue(position);
+  }
 
   /** See {@link RowRules#completeUpdate}. */
-  public void completeUpdate(TableDefinition table, Object[] values, Object[] old, Collection<Integer> assigned) { of(table).rules.completeUpdate(values, old, assigned); }
+  public void completeUpdate(TableDefinition table, Object[] values, Object[] old, Collection<Integer> assigned) {
+    of(table).rules.completeUpdate(values, old, assigned);
+  }
 
-  public void insert(TableDefinition table, Object[] values) { add(table, new RowChange(null, fields(table, values, null))); }
+  public void insert(TableDefinition table, Object[] values) {
+    add(table, new RowChange(null, fields(table, values, null)));
+  }
 
   /** See {@link RowRules#fields}. */
-  Object[] fields(TableDefinition table, Object[] values, Object[] before) { return of(table).rules.fields(values, before); }
+  Object[] fields(TableDefinition table, Object[] values, Object[] before) {
+    return of(table).rules.fields(values, before);
+  }
 
   /**
    * INSERT with ON CONFLICT. Returns the rows that were inserted or updated.
    *
    * @param update null for DO NOTHING; else it gets the present row and the refused one, and returns the new values or null
    */
-  public List<Object[]> upsert(TableDefinition table, List<Object[]> rows, List<IndexDefinition> arbiters, BinaryOperator<Object[]> update) {
+  public List<Object[]> upsert(TableDefinition table, List<Object[]> rows, List<IndexDefinition> arbiters,
+      BinaryOperator<Object[]> update) {
     return new ConflictClause(scope, this, table, arbiters, update).apply(rows, of(table).changes);
   }
 
@@ -69,7 +79,8 @@ public final class TableChanges {
   }
 
   void add(TableDefinition table, RowChange change) {
-    long bytes = KEY_BYTES * table.indexes().size() + KEY_BYTES + SqlValues.bytes(change.before()) + SqlValues.bytes(change.after());
+    long bytes = KEY_BYTES * table.indexes().size() + KEY_BYTES + SqlValues.bytes(change.before())
+        + SqlValues.bytes(change.after());
     heldBytes += bytes;
     scope.hold(bytes);
     if (change.before() != null) changedRows.add(table.layout().keyOf(change.before()));
@@ -81,7 +92,8 @@ public final class TableChanges {
 
   /** Locks and writes, and checks the keys. */
   public void finish() {
-    do write();
+    do
+      write();
     while (foreignKeys.runNextAction(this));
     foreignKeys.check();
   }
@@ -90,7 +102,8 @@ public final class TableChanges {
   void write() {
     for (Pending pending : tables.values()) {
       if (pending.changes.isEmpty()) continue;
-      new TableWriter(scope.transaction(), pending.table.layout(), new Violations(scope, pending.table)::duplicate).write(pending.changes);
+      new TableWriter(scope.transaction(), pending.table.layout(), new Violations(scope, pending.table)::duplicate)
+          .write(pending.changes);
       foreignKeys.note(pending.table, pending.changes);
       pending.changes.clear();
     }

@@ -14,7 +14,8 @@ public final class TableLoad {
   /** For a change of the schema. Returns the number of rows. @param table has new ids @param rows gives values, and then null */
   public static long fill(StatementScope scope, TableDefinition table, Supplier<Object[]> rows) {
     Violations violations = new Violations(scope, table);
-    return fill(scope, table, rows, new RowRules(scope, table, true), (index, row) -> violations.duplicateInNewIndex(violations.nameOf(index), index, row));
+    return fill(scope, table, rows, new RowRules(scope, table, true),
+        (index, row) -> violations.duplicateInNewIndex(violations.nameOf(index), index, row));
   }
 
   static long fill(StatementScope scope, TableDefinition table, Supplier<Object[]> rows, RowRules rules,

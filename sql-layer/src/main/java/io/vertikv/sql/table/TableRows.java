@@ -49,7 +49,9 @@ public final class TableRows {
   }
 
   /** @param wanted how many rows will probably be used; 0: not known */
-  public Supplier<StoredRow> all(int wanted) { return rows(reader.all(wanted)); }
+  public Supplier<StoredRow> all(int wanted) {
+    return rows(reader.all(wanted));
+  }
 
   /**
    * In the index's order, or backwards. Both bounds are included, are in the index's order, and have values of its first columns, which
@@ -57,7 +59,8 @@ public final class TableRows {
    *
    * @param intended what the statement will probably do with the rows; may be null
    */
-  public Supplier<StoredRow> range(IndexDefinition index, List<Object> from, List<Object> to, boolean backwards, int wanted, RowLock intended) {
+  public Supplier<StoredRow> range(IndexDefinition index, List<Object> from, List<Object> to, boolean backwards,
+      int wanted, RowLock intended) {
     IndexLayout layout = index.layout();
     List<Object> first = StoredFields.keys(from);
     List<Object> last = StoredFields.keys(to);
@@ -67,7 +70,8 @@ public final class TableRows {
   }
 
   /** The rows of each key in turn, read in batches. A key has values of the index's first columns. */
-  public Supplier<StoredRow> withKeys(IndexDefinition index, List<List<Object>> keys, boolean backwards, RowLock intended) {
+  public Supplier<StoredRow> withKeys(IndexDefinition index, List<List<Object>> keys, boolean backwards,
+      RowLock intended) {
     List<List<Object>> fields = new ArrayList<>(keys.size());
     for (List<Object> key : keys) fields.add(StoredFields.keys(key));
     return rows(reader.withKeys(index.layout(), fields, backwards, intended));
@@ -81,5 +85,7 @@ public final class TableRows {
   public long count() { return reader.count(); }
 
   /** False if the row is to be skipped. If it has changed since it was read, the statement begins again or fails. */
-  public boolean lock(StoredRow row, RowLock lock) { return reader.lock(row.fields(), lock); }
+  public boolean lock(StoredRow row, RowLock lock) {
+    return reader.lock(row.fields(), lock);
+  }
 }

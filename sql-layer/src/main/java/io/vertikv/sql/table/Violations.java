@@ -17,15 +17,20 @@ import java.util.function.UnaryOperator;
 record Violations(StatementScope scope, TableDefinition table) {
   private static final int SHOWN_CHARACTERS_MAX = 64;
 
-  SqlError of(SqlState state, String constraint, String message) { return inTable(state, message).with('n', constraint); }
+  SqlError of(SqlState state, String constraint, String message) {
+    return inTable(state, message).with('n', constraint);
+  }
 
-  private SqlError inTable(SqlState state, String message) { return state.error(message).with('s', table.schema()).with('t', table.name()); }
+  private SqlError inTable(SqlState state, String message) {
+    return state.error(message).with('s', table.schema()).with('t', table.name());
+  }
 
   /** @param values null for a row that the table has already */
   SqlError notNull(int position, Object[] values) {
     String name = table.columns().get(position).name();
     String column = "column \"" + name + "\" of relation \"" + table.name() + "\"";
-    return inTable(SqlState.NOT_NULL_VIOLATION, values == null ? column + " contains null values"
+    return inTable(SqlState.NOT_NULL_VIOLATION, values == null
+        ? column + " contains null values"
         : "null value in " + column + " violates not-null constraint" + failingRow(values)).with('c', name);
   }
 
@@ -33,7 +38,8 @@ record Violations(StatementScope scope, TableDefinition table) {
   SqlError check(String name, Object[] values) {
     return of(SqlState.CHECK_VIOLATION, name, values == null
         ? "check constraint \"" + name + "\" of relation \"" + table.name() + "\" is violated by some row"
-        : "new row for relation \"" + table.name() + "\" violates check constraint \"" + name + "\"" + failingRow(values));
+        : "new row for relation \"" + table.name() + "\" violates check constraint \"" + name + "\""
+            + failingRow(values));
   }
 
   private String failingRow(Object[] values) {
@@ -58,16 +64,19 @@ record Violations(StatementScope scope, TableDefinition table) {
   }
 
   String nameOf(IndexLayout index) {
-    return table.indexes().stream().filter(each -> each.layout().id() == index.id()).map(IndexDefinition::name).findAny()
+    return table.indexes().stream().filter(each -> each.layout().id() == index.id()).map(IndexDefinition::name)
+        .findAny()
         .orElse("of " + table.name() + " that is being built");
   }
 
   SqlError duplicateInNewIndex(String name, IndexLayout index, Object[] fields) {
-    return of(SqlState.UNIQUE_VIOLATION, name, "could not create unique index \"" + name + "\"" + key(index, fields) + " is duplicated.");
+    return of(SqlState.UNIQUE_VIOLATION, name,
+        "could not create unique index \"" + name + "\"" + key(index, fields) + " is duplicated.");
   }
 
   private String key(IndexLayout index, Object[] fields) {
-    List<Integer> positions = index.parts().stream().map(part -> table.layout().fields().indexOf(part.field())).toList();
+    List<Integer> positions = index.parts().stream().map(part -> table.layout().fields().indexOf(part.field()))
+        .toList();
     return key(positions, StoredRow.of(table, fields).at(positions), Keywords::quotedIfNeeded);
   }
 
@@ -84,7 +93,9 @@ record Violations(StatementScope scope, TableDefinition table) {
   }
 
   /** A detail may have values that the statement did not give. */
-  private boolean mayRead() { return scope.rights().has(Privilege.SELECT, table.oid()); }
+  private boolean mayRead() {
+    return scope.rights().has(Privilege.SELECT, table.oid());
+  }
 
   private String text(int position, Object value) {
     return value == null ? "null" : TextForm.write(table.columns().get(position).type(), value, scope.zone());

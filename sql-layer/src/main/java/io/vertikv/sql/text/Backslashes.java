@@ -36,8 +36,10 @@ public final class Backslashes {
   private static String meaning(MatchResult escape, boolean unicode) {
     if (escape.group(1) != null) return Character.toString(Integer.parseInt(escape.group(1), 8) & 0xFF);
     if (escape.group(2) != null) return Character.toString(Integer.parseInt(escape.group(2), 16));
-    if (escape.group(3) != null) return unicode ? codePoint(escape.group(3).substring(1)) : escape.group(3).replace("\\", "");
-    if (unicode && escape.group(4).equalsIgnoreCase("u")) throw SqlState.INVALID_ESCAPE_SEQUENCE.error("invalid Unicode escape");
+    if (escape.group(3) != null)
+      return unicode ? codePoint(escape.group(3).substring(1)) : escape.group(3).replace("\\", "");
+    if (unicode && escape.group(4).equalsIgnoreCase("u"))
+      throw SqlState.INVALID_ESCAPE_SEQUENCE.error("invalid Unicode escape");
     // Only COPY has the vertical tab.
     int letter = unicode && escape.group(4).equals("v") ? -1 : LETTERS.indexOf(escape.group(4));
     return letter < 0 ? escape.group(4) : MEANINGS.substring(letter, letter + 1);

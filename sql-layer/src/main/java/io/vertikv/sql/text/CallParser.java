@@ -1,7 +1,7 @@
 package io.vertikv.sql.text;
 
-import static io.vertikv.sql.text.Expression.call;
-import static io.vertikv.sql.text.ExpressionParser.expression;
+import static io.vertikv.sql.text.SqlExpr.call;
+import static io.vertikv.sql.text.OperatorParser.expression;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
@@ -21,106 +21,118 @@ final class CallParser {
   private CallParser() {}
 
   /** @param in at the arguments @param isKeyword the name has neither quotes nor a schema */
-  static Expression read(List<String> parts, boolean isKeyword, TokenReader in) {
+  static SqlExpr read(List<String> parts, boolean isKeyword, TokenReader in) {
     String name = SCHEMAS.contains(parts.getFirst()) ? parts.getLast() : String.join(".", parts);
     H2Arguments.requireAllowed(name);
     return switch (name) {
-      case "convert" -> Tokens.split(in.peek().inner(), ",").size() == 2 ? in.inside(H2Arguments::conversion) : plain(name, in);
+      case "convert" ->
+        Tokens.split(in.peek().inner(), ",").size() == 2 ? in.inside(H2Arguments::conversion) : plain(name, in);
       case "char" -> plain(isKeyword ? "chr" : name, in);
       case "greatest", "least" -> {
-        List<Expression> operands = in.inside(ExpressionParser::expressions);
+        List<SqlExpr> operands = in.inside(OperatorParser::expressions);
         in.skip("ignore", "nulls");
-        yield new Expression.Special(name, operands);
+        yield new SqlExpr.Special(name, operands);
       }
-      case "coalesce", "nullif", "row", "grouping" -> new Expression.Special(name, in.inside(ExpressionParser::expressions));
-      case "exists" -> Expression.special(name, new Expression.Subquery(in.inside(QueryParser::query)));
+      case "coalesce", "nullif", "row", "grouping" -> new SqlExpr.Special(name, in.inside(OperatorParser::expressions));
+      case "exists" -> SqlExpr.special(name, new SqlExpr.Subquery(in.inside(QueryParser::query)));
       case "extract" -> isKeyword ? in.inside(CallParser::extract) : plain(name, in);
       case "position" -> isKeyword ? in.inside(CallParser::position) : plain(name, in);
-      case "substring" -> in.peek().inner().stream().anyMatch(token -> token.is(",")) ? plain(name, in) : new Expression.Keyword(name, in.inside(CallParser::substring));
+      case "substring" -> in.peek().inner().stream().anyMatch(token -> token.is(","))
+          ? plain(name, in)
+          : new SqlExpr.Keyword(name, in.inside(CallParser::substring));
       case "overlay" -> in.inside(CallParser::overlay);
       case "trim" -> in.inside(CallParser::trim);
       default -> plain(name, in);
     };
   }
 
-  private static Expression extract(TokenReader in) {
+  private static SqlExpr extract(TokenReader in) {
     String field = in.next(token -> token.isName() || token.isString()).text();
     if (!in.skip(",")) in.expect("from");
-    return call("extract", Expression.string(field), expression(in));
+    return call("extract", SqlExpr.string(field), expression(in));
   }
 
-  private static Expression position(TokenReader in) {
-    Expression part = ExpressionParser.arithmetic(in);
+  private static SqlExpr position(TokenReader in) {
+    SqlExpr part = OperatorParser.arithmetic(in);
     if (!in.skip(",")) in.expect("in");
     return call("position", expression(in), part);
   }
 
-  private static Expression substring(TokenReader in) {
-    Expression text = ExpressionParser.arithmetic(in);
+  private static SqlExpr substring(TokenReader in) {
+    SqlExpr text = OperatorParser.arithmetic(in);
     if (in.has("similar")) return call("substring", separated(in, text, "similar", "escape"));
     if (in.skip("for")) {
-      Expression length = expression(in);
+      SqlExpr length = expression(in);
       if (in.skip("from")) return call("substring", text, expression(in), length);
-      return call("substring", text, Expression.integer(1), new Expression.Cast(length, PgType.INT4.single()));
+      return call("substring", text, SqlExpr.integer(1), new SqlExpr.Cast(length, PgType.INT4.single()));
     }
     return call("substring", separated(in, text, "from", "for"));
   }
 
-  private static Expression overlay(TokenReader in) { return call("overlay", separated(in, expression(in), "placing", "from", "for")); }
+  private static SqlExpr overlay(TokenReader in) {
+    return call("overlay", separated(in, expression(in), "placing", "from", "for"));
+  }
 
-  private static List<Expression> separated(TokenReader in, Expression first, String... words) {
-    List<Expression> arguments = new ArrayList<>(List.of(first));
+  private static List<SqlExpr> separated(TokenReader in, SqlExpr first, String... words) {
+    List<SqlExpr> arguments = new ArrayList<>(List.of(first));
     for (String word : words) if (in.skip(word) || in.skip(",")) arguments.add(expression(in));
     return arguments;
   }
 
-  private static Expression trim(TokenReader in) {
+  private static SqlExpr trim(TokenReader in) {
     String name = in.skip("leading") ? "ltrim" : in.skip("trailing") ? "rtrim" : "btrim";
     in.skip("both");
     in.skip("from");
-    List<Expression> arguments = in.list(ExpressionParser::expression);
+    List<SqlExpr> arguments = in.list(OperatorParser::expression);
     if (in.skip("from")) arguments.addFirst(expression(in));
-    return new Expression.Keyword(name, call(name, arguments));
+    return new SqlExpr.Keyword(name, call(name, arguments));
   }
 
-  private static Expression plain(String name, TokenReader in) {
+  private static SqlExpr plain(String name, TokenReader in) {
     // There they would leave all but ASCII as it is.
-    if (CASE_FUNCTIONS.contains(name) && Tokens.count(in.peek().inner(), token -> token.is("collate")) > 0) throw SqlError.unsupported(name + " in another collation");
+    if (CASE_FUNCTIONS.contains(name) && Tokens.count(in.peek().inner(), token -> token.is("collate")) > 0)
+      throw SqlError.unsupported(name + " in another collation");
     TokenReader inner = new TokenReader(H2Arguments.plain(name, in.next().inner()));
     boolean distinct = !inner.skip("all") && inner.skip("distinct");
-    List<Expression> arguments = inner.skip("*") || inner.atEnd() ? List.of() : inner.list(CallParser::argument);
+    List<SqlExpr> arguments = inner.skip("*") || inner.atEnd() ? List.of() : inner.list(CallParser::argument);
     List<QuerySyntax.Order> order = inner.whole(QueryParser::order);
     boolean withinGroup = order.isEmpty() && in.skip("within", "group");
     if (withinGroup) order = in.inside(QueryParser::order);
-    Expression filter = in.skip("filter") ? in.inside(QueryParser::where) : null;
+    SqlExpr filter = in.skip("filter") ? in.inside(QueryParser::where) : null;
     QuerySyntax.Window over = null;
     if (in.skip("over"))
-      over = in.peek().isGroup() ? in.inside(CallParser::window) : new QuerySyntax.Window(in.name(), List.of(), List.of(), "", List.of());
-    return new Expression.Call(name, arguments, distinct, order, withinGroup, filter, over);
+      over = in.peek().isGroup()
+          ? in.inside(CallParser::window)
+          : new QuerySyntax.Window(in.name(), List.of(), List.of(), "", List.of());
+    return new SqlExpr.Call(name, arguments, distinct, order, withinGroup, filter, over);
   }
 
-  private static Expression argument(TokenReader in) {
+  private static SqlExpr argument(TokenReader in) {
     if (!in.peek(1).is("=>") && !in.peek(1).is(":=")) return expression(in);
     String name = in.name();
     in.next();
-    return new Expression.Named(name, expression(in));
+    return new SqlExpr.Named(name, expression(in));
   }
 
   static QuerySyntax.Window window(TokenReader in) {
-    String base = Keywords.isPlainName(in.peek()) && !in.has("partition") && !in.peek().isOneOf(FRAME_UNITS) ? in.name() : null;
-    List<Expression> partition = in.skip("partition", "by") ? in.list(ExpressionParser::expression) : List.of();
+    String base = Keywords.isPlainName(in.peek()) && !in.has("partition") && !in.peek().isOneOf(FRAME_UNITS)
+        ? in.name()
+        : null;
+    List<SqlExpr> partition = in.skip("partition", "by") ? in.list(OperatorParser::expression) : List.of();
     List<QuerySyntax.Order> order = QueryParser.order(in);
-    List<Expression> offsets = new ArrayList<>();
-    return new QuerySyntax.Window(base, partition, order, in.peek().isOneOf(FRAME_UNITS) ? frame(in, offsets) : "", offsets);
+    List<SqlExpr> offsets = new ArrayList<>();
+    return new QuerySyntax.Window(base, partition, order, in.peek().isOneOf(FRAME_UNITS) ? frame(in, offsets) : "",
+        offsets);
   }
 
-  private static String frame(TokenReader in, List<Expression> offsets) {
+  private static String frame(TokenReader in, List<SqlExpr> offsets) {
     String unit = in.name();
     boolean between = in.skip("between");
     String start = bound(in, offsets);
     if (between) in.expect("and");
     String frame = unit + " between " + start + " and " + (between ? bound(in, offsets) : "current row");
-    if (frame.matches(".*(unbounded following and|and unbounded preceding|(row|following) and . preceding|following and current).*"))
+    if (frame.matches(
+        ".*(unbounded following and|and unbounded preceding|(row|following) and . preceding|following and current).*"))
       throw SqlState.WINDOWING_ERROR.error("a frame cannot end before its start");
     for (String excluded : List.of("exclude current row", "exclude group", "exclude ties"))
       if (in.skip(excluded.split(" "))) return frame + " " + excluded;
@@ -128,7 +140,7 @@ final class CallParser {
     return frame;
   }
 
-  private static String bound(TokenReader in, List<Expression> offsets) {
+  private static String bound(TokenReader in, List<SqlExpr> offsets) {
     if (in.skip("current", "row")) return "current row";
     boolean unbounded = in.skip("unbounded");
     if (!unbounded) offsets.add(expression(in));

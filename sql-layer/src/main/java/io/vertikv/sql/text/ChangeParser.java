@@ -1,6 +1,6 @@
 package io.vertikv.sql.text;
 
-import static io.vertikv.sql.text.ExpressionParser.expression;
+import static io.vertikv.sql.text.OperatorParser.expression;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
@@ -20,25 +20,36 @@ final class ChangeParser {
     if (!verb.equals("update")) in.expect(verb.equals("delete") ? "from" : "into");
     in.skip("only");
     List<SqlToken> name = in.qualifiedName();
-    boolean aliased = in.skip("as") || (Keywords.isPlainName(in.peek()) && !in.peek().isOneOf(AFTER_TABLE) && !(in.has("key") && in.peek(1).isGroup()));
+    boolean aliased = in.skip("as") || (Keywords.isPlainName(in.peek()) && !in.peek().isOneOf(AFTER_TABLE)
+        && !(in.has("key") && in.peek(1).isGroup()));
     QuerySyntax.Table table = new QuerySyntax.Table(name, aliased ? new QuerySyntax.Alias(in.name(), List.of()) : null);
     return switch (verb) {
-      case "insert" -> new QuerySyntax.Insert(table, newRows(in), in.skip("on", "conflict") ? conflict(in) : null, returning(in));
-      case "update" -> new QuerySyntax.Update(table, assignments(in), from(in, "from"), QueryParser.where(in), H2Syntax.limit(in), returning(in));
-      case "delete" -> new QuerySyntax.Update(table, null, from(in, "using"), QueryParser.where(in), H2Syntax.limit(in), returning(in));
+      case "insert" ->
+        new QuerySyntax.Insert(table, newRows(in), in.skip("on", "conflict") ? conflict(in) : null, returning(in));
+      case "update" -> new QuerySyntax.Update(table, assignments(in), from(in, "from"), QueryParser.where(in),
+          H2Syntax.limit(in), returning(in));
+      case "delete" -> new QuerySyntax.Update(table, null, from(in, "using"), QueryParser.where(in), H2Syntax.limit(in),
+          returning(in));
       default -> merge(table, in);
     };
   }
 
-  private static List<QuerySyntax.From> from(TokenReader in, String word) { return in.skip(word) ? in.list(FromParser::read) : List.of(); }
+  private static List<QuerySyntax.From> from(TokenReader in, String word) {
+    return in.skip(word) ? in.list(FromParser::read) : List.of();
+  }
 
-  static List<QuerySyntax.Target> returning(TokenReader in) { return in.skip("returning") ? in.list(QueryParser::target) : List.of(); }
+  static List<QuerySyntax.Target> returning(TokenReader in) {
+    return in.skip("returning") ? in.list(QueryParser::target) : List.of();
+  }
 
   private static QuerySyntax.NewRows newRows(TokenReader in) {
     if (in.has("set")) return H2Syntax.assigned(assignments(in));
     List<String> columns = in.peek().isGroup() && !QueryParser.isQuery(in.peek()) ? in.names() : List.of();
-    String overriding = in.skip("overriding", "system", "value") ? "system" : in.skip("overriding", "user", "value") ? "user" : null;
-    return new QuerySyntax.NewRows(columns, overriding, in.skip("default", "values") ? new QuerySyntax.Values(List.of(List.of())) : QueryParser.query(in));
+    String overriding = in.skip("overriding", "system", "value")
+        ? "system"
+        : in.skip("overriding", "user", "value") ? "user" : null;
+    return new QuerySyntax.NewRows(columns, overriding,
+        in.skip("default", "values") ? new QuerySyntax.Values(List.of(List.of())) : QueryParser.query(in));
   }
 
   private static List<QuerySyntax.Assignment> assignments(TokenReader in) {
@@ -68,9 +79,11 @@ final class ChangeParser {
     if (!in.skip("using")) return H2Syntax.mergeByKey(table, in);
     QuerySyntax.From source = FromParser.read(in);
     in.expect("on");
-    Expression on = expression(in);
+    SqlExpr on = expression(in);
     List<QuerySyntax.When> actions = new ArrayList<>();
-    do actions.add(when(in)); while (in.has("when"));
+    do
+      actions.add(when(in));
+    while (in.has("when"));
     return new QuerySyntax.Merge(table, source, on, actions, returning(in));
   }
 
@@ -78,11 +91,12 @@ final class ChangeParser {
     in.expect("when");
     boolean matched = !in.skip("not");
     in.expect("matched");
-    Expression condition = in.skip("and") ? expression(in) : null;
+    SqlExpr condition = in.skip("and") ? expression(in) : null;
     in.expect("then");
     boolean deletes = matched && in.skip("delete");
     if (deletes || in.skip("do", "nothing")) return new QuerySyntax.When(matched, condition, deletes, null, null);
     in.expect(matched ? "update" : "insert");
-    return new QuerySyntax.When(matched, condition, false, matched ? assignments(in) : null, matched ? null : newRows(in));
+    return new QuerySyntax.When(matched, condition, false, matched ? assignments(in) : null,
+        matched ? null : newRows(in));
   }
 }

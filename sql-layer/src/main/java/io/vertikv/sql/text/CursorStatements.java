@@ -14,7 +14,9 @@ final class CursorStatements {
   static SqlStatement prepare(TokenReader in) {
     if (in.has("transaction") && in.peek(1).isString()) throw SqlError.unsupported("PREPARE TRANSACTION");
     String name = in.name();
-    List<ColumnType> types = in.peek().isGroup() ? in.inside(list -> list.list(type -> TypeNames.read(type).plain())) : List.of();
+    List<ColumnType> types = in.peek().isGroup()
+        ? in.inside(list -> list.list(type -> TypeNames.read(type).plain()))
+        : List.of();
     in.expect("as");
     return new SqlStatement.Prepare(name, types, query(in));
   }
@@ -36,7 +38,8 @@ final class CursorStatements {
     boolean held = !in.skip("without", "hold") && in.skip("with", "hold");
     in.expect("for");
     SqlStatement.Data query = query(in);
-    if (query.changes() || (held && query.locks())) throw SqlError.unsupported("a cursor that changes rows, or locks them WITH HOLD,");
+    if (query.changes() || (held && query.locks()))
+      throw SqlError.unsupported("a cursor that changes rows, or locks them WITH HOLD,");
     return new SqlStatement.Declare(name, query, held);
   }
 
@@ -46,8 +49,11 @@ final class CursorStatements {
     boolean onlyLast = absolute || in.skip("relative") || in.skip("next");
     in.skip("forward");
     if (!in.skip("+") && in.has("-")) throw backwards();
-    long count = !onlyLast && in.skip("all") ? Long.MAX_VALUE
-        : in.peek().kind() == SqlToken.Kind.NUMBER ? Long.parseLong(in.next(number -> number.text().matches("\\d{1,18}")).text()) : 1;
+    long count = !onlyLast && in.skip("all")
+        ? Long.MAX_VALUE
+        : in.peek().kind() == SqlToken.Kind.NUMBER
+            ? Long.parseLong(in.next(number -> number.text().matches("\\d{1,18}")).text())
+            : 1;
     if (!in.skip("from")) in.skip("in");
     return new SqlStatement.Fetch(in.name(), count, absolute, onlyLast, moves);
   }

@@ -20,7 +20,8 @@ public final class DataStatements {
     if (in.has("temp") || in.has("temporary")) throw SqlError.unsupported("a temporary table");
     in.skip("unlogged");
     in.skip("table");
-    return new SqlStatement.Definition(Tokens.template("create table $1 as $2 $3", in.qualifiedName(), tokens.subList(0, into), in.rest()));
+    return new SqlStatement.Definition(
+        Tokens.template("create table $1 as $2 $3", in.qualifiedName(), tokens.subList(0, into), in.rest()));
   }
 
   public static SqlStatement.Data parse(List<SqlToken> tokens) {
@@ -35,12 +36,15 @@ public final class DataStatements {
       locks[0] |= list.get(at).is("for") && Tokens.at(list, at + 1).isOneOf(LOCK_WORDS);
     });
     String text = Tokens.sql(tokens);
-    return new SqlStatement.Data(explains ? "EXPLAIN" : verb(syntax), syntax, text, parameters[0], runs, runs && changes(syntax), runs && locks[0], 2L * text.length() + SqlLexer.TOKEN_BYTES * Tokens.count(tokens, _ -> true));
+    return new SqlStatement.Data(explains ? "EXPLAIN" : verb(syntax), syntax, text, parameters[0], runs,
+        runs && changes(syntax), runs && locks[0],
+        2L * text.length() + SqlLexer.TOKEN_BYTES * Tokens.count(tokens, _ -> true));
   }
 
   /** True for ANALYZE. */
   private static boolean explainOptions(TokenReader in) {
-    if (in.peek().isGroup() && !QueryParser.isQuery(in.peek())) return in.inside(inner -> inner.list(DataStatements::explainOption)).contains(true);
+    if (in.peek().isGroup() && !QueryParser.isQuery(in.peek()))
+      return in.inside(inner -> inner.list(DataStatements::explainOption)).contains(true);
     boolean analyzes = in.skip("analyze");
     in.skip("verbose");
     return analyzes;
@@ -64,6 +68,7 @@ public final class DataStatements {
   }
 
   private static boolean changes(QuerySyntax syntax) {
-    return !verb(syntax).equals("SELECT") || (syntax instanceof QuerySyntax.With with && with.tables().stream().anyMatch(table -> changes(table.query())));
+    return !verb(syntax).equals("SELECT") || (syntax instanceof QuerySyntax.With with
+        && with.tables().stream().anyMatch(table -> changes(table.query())));
   }
 }

@@ -25,7 +25,7 @@ final class FromParser {
     in.expect("join");
     if (natural) return new QuerySyntax.Join(kind, left, primary(in), null, List.of());
     QuerySyntax.From right = read(in);
-    if (in.skip("on")) return new QuerySyntax.Join(kind, left, right, ExpressionParser.expression(in), null);
+    if (in.skip("on")) return new QuerySyntax.Join(kind, left, right, OperatorParser.expression(in), null);
     in.expect("using");
     if (in.peek(1).is("as")) throw SqlError.unsupported("an alias for USING");
     return new QuerySyntax.Join(kind, left, right, null, in.names());
@@ -33,16 +33,19 @@ final class FromParser {
 
   private static QuerySyntax.From primary(TokenReader in) {
     boolean lateral = in.skip("lateral");
-    if (QueryParser.isQuery(in.peek())) return new QuerySyntax.Derived(in.inside(QueryParser::query), lateral, alias(in));
+    if (QueryParser.isQuery(in.peek()))
+      return new QuerySyntax.Derived(in.inside(QueryParser::query), lateral, alias(in));
     if (in.peek().isGroup()) {
       QuerySyntax.From join = in.inside(FromParser::read);
       QuerySyntax.Alias alias = alias(in);
       return alias == null ? join : new QuerySyntax.Renamed(join, alias);
     }
-    if (H2Syntax.hasValues(in) && in.skip("values")) return new QuerySyntax.Derived(new QuerySyntax.Values(in.list(H2Syntax::row)), false, alias(in));
+    if (H2Syntax.hasValues(in) && in.skip("values"))
+      return new QuerySyntax.Derived(new QuerySyntax.Values(in.list(H2Syntax::row)), false, alias(in));
     if (in.has("rows", "from")) throw SqlError.unsupported("ROWS FROM");
     in.skip("only");
-    if (in.peek(in.peek(1).is(".") ? 3 : 1).isGroup() || in.peek().isOneOf(Keywords.RESERVED) || in.has("current_schema"))
+    if (in.peek(in.peek(1).is(".") ? 3 : 1).isGroup() || in.peek().isOneOf(Keywords.RESERVED)
+        || in.has("current_schema"))
       return new QuerySyntax.Function(OperandParser.operand(in), in.skip("with", "ordinality"), alias(in));
     QuerySyntax.Table table = new QuerySyntax.Table(in.qualifiedName(), alias(in));
     if (in.has("tablesample")) throw SqlError.unsupported("TABLESAMPLE");
@@ -51,7 +54,8 @@ final class FromParser {
 
   private static QuerySyntax.Alias alias(TokenReader in) {
     if (H2Syntax.hasQualify(in) || (!in.skip("as") && !Keywords.isPlainName(in.peek()))) return null;
-    if (in.peek().isGroup() || Tokens.at(in.peek(1).inner(), 1).isName()) throw SqlError.unsupported("a column definition list");
+    if (in.peek().isGroup() || Tokens.at(in.peek(1).inner(), 1).isName())
+      throw SqlError.unsupported("a column definition list");
     return new QuerySyntax.Alias(in.name(), in.peek().isGroup() ? in.names() : List.of());
   }
 }

@@ -20,7 +20,8 @@ public final class H2Syntax {
     if (in.skip("decfloat")) return withoutSize(PgType.NUMERIC, in);
     if (in.skip("character", "large", "object") || in.skip("clob")) return PgType.TEXT;
     PgType type = switch (in.peek().text()) {
-      case "varchar2", "nvarchar", "nvarchar2", "varchar_casesensitive", "longvarchar", "longnvarchar" -> PgType.VARCHAR;
+      case "varchar2", "nvarchar", "nvarchar2", "varchar_casesensitive", "longvarchar", "longnvarchar" ->
+        PgType.VARCHAR;
       case "tinytext", "mediumtext", "longtext", "ntext" -> PgType.TEXT;
       case "longvarbinary", "raw" -> PgType.BYTEA;
       case "long" -> PgType.INT8;
@@ -39,9 +40,9 @@ public final class H2Syntax {
 
   static boolean hasSuffix(TokenReader in) { return in.has("at", "local") || in.has("format", "json"); }
 
-  static Expression suffixed(Expression operand, TokenReader in) {
+  static SqlExpr suffixed(SqlExpr operand, TokenReader in) {
     in.next();
-    return new Expression.Cast(operand, in.next().is("json") ? PgType.JSON.single() : PgType.TIMESTAMPTZ.single());
+    return new SqlExpr.Cast(operand, in.next().is("json") ? PgType.JSON.single() : PgType.TIMESTAMPTZ.single());
   }
 
   /** The word may also be an alias. */
@@ -53,26 +54,31 @@ public final class H2Syntax {
   }
 
   /** After WHEN in a CASE with an operand: values, and tests without their left side. Each gives a condition. */
-  static Expression when(Expression operand, TokenReader in) {
-    List<Expression> tests = in.list(_ -> in.peek().isOneOf(TESTS) || in.has("not", "in") || (in.has("between") && !in.peek(1).is("then"))
-        ? ExpressionParser.after(operand, in) : Expression.operator("=", operand, ExpressionParser.expression(in)));
-    return tests.size() == 1 ? tests.getFirst() : new Expression.Special("or", tests);
+  static SqlExpr when(SqlExpr operand, TokenReader in) {
+    List<SqlExpr> tests = in
+        .list(_ -> in.peek().isOneOf(TESTS) || in.has("not", "in") || (in.has("between") && !in.peek(1).is("then"))
+            ? OperatorParser.after(operand, in)
+            : SqlExpr.operator("=", operand, OperatorParser.expression(in)));
+    return tests.size() == 1 ? tests.getFirst() : new SqlExpr.Special("or", tests);
   }
 
   /** PostgreSQL's CASE with an operand, if all conditions are equalities with it. */
-  static Expression choice(Expression operand, List<Expression> branches) {
-    List<Expression> values = new ArrayList<>(branches);
+  static SqlExpr choice(SqlExpr operand, List<SqlExpr> branches) {
+    List<SqlExpr> values = new ArrayList<>(branches);
     for (int i = 0; i < values.size() - 1; i += 2) {
-      if (!(values.get(i) instanceof Expression.Operator(String symbol, List<Expression> sides) && symbol.equals("=") && sides.getFirst().equals(operand)))
-        return new Expression.Case(null, branches);
+      if (!(values.get(i) instanceof SqlExpr.Operator(String symbol, List<SqlExpr> sides) && symbol.equals("=")
+          && sides.getFirst().equals(operand)))
+        return new SqlExpr.Case(null, branches);
       values.set(i, sides.getLast());
     }
-    return new Expression.Case(operand, values);
+    return new SqlExpr.Case(operand, values);
   }
 
   /** A row of VALUES, which needs no parentheses. */
-  static List<Expression> row(TokenReader in) {
-    return in.skip("row") || in.peek().isGroup() ? in.inside(ExpressionParser::expressions) : List.of(ExpressionParser.expression(in));
+  static List<SqlExpr> row(TokenReader in) {
+    return in.skip("row") || in.peek().isGroup()
+        ? in.inside(OperatorParser::expressions)
+        : List.of(OperatorParser.expression(in));
   }
 
   /** After FROM, where the word may also name a table. */
@@ -82,10 +88,10 @@ public final class H2Syntax {
   }
 
   /** Of UPDATE and DELETE; null if there is none. */
-  static Expression limit(TokenReader in) {
-    if (in.skip("limit")) return ExpressionParser.expression(in);
+  static SqlExpr limit(TokenReader in) {
+    if (in.skip("limit")) return OperatorParser.expression(in);
     if (!in.skip("fetch", "first") && !in.skip("fetch", "next")) return null;
-    Expression count = QueryParser.rowCount(in);
+    SqlExpr count = QueryParser.rowCount(in);
     in.expect("only");
     return count;
   }
@@ -99,17 +105,23 @@ public final class H2Syntax {
   /** MERGE without USING is an INSERT whose conflict has no assignments: analysis assigns all that is inserted. */
   static QuerySyntax mergeByKey(QuerySyntax.Table table, TokenReader in) {
     List<String> columns = in.peek().isGroup() && !QueryParser.isQuery(in.peek()) ? in.names() : List.of();
-    QuerySyntax.Conflict conflict = new QuerySyntax.Conflict(in.skip("key") ? in.names() : List.of(), null, List.of(), null);
-    return new QuerySyntax.Insert(table, new QuerySyntax.NewRows(columns, null, QueryParser.query(in)), conflict, ChangeParser.returning(in));
+    QuerySyntax.Conflict conflict = new QuerySyntax.Conflict(in.skip("key") ? in.names() : List.of(), null, List.of(),
+        null);
+    return new QuerySyntax.Insert(table, new QuerySyntax.NewRows(columns, null, QueryParser.query(in)), conflict,
+        ChangeParser.returning(in));
   }
 
   /** A SELECT from FINAL TABLE becomes a WITH that changes rows. */
   static List<SqlToken> withChangedRows(List<SqlToken> query) {
     int at = Tokens.find(query, 0, "from") + 1;
-    if (!Tokens.at(query, at).isOneOf(CHANGED_ROWS) || !Tokens.has(query, at + 1, "table") || !Tokens.at(query, at + 2).isGroup()) return query;
+    if (!Tokens.at(query, at).isOneOf(CHANGED_ROWS) || !Tokens.has(query, at + 1, "table")
+        || !Tokens.at(query, at + 2).isGroup())
+      return query;
     List<SqlToken> change = query.get(at + 2).inner();
-    if (query.get(at).is("old") != Tokens.has(change, 0, "delete")) throw SqlError.unsupported("OLD TABLE of anything but a DELETE");
-    return Tokens.template("with \"table\" as ($1 returning *) $2 \"table\" $3", change, query.subList(0, at), query.subList(at + 3, query.size()));
+    if (query.get(at).is("old") != Tokens.has(change, 0, "delete"))
+      throw SqlError.unsupported("OLD TABLE of anything but a DELETE");
+    return Tokens.template("with \"table\" as ($1 returning *) $2 \"table\" $3", change, query.subList(0, at),
+        query.subList(at + 3, query.size()));
   }
 
   /** Rewrites what H2 has printed where PostgreSQL would read it with another meaning. H2 can read the result too. */
@@ -122,10 +134,12 @@ public final class H2Syntax {
         // The sign is that of all fields.
         SqlToken size = SqlToken.of(SqlToken.Kind.STRING, in.next().text().substring(1));
         out.addAll(Tokens.template("(- interval $1)", List.of(size, in.next(), in.next(), in.next())));
-      } else if (token.is("extract") && inner.size() > 2 && !inner.getFirst().is("epoch") && !(in.peek(1).is("as") && in.peek(2).is("integer"))) {
+      } else if (token.is("extract") && inner.size() > 2 && !inner.getFirst().is("epoch")
+          && !(in.peek(1).is("as") && in.peek(2).is("integer"))) {
         // Fields are integers, and weeks are those of the locale.
         in.next();
-        out.addAll(Tokens.template(inner.getFirst().text().matches("week|second") ? "$1($2)" : "cast(extract($1 from $2) as integer)",
+        out.addAll(Tokens.template(
+            inner.getFirst().text().matches("week|second") ? "$1($2)" : "cast(extract($1 from $2) as integer)",
             inner.subList(0, 1), unambiguous(inner.subList(2, inner.size()))));
       } else out.add(new SqlToken(token.kind(), token.text(), unambiguous(token.inner())));
     }

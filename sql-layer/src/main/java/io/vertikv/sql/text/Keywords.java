@@ -5,12 +5,13 @@ import java.util.regex.Pattern;
 
 /** The words that PostgreSQL does not take as names. */
 public final class Keywords {
-  static final Set<String> RESERVED = words("""
-      all analyse analyze and any array as asc asymmetric both case cast check collate column constraint create
-      current_catalog current_date current_role current_time current_timestamp current_user default deferrable desc
-      distinct do else end except false fetch for foreign from grant group having in initially intersect into lateral
-      leading limit localtime localtimestamp not null offset on only or order placing primary references returning select
-      session_user some symmetric table then to trailing true union unique user using variadic when where window with""");
+  static final Set<String> RESERVED = words(
+      """
+          all analyse analyze and any array as asc asymmetric both case cast check collate column constraint create
+          current_catalog current_date current_role current_time current_timestamp current_user default deferrable desc
+          distinct do else end except false fetch for foreign from grant group having in initially intersect into lateral
+          leading limit localtime localtimestamp not null offset on only or order placing primary references returning select
+          session_user some symmetric table then to trailing true union unique user using variadic when where window with""");
   /** They may name a function. */
   static final Set<String> OF_FUNCTIONS = words("""
       authorization binary collation concurrently cross current_schema freeze full ilike inner is isnull join left like
@@ -36,5 +37,7 @@ public final class Keywords {
     return !keyword && PLAIN.matcher(name).matches() ? name : Tokens.quoted(name);
   }
 
-  public static boolean isPlainName(SqlToken token) { return token.isName() && !token.isOneOf(RESERVED) && !token.isOneOf(OF_FUNCTIONS); }
+  public static boolean isPlainName(SqlToken token) {
+    return token.isName() && !token.isOneOf(RESERVED) && !token.isOneOf(OF_FUNCTIONS);
+  }
 }

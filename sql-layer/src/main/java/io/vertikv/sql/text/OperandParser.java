@@ -1,9 +1,9 @@
 package io.vertikv.sql.text;
 
-import static io.vertikv.sql.text.Expression.call;
-import static io.vertikv.sql.text.Expression.special;
-import static io.vertikv.sql.text.Expression.string;
-import static io.vertikv.sql.text.ExpressionParser.expression;
+import static io.vertikv.sql.text.SqlExpr.call;
+import static io.vertikv.sql.text.SqlExpr.special;
+import static io.vertikv.sql.text.SqlExpr.string;
+import static io.vertikv.sql.text.OperatorParser.expression;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.type.ColumnType;
@@ -22,28 +22,30 @@ final class OperandParser {
 
   private OperandParser() {}
 
-  static Expression operand(TokenReader in) {
-    for (Expression operand = primary(in);;) {
+  static SqlExpr operand(TokenReader in) {
+    for (SqlExpr operand = primary(in);;) {
       if (in.skip("::")) operand = cast(operand, in);
       else if (H2Syntax.hasSuffix(in)) operand = H2Syntax.suffixed(operand, in);
-      else if (in.skip(".")) operand = new Expression.Field(operand, in.skip("*") ? null : in.name());
-      else if (in.peek().kind() == SqlToken.Kind.BRACKETS) operand = subscript(operand, new TokenReader(in.next().inner()));
+      else if (in.skip(".")) operand = new SqlExpr.Field(operand, in.skip("*") ? null : in.name());
+      else if (in.peek().kind() == SqlToken.Kind.BRACKETS)
+        operand = subscript(operand, new TokenReader(in.next().inner()));
       else return operand;
     }
   }
 
-  private static Expression subscript(Expression array, TokenReader in) {
-    Expression first = in.has(":") ? Expression.integer(Integer.MIN_VALUE) : expression(in);
+  private static SqlExpr subscript(SqlExpr array, TokenReader in) {
+    SqlExpr first = in.has(":") ? SqlExpr.integer(Integer.MIN_VALUE) : expression(in);
     if (in.atEnd()) return special("subscript", array, first);
     in.expect(":");
-    return special("slice", array, first, in.atEnd() ? Expression.integer(Integer.MAX_VALUE) : in.whole(ExpressionParser::expression));
+    return special("slice", array, first,
+        in.atEnd() ? SqlExpr.integer(Integer.MAX_VALUE) : in.whole(OperatorParser::expression));
   }
 
-  private static Expression primary(TokenReader in) {
+  private static SqlExpr primary(TokenReader in) {
     return switch (in.peek().kind()) {
       case STRING -> string(in.next().text());
       case NUMBER -> number(in.next().text());
-      case PARAMETER -> new Expression.Parameter(in.next().parameter());
+      case PARAMETER -> new SqlExpr.Parameter(in.next().parameter());
       case PARENTHESES -> parenthesized(in);
       case WORD -> word(in);
       case QUOTED_NAME -> named(in);
@@ -51,42 +53,43 @@ final class OperandParser {
     };
   }
 
-  private static Expression number(String text) {
-    if (text.startsWith("x")) 
-      return new Expression.Literal(PgType.UNKNOWN, bytes(text.substring(2, text.length() - 1)));
-    return number((BigDecimal) TextForm.read(PgType.NUMERIC.single(), text, null), text.chars().allMatch(Character::isDigit));
+  private static SqlExpr number(String text) {
+    if (text.startsWith("x"))
+      return new SqlExpr.Literal(PgType.UNKNOWN, bytes(text.substring(2, text.length() - 1)));
+    return number((BigDecimal) TextForm.read(PgType.NUMERIC.single(), text, null),
+        text.chars().allMatch(Character::isDigit));
   }
 
-  static Expression number(BigDecimal number, boolean whole) {
+  static SqlExpr number(BigDecimal number, boolean whole) {
     int bits = whole ? number.toBigInteger().bitLength() : Long.SIZE;
-    if (bits >= Long.SIZE) return new Expression.Literal(PgType.NUMERIC, number);
-    return new Expression.Literal(bits < Integer.SIZE ? PgType.INT4 : PgType.INT8, number.longValue());
+    if (bits >= Long.SIZE) return new SqlExpr.Literal(PgType.NUMERIC, number);
+    return new SqlExpr.Literal(bits < Integer.SIZE ? PgType.INT4 : PgType.INT8, number.longValue());
   }
 
-  private static Expression parenthesized(TokenReader in) {
-    if (QueryParser.isQuery(in.peek())) return new Expression.Subquery(in.inside(QueryParser::query));
-    List<Expression> items = in.inside(inner -> inner.list(ExpressionParser::expression));
-    return items.size() == 1 ? items.getFirst() : new Expression.Special("row", items);
+  private static SqlExpr parenthesized(TokenReader in) {
+    if (QueryParser.isQuery(in.peek())) return new SqlExpr.Subquery(in.inside(QueryParser::query));
+    List<SqlExpr> items = in.inside(inner -> inner.list(OperatorParser::expression));
+    return items.size() == 1 ? items.getFirst() : new SqlExpr.Special("row", items);
   }
 
-  private static Expression word(TokenReader in) {
+  private static SqlExpr word(TokenReader in) {
     if (!in.peek().isOneOf(Keywords.RESERVED) && !in.has("current_schema")) return named(in);
     String word = in.name();
     return switch (word) {
-      case "null" -> Expression.NULL;
-      case "default" -> Expression.DEFAULT;
-      case "true", "false" -> new Expression.Literal(PgType.BOOL, word.equals("true"));
+      case "null" -> SqlExpr.NULL;
+      case "default" -> SqlExpr.DEFAULT;
+      case "true", "false" -> new SqlExpr.Literal(PgType.BOOL, word.equals("true"));
       case "case" -> branches(in);
       case "array" -> array(in);
       case "cast" -> in.inside(inner -> {
-        Expression operand = expression(inner);
+        SqlExpr operand = expression(inner);
         inner.expect("as");
         return cast(operand, inner);
       });
       case "current_date" -> clock(word, "date", in);
       case "current_timestamp" -> clock(word, "timestamptz", in);
-      case "current_time" -> new Expression.Keyword(word,
-          Expression.operator("||", clock("localtime", "time", in), call("to_char", call("now"), string("OF"))));
+      case "current_time" -> new SqlExpr.Keyword(word,
+          SqlExpr.operator("||", clock("localtime", "time", in), call("to_char", call("now"), string("OF"))));
       case "any", "some" -> {
         if (!in.peek().isGroup()) throw in.unexpected();
         yield CallParser.read(List.of(word), true, in);
@@ -101,71 +104,77 @@ final class OperandParser {
     };
   }
 
-  private static Expression keyword(String word, String function, TokenReader in) {
-    return new Expression.Keyword(word, call(function, in.peek().isGroup() ? in.inside(ExpressionParser::expressions) : List.of()));
+  private static SqlExpr keyword(String word, String function, TokenReader in) {
+    return new SqlExpr.Keyword(word,
+        call(function, in.peek().isGroup() ? in.inside(OperatorParser::expressions) : List.of()));
   }
 
-  private static Expression clock(String word, String type, TokenReader in) {
+  private static SqlExpr clock(String word, String type, TokenReader in) {
     List<SqlToken> precision = in.peek().isGroup() ? in.next().inner() : List.of();
     List<SqlToken> name = Tokens.template(precision.isEmpty() ? type : type + "($1)", precision);
-    return new Expression.Keyword(word, new Expression.Cast(call("now"), TypeNames.read(new TokenReader(name))));
+    return new SqlExpr.Keyword(word, new SqlExpr.Cast(call("now"), TypeNames.read(new TokenReader(name))));
   }
 
-  private static Expression branches(TokenReader in) {
-    Expression operand = in.has("when") ? null : expression(in);
-    List<Expression> branches = new ArrayList<>();
+  private static SqlExpr branches(TokenReader in) {
+    SqlExpr operand = in.has("when") ? null : expression(in);
+    List<SqlExpr> branches = new ArrayList<>();
     do {
       in.expect("when");
       branches.add(operand == null ? expression(in) : H2Syntax.when(operand, in));
       in.expect("then");
       branches.add(expression(in));
     } while (in.has("when"));
-    branches.add(in.skip("else") ? expression(in) : Expression.NULL);
+    branches.add(in.skip("else") ? expression(in) : SqlExpr.NULL);
     in.expect("end");
-    return operand == null ? new Expression.Case(null, branches) : H2Syntax.choice(operand, branches);
+    return operand == null ? new SqlExpr.Case(null, branches) : H2Syntax.choice(operand, branches);
   }
 
-  private static Expression array(TokenReader in) {
-    if (in.peek().isGroup()) return special("array of", new Expression.Subquery(in.inside(QueryParser::query)));
+  private static SqlExpr array(TokenReader in) {
+    if (in.peek().isGroup()) return special("array of", new SqlExpr.Subquery(in.inside(QueryParser::query)));
     TokenReader items = new TokenReader(in.next(token -> token.kind() == SqlToken.Kind.BRACKETS).inner());
     if (items.peek().kind() == SqlToken.Kind.BRACKETS) throw SqlError.unsupported("an array of several dimensions");
-    return new Expression.Special("array", items.whole(ExpressionParser::expressions));
+    return new SqlExpr.Special("array", items.whole(OperatorParser::expressions));
   }
 
-  private static Expression named(TokenReader in) {
+  private static SqlExpr named(TokenReader in) {
     int after = 1;
     while (in.peek(after).isGroup() || in.peek(after).isOneOf(IN_TYPE_NAMES)) after++;
     if (in.peek(after).isString() && TypeNames.begins(in.peek())) return typedLiteral(in);
     boolean isWord = in.peek().kind() == SqlToken.Kind.WORD;
     List<String> parts = new ArrayList<>(List.of(in.name()));
     while (in.skip(".")) {
-      if (in.skip("*")) return new Expression.Star(parts);
+      if (in.skip("*")) return new SqlExpr.Star(parts);
       parts.add(in.name());
     }
     // Their argument is cast to a table's type, which would be reported as missing.
-    if (in.peek().isGroup() && POPULATING.matcher(parts.getLast()).matches()) throw SqlError.unsupported(parts.getLast());
-    return in.peek().isGroup() ? CallParser.read(parts, isWord && parts.size() == 1, in) : new Expression.Name(parts);
+    if (in.peek().isGroup() && POPULATING.matcher(parts.getLast()).matches())
+      throw SqlError.unsupported(parts.getLast());
+    return in.peek().isGroup() ? CallParser.read(parts, isWord && parts.size() == 1, in) : new SqlExpr.Name(parts);
   }
 
-  private static Expression typedLiteral(TokenReader in) {
+  private static SqlExpr typedLiteral(TokenReader in) {
     boolean hasModifier = !in.peek(1).isString();
     ColumnType type = TypeNames.read(in);
-    Expression text = string(in.next(SqlToken::isString).text());
-    if (!type.is(PgType.INTERVAL) || !in.peek().isOneOf(TypeNames.INTERVAL_FIELDS)) return new Expression.Cast(text, hasModifier ? type : type.plain());
+    SqlExpr text = string(in.next(SqlToken::isString).text());
+    if (!type.is(PgType.INTERVAL) || !in.peek().isOneOf(TypeNames.INTERVAL_FIELDS))
+      return new SqlExpr.Cast(text, hasModifier ? type : type.plain());
     return withFields(text, in);
   }
 
   /** @param in at the type */
-  static Expression cast(Expression operand, TokenReader in) {
+  static SqlExpr cast(SqlExpr operand, TokenReader in) {
     // As pg_dump writes interval '1' day.
-    boolean hasFields = operand instanceof Expression.Literal(_, String _) && in.peek(1).isOneOf(TypeNames.INTERVAL_FIELDS);
-    return hasFields && in.skip("interval") ? withFields(operand, in) : new Expression.Cast(operand, TypeNames.read(in));
+    boolean hasFields = operand instanceof SqlExpr.Literal(_, String _)
+        && in.peek(1).isOneOf(TypeNames.INTERVAL_FIELDS);
+    return hasFields && in.skip("interval") ? withFields(operand, in) : new SqlExpr.Cast(operand, TypeNames.read(in));
   }
 
-  private static Expression withFields(Expression text, TokenReader in) {
+  private static SqlExpr withFields(SqlExpr text, TokenReader in) {
     String from = in.name();
-    Expression interval = call("interval_literal", text, string(from), string(in.skip("to") ? in.name() : from));
-    return in.peek().isGroup() ? cast(interval, new TokenReader(Tokens.template("interval($1)", in.next().inner()))) : interval;
+    SqlExpr interval = call("interval_literal", text, string(from), string(in.skip("to") ? in.name() : from));
+    return in.peek().isGroup()
+        ? cast(interval, new TokenReader(Tokens.template("interval($1)", in.next().inner())))
+        : interval;
   }
 
   /** PostgreSQL's bit string is H2's literal of bytes. Analysis takes it only where a bytea belongs. */

@@ -1,6 +1,6 @@
 package io.vertikv.sql.text;
 
-import static io.vertikv.sql.text.ExpressionParser.expression;
+import static io.vertikv.sql.text.OperatorParser.expression;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
@@ -37,7 +37,9 @@ public final class QueryParser {
   }
 
   private static QuerySyntax with(TokenReader in, Function<TokenReader, QuerySyntax> body) {
-    return in.skip("with") ? new QuerySyntax.With(in.skip("recursive"), in.list(QueryParser::common), body.apply(in)) : body.apply(in);
+    return in.skip("with")
+        ? new QuerySyntax.With(in.skip("recursive"), in.list(QueryParser::common), body.apply(in))
+        : body.apply(in);
   }
 
   private static QuerySyntax.Common common(TokenReader in) {
@@ -51,16 +53,17 @@ public final class QueryParser {
 
   private static QuerySyntax ordered(TokenReader in) {
     QuerySyntax query = intersection(in);
-    while (in.has("union") || in.has("except")) query = new QuerySyntax.Combined(in.name(), all(in), query, intersection(in));
+    while (in.has("union") || in.has("except"))
+      query = new QuerySyntax.Combined(in.name(), all(in), query, intersection(in));
     List<QuerySyntax.Order> order = order(in);
     List<QuerySyntax.Locking> locks = new ArrayList<>();
-    Expression limit = null;
-    Expression offset = null;
+    SqlExpr limit = null;
+    SqlExpr offset = null;
     boolean withTies = false;
     while (true) {
       if (in.skip("for", "read", "only")) continue;
       if (in.skip("for")) locks.add(locking(in));
-      else if (limit == null && in.skip("limit")) limit = in.skip("all") ? Expression.NULL : expression(in);
+      else if (limit == null && in.skip("limit")) limit = in.skip("all") ? SqlExpr.NULL : expression(in);
       else if (limit != null && offset == null && in.skip(",")) {
         // H2's LIMIT offset, count.
         offset = limit;
@@ -76,8 +79,8 @@ public final class QueryParser {
     return isPlain ? query : new QuerySyntax.Ordered(query, order, limit, withTies, offset, locks);
   }
 
-  static Expression rowCount(TokenReader in) {
-    Expression count = in.has("row") || in.has("rows") ? Expression.integer(1) : expression(in);
+  static SqlExpr rowCount(TokenReader in) {
+    SqlExpr count = in.has("row") || in.has("rows") ? SqlExpr.integer(1) : expression(in);
     if (!in.skip("row")) in.skip("rows");
     return count;
   }
@@ -86,7 +89,9 @@ public final class QueryParser {
     for (RowLock.Strength strength : RowLock.Strength.values()) {
       if (!in.skip(strength.name().toLowerCase(Locale.ROOT).split("_"))) continue;
       List<String> tables = in.skip("of") ? in.list(_ -> in.nameParts().getFirst()) : List.of();
-      RowLock.Waiting waiting = in.skip("nowait") ? RowLock.Waiting.NOWAIT : in.skip("skip", "locked") ? RowLock.Waiting.SKIP_LOCKED : RowLock.Waiting.WAIT;
+      RowLock.Waiting waiting = in.skip("nowait")
+          ? RowLock.Waiting.NOWAIT
+          : in.skip("skip", "locked") ? RowLock.Waiting.SKIP_LOCKED : RowLock.Waiting.WAIT;
       return new QuerySyntax.Locking(new RowLock(strength, waiting), tables);
     }
     throw in.unexpected();
@@ -106,34 +111,41 @@ public final class QueryParser {
     if (in.has("table") && in.peek(2).isGroup()) H2Arguments.requireAllowed(in.peek(1).text());
     if (in.skip("table")) return allOf(new QuerySyntax.Table(in.qualifiedName(), null));
     in.expect("select");
-    List<Expression> distinct = null;
-    if (!in.skip("all") && in.skip("distinct")) distinct = in.skip("on") ? in.inside(ExpressionParser::expressions) : List.of();
-    List<QuerySyntax.Target> targets = in.atEnd() || in.peek().isOneOf(Keywords.CLAUSES) ? List.of() : in.list(QueryParser::target);
+    List<SqlExpr> distinct = null;
+    if (!in.skip("all") && in.skip("distinct"))
+      distinct = in.skip("on") ? in.inside(OperatorParser::expressions) : List.of();
+    List<QuerySyntax.Target> targets = in.atEnd() || in.peek().isOneOf(Keywords.CLAUSES)
+        ? List.of()
+        : in.list(QueryParser::target);
     return new QuerySyntax.Select(distinct, targets, in.skip("from") ? in.list(FromParser::read) : List.of(), where(in),
-        in.skip("group", "by") ? groupBy(in) : List.of(), in.skip("having") ? expression(in) : null, windows(in), in.skip("qualify") ? expression(in) : null);
+        in.skip("group", "by") ? groupBy(in) : List.of(), in.skip("having") ? expression(in) : null, windows(in),
+        in.skip("qualify") ? expression(in) : null);
   }
 
   /** {@code SELECT * FROM}. */
   public static QuerySyntax.Select allOf(QuerySyntax.From from) {
-    return new QuerySyntax.Select(null, List.of(new QuerySyntax.Target(new Expression.Star(List.of()), null)), List.of(from), null, List.of(), null, Map.of(), null);
+    return new QuerySyntax.Select(null, List.of(new QuerySyntax.Target(new SqlExpr.Star(List.of()), null)),
+        List.of(from), null, List.of(), null, Map.of(), null);
   }
 
   static QuerySyntax.Target target(TokenReader in) {
-    if (in.skip("*")) return new QuerySyntax.Target(new Expression.Star(List.of()), null);
-    Expression value = expression(in);
-    return new QuerySyntax.Target(value, in.skip("as") || (in.peek().isName() && !in.peek().isOneOf(Keywords.CLAUSES)) ? in.name() : null);
+    if (in.skip("*")) return new QuerySyntax.Target(new SqlExpr.Star(List.of()), null);
+    SqlExpr value = expression(in);
+    return new QuerySyntax.Target(value,
+        in.skip("as") || (in.peek().isName() && !in.peek().isOneOf(Keywords.CLAUSES)) ? in.name() : null);
   }
 
-  static Expression where(TokenReader in) {
+  static SqlExpr where(TokenReader in) {
     if (in.has("where", "current", "of")) throw SqlError.unsupported("WHERE CURRENT OF");
     return in.skip("where") ? expression(in) : null;
   }
 
   static List<QuerySyntax.Order> order(TokenReader in) {
     return !in.skip("order", "by") ? List.of() : in.list(_ -> {
-      Expression key = expression(in);
+      SqlExpr key = expression(in);
       boolean descending = !in.skip("asc") && !in.skip("using", "<") && (in.skip("desc") || in.skip("using", ">"));
-      return new QuerySyntax.Order(key, descending, in.skip("nulls", "first") || (!in.skip("nulls", "last") && descending));
+      return new QuerySyntax.Order(key, descending,
+          in.skip("nulls", "first") || (!in.skip("nulls", "last") && descending));
     });
   }
 
@@ -142,40 +154,44 @@ public final class QueryParser {
     for (boolean more = in.skip("window"); more; more = in.skip(",")) {
       String name = in.name();
       in.expect("as");
-      if (windows.put(name, in.inside(CallParser::window)) != null) throw SqlState.WINDOWING_ERROR.error("window \"" + name + "\" is already defined");
+      if (windows.put(name, in.inside(CallParser::window)) != null)
+        throw SqlState.WINDOWING_ERROR.error("window \"" + name + "\" is already defined");
     }
     return windows;
   }
 
-  private static List<List<Expression>> groupBy(TokenReader in) {
+  private static List<List<SqlExpr>> groupBy(TokenReader in) {
     if (!in.skip("all") && in.has("distinct")) throw SqlError.unsupported("GROUP BY DISTINCT");
     return product(in.list(QueryParser::groupingSets));
   }
 
-  private static List<List<Expression>> product(List<List<List<Expression>>> factors) {
-    List<List<Expression>> sets = List.of(List.of());
-    for (List<List<Expression>> factor : factors) {
-      if (sets.size() * factor.size() > GROUPING_SETS_MAX) throw SqlError.unsupported("a query with more than " + GROUPING_SETS_MAX + " grouping sets");
-      sets = sets.stream().flatMap(set -> factor.stream().map(more -> Stream.concat(set.stream(), more.stream()).toList())).toList();
+  private static List<List<SqlExpr>> product(List<List<List<SqlExpr>>> factors) {
+    List<List<SqlExpr>> sets = List.of(List.of());
+    for (List<List<SqlExpr>> factor : factors) {
+      if (sets.size() * factor.size() > GROUPING_SETS_MAX)
+        throw SqlError.unsupported("a query with more than " + GROUPING_SETS_MAX + " grouping sets");
+      sets = sets.stream()
+          .flatMap(set -> factor.stream().map(more -> Stream.concat(set.stream(), more.stream()).toList())).toList();
     }
     return sets;
   }
 
-  private static List<List<Expression>> groupingSets(TokenReader in) {
-    if (in.skip("grouping", "sets")) return in.inside(inner -> inner.list(QueryParser::groupingSets)).stream().flatMap(List::stream).toList();
+  private static List<List<SqlExpr>> groupingSets(TokenReader in) {
+    if (in.skip("grouping", "sets"))
+      return in.inside(inner -> inner.list(QueryParser::groupingSets)).stream().flatMap(List::stream).toList();
     if (!(in.has("rollup") || in.has("cube")) || !in.peek(1).isGroup()) return List.of(groupKeys(in));
     boolean isCube = in.next().is("cube");
-    List<List<Expression>> keys = in.inside(inner -> inner.list(QueryParser::groupKeys));
-    if (isCube) return product(keys.stream().map(key -> List.of(key, List.<Expression>of())).toList());
+    List<List<SqlExpr>> keys = in.inside(inner -> inner.list(QueryParser::groupKeys));
+    if (isCube) return product(keys.stream().map(key -> List.of(key, List.<SqlExpr>of())).toList());
     // One set too many is enough to be refused.
     return IntStream.rangeClosed(0, Math.min(keys.size(), GROUPING_SETS_MAX))
         .mapToObj(count -> keys.stream().limit(count).flatMap(List::stream).toList()).toList().reversed();
   }
 
-  private static List<Expression> groupKeys(TokenReader in) {
+  private static List<SqlExpr> groupKeys(TokenReader in) {
     boolean isList = in.peek().isGroup();
-    if (isList && in.peek().inner().isEmpty()) return in.inside(ExpressionParser::expressions);
-    Expression key = expression(in);
-    return isList && key instanceof Expression.Special row && row.is("row") ? row.operands() : List.of(key);
+    if (isList && in.peek().inner().isEmpty()) return in.inside(OperatorParser::expressions);
+    SqlExpr key = expression(in);
+    return isList && key instanceof SqlExpr.Special row && row.is("row") ? row.operands() : List.of(key);
   }
 }

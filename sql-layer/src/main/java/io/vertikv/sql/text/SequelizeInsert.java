@@ -28,10 +28,13 @@ final class SequelizeInsert {
     List<SqlToken> table = insert.stream().takeWhile(token -> !token.isGroup()).toList();
     List<SqlToken> fields = between(tokens, "select", "testfunc");
     if (!tokens.equals(Tokens.template(WRAPPER, table, List.of(source), fields))
-        || !body.equals(Tokens.template(BODY, table, insert.subList(table.size(), insert.size())))) return null;
+        || !body.equals(Tokens.template(BODY, table, insert.subList(table.size(), insert.size()))))
+      return null;
     List<SqlToken> columns = fields.stream().filter(token -> !FIELD_OF_ROW.contains(token)).toList();
-    SqlStatement.Data data = DataStatements.parse(Tokens.template("insert into $1 returning $2 null::text as " + DETAIL, insert, columns));
-    return List.of(new SqlStatement.Maintenance("CREATE FUNCTION"), new SqlStatement.CaughtInsert(data), new SqlStatement.Maintenance("DROP FUNCTION"));
+    SqlStatement.Data data = DataStatements
+        .parse(Tokens.template("insert into $1 returning $2 null::text as " + DETAIL, insert, columns));
+    return List.of(new SqlStatement.Maintenance("CREATE FUNCTION"), new SqlStatement.CaughtInsert(data),
+        new SqlStatement.Maintenance("DROP FUNCTION"));
   }
 
   private static List<SqlToken> between(List<SqlToken> tokens, String after, String before) {

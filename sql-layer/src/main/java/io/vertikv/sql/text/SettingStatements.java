@@ -28,7 +28,8 @@ final class SettingStatements {
       return new SqlStatement.SetSetting(name, "INTERVAL '" + offset + "'", local);
     }
     List<String> values = in.list(SettingStatements::value);
-    if (name.equals("search_path")) values.replaceAll(schema -> schema.matches("[a-z_][a-z0-9_]*") ? schema : Tokens.quoted(schema));
+    if (name.equals("search_path"))
+      values.replaceAll(schema -> schema.matches("[a-z_][a-z0-9_]*") ? schema : Tokens.quoted(schema));
     else if (values.size() > 1 && !name.equalsIgnoreCase("datestyle"))
       throw SqlState.INVALID_PARAMETER_VALUE.error("SET " + name + " takes only one argument");
     return new SqlStatement.SetSetting(name, String.join(", ", values), local);

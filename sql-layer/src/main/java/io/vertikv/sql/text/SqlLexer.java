@@ -39,13 +39,15 @@ public final class SqlLexer {
     this.hold = hold;
   }
 
-  public static List<SqlToken> tokens(String text) { 
+  public static List<SqlToken> tokens(String text) {
     long[] total = {0};
     return tokens(text, bytes -> RunningWork.scratch(total[0] += bytes));
   }
 
   /** @param hold is told the bytes of each token before it is made */
-  public static List<SqlToken> tokens(String text, LongConsumer hold) { return new SqlLexer(text, hold).until('\0', 0); }
+  public static List<SqlToken> tokens(String text, LongConsumer hold) {
+    return new SqlLexer(text, hold).until('\0', 0);
+  }
 
   public static SqlError syntaxErrorAt(String text) {
     return SqlState.SYNTAX_ERROR.error("syntax error at or near \"" + text + "\"");
@@ -136,11 +138,14 @@ public final class SqlLexer {
     skipBlanks();
     if (text.regionMatches(true, at, "uescape", 0, "uescape".length())) throw SqlError.unsupported("UESCAPE");
     String resolved = CODE_POINT.matcher(written.text()).replaceAll(escape -> {
-      int point = escape.group(1) == null ? 0 : escape.group(1).equals("\\") ? '\\' : Integer.parseInt(escape.group(1), 16);
+      int point = escape.group(1) == null
+          ? 0
+          : escape.group(1).equals("\\") ? '\\' : Integer.parseInt(escape.group(1), 16);
       if (point == 0 || !Character.isValidCodePoint(point)) throw SqlState.SYNTAX_ERROR.error("invalid Unicode escape");
       return Matcher.quoteReplacement(Character.toString(point));
     });
-    if (!StandardCharsets.UTF_8.newEncoder().canEncode(resolved)) throw SqlState.SYNTAX_ERROR.error("invalid Unicode surrogate pair");
+    if (!StandardCharsets.UTF_8.newEncoder().canEncode(resolved))
+      throw SqlState.SYNTAX_ERROR.error("invalid Unicode surrogate pair");
     return SqlToken.of(written.kind(), resolved);
   }
 
@@ -188,7 +193,9 @@ public final class SqlLexer {
 
   private SqlToken string(boolean hasEscapes) {
     StringBuilder whole = new StringBuilder(quoted(hasEscapes));
-    for (Matcher gap = CONTINUATION.matcher(text); gap.region(at, text.length()).lookingAt(); whole.append(quoted(hasEscapes))) at = gap.end();
+    for (Matcher gap = CONTINUATION.matcher(text); gap.region(at, text.length()).lookingAt(); whole
+        .append(quoted(hasEscapes)))
+      at = gap.end();
     return SqlToken.of(SqlToken.Kind.STRING, whole.toString());
   }
 
@@ -202,9 +209,11 @@ public final class SqlLexer {
 
   private void skipOperator() {
     int start = at;
-    String run = skipWhile(next -> OPERATORS.indexOf(next) >= 0 && !text.startsWith("--", at) && !text.startsWith("/*", at));
+    String run = skipWhile(
+        next -> OPERATORS.indexOf(next) >= 0 && !text.startsWith("--", at) && !text.startsWith("/*", at));
     if (run.isEmpty() || run.length() > OPERATOR_LENGTH_MAX) throw syntaxErrorAt(text.substring(start, start + 1));
     // The sign in a=-1 belongs to the number.
-    if (run.chars().allMatch(next -> STANDARD_OPERATORS.indexOf(next) >= 0)) while (at > start + 1 && (peek(-1) == '+' || peek(-1) == '-')) at--;
+    if (run.chars().allMatch(next -> STANDARD_OPERATORS.indexOf(next) >= 0))
+      while (at > start + 1 && (peek(-1) == '+' || peek(-1) == '-')) at--;
   }
 }

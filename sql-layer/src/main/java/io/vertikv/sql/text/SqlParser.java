@@ -11,8 +11,8 @@ import java.util.function.LongConsumer;
 public final class SqlParser {
   private static final Set<String> OF_CODE_OR_FILES = Set.of("runscript", "script", "backup", "load", "call",
       "shutdown", "checkpoint");
-  private static final Set<String> NOT_SUPPORTED = Set.of("do", "listen", "notify", "unlisten", "reindex", "cluster", "refresh", "reassign", "import");
-  
+  private static final Set<String> NOT_SUPPORTED = Set.of("do", "listen", "notify", "unlisten", "reindex", "cluster",
+      "refresh", "reassign", "import");
 
   private SqlParser() {}
 
@@ -46,11 +46,14 @@ public final class SqlParser {
 
   private static SqlStatement ownStatement(String verb, TokenReader in) {
     return switch (verb) {
-      case "begin", "start" -> new SqlStatement.Begin(verb.equals("begin") ? "BEGIN" : "START TRANSACTION", TransactionClauses.modes(skipNoise(in), false));
+      case "begin", "start" -> new SqlStatement.Begin(verb.equals("begin") ? "BEGIN" : "START TRANSACTION",
+          TransactionClauses.modes(skipNoise(in), false));
       case "lock" -> TransactionClauses.lock(in);
       case "commit", "end" -> new SqlStatement.Commit(skipNoise(in).skip("and", "chain"));
       case "rollback", "abort" ->
-        skipNoise(in).skip("to") ? new SqlStatement.RollbackTo(savepoint(in)) : new SqlStatement.Rollback(in.skip("and", "chain"));
+        skipNoise(in).skip("to")
+            ? new SqlStatement.RollbackTo(savepoint(in))
+            : new SqlStatement.Rollback(in.skip("and", "chain"));
       case "savepoint" -> new SqlStatement.Savepoint(in.name());
       case "release" -> new SqlStatement.Release(savepoint(in));
       case "set" -> set(in);
@@ -93,8 +96,6 @@ public final class SqlParser {
     return in.name();
   }
 
-  
-
   private static SqlStatement set(TokenReader in) {
     if (in.skip("constraints")) return TransactionClauses.constraints(in);
     boolean local = in.skip("local");
@@ -115,9 +116,13 @@ public final class SqlParser {
     if (in.peek().isString() || in.peek().is("program"))
       throw SqlError.forbidden("COPY with a file or a program (psql's \\copy reads the client's files)");
     in.expect(copiesIn ? "stdin" : "stdout");
-    List<String> columns = table == null || inner == null ? List.of() : new TokenReader(inner).whole(names -> names.list(TokenReader::name));
+    List<String> columns = table == null || inner == null
+        ? List.of()
+        : new TokenReader(inner).whole(names -> names.list(TokenReader::name));
     if (copiesIn) return new SqlStatement.Copy(null, new TokenReader(table).nameParts(), columns, CopyFormat.read(in));
-    List<SqlToken> query = table == null ? inner : Tokens.template("select $1 from $2", inner == null ? Tokens.template("*") : inner, table);
+    List<SqlToken> query = table == null
+        ? inner
+        : Tokens.template("select $1 from $2", inner == null ? Tokens.template("*") : inner, table);
     return new SqlStatement.Copy(DataStatements.parse(query), null, columns, CopyFormat.read(in));
   }
 }

@@ -76,5 +76,6 @@ public sealed interface SqlStatement {
    * @param locks it has FOR UPDATE or a weaker form
    * @param heapBytes an estimate of its own size
    */
-  record Data(String verb, QuerySyntax syntax, String text, int parameters, boolean runs, boolean changes, boolean locks, long heapBytes) implements SqlStatement {}
+  record Data(String verb, QuerySyntax syntax, String text, int parameters, boolean runs, boolean changes,
+      boolean locks, long heapBytes) implements SqlStatement {}
 }

@@ -25,7 +25,9 @@ public final class TokenReader {
   /** One or more, with commas between them. */
   public <T> List<T> list(Function<TokenReader, T> item) {
     List<T> items = new ArrayList<>();
-    do items.add(item.apply(this)); while (skip(","));
+    do
+      items.add(item.apply(this));
+    while (skip(","));
     return items;
   }
 
@@ -37,12 +39,16 @@ public final class TokenReader {
   }
 
   /** Reads all within the parentheses that come next. */
-  public <T> T inside(Function<TokenReader, T> content) { return new TokenReader(next(SqlToken::isGroup).inner()).whole(content); }
+  public <T> T inside(Function<TokenReader, T> content) {
+    return new TokenReader(next(SqlToken::isGroup).inner()).whole(content);
+  }
 
   /** Names in parentheses. */
   public List<String> names() { return inside(inner -> inner.list(TokenReader::name)); }
 
-  public List<String> nameParts() { return qualifiedName().stream().filter(SqlToken::isName).map(SqlToken::text).toList(); }
+  public List<String> nameParts() {
+    return qualifiedName().stream().filter(SqlToken::isName).map(SqlToken::text).toList();
+  }
 
   public SqlToken next() {
     if (atEnd()) throw unexpected();

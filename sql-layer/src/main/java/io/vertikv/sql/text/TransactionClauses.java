@@ -9,7 +9,8 @@ import java.util.function.BiConsumer;
 
 /** Parses the modes of a transaction, LOCK TABLE and SET CONSTRAINTS. */
 final class TransactionClauses {
-  private static final List<String> LEVELS = List.of("serializable", "repeatable read", "read committed", "read uncommitted");
+  private static final List<String> LEVELS = List.of("serializable", "repeatable read", "read committed",
+      "read uncommitted");
 
   private TransactionClauses() {}
 
@@ -17,7 +18,8 @@ final class TransactionClauses {
   static List<SqlStatement.SetSetting> modes(TokenReader in, boolean lasting) {
     String prefix = lasting ? "default_transaction_" : "transaction_";
     List<SqlStatement.SetSetting> modes = new ArrayList<>();
-    BiConsumer<String, String> add = (name, value) -> modes.add(new SqlStatement.SetSetting(prefix + name, value, !lasting));
+    BiConsumer<String, String> add = (name, value) -> modes
+        .add(new SqlStatement.SetSetting(prefix + name, value, !lasting));
     while (!in.atEnd()) {
       if (!modes.isEmpty()) in.skip(",");
       if (in.skip("read", "only")) add.accept("read_only", "on");
@@ -44,11 +46,13 @@ final class TransactionClauses {
       item.skip("*");
       return name;
     });
-    return new SqlStatement.LockTables(names, in.skip("in") ? mode(in) : LockClaim.Mode.ACCESS_EXCLUSIVE, !in.skip("nowait"));
+    return new SqlStatement.LockTables(names, in.skip("in") ? mode(in) : LockClaim.Mode.ACCESS_EXCLUSIVE,
+        !in.skip("nowait"));
   }
 
   private static LockClaim.Mode mode(TokenReader in) {
-    for (LockClaim.Mode mode : LockClaim.Mode.values()) if (in.skip((mode.name().toLowerCase(Locale.ROOT) + "_mode").split("_", -1))) return mode;
+    for (LockClaim.Mode mode : LockClaim.Mode.values())
+      if (in.skip((mode.name().toLowerCase(Locale.ROOT) + "_mode").split("_", -1))) return mode;
     throw in.unexpected();
   }
 

@@ -16,8 +16,9 @@ public final class TypeNames {
   private static final int MICRO_DIGITS = 6;
   private static final int REAL_BITS = 24;
   private static final int ALL_INTERVAL_FIELDS = 0x7FFF << Short.SIZE;
-  private static final Pattern MISSING = Pattern.compile("money|inet|cidr|macaddr8?|xml|bit|varbit|timetz|tsvector|tsquery|jsonpath|point|line"
-      + "|lseg|box|path|polygon|circle|\\w+range|reg[a-z]+|[xct]id8?|pg_\\w+|aclitem|refcursor");
+  private static final Pattern MISSING = Pattern
+      .compile("money|inet|cidr|macaddr8?|xml|bit|varbit|timetz|tsvector|tsquery|jsonpath|point|line"
+          + "|lseg|box|path|polygon|circle|\\w+range|reg[a-z]+|[xct]id8?|pg_\\w+|aclitem|refcursor");
   static final Set<String> INTERVAL_FIELDS = Set.of("year", "month", "day", "hour", "minute", "second");
 
   private TypeNames() {}
@@ -39,11 +40,13 @@ public final class TypeNames {
     boolean isFloat = in.has("float");
     PgType type = name(in);
     List<Integer> sizes = in.peek().isGroup() ? in.inside(inner -> inner.list(TypeNames::size)) : List.of();
-    if ((type == PgType.TIME || type == PgType.TIMESTAMP) && !in.skip("without", "time", "zone") && in.skip("with", "time", "zone")) {
+    if ((type == PgType.TIME || type == PgType.TIMESTAMP) && !in.skip("without", "time", "zone")
+        && in.skip("with", "time", "zone")) {
       if (type == PgType.TIME) throw SqlError.unsupported("the type time with time zone");
       type = PgType.TIMESTAMPTZ;
     }
-    if (type == PgType.INTERVAL && in.peek().isOneOf(INTERVAL_FIELDS)) throw SqlError.unsupported("a type of intervals with fields");
+    if (type == PgType.INTERVAL && in.peek().isOneOf(INTERVAL_FIELDS))
+      throw SqlError.unsupported("a type of intervals with fields");
     if (sizes.isEmpty() && hasLengthOne && type == PgType.BPCHAR) sizes = List.of(1);
     ColumnType single = type.single();
     if (isFloat && sizes.size() == 1) single = sizes.getFirst() <= REAL_BITS ? PgType.FLOAT4.single() : single;
@@ -55,7 +58,8 @@ public final class TypeNames {
 
   private static PgType name(TokenReader in) {
     if (H2Syntax.type(in) instanceof PgType own) return own;
-    if (in.skip("nchar") || in.skip("char") || in.skip("character")) return in.skip("varying") ? PgType.VARCHAR : PgType.BPCHAR;
+    if (in.skip("nchar") || in.skip("char") || in.skip("character"))
+      return in.skip("varying") ? PgType.VARCHAR : PgType.BPCHAR;
     if (in.skip("double", "precision")) return PgType.FLOAT8;
     if (in.skip("dec")) return PgType.NUMERIC;
     String name = String.join(".", in.nameParts());
@@ -68,20 +72,24 @@ public final class TypeNames {
 
   private static int size(TokenReader in) {
     if (in.has("-")) throw SqlError.unsupported("a negative modifier of a type");
-    return (int) Math.min(Integer.MAX_VALUE, Long.parseLong(in.next(token -> token.text().matches("\\d{1,18}")).text()));
+    return (int) Math.min(Integer.MAX_VALUE,
+        Long.parseLong(in.next(token -> token.text().matches("\\d{1,18}")).text()));
   }
 
   private static int modifier(PgType type, List<Integer> sizes) {
     int first = sizes.getFirst();
-    if (sizes.size() > (type == PgType.NUMERIC ? 2 : 1)) throw SqlState.INVALID_PARAMETER_VALUE.error("invalid type modifier");
+    if (sizes.size() > (type == PgType.NUMERIC ? 2 : 1))
+      throw SqlState.INVALID_PARAMETER_VALUE.error("invalid type modifier");
     return switch (type) {
       case BPCHAR -> within(first, 1, PADDED_LENGTH_MAX, "length for type char") + ColumnType.MODIFIER_OFFSET;
       case VARCHAR -> within(first, 1, VARCHAR_LENGTH_MAX, "length for type varchar") + ColumnType.MODIFIER_OFFSET;
       case NUMERIC -> (within(first, 1, NUMERIC_PRECISION_MAX, "NUMERIC precision") << Short.SIZE)
-          + within(sizes.size() == 1 ? 0 : sizes.get(1), 0, NUMERIC_PRECISION_MAX, "NUMERIC scale") + ColumnType.MODIFIER_OFFSET;
+          + within(sizes.size() == 1 ? 0 : sizes.get(1), 0, NUMERIC_PRECISION_MAX, "NUMERIC scale")
+          + ColumnType.MODIFIER_OFFSET;
       case TIME, TIMESTAMP, TIMESTAMPTZ -> Math.min(first, MICRO_DIGITS);
       case INTERVAL -> ALL_INTERVAL_FIELDS | Math.min(first, MICRO_DIGITS);
-      default -> throw SqlState.SYNTAX_ERROR.error("type modifier is not allowed for type \"" + type.catalogName() + "\"");
+      default ->
+        throw SqlState.SYNTAX_ERROR.error("type modifier is not allowed for type \"" + type.catalogName() + "\"");
     };
   }
 

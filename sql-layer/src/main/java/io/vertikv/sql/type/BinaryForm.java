@@ -61,7 +61,8 @@ public final class BinaryForm {
       case BOOL -> out.appendByte((byte) ((Boolean) value ? 1 : 0));
       case BYTEA -> out.appendBytes((byte[]) value);
       case INT2 -> out.appendShort(((Long) value).shortValue());
-      case REGCLASS, REGTYPE, REGPROC, REGPROCEDURE, REGNAMESPACE, REGROLE -> out.appendInt((int) ((NamedOid) value).oid());
+      case REGCLASS, REGTYPE, REGPROC, REGPROCEDURE, REGNAMESPACE, REGROLE ->
+        out.appendInt((int) ((NamedOid) value).oid());
       case CHAR -> out.appendByte((byte) (value.equals("") ? 0 : ((String) value).charAt(0)));
       case INT2VECTOR, OIDVECTOR -> writeVector(type.single().item().element(), (List<?>) value, out);
       case INT4, OID -> out.appendInt(((Long) value).intValue());
@@ -102,7 +103,8 @@ public final class BinaryForm {
     for (int end = digits.length(); digits.startsWith("0000", end - GROUP); end -= GROUP) sent--;
     out.appendShort((short) sent).appendShort((short) (groups == 0 ? 0 : groups - fractionGroups - 1))
         .appendShort(number.signum() < 0 ? NEGATIVE : 0).appendShort((short) scale);
-    for (int end = digits.length() - (groups - 1) * GROUP; end <= digits.length() - (groups - sent) * GROUP; end += GROUP)
+    for (int end = digits.length() - (groups - 1) * GROUP; end <= digits.length()
+        - (groups - sent) * GROUP; end += GROUP)
       out.appendShort((short) Integer.parseInt(digits, Math.max(0, end - GROUP), end, 10));
     return out;
   }
@@ -124,12 +126,14 @@ public final class BinaryForm {
     int dimensions = in.getInt();
     if (dimensions != 0 && dimensions != 1) throw SqlError.unsupported("an array of several dimensions");
     // The upper half says whether there are nulls.
-    if ((int) in.getLong() != type.oid()) throw SqlState.DATATYPE_MISMATCH.error("binary data has another element type than " + type.sqlName());
+    if ((int) in.getLong() != type.oid())
+      throw SqlState.DATATYPE_MISMATCH.error("binary data has another element type than " + type.sqlName());
     if (dimensions == 0) return List.of();
     int count = in.getInt();
     if (count < 0) throw new BufferUnderflowException();
     if (in.getInt() != 1 && count > 0) throw SqlError.unsupported("an array that does not count from 1");
-    return ListText.collect(Stream.generate(in::getInt).limit(count).map(length -> length == -1 ? null : read(type.single(), take(in, length))));
+    return ListText.collect(Stream.generate(in::getInt).limit(count)
+        .map(length -> length == -1 ? null : read(type.single(), take(in, length))));
   }
 
   private static byte[] take(ByteBuffer in, int length) {
@@ -151,7 +155,8 @@ public final class BinaryForm {
       case NUMERIC -> readNumeric(in);
       case OID -> Long.valueOf(Integer.toUnsignedLong(in.getInt()));
       case CHAR -> ByteText.character(in.get());
-      case TEXT, VARCHAR, BPCHAR, NAME, JSON, UNKNOWN, VOID -> TextForm.read(type.single(), TextForm.utf8(take(in, in.remaining())), ZoneOffset.UTC);
+      case TEXT, VARCHAR, BPCHAR, NAME, JSON, UNKNOWN, VOID ->
+        TextForm.read(type.single(), TextForm.utf8(take(in, in.remaining())), ZoneOffset.UTC);
       case JSONB -> {
         if (in.get() != JSONB_VERSION) throw new BufferUnderflowException();
         yield Jsonb.parse(TextForm.utf8(take(in, in.remaining())));

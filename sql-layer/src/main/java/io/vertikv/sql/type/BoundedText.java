@@ -13,7 +13,8 @@ public final class BoundedText {
   private final StringBuilder text = new StringBuilder();
 
   public static void allow(long length) {
-    if (length > LENGTH_MAX) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a value would be longer than " + LENGTH_MAX + " characters");
+    if (length > LENGTH_MAX)
+      throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a value would be longer than " + LENGTH_MAX + " characters");
     RunningWork.scratch(COPIES * length);
   }
 

@@ -24,7 +24,8 @@ public final class ByteText {
     for (int i = 0; i < text.length(); i++) {
       if (" \t\r\n".indexOf(text.charAt(i)) >= 0) continue;
       int high = hexDigit(text.codePointAt(i));
-      if (++i == text.length()) throw SqlState.INVALID_PARAMETER_VALUE.error("invalid hexadecimal data: odd number of digits");
+      if (++i == text.length())
+        throw SqlState.INVALID_PARAMETER_VALUE.error("invalid hexadecimal data: odd number of digits");
       bytes.write(high * 16 + hexDigit(text.codePointAt(i)));
     }
     return bytes.toByteArray();
@@ -55,7 +56,9 @@ public final class ByteText {
   public static String name(String text) {
     if (text.length() <= NAME_BYTES_MAX / 3) return text;
     CharBuffer in = CharBuffer.wrap(text);
-    return UTF_8.newEncoder().encode(in, ByteBuffer.allocate(NAME_BYTES_MAX), true).isOverflow() ? text.substring(0, in.position()) : text;
+    return UTF_8.newEncoder().encode(in, ByteBuffer.allocate(NAME_BYTES_MAX), true).isOverflow()
+        ? text.substring(0, in.position())
+        : text;
   }
 
   /** The "char" of a text. */

@@ -28,7 +28,8 @@ public record ColumnType(PgType element, boolean array, int modifier, List<Resul
   /** Returns the count so far. A few rows of rows can have a vast number of fields. */
   private static int requireFew(List<ResultColumn> fields, int before) {
     int count = before + fields.size();
-    if (count > FIELDS_MAX) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a row may have " + FIELDS_MAX + " fields, with those of its rows");
+    if (count > FIELDS_MAX)
+      throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a row may have " + FIELDS_MAX + " fields, with those of its rows");
     for (ResultColumn field : fields) count = requireFew(field.type().fields, count);
     return count;
   }
@@ -44,9 +45,13 @@ public record ColumnType(PgType element, boolean array, int modifier, List<Resul
   public boolean is(PgType type) { return !array && element == type; }
 
   /** Apart from the modifier and the fields. */
-  public boolean isSameAs(ColumnType other) { return element == other.element && array == other.array; }
+  public boolean isSameAs(ColumnType other) {
+    return element == other.element && array == other.array;
+  }
 
-  public ColumnType withModifier(int other) { return other == modifier ? this : new ColumnType(element, array, other, fields); }
+  public ColumnType withModifier(int other) {
+    return other == modifier ? this : new ColumnType(element, array, other, fields);
+  }
 
   public ColumnType plain() { return withModifier(-1); }
 
@@ -58,7 +63,9 @@ public record ColumnType(PgType element, boolean array, int modifier, List<Resul
   /** Of the items of an array, or of one of the catalog's vectors; null for another type. */
   public ColumnType item() {
     if (array) return new ColumnType(element, false, modifier, fields);
-    return element == PgType.INT2VECTOR ? PgType.INT2.single() : element == PgType.OIDVECTOR ? PgType.OID.single() : null;
+    return element == PgType.INT2VECTOR
+        ? PgType.INT2.single()
+        : element == PgType.OIDVECTOR ? PgType.OID.single() : null;
   }
 
   /** The subscript of the first item. */

@@ -15,9 +15,12 @@ import java.util.regex.Pattern;
 /** Intervals as text, in the styles postgres and iso_8601. */
 public final class IntervalText {
   private static final String NUMBER = "(?:\\d++\\.?\\d*+|\\.\\d++)";
-  private static final Pattern FIELD = Pattern.compile("(?:[-+] *)?(?:\\d+:\\d+(?::\\d+)?(?:\\.\\d*)?|\\d+-\\d+|" + NUMBER + ")(?![-.:/\\d])|[a-z]+");
-  private static final Pattern ISO = Pattern.compile("P(?=.)" + "#Y)?#M)?#W)?#D)?(?:T#H)?#M)?#S)?)?".replace("#", "(?:(-?" + NUMBER + ")"));
-  private static final List<CalendarUnit> ISO_UNITS = List.of(CalendarUnit.YEAR, CalendarUnit.MONTH, CalendarUnit.WEEK, CalendarUnit.DAY,
+  private static final Pattern FIELD = Pattern
+      .compile("(?:[-+] *)?(?:\\d+:\\d+(?::\\d+)?(?:\\.\\d*)?|\\d+-\\d+|" + NUMBER + ")(?![-.:/\\d])|[a-z]+");
+  private static final Pattern ISO = Pattern
+      .compile("P(?=.)" + "#Y)?#M)?#W)?#D)?(?:T#H)?#M)?#S)?)?".replace("#", "(?:(-?" + NUMBER + ")"));
+  private static final List<CalendarUnit> ISO_UNITS = List.of(CalendarUnit.YEAR, CalendarUnit.MONTH, CalendarUnit.WEEK,
+      CalendarUnit.DAY,
       CalendarUnit.HOUR, CalendarUnit.MINUTE, CalendarUnit.SECOND);
 
   private final String text;
@@ -36,14 +39,16 @@ public final class IntervalText {
       out.add((counts[i] > 0 ? plus : "") + counts[i] + names.get(i) + (counts[i] == 1 ? "" : "s"));
       plus = counts[i] < 0 ? "+" : "";
     }
-    if (span.micros() != 0 || out.length() == 0) out.add((span.micros() < 0 ? "-" : plus) + TimeText.clock(span.micros()));
+    if (span.micros() != 0 || out.length() == 0)
+      out.add((span.micros() < 0 ? "-" : plus) + TimeText.clock(span.micros()));
     return out.toString();
   }
 
   public static String writeIso(PgInterval span) {
     if (span.equals(PgInterval.ZERO)) return "PT0S";
     long seconds = span.micros() % Times.MICROS_PER_MINUTE;
-    return "P" + part(span.months() / 12, "Y") + part(span.months() % 12, "M") + part(span.days(), "D") + (span.micros() == 0 ? "" : "T")
+    return "P" + part(span.months() / 12, "Y") + part(span.months() % 12, "M") + part(span.days(), "D")
+        + (span.micros() == 0 ? "" : "T")
         + part(span.micros() / Times.MICROS_PER_HOUR, "H") + part(span.micros() / Times.MICROS_PER_MINUTE % 60, "M")
         + (seconds == 0 ? "" : TimeText.seconds(seconds) + "S");
   }
@@ -60,7 +65,8 @@ public final class IntervalText {
       if (text.startsWith("P")) reader.readIso();
       else reader.readFields(to, from == CalendarUnit.MINUTE && to == CalendarUnit.SECOND);
     } catch (ArithmeticException | NumberFormatException overflow) {
-      throw new SqlError(SqlState.INTERVAL_FIELD_OVERFLOW, "interval field value out of range: \"" + text + "\"", overflow);
+      throw new SqlError(SqlState.INTERVAL_FIELD_OVERFLOW, "interval field value out of range: \"" + text + "\"",
+          overflow);
     }
     return to == CalendarUnit.SECOND ? reader.sum : to.truncate(reader.sum);
   }
@@ -68,7 +74,8 @@ public final class IntervalText {
   private void readIso() {
     Matcher parts = ISO.matcher(text);
     if (!parts.matches()) throw unread();
-    for (int i = 0; i < ISO_UNITS.size(); i++) if (parts.group(i + 1) != null) add(parts.group(i + 1), ISO_UNITS.get(i));
+    for (int i = 0; i < ISO_UNITS.size(); i++)
+      if (parts.group(i + 1) != null) add(parts.group(i + 1), ISO_UNITS.get(i));
   }
 
   /** From the right, because a unit follows its number, and a bare number before hours counts days. */
@@ -110,13 +117,15 @@ public final class IntervalText {
 
   private void readClock(String field, boolean minutesFirst) {
     String digits = field.replaceFirst("[-+]", "");
-    if (digits.indexOf(':') == digits.lastIndexOf(':')) digits = minutesFirst || digits.contains(".") ? "0:" + digits : digits + ":0";
+    if (digits.indexOf(':') == digits.lastIndexOf(':'))
+      digits = minutesFirst || digits.contains(".") ? "0:" + digits : digits + ":0";
     String[] parts = digits.split(":", -1);
     int minutes = Integer.parseInt(parts[1]);
     long micros = TimeInput.micros(parts[2]);
     if (minutes > 59 || micros >= 61 * Times.MICROS_PER_SECOND) throw new ArithmeticException();
     note(CalendarUnit.MICROSECOND, CalendarUnit.HOUR);
-    micros = Math.addExact(Math.multiplyExact(Long.parseLong(parts[0]), Times.MICROS_PER_HOUR), minutes * Times.MICROS_PER_MINUTE + micros);
+    micros = Math.addExact(Math.multiplyExact(Long.parseLong(parts[0]), Times.MICROS_PER_HOUR),
+        minutes * Times.MICROS_PER_MINUTE + micros);
     sum = new PgInterval(sum.months(), sum.days(), field.startsWith("-") ? -micros : micros);
   }
 
@@ -139,6 +148,8 @@ public final class IntervalText {
   private SqlError invalid() { return TimeInput.invalid(PgType.INTERVAL, text); }
 
   private SqlError unread() {
-    return text.chars().anyMatch(Character::isDigit) ? SqlError.unsupported("the form \"" + text + "\" of an interval") : invalid();
+    return text.chars().anyMatch(Character::isDigit)
+        ? SqlError.unsupported("the form \"" + text + "\" of an interval")
+        : invalid();
   }
 }

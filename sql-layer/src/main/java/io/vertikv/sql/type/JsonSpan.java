@@ -25,8 +25,10 @@ public record JsonSpan(String source, int start, int end) {
   /** After a longer value the statement can be stopped, since a value is read again for each level around it. */
   private static final int UNCHECKED_LENGTH_MAX = 1_024;
   private static final JsonFactory PARSERS = JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-      .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).maxNumberLength(Integer.MAX_VALUE)
-          .maxNameLength(Integer.MAX_VALUE).maxStringLength(Integer.MAX_VALUE).build()).build();
+      .streamReadConstraints(
+          StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).maxNumberLength(Integer.MAX_VALUE)
+              .maxNameLength(Integer.MAX_VALUE).maxStringLength(Integer.MAX_VALUE).build())
+      .build();
 
   /** In the order of jsonb. */
   public enum Kind { NULL, STRING, NUMBER, BOOLEAN, ARRAY, OBJECT }
@@ -41,7 +43,8 @@ public record JsonSpan(String source, int start, int end) {
       if (parser.nextToken() != null && parser.skipChildren().nextToken() == null) return text;
       throw SqlState.INVALID_TEXT_REPRESENTATION.error(invalid);
     } catch (StreamConstraintsException deep) {
-      throw new SqlError(SqlState.STATEMENT_TOO_COMPLEX, "JSON is nested more than " + DEPTH_MAX + " levels deep", deep);
+      throw new SqlError(SqlState.STATEMENT_TOO_COMPLEX, "JSON is nested more than " + DEPTH_MAX + " levels deep",
+          deep);
     } catch (IOException malformed) {
       throw new SqlError(SqlState.INVALID_TEXT_REPRESENTATION, invalid, malformed);
     }
@@ -71,7 +74,9 @@ public record JsonSpan(String source, int start, int end) {
   public boolean isScalar() { return !isObject() && !isArray(); }
 
   /** Found one by one, in the order of the text. A scalar has none. */
-  public Stream<Child> children() { return Stream.iterate(first(), Objects::nonNull, this::after); }
+  public Stream<Child> children() {
+    return Stream.iterate(first(), Objects::nonNull, this::after);
+  }
 
   /** Null if there is none. */
   public Child first() { return isScalar() ? null : childFrom(start + 1); }

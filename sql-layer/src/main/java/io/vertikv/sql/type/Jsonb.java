@@ -14,7 +14,8 @@ public final class Jsonb implements Comparable<Jsonb> {
   /** Of an object together with those around it, because they are sorted in memory at the same time. */
   public static final int KEYS_MAX = 200_000;
   private static final long KEY_BYTES = 200;
-  private static final Comparator<byte[]> KEY_ORDER = Comparator.<byte[]>comparingInt(key -> key.length).thenComparing(Arrays::compareUnsigned);
+  private static final Comparator<byte[]> KEY_ORDER = Comparator.<byte[]>comparingInt(key -> key.length)
+      .thenComparing(Arrays::compareUnsigned);
 
   private final String text;
 
@@ -34,7 +35,8 @@ public final class Jsonb implements Comparable<Jsonb> {
     switch (value.kind()) {
       case NULL, BOOLEAN -> out.add(value.toString());
       case STRING -> JsonSpan.quote(value.unquoted(), out);
-      case NUMBER -> out.add(((BigDecimal) TextForm.read(PgType.NUMERIC.single(), value.toString(), ZoneOffset.UTC)).toPlainString());
+      case NUMBER -> out
+          .add(((BigDecimal) TextForm.read(PgType.NUMERIC.single(), value.toString(), ZoneOffset.UTC)).toPlainString());
       case OBJECT -> normalizeObject(value, keysLeft, out);
       case ARRAY -> {
         int empty = out.add('[').length();
@@ -48,7 +50,8 @@ public final class Jsonb implements Comparable<Jsonb> {
   private static void normalizeObject(JsonSpan object, int keysLeft, BoundedText out) {
     TreeMap<byte[], JsonSpan.Child> sorted = new TreeMap<>(KEY_ORDER);
     for (JsonSpan.Child child = object.first(); child != null; child = object.after(child)) {
-      if (sorted.size() == keysLeft) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a jsonb object has more than " + KEYS_MAX + " keys");
+      if (sorted.size() == keysLeft)
+        throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a jsonb object has more than " + KEYS_MAX + " keys");
       RunningWork.scratch(KEY_BYTES * (KEYS_MAX - keysLeft + sorted.size()));
       sorted.put(child.key().getBytes(StandardCharsets.UTF_8), child);
     }
@@ -71,10 +74,12 @@ public final class Jsonb implements Comparable<Jsonb> {
   /** Of parts of jsonb values. */
   public static int compare(JsonSpan one, JsonSpan other) {
     if (one.kind() != other.kind()) return one.kind().compareTo(other.kind());
-    if (one.kind() == JsonSpan.Kind.NUMBER) return new BigDecimal(one.toString()).compareTo(new BigDecimal(other.toString()));
+    if (one.kind() == JsonSpan.Kind.NUMBER)
+      return new BigDecimal(one.toString()).compareTo(new BigDecimal(other.toString()));
     if (one.isScalar()) return SqlValues.compare(one.unquoted(), other.unquoted());
     int order = Long.compare(one.size(), other.size());
-    for (JsonSpan.Child left = one.first(), right = other.first(); order == 0 && left != null; left = one.after(left), right = other.after(right)) {
+    for (JsonSpan.Child left = one.first(), right = other.first(); order == 0
+        && left != null; left = one.after(left), right = other.after(right)) {
       order = SqlValues.compare(left.key(), right.key());
       if (order == 0) order = compare(left.value(), right.value());
     }

@@ -24,13 +24,15 @@ public final class ListText {
 
   /** Before an array of so many items is made. */
   public static void allow(long items) {
-    if (items > ITEMS_MAX) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("array size exceeds the maximum allowed (" + ITEMS_MAX + ")");
+    if (items > ITEMS_MAX)
+      throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("array size exceeds the maximum allowed (" + ITEMS_MAX + ")");
     RunningWork.scratch(items * ITEM_BYTES);
   }
 
   /** Items may share their memory, but a cast or the binary form copies each. */
   static void allowBytes(long bytes) {
-    if (bytes > ARRAY_BYTES_MAX) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("an array would take more than " + ARRAY_BYTES_MAX + " bytes");
+    if (bytes > ARRAY_BYTES_MAX)
+      throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("an array would take more than " + ARRAY_BYTES_MAX + " bytes");
     RunningWork.check();
     RunningWork.scratch(bytes);
   }
@@ -53,7 +55,8 @@ public final class ListText {
     for (Object value : items) {
       if (out.length() > 1) out.add(',');
       String text = value == null ? "NULL" : TextForm.write(item, value, style);
-      if (value != null && (text.equalsIgnoreCase("null") || needsQuotes(text, "{},\"\\" + BLANKS))) quote(text, '\\', out);
+      if (value != null && (text.equalsIgnoreCase("null") || needsQuotes(text, "{},\"\\" + BLANKS)))
+        quote(text, '\\', out);
       else out.add(text);
     }
     return out.add('}').toString();
@@ -71,7 +74,9 @@ public final class ListText {
     return out.add(')').toString();
   }
 
-  private static boolean needsQuotes(String text, String special) { return text.isEmpty() || text.chars().anyMatch(next -> special.indexOf(next) >= 0); }
+  private static boolean needsQuotes(String text, String special) {
+    return text.isEmpty() || text.chars().anyMatch(next -> special.indexOf(next) >= 0);
+  }
 
   private static void quote(String text, char beforeQuote, BoundedText out) {
     out.add('"');
@@ -84,7 +89,9 @@ public final class ListText {
   }
 
   /** The texts in an array of one dimension; null for NULL. */
-  static List<String> items(String literal) { return new ListText(literal).array(); }
+  static List<String> items(String literal) {
+    return new ListText(literal).array();
+  }
 
   private List<String> array() {
     if (text.contains("=") && accept('[')) throw SqlError.unsupported("an array with explicit bounds");
@@ -136,5 +143,7 @@ public final class ListText {
     return text.charAt(at++);
   }
 
-  private SqlError malformed() { return SqlState.INVALID_TEXT_REPRESENTATION.error("malformed array literal: \"" + text + "\""); }
+  private SqlError malformed() {
+    return SqlState.INVALID_TEXT_REPRESENTATION.error("malformed array literal: \"" + text + "\"");
+  }
 }

@@ -29,7 +29,8 @@ final class NumberForms {
     if (value == 0) return sign + "0";
     BigDecimal number = shortest(Math.abs(value), single).stripTrailingZeros();
     int exponent = number.precision() - number.scale() - 1;
-    if (exponent >= PLAIN_EXPONENT_MIN && exponent < (single ? FLOAT4_DIGITS : FLOAT8_DIGITS)) return sign + number.toPlainString();
+    if (exponent >= PLAIN_EXPONENT_MIN && exponent < (single ? FLOAT4_DIGITS : FLOAT8_DIGITS))
+      return sign + number.toPlainString();
     return sign + number.scaleByPowerOfTen(-exponent).toPlainString() + String.format(Locale.ROOT, "e%+03d", exponent);
   }
 
@@ -73,7 +74,8 @@ final class NumberForms {
       return named(text).orElseThrow(IllegalArgumentException::new);
     }
     double value = type == PgType.FLOAT4 ? Float.parseFloat(text) : Double.parseDouble(text);
-    if (Double.isInfinite(value) || (value == 0 && parts.group(1).chars().anyMatch(digit -> digit > '0'))) throw outOfRange(type, text);
+    if (Double.isInfinite(value) || (value == 0 && parts.group(1).chars().anyMatch(digit -> digit > '0')))
+      throw outOfRange(type, text);
     return value;
   }
 
@@ -87,7 +89,8 @@ final class NumberForms {
   }
 
   static BigDecimal numeric(String text) {
-    if (!DECIMAL.matcher(text).matches()) throw named(text).isPresent() ? NumberRanges.notFinite() : new IllegalArgumentException();
+    if (!DECIMAL.matcher(text).matches())
+      throw named(text).isPresent() ? NumberRanges.notFinite() : new IllegalArgumentException();
     if (text.length() > LENGTH_MAX) throw NumberRanges.numericOverflow();
     try {
       return NumberRanges.numeric(new BigDecimal(text));
@@ -97,6 +100,7 @@ final class NumberForms {
   }
 
   private static SqlError outOfRange(PgType type, String text) {
-    return SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("value \"" + text + "\" is out of range for type " + type.sqlName());
+    return SqlState.NUMERIC_VALUE_OUT_OF_RANGE
+        .error("value \"" + text + "\" is out of range for type " + type.sqlName());
   }
 }

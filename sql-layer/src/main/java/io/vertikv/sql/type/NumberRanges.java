@@ -24,18 +24,25 @@ public final class NumberRanges {
     return value;
   }
 
-  public static SqlError outOfRange(PgType type) { return SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error(type.sqlName() + " out of range"); }
+  public static SqlError outOfRange(PgType type) {
+    return SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error(type.sqlName() + " out of range");
+  }
 
   /** The same number, with a scale that is not negative. */
   public static BigDecimal numeric(BigDecimal number) {
-    if (number.scale() > SCALE_MAX || (number.signum() != 0 && wholeDigits(number) > WHOLE_DIGITS_MAX)) throw numericOverflow();
+    if (number.scale() > SCALE_MAX || (number.signum() != 0 && wholeDigits(number) > WHOLE_DIGITS_MAX))
+      throw numericOverflow();
     return number.scale() < 0 ? number.setScale(0) : number;
   }
 
   /** Negative if zeros follow the point. */
-  public static long wholeDigits(BigDecimal number) { return (long) number.precision() - number.scale(); }
+  public static long wholeDigits(BigDecimal number) {
+    return (long) number.precision() - number.scale();
+  }
 
-  public static SqlError numericOverflow() { return SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("value overflows numeric format"); }
+  public static SqlError numericOverflow() {
+    return SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("value overflows numeric format");
+  }
 
   public static SqlError notFinite() { return SqlError.unsupported("a numeric that is not finite"); }
 }

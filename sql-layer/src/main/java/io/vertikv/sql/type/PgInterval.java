@@ -7,11 +7,17 @@ public record PgInterval(int months, int days, long micros) implements Comparabl
   public static final PgInterval ZERO = new PgInterval(0, 0, 0);
 
   /** @throws ArithmeticException on an overflow, as the next two do */
-  public static PgInterval of(long months, long days, long micros) { return new PgInterval(Math.toIntExact(months), Math.toIntExact(days), micros); }
+  public static PgInterval of(long months, long days, long micros) {
+    return new PgInterval(Math.toIntExact(months), Math.toIntExact(days), micros);
+  }
 
-  public PgInterval plus(PgInterval other) { return of((long) months + other.months, (long) days + other.days, Math.addExact(micros, other.micros)); }
+  public PgInterval plus(PgInterval other) {
+    return of((long) months + other.months, (long) days + other.days, Math.addExact(micros, other.micros));
+  }
 
-  public PgInterval times(long factor) { return of(Math.multiplyExact(factor, months), Math.multiplyExact(factor, days), Math.multiplyExact(factor, micros)); }
+  public PgInterval times(long factor) {
+    return of(Math.multiplyExact(factor, months), Math.multiplyExact(factor, days), Math.multiplyExact(factor, micros));
+  }
 
   public long wholeDays() { return (long) months * DAYS_PER_MONTH + days + Math.floorDiv(micros, MICROS_PER_DAY); }
 

@@ -91,7 +91,9 @@ public enum PgType {
   public char category() {
     return switch (this) {
       case BOOL -> 'B';
-      case INT2, INT4, INT8, FLOAT4, FLOAT8, NUMERIC, OID, REGCLASS, REGTYPE, REGPROC, REGPROCEDURE, REGNAMESPACE, REGROLE -> 'N';
+      case INT2, INT4, INT8, FLOAT4, FLOAT8, NUMERIC, OID, REGCLASS, REGTYPE, REGPROC, REGPROCEDURE, REGNAMESPACE,
+          REGROLE ->
+        'N';
       case TEXT, VARCHAR, BPCHAR, NAME -> 'S';
       case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> 'D';
       case INTERVAL -> 'T';

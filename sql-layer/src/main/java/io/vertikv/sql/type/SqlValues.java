@@ -42,11 +42,14 @@ public final class SqlValues {
 
   private static int byCodePoints(String one, String other) {
     int common = Math.min(one.length(), other.length());
-    for (int i = 0; i < common; i++) if (one.charAt(i) != other.charAt(i)) return one.codePointAt(i) - other.codePointAt(i);
+    for (int i = 0; i < common; i++)
+      if (one.charAt(i) != other.charAt(i)) return one.codePointAt(i) - other.codePointAt(i);
     return one.length() - other.length();
   }
 
-  private static long[] halves(UUID id) { return new long[]{id.getMostSignificantBits(), id.getLeastSignificantBits()}; }
+  private static long[] halves(UUID id) {
+    return new long[]{id.getMostSignificantBits(), id.getLeastSignificantBits()};
+  }
 
   public static int compareRows(Object[] one, Object[] other) { return Arrays.compare(one, other, SqlValues::compare); }
 
@@ -69,10 +72,12 @@ public final class SqlValues {
   public static long bytes(Object value) {
     if (value == null || value instanceof Boolean) return 0;
     if (value instanceof Long || value instanceof Double) return OBJECT_BYTES;
-    if (value instanceof String text) return 2 * OBJECT_BYTES + arrayBytes(isLatin1(text) ? text.length() : 2L * text.length());
+    if (value instanceof String text)
+      return 2 * OBJECT_BYTES + arrayBytes(isLatin1(text) ? text.length() : 2L * text.length());
     if (value instanceof Object[] row) return OBJECT_BYTES + sum(Arrays.asList(row));
     return OBJECT_BYTES + switch (value) {
-      case BigDecimal number -> OBJECT_BYTES + Long.BYTES + (number.precision() <= COMPACT_DIGITS ? 0 : 3 * OBJECT_BYTES + number.precision());
+      case BigDecimal number ->
+        OBJECT_BYTES + Long.BYTES + (number.precision() <= COMPACT_DIGITS ? 0 : 3 * OBJECT_BYTES + number.precision());
       case OffsetDateTime _, LocalDateTime _ -> 3 * OBJECT_BYTES;
       case byte[] bytes -> arrayBytes(bytes.length);
       case Buffer bytes -> 4 * OBJECT_BYTES + arrayBytes(bytes.length());
@@ -99,7 +104,8 @@ public final class SqlValues {
   private static long sum(List<?> values) {
     long sum = 0;
     // A list may have one long value many times.
-    for (Iterator<?> each = values.iterator(); each.hasNext() && sum < HEAP_BYTES;) sum += REFERENCE_BYTES + bytes(each.next());
+    for (Iterator<?> each = values.iterator(); each.hasNext() && sum < HEAP_BYTES;)
+      sum += REFERENCE_BYTES + bytes(each.next());
     return sum;
   }
 }

@@ -39,10 +39,14 @@ public final class TextForm {
   }
 
   /** @param value not null */
-  public static String write(ColumnType type, Object value, ZoneId zone) { return write(type, value, new TextStyle(zone, false)); }
+  public static String write(ColumnType type, Object value, ZoneId zone) {
+    return write(type, value, new TextStyle(zone, false));
+  }
 
   public static String write(ColumnType type, Object value, TextStyle style) {
-    return type.array() ? ListText.writeArray(type.item(), (List<?>) value, style) : write(type.element(), value, style);
+    return type.array()
+        ? ListText.writeArray(type.item(), (List<?>) value, style)
+        : write(type.element(), value, style);
   }
 
   private static String write(PgType type, Object value, TextStyle style) {
@@ -53,7 +57,8 @@ public final class TextForm {
       case NUMERIC -> ((BigDecimal) value).toPlainString();
       case INT2VECTOR, OIDVECTOR -> ((List<?>) value).stream().map(String::valueOf).collect(Collectors.joining(" "));
       case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> TimeText.write(value, style.zone());
-      case INTERVAL -> style.isoIntervals() ? IntervalText.writeIso((PgInterval) value) : IntervalText.write((PgInterval) value);
+      case INTERVAL ->
+        style.isoIntervals() ? IntervalText.writeIso((PgInterval) value) : IntervalText.write((PgInterval) value);
       case RECORD -> ListText.writeRecord((RecordValue) value, style);
       default -> value.toString();
     };
@@ -62,7 +67,8 @@ public final class TextForm {
   /** @param zone of a timestamp that names none */
   public static Object read(ColumnType type, String text, ZoneId zone) {
     if (!type.array()) return read(type.element(), text, zone);
-    return ListText.collect(ListText.items(text).stream().map(each -> each == null ? null : read(type.element(), each, zone)));
+    return ListText
+        .collect(ListText.items(text).stream().map(each -> each == null ? null : read(type.element(), each, zone)));
   }
 
   private static Object read(PgType type, String text, ZoneId zone) {
@@ -115,8 +121,11 @@ public final class TextForm {
   private static boolean isSpace(char each) { return each == ' ' || (each >= '\t' && each <= '\r'); }
 
   private static List<Long> vector(PgType item, String text) {
-    if (text.length() > VECTOR_LENGTH_MAX) throw SqlError.unsupported("a vector of more than " + VECTOR_LENGTH_MAX + " characters");
-    return text.isEmpty() ? List.of() : Arrays.stream(text.split("\\s+", -1)).map(each -> NumberForms.integer(item, each)).toList();
+    if (text.length() > VECTOR_LENGTH_MAX)
+      throw SqlError.unsupported("a vector of more than " + VECTOR_LENGTH_MAX + " characters");
+    return text.isEmpty()
+        ? List.of()
+        : Arrays.stream(text.split("\\s+", -1)).map(each -> NumberForms.integer(item, each)).toList();
   }
 
   private static UUID uuid(String text) {

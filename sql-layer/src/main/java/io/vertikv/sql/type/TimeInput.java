@@ -34,7 +34,8 @@ public final class TimeInput {
       "(?<year>\\d{4}|\\d\\d)(?<month>\\d\\d)(?<day>\\d\\d)" + AFTER_DATE,
       AFTER_WEEKDAY + "(?<month>" + MONTH + ") +(?<day>\\d\\d?)[ ,]+(?<year>\\d{1,5})" + AFTER_DATE,
       AFTER_WEEKDAY + "(?<day>\\d\\d?)([-/ ])(?<month>" + MONTH + ")\\2(?<year>\\d{1,5})" + AFTER_DATE,
-      AFTER_WEEKDAY + "(?<month>" + MONTH + ") +(?<day>\\d\\d?) +" + CLOCK + " +(?<year>\\d{4})" + ZONE).map(Pattern::compile).toList();
+      AFTER_WEEKDAY + "(?<month>" + MONTH + ") +(?<day>\\d\\d?) +" + CLOCK + " +(?<year>\\d{4})" + ZONE)
+      .map(Pattern::compile).toList();
   private static final Pattern TIME = Pattern.compile("t?" + CLOCK + ZONE);
   private static final Pattern RELATIVE = Pattern.compile("(?is)(yesterday|today|tomorrow)( .*|)");
   private static final Pattern WORD = Pattern.compile("[a-z]+(/[\\w/+-]*)?");
@@ -88,7 +89,9 @@ public final class TimeInput {
       default -> throw unread(type, text);
     };
     if (type == PgType.TIME) throw invalid(type, text);
-    return type == PgType.DATE ? time.toLocalDate() : type == PgType.TIMESTAMP ? time : Times.instant(time, ZoneOffset.UTC);
+    return type == PgType.DATE
+        ? time.toLocalDate()
+        : type == PgType.TIMESTAMP ? time : Times.instant(time, ZoneOffset.UTC);
   }
 
   private static ZoneId zone(Matcher parts, PgType type, String text, ZoneId byDefault) {
@@ -106,8 +109,11 @@ public final class TimeInput {
     if (!bc && parts.group("year").length() <= 2) year += year < 70 ? 2000 : 1900;
     String name = parts.group("month");
     // Its meaning depends on DateStyle, and on the program that has saved it.
-    if (name.length() <= 2 && parts.start("month") == 0) throw SqlError.unsupported("the date \"" + text + "\", which does not begin with its year,");
-    int month = name.length() <= 2 ? Integer.parseInt(name) : "janfebmaraprmayjunjulaugsepoctnovdec".indexOf(name.substring(0, 3)) / 3 + 1;
+    if (name.length() <= 2 && parts.start("month") == 0)
+      throw SqlError.unsupported("the date \"" + text + "\", which does not begin with its year,");
+    int month = name.length() <= 2
+        ? Integer.parseInt(name)
+        : "janfebmaraprmayjunjulaugsepoctnovdec".indexOf(name.substring(0, 3)) / 3 + 1;
     int day = Integer.parseInt(parts.group("day"));
     if (year == 0 || month < 1 || month > 12 || !YearMonth.of(bc ? 1 - year : year, month).isValidDay(day))
       throw SqlState.DATETIME_FIELD_OVERFLOW.error("date/time field value out of range: \"" + text + "\"");
@@ -122,9 +128,11 @@ public final class TimeInput {
     int hour = Integer.parseInt(fields[0]);
     int minute = Integer.parseInt(fields[1]);
     long micros = fields.length > 2 ? micros(fields[2]) : 0;
-    if (packed && (hour > 23 || minute > 59 || micros > Times.MICROS_PER_MINUTE)) throw SqlError.unsupported("the time " + clock);
+    if (packed && (hour > 23 || minute > 59 || micros > Times.MICROS_PER_MINUTE))
+      throw SqlError.unsupported("the time " + clock);
     String half = parts.group("half");
-    if ((half != null && hour > 12) || micros >= 61 * Times.MICROS_PER_SECOND) throw Times.outOfRange("date/time field value");
+    if ((half != null && hour > 12) || micros >= 61 * Times.MICROS_PER_SECOND)
+      throw Times.outOfRange("date/time field value");
     return Times.microsOfDay(half == null ? hour : hour % 12 + (half.equals("pm") ? 12 : 0), minute, micros);
   }
 
@@ -132,7 +140,8 @@ public final class TimeInput {
   static long micros(String seconds) {
     int point = seconds.indexOf('.');
     if (point < 0) return Integer.parseInt(seconds) * Times.MICROS_PER_SECOND;
-    return micros(seconds.substring(0, point)) + (long) Math.rint(Double.parseDouble("0" + seconds.substring(point)) * Times.MICROS_PER_SECOND);
+    return micros(seconds.substring(0, point))
+        + (long) Math.rint(Double.parseDouble("0" + seconds.substring(point)) * Times.MICROS_PER_SECOND);
   }
 
   private static SqlError unread(PgType type, String text) {
@@ -141,7 +150,9 @@ public final class TimeInput {
     boolean numbered = lower.chars().anyMatch(Character::isDigit);
     boolean known = WORD.matcher(lower).results().map(MatchResult::group)
         .allMatch(word -> KEYWORD.matcher(word).matches() || (numbered && ZoneNames.mayExist(word)));
-    return incomplete || !known ? invalid(type, text) : SqlError.unsupported("the form \"" + text + "\" of a date or time");
+    return incomplete || !known
+        ? invalid(type, text)
+        : SqlError.unsupported("the form \"" + text + "\" of a date or time");
   }
 
   static SqlError invalid(PgType type, String text) {

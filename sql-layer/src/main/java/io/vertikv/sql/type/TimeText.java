@@ -21,13 +21,15 @@ public final class TimeText {
       default -> {
         LocalDateTime local = Times.local(value, zone);
         String offset = value instanceof OffsetDateTime time ? offset(zone.getRules().getOffset(time.toInstant())) : "";
-        yield date(local.toLocalDate()) + " " + clock(Times.micros(local.toLocalTime())) + offset + era(local.toLocalDate());
+        yield date(local.toLocalDate()) + " " + clock(Times.micros(local.toLocalTime())) + offset
+            + era(local.toLocalDate());
       }
     };
   }
 
   private static String date(LocalDate date) {
-    return padded(date.get(ChronoField.YEAR_OF_ERA), 4) + "-" + padded(date.getMonthValue(), 2) + "-" + padded(date.getDayOfMonth(), 2);
+    return padded(date.get(ChronoField.YEAR_OF_ERA), 4) + "-" + padded(date.getMonthValue(), 2) + "-"
+        + padded(date.getDayOfMonth(), 2);
   }
 
   private static String era(LocalDate date) { return date.getYear() > 0 ? "" : " BC"; }
@@ -40,7 +42,9 @@ public final class TimeText {
         + (fraction == 0 ? "" : seconds(fraction).substring(1));
   }
 
-  static String seconds(long micros) { return BigDecimal.valueOf(micros, Times.MICRO_DIGITS).stripTrailingZeros().toPlainString(); }
+  static String seconds(long micros) {
+    return BigDecimal.valueOf(micros, Times.MICRO_DIGITS).stripTrailingZeros().toPlainString();
+  }
 
   private static String offset(ZoneOffset offset) {
     String id = offset.getTotalSeconds() == 0 ? "+00:00" : offset.getId();

@@ -40,7 +40,9 @@ public final class Times {
 
   public static LocalDateTime infinite(int sign) { return sign > 0 ? LocalDateTime.MAX : LocalDateTime.MIN; }
 
-  public static SqlError outOfRange(String what) { return SqlState.DATETIME_FIELD_OVERFLOW.error(what + " out of range"); }
+  public static SqlError outOfRange(String what) {
+    return SqlState.DATETIME_FIELD_OVERFLOW.error(what + " out of range");
+  }
 
   public static LocalDate checked(LocalDate date) {
     if (date.isBefore(FIRST_DAY) || date.getYear() > DATE_YEAR_MAX) throw outOfRange("date");
@@ -71,7 +73,8 @@ public final class Times {
   }
 
   public static OffsetDateTime instant(Instant time) {
-    return checked(LocalDateTime.ofInstant(time.truncatedTo(ChronoUnit.MICROS), ZoneOffset.UTC)).atOffset(ZoneOffset.UTC);
+    return checked(LocalDateTime.ofInstant(time.truncatedTo(ChronoUnit.MICROS), ZoneOffset.UTC))
+        .atOffset(ZoneOffset.UTC);
   }
 
   public static long micros(LocalTime time) { return time.toNanoOfDay() / NANOS_PER_MICRO; }
@@ -82,7 +85,9 @@ public final class Times {
     return days(time.toLocalDate()) * PgInterval.MICROS_PER_DAY + micros(time.toLocalTime());
   }
 
-  static int days(LocalDate date) { return Math.clamp(date.toEpochDay() - EPOCH_DAY, Integer.MIN_VALUE, Integer.MAX_VALUE); }
+  static int days(LocalDate date) {
+    return Math.clamp(date.toEpochDay() - EPOCH_DAY, Integer.MIN_VALUE, Integer.MAX_VALUE);
+  }
 
   static LocalDate date(int days) {
     if (days == Integer.MAX_VALUE || days == Integer.MIN_VALUE) return infinite(days).toLocalDate();
@@ -103,7 +108,8 @@ public final class Times {
   /** Allows a leap second, and the end of the day. */
   public static long microsOfDay(long hour, long minute, long micros) {
     long all = hour * MICROS_PER_HOUR + minute * MICROS_PER_MINUTE + micros;
-    if (hour < 0 || minute < 0 || minute > 59 || micros < 0 || micros > 61 * MICROS_PER_SECOND || all > PgInterval.MICROS_PER_DAY)
+    if (hour < 0 || minute < 0 || minute > 59 || micros < 0 || micros > 61 * MICROS_PER_SECOND
+        || all > PgInterval.MICROS_PER_DAY)
       throw outOfRange("date/time field value");
     return all;
   }

@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 public final class ZoneNames {
   private static final Map<String, String> REGIONS = ZoneId.getAvailableZoneIds().stream()
       .collect(Collectors.toUnmodifiableMap(name -> name.toLowerCase(Locale.ROOT), name -> name));
-  private static final Pattern POSIX = Pattern.compile("(?:[a-z]*|<[^>]*>)([-+]?)(\\d\\d?)(?::(\\d\\d?)(?::(\\d\\d?))?)?");
+  private static final Pattern POSIX = Pattern
+      .compile("(?:[a-z]*|<[^>]*>)([-+]?)(\\d\\d?)(?::(\\d\\d?)(?::(\\d\\d?))?)?");
   private static final Pattern ISO = Pattern.compile("([-+]) *(\\d{1,4}?)(?::?(\\d\\d)(?::(\\d\\d))?)?");
   private static final Pattern RARE = Pattern.compile("[a-z]{2,5}t|bra|msd|msk|factory|roc|posix.*|localtime|.*\\d.*");
   private static final int OFFSET_HOURS_MAX = 15;
@@ -42,15 +43,21 @@ public final class ZoneNames {
     throw SqlState.INVALID_TIME_ZONE_DISPLACEMENT_VALUE.error("time zone displacement out of range: \"" + text + "\"");
   }
 
-  static boolean mayExist(String lower) { return abbreviated(lower) != null || REGIONS.containsKey(lower) || RARE.matcher(lower).matches(); }
+  static boolean mayExist(String lower) {
+    return abbreviated(lower) != null || REGIONS.containsKey(lower) || RARE.matcher(lower).matches();
+  }
 
-  private static boolean isInRange(Matcher offset) { return part(offset, 2) <= OFFSET_HOURS_MAX && part(offset, 3) < 60 && part(offset, 4) < 60; }
+  private static boolean isInRange(Matcher offset) {
+    return part(offset, 2) <= OFFSET_HOURS_MAX && part(offset, 3) < 60 && part(offset, 4) < 60;
+  }
 
   private static int seconds(Matcher offset) {
     return (offset.group(1).equals("-") ? -1 : 1) * ((part(offset, 2) * 60 + part(offset, 3)) * 60 + part(offset, 4));
   }
 
-  private static int part(Matcher offset, int group) { return offset.group(group) == null ? 0 : Integer.parseInt(offset.group(group)); }
+  private static int part(Matcher offset, int group) {
+    return offset.group(group) == null ? 0 : Integer.parseInt(offset.group(group));
+  }
 
   private static Integer abbreviated(String name) {
     return switch (name) {

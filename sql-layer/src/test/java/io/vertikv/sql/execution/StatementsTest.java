@@ -31,21 +31,24 @@ import org.junit.jupiter.api.Test;
 
 /** Queries that need no store, from their text to their rows. The answers are those of PostgreSQL 15. */
 class StatementsTest {
-  private static final String TABLE =
-      "with t(id, boss, total) as (values (1, null, 10.50), (2, 1, 0.05), (3, 1, 100), (4, 3, null)) ";
+  private static final String TABLE = "with t(id, boss, total) as (values (1, null, 10.50), (2, 1, 0.05), (3, 1, 100), (4, 3, null)) ";
 
   private final ConnectionEngine engine = new ConnectionEngine();
   private final ConnectionMemory memory = new ConnectionMemory(new SqlMemory(1 << 28), 1 << 26);
-  private final SqlContext context = new SqlContext("default", 1, new SessionSettings(Map.of(), Map.of()), null, new Waits(null), memory,
+  private final SqlContext context = new SqlContext("default", 1, new SessionSettings(Map.of(), Map.of()), null,
+      new Waits(null), memory,
       new LinkedHashMap<>(), InstantSource.fixed(Instant.EPOCH), null, null, null);
 
   private StatementScope scope() { return new StatementScope(context, engine, SqlCatalog.EMPTY, null, Instant.EPOCH); }
 
-  private static SqlStatement.Data parsed(String query) { return (SqlStatement.Data) SqlParser.parse(TABLE + query, _ -> {}).getFirst(); }
+  private static SqlStatement.Data parsed(String query) {
+    return (SqlStatement.Data) SqlParser.parse(TABLE + query, _ -> {}).getFirst();
+  }
 
   private String ask(String query, Object... parameters) {
     try (MemoryLease lease = memory.newLease()) {
-      return memory.within(lease, () -> text(engine.statements().run(scope(), parsed(query), BoundParameters.of(List.of(), List.of(parameters)))));
+      return memory.within(lease, () -> text(
+          engine.statements().run(scope(), parsed(query), BoundParameters.of(List.of(), List.of(parameters)))));
     } catch (SqlError failure) {
       return failure.state().code();
     }
@@ -53,7 +56,8 @@ class StatementsTest {
 
   private static String text(Statements.Outcome outcome) {
     return Stream.generate(outcome.rows()).takeWhile(Objects::nonNull).map(row -> IntStream.range(0, row.length)
-        .mapToObj(i -> row[i] == null ? "null" : TextForm.write(outcome.columns().get(i).type(), row[i], ZoneOffset.UTC))
+        .mapToObj(
+            i -> row[i] == null ? "null" : TextForm.write(outcome.columns().get(i).type(), row[i], ZoneOffset.UTC))
         .collect(Collectors.joining(" "))).collect(Collectors.joining("; "));
   }
 
@@ -74,26 +78,32 @@ class StatementsTest {
   @Test
   void nullsMakeConditionsUnknown() {
     assertEquals("f; null; f; null", ask("select id not in (select boss from t) from t order by id"));
-    assertEquals("null f", ask("select (1, 2) in (select id, boss from t), (9, null::int) in (select id, boss from t)"));
+    assertEquals("null f",
+        ask("select (1, 2) in (select id, boss from t), (9, null::int) in (select id, boss from t)"));
     assertEquals("t null f", ask("select (1, null) < (2, 1), (1, null) = (1, null), (1, null) is not null"));
     assertEquals("t null", ask("select null = all (select 1 where false), 3 > any ('{null,4}')"));
   }
 
   @Test
   void joinsAndSubqueriesSeeTheirRows() {
-    assertEquals("1", ask("select count(*) from t where id in (with t as (select * from t where id = 1) select id from t)"));
+    assertEquals("1",
+        ask("select count(*) from t where id in (with t as (select * from t where id = 1) select id from t)"));
     assertEquals("4 5 6", ask("select count(a.id), count(b.id), count(*) from t a full join t b on a.boss = b.id"));
-    assertEquals("5 6", ask("select count(b), count(*) from t a left join (t b join t c on c.boss = b.id) on a.boss = b.id"));
+    assertEquals("5 6",
+        ask("select count(b), count(*) from t a left join (t b join t c on c.boss = b.id) on a.boss = b.id"));
     assertEquals("9", ask("select sum(n) from t a, lateral (select id n from t where id > a.id order by 1 limit 1) x"));
     assertEquals("1; null", ask("select boss from t except all select id from t order by 1"));
-    assertEquals("5", ask("select (with recursive r(n) as (select 1 union all select n + 1 from r) select n from r offset 4 limit 1)"));
+    assertEquals("5", ask(
+        "select (with recursive r(n) as (select 1 union all select n + 1 from r) select n from r offset 4 limit 1)"));
   }
 
   @Test
   void groupsWindowsAndSetsComeInThisOrder() {
-    assertEquals("1 100.05; 3 null; null 100.05", ask("select boss, sum(total) from t where id > 1 group by rollup (boss) order by 1"));
+    assertEquals("1 100.05; 3 null; null 100.05",
+        ask("select boss, sum(total) from t where id > 1 group by rollup (boss) order by 1"));
     assertEquals("1; 2; 2; 1", ask("select count(*) over (partition by id / 2) from t order by id"));
-    assertEquals("{2,3,4}; {3,4}; {4}; null", ask("select array_agg(id) over (order by id rows between 1 following and unbounded following) from t"));
+    assertEquals("{2,3,4}; {3,4}; {4}; null",
+        ask("select array_agg(id) over (order by id rows between 1 following and unbounded following) from t"));
     assertEquals("2; 3; 4; null", ask("select lag(id, -1) over (order by id) from t order by id"));
     assertEquals("1; 3; 6; 10", ask("select sum(id) over (rows 9223372036854775807 preceding) from t"));
     assertEquals("1 8; 2 4", ask("select unnest(array[1, 1, 2]), count(*) from t group by 1 order by 1"));
@@ -119,7 +129,8 @@ class StatementsTest {
   @Test
   void parametersTakeTheirTypesFromTheirPlaces() {
     SqlStatement.Data query = parsed("select total * $1, $2 from t where id = any($3) limit $4");
-    assertEquals(List.of("numeric", "text", "integer[]", "bigint"), memory.within(memory.newLease(), () -> engine.statements().describe(scope(), query, List.of()))
-        .parameters().stream().map(ColumnType::sqlName).toList());
+    assertEquals(List.of("numeric", "text", "integer[]", "bigint"),
+        memory.within(memory.newLease(), () -> engine.statements().describe(scope(), query, List.of()))
+            .parameters().stream().map(ColumnType::sqlName).toList());
   }
 }

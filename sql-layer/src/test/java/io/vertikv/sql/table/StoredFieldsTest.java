@@ -19,12 +19,14 @@ import org.junit.jupiter.api.Test;
 
 class StoredFieldsTest {
   private static String bytes(ColumnType type, Object value, boolean firstFormat) {
-    return HexFormat.of().formatHex(DetailedField.pack(new Object[]{StoredFields.field(type, value, firstFormat)}).getBytes());
+    return HexFormat.of()
+        .formatHex(DetailedField.pack(new Object[]{StoredFields.field(type, value, firstFormat)}).getBytes());
   }
 
   private static void assertStoredAs(String bytes, ColumnType type, Object value) {
     assertEquals(bytes, bytes(type, value, false));
-    assertEquals(value, StoredFields.value(type, DetailedField.unpack(Buffer.buffer(HexFormat.of().parseHex(bytes))).getFirst()));
+    assertEquals(value,
+        StoredFields.value(type, DetailedField.unpack(Buffer.buffer(HexFormat.of().parseHex(bytes))).getFirst()));
   }
 
   @Test
@@ -41,6 +43,7 @@ class StoredFieldsTest {
   void theFirstFormatGetsNothingThatItsReadersDoNotKnow() {
     assertEquals("01028000ff00ff0231303500ff00", bytes(PgType.NUMERIC.single(), new BigDecimal("10.50"), true));
     assertEquals("218000000000000000", bytes(PgType.FLOAT8.single(), -0.0, true));
-    assertEquals(SqlState.FEATURE_NOT_SUPPORTED, assertThrows(SqlError.class, () -> bytes(PgType.DATE.single(), LocalDate.MAX, true)).state());
+    assertEquals(SqlState.FEATURE_NOT_SUPPORTED,
+        assertThrows(SqlError.class, () -> bytes(PgType.DATE.single(), LocalDate.MAX, true)).state());
   }
 }

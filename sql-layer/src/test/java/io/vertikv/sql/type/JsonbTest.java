@@ -28,7 +28,8 @@ class JsonbTest {
 
   @Test
   void theKeysOfNestedObjectsCountTogether() {
-    String half = IntStream.range(0, Jsonb.KEYS_MAX / 2).mapToObj(i -> "\"" + i + "\":null").collect(Collectors.joining(","));
+    String half = IntStream.range(0, Jsonb.KEYS_MAX / 2).mapToObj(i -> "\"" + i + "\":null")
+        .collect(Collectors.joining(","));
     assertEquals(SqlState.PROGRAM_LIMIT_EXCEEDED, refusal("{" + half + ",\"\":{" + half + "}}"));
   }
 

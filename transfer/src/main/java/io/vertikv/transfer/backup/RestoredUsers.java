@@ -47,7 +47,8 @@ final class RestoredUsers {
   static List<String> lines(ClusterLink link) throws IOException {
     RespReply all = withKeys(link);
     List<String> users = new ArrayList<>();
-    for (RespReply line : ReplyParts.items(all != null ? all : link.call("ACL", "LIST"))) users.add(ReplyParts.text(line));
+    for (RespReply line : ReplyParts.items(all != null ? all : link.call("ACL", "LIST")))
+      users.add(ReplyParts.text(line));
     return users;
   }
 
@@ -71,7 +72,8 @@ final class RestoredUsers {
   List<String> obstacles() throws IOException {
     if (changed.isEmpty()) return List.of();
     Map<String, Integer> lengths = new HashMap<>();
-    for (List<String> lines : List.of(present, changed)) lines.forEach(line -> lengths.put(name(line), withoutKeys(line).length()));
+    for (List<String> lines : List.of(present, changed))
+      lines.forEach(line -> lengths.put(name(line), withoutKeys(line).length()));
     if (lengths.values().stream().mapToLong(Integer::longValue).sum() > UserTable.BYTES_MAX)
       return List.of("the users of the cluster and of the backup together exceed " + UserTable.BYTES_MAX + " bytes");
     String trial = LeaseKeeper.newName("restore-check");

@@ -57,7 +57,9 @@ public interface Connection {
   }
 
   /** True: the client is this node's SQL layer, which checks privileges itself. */
-  default boolean isOfSqlLayer() { return false; }
+  default boolean isOfSqlLayer() {
+    return false;
+  }
 
   default boolean usesTls() { return false; }
 

@@ -73,6 +73,7 @@ record ClientFilter(String address, String localAddress, ClientType type, long i
         && ClientInfo.ageSeconds(session) >= ageSecondsMin
         && (user == null || session.login().isNamed(user))
         && (address == null || address.equals(session.peerAddress()) || address.equals(session.login().peerAddress()))
-        && (localAddress == null || localAddress.equals(session.localAddress()) || localAddress.equals(session.login().localAddress()));
+        && (localAddress == null || localAddress.equals(session.localAddress())
+            || localAddress.equals(session.login().localAddress()));
   }
 }

@@ -66,7 +66,8 @@ public final class ConnectionHandlers {
   private static RespReply sqlLogin(Session session, Args args) {
     if (args.count() == SqlLockRequests.WORDS && args.is(1, "LOCKS")) return SqlLockRequests.ask(session, args);
     if (args.count() == 2 && args.is(1, "VERSION")) {
-      return RespReply.integer(Arrays.stream(Feature.values()).filter(session.frontEnd()::supports).mapToInt(Feature::since).max().orElse(Feature.OLDEST));
+      return RespReply.integer(Arrays.stream(Feature.values()).filter(session.frontEnd()::supports)
+          .mapToInt(Feature::since).max().orElse(Feature.OLDEST));
     }
     if (args.count() > 2 || args.count() == 2 && !args.is(1, "REMOTE")) throw CommandError.SYNTAX;
     if (args.count() == 2 && session.frontEnd().access().turnsStrangersAway()) throw new CommandError(Login.PROTECTED);

@@ -33,7 +33,8 @@ final class SqlLockRequests {
     if (!session.frontEnd().supports(Feature.SQL_READ_COMMITTED)) throw Errors.UNKNOWN_TO_SOME;
     NamedLockRequest request = new NamedLockRequest(args.integer(2), args.integer(3), args.integer(4),
         args.option(5, NamedLockRequest.Verb.values(), CommandError.SYNTAX), locks(args, 6));
-    if (request.verb() != NamedLockRequest.Verb.KEEP) require(session, request.locks().stream().allMatch(NamedLock::isForReaders) ? "RAW.MGET" : "RAW.LOCK");
+    if (request.verb() != NamedLockRequest.Verb.KEEP)
+      require(session, request.locks().stream().allMatch(NamedLock::isForReaders) ? "RAW.MGET" : "RAW.LOCK");
     NamedLockStep step = new NamedLockStep(request);
     ReplyPromise answer = session.later();
     session.frontLoop().submitStep(new ActionOperation(step, 0,
@@ -42,7 +43,8 @@ final class SqlLockRequests {
   }
 
   private static RespReply reply(NamedLockRequest.Response response) {
-    return RespReply.array(RespReply.bulk(response.status().name()), RespReply.integer(response.lease()), RespReply.integer(response.term()));
+    return RespReply.array(RespReply.bulk(response.status().name()), RespReply.integer(response.lease()),
+        RespReply.integer(response.term()));
   }
 
   private static void require(Session session, String command) {
@@ -52,7 +54,8 @@ final class SqlLockRequests {
   }
 
   private static List<NamedLock> locks(Args args, int at) {
-    if (args.length(at) % LOCK_DIGITS != 0 || args.length(at) / LOCK_DIGITS > NamedLockRequest.LOCKS_MAX) throw CommandError.SYNTAX;
+    if (args.length(at) % LOCK_DIGITS != 0 || args.length(at) / LOCK_DIGITS > NamedLockRequest.LOCKS_MAX)
+      throw CommandError.SYNTAX;
     String text = new String(args.bytes(at), StandardCharsets.US_ASCII);
     if (!text.chars().allMatch(HexFormat::isHexDigit)) throw CommandError.SYNTAX;
     List<NamedLock> locks = new ArrayList<>();

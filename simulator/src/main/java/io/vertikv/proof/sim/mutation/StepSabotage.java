@@ -25,7 +25,8 @@ final class StepSabotage extends ForwardingOperation {
     /** What others have locked is locked all the same. */
     NOT_AWAITED(Lock.class, "awaitUnlocked", null),
     /** Every request for named locks is granted. */
-    NAMES_GRANTED(NamedLockStep.class, "lockNames", new NamedLockRequest.Response(NamedLockRequest.Status.GRANTED, 1, 1)),
+    NAMES_GRANTED(NamedLockStep.class, "lockNames",
+        new NamedLockRequest.Response(NamedLockRequest.Status.GRANTED, 1, 1)),
     /** Every version counts as committed before the read was sent, so no unit is read a second time. */
     ALWAYS_STABLE(ReadUnits.class, "isCommittedBefore", true),
     /** A commit takes the timestamp of its batch, and does not say so. */

@@ -28,7 +28,7 @@ final class NamedLockClients implements OnlineWorkload {
 
   private final LongSupplier nanos;
   private final LockOwner[] owners = new LockOwner[CLIENTS];
-  
+
   private final List<Tenure> grants = new ArrayList<>();
   private final Map<LockOwner.Result, Integer> results = new EnumMap<>(LockOwner.Result.class);
   private boolean stopped;
@@ -40,7 +40,8 @@ final class NamedLockClients implements OnlineWorkload {
 
   @Override
   public Question next(int client, int node, RandomGenerator random) {
-    if (owners[client] == null || (!stopped && random.nextInt(STEPS_PER_DEATH) == 0)) owners[client] = new LockOwner(random.nextLong());
+    if (owners[client] == null || (!stopped && random.nextInt(STEPS_PER_DEATH) == 0))
+      owners[client] = new LockOwner(random.nextLong());
     LockOwner owner = owners[client];
     if (!owner.hasWork()) choose(owner, random);
     if (isDone(owner)) return null;
@@ -53,7 +54,9 @@ final class NamedLockClients implements OnlineWorkload {
     int choice = stopped ? 0 : random.nextInt(4);
     if (choice == 0) owner.release(owner.held().stream().filter(_ -> stopped || random.nextInt(4) > 0).toList());
     else if (choice == 1 || owner.held().isEmpty()) {
-      owner.want(Stream.generate(() -> new LockClaim(random.nextInt(NAMES), random.nextBoolean() ? LockClaim.Mode.SHARE : LockClaim.Mode.EXCLUSIVE))
+      owner.want(Stream
+          .generate(() -> new LockClaim(random.nextInt(NAMES),
+              random.nextBoolean() ? LockClaim.Mode.SHARE : LockClaim.Mode.EXCLUSIVE))
           .limit(1L + random.nextInt(2)).toList(), random.nextInt(4) > 0);
     }
   }
@@ -65,8 +68,7 @@ final class NamedLockClients implements OnlineWorkload {
     if (result != null) results.merge(result, 1, Integer::sum);
     for (LockClaim claim : owner.held()) {
       if (before.contains(claim)) check(owner, claim);
-      else
-    grants.add(new Tenure(owner, claim, call.sentNanos(), nanos.getAsLong()));
+      else grants.add(new Tenure(owner, claim, call.sentNanos(), nanos.getAsLong()));
     }
   }
 
@@ -83,7 +85,9 @@ final class NamedLockClients implements OnlineWorkload {
     }
   }
 
-  private static boolean isDone(LockOwner owner) { return owner == null || (!owner.hasWork() && owner.held().isEmpty()); }
+  private static boolean isDone(LockOwner owner) {
+    return owner == null || (!owner.hasWork() && owner.held().isEmpty());
+  }
 
   @Override
   public void stop() { stopped = true; }

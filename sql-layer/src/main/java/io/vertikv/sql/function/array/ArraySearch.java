@@ -22,17 +22,21 @@ final class ArraySearch {
   static void register(FunctionTable table) {
     add(table, "@>(anyelement[], anyelement[]) bool", call -> present(call.list(0)).containsAll(call.list(1)));
     add(table, "<@(anyelement[], anyelement[]) bool", call -> present(call.list(1)).containsAll(call.list(0)));
-    add(table, "&&(anyelement[], anyelement[]) bool", call -> call.list(0).stream().anyMatch(present(call.list(1))::contains));
+    add(table, "&&(anyelement[], anyelement[]) bool",
+        call -> call.list(0).stream().anyMatch(present(call.list(1))::contains));
     add(table, "array_position(anycompatible[], anycompatible, start int4 = 0) int4 nullable", ArraySearch::position);
     add(table, "array_positions(anycompatible[], anycompatible) int4[] nullable", call -> positions(call).toList());
-    add(table, "array_remove(anycompatible[], anycompatible) anycompatible[] nullable", call -> call.list(0).stream().filter(item -> !isWanted(call, item)).toList());
-    add(table, "array_replace(anycompatible[], anycompatible, anycompatible) anycompatible[] nullable", call -> ListText.collect(call.list(0).stream().map(item -> isWanted(call, item) ? call.get(2) : item)));
+    add(table, "array_remove(anycompatible[], anycompatible) anycompatible[] nullable",
+        call -> call.list(0).stream().filter(item -> !isWanted(call, item)).toList());
+    add(table, "array_replace(anycompatible[], anycompatible, anycompatible) anycompatible[] nullable",
+        call -> ListText.collect(call.list(0).stream().map(item -> isWanted(call, item) ? call.get(2) : item)));
   }
 
   private static void add(FunctionTable table, String signature, Function<CallArguments, Object> body) {
     table.add(signature, call -> {
       if (call.get(0) == null) return null;
-      if (call.type(0).element() == PgType.JSON) throw SqlState.UNDEFINED_FUNCTION.error("could not identify an equality operator for type json");
+      if (call.type(0).element() == PgType.JSON)
+        throw SqlState.UNDEFINED_FUNCTION.error("could not identify an equality operator for type json");
       return body.apply(call);
     });
   }
@@ -52,7 +56,8 @@ final class ArraySearch {
   }
 
   private static Stream<Long> positions(CallArguments call) {
-    return IntStream.range(0, call.list(0).size()).filter(i -> isWanted(call, call.list(0).get(i))).mapToObj(i -> (long) i + call.type(0).lowerBound());
+    return IntStream.range(0, call.list(0).size()).filter(i -> isWanted(call, call.list(0).get(i)))
+        .mapToObj(i -> (long) i + call.type(0).lowerBound());
   }
 
   private static Long position(CallArguments call) {

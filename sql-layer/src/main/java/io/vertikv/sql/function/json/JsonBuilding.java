@@ -51,17 +51,21 @@ final class JsonBuilding {
   }
 
   private static String build(CallArguments call, boolean object) {
-    if (object && call.count() % 2 != 0) throw SqlState.INVALID_PARAMETER_VALUE.error("argument list must have even number of elements");
+    if (object && call.count() % 2 != 0)
+      throw SqlState.INVALID_PARAMETER_VALUE.error("argument list must have even number of elements");
     JsonJoiner joiner = new JsonJoiner(new BoundedText(), object, "", ", ", " : ");
-    for (int i = object ? 1 : 0; i < call.count(); i += object ? 2 : 1) write(call, i, joiner.next(object ? key(call, i - 1) : null));
+    for (int i = object ? 1 : 0; i < call.count(); i += object ? 2 : 1)
+      write(call, i, joiner.next(object ? key(call, i - 1) : null));
     // Arguments that are JSON may now be nested too deeply.
     return JsonSpan.validated(joiner.close().toString());
   }
 
   private static String key(CallArguments call, int index) {
     ColumnType type = call.type(index);
-    if (call.get(index) == null) throw SqlState.INVALID_PARAMETER_VALUE.error("the key of a JSON object must not be null");
-    if (isComposite(type) || isJson(type)) throw SqlState.INVALID_PARAMETER_VALUE.error("key value must be scalar, not array, composite, or json");
+    if (call.get(index) == null)
+      throw SqlState.INVALID_PARAMETER_VALUE.error("the key of a JSON object must not be null");
+    if (isComposite(type) || isJson(type))
+      throw SqlState.INVALID_PARAMETER_VALUE.error("key value must be scalar, not array, composite, or json");
     return scalarText(type, call.get(index), call.scope().style());
   }
 
@@ -69,7 +73,9 @@ final class JsonBuilding {
 
   private static boolean isJson(ColumnType type) { return type.is(PgType.JSON) || type.is(PgType.JSONB); }
 
-  private static void write(CallArguments call, int index, BoundedText out) { write(call.type(index), call.get(index), ",", call.scope().style(), out); }
+  private static void write(CallArguments call, int index, BoundedText out) {
+    write(call.type(index), call.get(index), ",", call.scope().style(), out);
+  }
 
   private static void write(ColumnType type, Object value, String comma, TextStyle style, BoundedText out) {
     switch (value) {
@@ -81,11 +87,14 @@ final class JsonBuilding {
       }
       case RecordValue(List<ResultColumn> fields, List<Object> values) -> {
         JsonJoiner joiner = new JsonJoiner(out, true, "", comma, ":");
-        for (int i = 0; i < fields.size(); i++) write(fields.get(i).type(), values.get(i), ",", style, joiner.next(fields.get(i).name()));
+        for (int i = 0; i < fields.size(); i++)
+          write(fields.get(i).type(), values.get(i), ",", style, joiner.next(fields.get(i).name()));
         joiner.close();
       }
       default -> {
-        boolean number = value instanceof Double real ? Double.isFinite(real) : value instanceof Number && !type.is(PgType.OID);
+        boolean number = value instanceof Double real
+            ? Double.isFinite(real)
+            : value instanceof Number && !type.is(PgType.OID);
         if (number || isJson(type) || type.is(PgType.BOOL)) out.add(scalarText(type, value, style));
         else JsonSpan.quote(scalarText(type, value, style), out);
       }
@@ -95,7 +104,8 @@ final class JsonBuilding {
   private static String scalarText(ColumnType type, Object value, TextStyle style) {
     return switch (type.element()) {
       case BOOL -> value.toString();
-      case TIMESTAMP, TIMESTAMPTZ -> OFFSET_IN_HOURS.matcher(TextForm.write(type, value, style).replaceFirst(" ", "T")).replaceFirst("$1:00$2");
+      case TIMESTAMP, TIMESTAMPTZ ->
+        OFFSET_IN_HOURS.matcher(TextForm.write(type, value, style).replaceFirst(" ", "T")).replaceFirst("$1:00$2");
       default -> TextForm.write(type, value, style);
     };
   }

@@ -37,7 +37,8 @@ public final class JsonFunctions {
   private static void registerCasts(FunctionTable table) {
     table.addCast("(json) jsonb", FunctionTable.Coercion.ASSIGNMENT, call -> Jsonb.parse(call.text(0)));
     table.addCast("(jsonb) json", FunctionTable.Coercion.ASSIGNMENT, call -> call.get(0).toString());
-    for (PgType to : List.of(PgType.BOOL, PgType.INT2, PgType.INT4, PgType.INT8, PgType.FLOAT4, PgType.FLOAT8, PgType.NUMERIC))
+    for (PgType to : List.of(PgType.BOOL, PgType.INT2, PgType.INT4, PgType.INT8, PgType.FLOAT4, PgType.FLOAT8,
+        PgType.NUMERIC))
       table.addCast("(jsonb) " + to.catalogName(), FunctionTable.Coercion.EXPLICIT, call -> cast(document(call), to));
   }
 
@@ -45,7 +46,9 @@ public final class JsonFunctions {
     if (value.kind() != (to == PgType.BOOL ? JsonSpan.Kind.BOOLEAN : JsonSpan.Kind.NUMBER))
       throw SqlState.INVALID_PARAMETER_VALUE.error("cannot cast jsonb " + kindName(value) + " to type " + to.sqlName());
     boolean whole = to == PgType.INT2 || to == PgType.INT4 || to == PgType.INT8;
-    String text = whole ? new BigDecimal(value.toString()).setScale(0, RoundingMode.HALF_UP).toPlainString() : value.toString();
+    String text = whole
+        ? new BigDecimal(value.toString()).setScale(0, RoundingMode.HALF_UP).toPlainString()
+        : value.toString();
     return TextForm.read(to.single(), text, ZoneOffset.UTC);
   }
 
@@ -53,7 +56,8 @@ public final class JsonFunctions {
     addLookup(table, "->", "->>", "text", call -> document(call).field(call.text(1)));
     addLookup(table, "->", "->>", "int4", call -> item(document(call), call.integer(1)));
     addLookup(table, "#>", "#>>", "text[]", call -> follow(document(call), call.list(1)));
-    addLookup(table, "json_extract_path", "json_extract_path_text", "text...", call -> follow(document(call), Arrays.asList(call.values()).subList(1, call.count())));
+    addLookup(table, "json_extract_path", "json_extract_path_text", "text...",
+        call -> follow(document(call), Arrays.asList(call.values()).subList(1, call.count())));
     table.add(typed("json_typeof(json) text"), call -> kindName(document(call)));
     table.add(typed("json_array_length(json) int4"), call -> items(call).count());
     table.add(typed("json_strip_nulls(json) json"), call -> {
@@ -61,15 +65,21 @@ public final class JsonFunctions {
       return type == PgType.JSON ? text : Jsonb.parse(text);
     });
     table.addSet(typed("json_object_keys(json) text"), call -> members(call).map(JsonSpan.Child::key).iterator());
-    table.addSet(typed("json_each(json) (key text, value json)"), call -> members(call).map(each -> new Object[]{each.key(), value(each.value())}).iterator());
-    table.addSet(typed("json_each_text(json) (key text, value text)"), call -> members(call).map(each -> new Object[]{each.key(), each.value().unquoted()}).iterator());
+    table.addSet(typed("json_each(json) (key text, value json)"),
+        call -> members(call).map(each -> new Object[]{each.key(), value(each.value())}).iterator());
+    table.addSet(typed("json_each_text(json) (key text, value text)"),
+        call -> members(call).map(each -> new Object[]{each.key(), each.value().unquoted()}).iterator());
     table.addSet(typed("json_array_elements(json) (value json)"), call -> items(call).map(this::value).iterator());
-    table.addSet(typed("json_array_elements_text(json) (value text)"), call -> items(call).map(JsonSpan::unquoted).iterator());
+    table.addSet(typed("json_array_elements_text(json) (value text)"),
+        call -> items(call).map(JsonSpan::unquoted).iterator());
   }
 
-  private void addLookup(FunctionTable table, String name, String nameForText, String parameter, Function<CallArguments, JsonSpan> lookup) {
-    table.add(typed(name + "(json, " + parameter + ") json"), lookup.andThen(found -> found == null ? null : value(found)));
-    table.add(typed(nameForText + "(json, " + parameter + ") text"), lookup.andThen(found -> found == null ? null : found.unquoted()));
+  private void addLookup(FunctionTable table, String name, String nameForText, String parameter,
+      Function<CallArguments, JsonSpan> lookup) {
+    table.add(typed(name + "(json, " + parameter + ") json"),
+        lookup.andThen(found -> found == null ? null : value(found)));
+    table.add(typed(nameForText + "(json, " + parameter + ") text"),
+        lookup.andThen(found -> found == null ? null : found.unquoted()));
   }
 
   private String typed(String signature) { return signature.replace("json", type.catalogName()); }
@@ -105,13 +115,15 @@ public final class JsonFunctions {
 
   private static Stream<JsonSpan.Child> members(CallArguments call) {
     JsonSpan value = document(call);
-    if (!value.isObject()) throw SqlState.INVALID_PARAMETER_VALUE.error("expected a JSON object, but found: " + kindName(value));
+    if (!value.isObject())
+      throw SqlState.INVALID_PARAMETER_VALUE.error("expected a JSON object, but found: " + kindName(value));
     return value.children();
   }
 
   private static Stream<JsonSpan> items(CallArguments call) {
     JsonSpan value = document(call);
-    if (!value.isArray()) throw SqlState.INVALID_PARAMETER_VALUE.error("expected a JSON array, but found: " + kindName(value));
+    if (!value.isArray())
+      throw SqlState.INVALID_PARAMETER_VALUE.error("expected a JSON array, but found: " + kindName(value));
     return value.children().map(JsonSpan.Child::value);
   }
 

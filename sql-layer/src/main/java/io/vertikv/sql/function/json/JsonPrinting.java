@@ -10,7 +10,9 @@ final class JsonPrinting {
   private JsonPrinting() {}
 
   /** Also without white space. Nulls in arrays stay. */
-  static String withoutNulls(JsonSpan value) { return print(value, null, new BoundedText()).toString(); }
+  static String withoutNulls(JsonSpan value) {
+    return print(value, null, new BoundedText()).toString();
+  }
 
   static String pretty(JsonSpan value) { return print(value, "\n", new BoundedText()).toString(); }
 
@@ -25,9 +27,11 @@ final class JsonPrinting {
   private static void printChildren(JsonSpan value, String newLine, BoundedText out) {
     boolean pretty = newLine != null;
     String inner = pretty ? newLine + INDENT : null;
-    JsonJoiner joiner = new JsonJoiner(out, value.isObject(), pretty ? inner : "", pretty ? "," + inner : ",", pretty ? ": " : ":");
+    JsonJoiner joiner = new JsonJoiner(out, value.isObject(), pretty ? inner : "", pretty ? "," + inner : ",",
+        pretty ? ": " : ":");
     for (JsonSpan.Child child = value.first(); child != null; child = value.after(child))
-      if (pretty || value.isArray() || child.value().kind() != JsonSpan.Kind.NULL) print(child.value(), inner, joiner.next(child.key()));
+      if (pretty || value.isArray() || child.value().kind() != JsonSpan.Kind.NULL)
+        print(child.value(), inner, joiner.next(child.key()));
     if (pretty) out.add(newLine);
     joiner.close();
   }

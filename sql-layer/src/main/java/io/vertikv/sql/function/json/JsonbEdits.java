@@ -30,7 +30,8 @@ final class JsonbEdits {
     table.add("-(jsonb, text) jsonb", call -> withoutKeys(call, List.of(call.text(1))));
     table.add("-(jsonb, text[]) jsonb", call -> withoutKeys(call, call.list(1)));
     table.add("-(jsonb, int4) jsonb", call -> {
-      if (container(call).isObject()) throw SqlState.INVALID_PARAMETER_VALUE.error("cannot delete from object using integer index");
+      if (container(call).isObject())
+        throw SqlState.INVALID_PARAMETER_VALUE.error("cannot delete from object using integer index");
       return apply(call, Edit.DELETE, List.of(call.get(1).toString()));
     });
     table.add("#-(jsonb, text[]) jsonb", call -> apply(call, Edit.DELETE, call.list(1)));
@@ -77,13 +78,16 @@ final class JsonbEdits {
 
   private void copy(JsonSpan value, int level) {
     String step = (String) path.get(level);
-    if (step == null) throw SqlState.NULL_VALUE_NOT_ALLOWED.error("path element at position " + (level + 1) + " is null");
+    if (step == null)
+      throw SqlState.NULL_VALUE_NOT_ALLOWED.error("path element at position " + (level + 1) + " is null");
     if (value.isScalar()) out.add(value.toString());
     else copyChildren(value, step, level);
   }
 
   private void copyChildren(JsonSpan value, String step, int level) {
-    long target = value.isArray() ? position(value, step, level) : value.children().takeWhile(child -> !child.key().equals(step)).count();
+    long target = value.isArray()
+        ? position(value, step, level)
+        : value.children().takeWhile(child -> !child.key().equals(step)).count();
     boolean last = level == path.size() - 1;
     JsonJoiner joiner = JsonJoiner.compact(out, value.isObject());
     if (last && adds() && target < 0) joiner.next(step).add(replacement);
@@ -102,12 +106,15 @@ final class JsonbEdits {
 
   private static long position(JsonSpan array, String step, int level) {
     Long index = JsonFunctions.index(step);
-    if (index == null) throw SqlState.INVALID_TEXT_REPRESENTATION.error("path element at position " + (level + 1) + " is not an integer: \"" + step + "\"");
+    if (index == null)
+      throw SqlState.INVALID_TEXT_REPRESENTATION
+          .error("path element at position " + (level + 1) + " is not an integer: \"" + step + "\"");
     return index < 0 ? index + array.size() : index;
   }
 
   private void change(JsonSpan.Child old, JsonJoiner joiner) {
-    if (old.key() != null && (edit == Edit.INSERT_BEFORE || edit == Edit.INSERT_AFTER)) throw SqlState.INVALID_PARAMETER_VALUE.error("cannot replace existing key");
+    if (old.key() != null && (edit == Edit.INSERT_BEFORE || edit == Edit.INSERT_AFTER))
+      throw SqlState.INVALID_PARAMETER_VALUE.error("cannot replace existing key");
     if (edit == Edit.INSERT_AFTER) joiner.add(old);
     if (edit != Edit.DELETE) joiner.next(old.key()).add(replacement);
     if (edit == Edit.INSERT_BEFORE) joiner.add(old);

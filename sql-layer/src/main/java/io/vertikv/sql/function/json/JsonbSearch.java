@@ -17,12 +17,15 @@ final class JsonbSearch {
     add(table, "@>", "jsonb_contains", "jsonb", call -> containsAtTop(call, 0, 1));
     add(table, "<@", "jsonb_contained", "jsonb", call -> containsAtTop(call, 1, 0));
     add(table, "?", "jsonb_exists", "text", call -> has(call, call.text(1)));
-    add(table, "?|", "jsonb_exists_any", "text[]", call -> call.list(1).stream().filter(Objects::nonNull).anyMatch(key -> has(call, key)));
-    add(table, "?&", "jsonb_exists_all", "text[]", call -> call.list(1).stream().filter(Objects::nonNull).allMatch(key -> has(call, key)));
+    add(table, "?|", "jsonb_exists_any", "text[]",
+        call -> call.list(1).stream().filter(Objects::nonNull).anyMatch(key -> has(call, key)));
+    add(table, "?&", "jsonb_exists_all", "text[]",
+        call -> call.list(1).stream().filter(Objects::nonNull).allMatch(key -> has(call, key)));
   }
 
   /** Programs call the function where their driver would take a question mark for a parameter. */
-  private static void add(FunctionTable table, String operator, String function, String parameter, Function<CallArguments, Object> body) {
+  private static void add(FunctionTable table, String operator, String function, String parameter,
+      Function<CallArguments, Object> body) {
     for (String name : List.of(operator, function)) table.add(name + "(jsonb, " + parameter + ") bool", body);
   }
 
@@ -32,22 +35,29 @@ final class JsonbSearch {
   }
 
   /** A member's key, or an item that is a string; else null. */
-  static String name(JsonSpan.Child child) { return child.key() != null ? child.key() : string(child.value()); }
+  static String name(JsonSpan.Child child) {
+    return child.key() != null ? child.key() : string(child.value());
+  }
 
-  private static String string(JsonSpan value) { return value.kind() == JsonSpan.Kind.STRING ? value.unquoted() : null; }
+  private static String string(JsonSpan value) {
+    return value.kind() == JsonSpan.Kind.STRING ? value.unquoted() : null;
+  }
 
   /** Only at the top does an array contain a scalar. */
   private static boolean containsAtTop(CallArguments call, int wholeIndex, int partIndex) {
     JsonSpan whole = JsonSpan.of(call.get(wholeIndex));
     JsonSpan part = JsonSpan.of(call.get(partIndex));
-    return whole.isArray() && part.isScalar() ? containsChild(call.scope(), whole, new JsonSpan.Child(null, part)) : contains(call.scope(), whole, part);
+    return whole.isArray() && part.isScalar()
+        ? containsChild(call.scope(), whole, new JsonSpan.Child(null, part))
+        : contains(call.scope(), whole, part);
   }
 
   private static boolean contains(StatementScope scope, JsonSpan whole, JsonSpan part) {
     scope.check();
     if (whole.kind() != part.kind()) return false;
     if (part.isScalar()) return Jsonb.compare(whole, part) == 0;
-    for (JsonSpan.Child child = part.first(); child != null; child = part.after(child)) if (!containsChild(scope, whole, child)) return false;
+    for (JsonSpan.Child child = part.first(); child != null; child = part.after(child))
+      if (!containsChild(scope, whole, child)) return false;
     return true;
   }
 

@@ -42,13 +42,16 @@ final class FloatFunctions {
     unary(table, x -> logarithm("log10", x), "log", "log10");
     unary(table, x -> quotient(x, RADIANS_PER_DEGREE, false), "degrees");
     unary(table, x -> product(x, RADIANS_PER_DEGREE, false), "radians");
-    for (String name : List.of("sin", "cos", "tan", "asin", "acos", "atan", "sinh", "cosh", "tanh")) unary(table, x -> defined(name, x), name);
+    for (String name : List.of("sin", "cos", "tan", "asin", "acos", "atan", "sinh", "cosh", "tanh"))
+      unary(table, x -> defined(name, x), name);
     unary(table, x -> 1 / defined("tan", x), "cot");
     table.add("atan2(float8, float8) float8", call -> SystemMath.ATAN2.applyAsDouble(call.real(0), call.real(1)));
-    for (String name : List.of("^", "pow", "power")) table.add(name + "(float8, float8) float8", call -> power(call.real(0), call.real(1)));
+    for (String name : List.of("^", "pow", "power"))
+      table.add(name + "(float8, float8) float8", call -> power(call.real(0), call.real(1)));
     table.add("pi() float8", _ -> Math.PI);
     table.add("random() float8 volatile", call -> call.scope().context().random().nextDouble());
-    table.add("width_bucket(float8, float8, float8, int4) int4", call -> bucket(call.real(0), call.real(1), call.real(2), call.integer(3)));
+    table.add("width_bucket(float8, float8, float8, int4) int4",
+        call -> bucket(call.real(0), call.real(1), call.real(2), call.integer(3)));
   }
 
   private static void unary(FunctionTable table, DoubleUnaryOperator function, String... names) {
@@ -57,21 +60,25 @@ final class FloatFunctions {
 
   static double checked(double result, boolean mayBeInfinite, boolean mayBeZero) {
     if ((Double.isInfinite(result) && !mayBeInfinite) || (result == 0 && !mayBeZero))
-      throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("value out of range: " + (result == 0 ? "underflow" : "overflow"));
+      throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE
+          .error("value out of range: " + (result == 0 ? "underflow" : "overflow"));
     return result;
   }
 
   static double sum(double one, double other, boolean single) {
-    return checked(single ? (float) (one + other) : one + other, Double.isInfinite(one) || Double.isInfinite(other), true);
+    return checked(single ? (float) (one + other) : one + other, Double.isInfinite(one) || Double.isInfinite(other),
+        true);
   }
 
   private static double product(double one, double other, boolean single) {
-    return checked(single ? (float) (one * other) : one * other, Double.isInfinite(one) || Double.isInfinite(other), one == 0 || other == 0);
+    return checked(single ? (float) (one * other) : one * other, Double.isInfinite(one) || Double.isInfinite(other),
+        one == 0 || other == 0);
   }
 
   private static double quotient(double one, double other, boolean single) {
     if (other == 0 && !Double.isNaN(one)) throw NumberFunctions.divisionByZero();
-    return checked(single ? (float) (one / other) : one / other, Double.isInfinite(one), one == 0 || Double.isInfinite(other));
+    return checked(single ? (float) (one / other) : one / other, Double.isInfinite(one),
+        one == 0 || Double.isInfinite(other));
   }
 
   private static double root(double number) {
@@ -86,7 +93,8 @@ final class FloatFunctions {
 
   private static double defined(String name, double number) {
     double result = SystemMath.apply(name, number);
-    if (Double.isNaN(result) && !Double.isNaN(number)) throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("input is out of range");
+    if (Double.isNaN(result) && !Double.isNaN(number))
+      throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("input is out of range");
     return result;
   }
 
@@ -97,7 +105,8 @@ final class FloatFunctions {
   }
 
   private static long bucket(double value, double first, double last, long count) {
-    if (count <= 0 || Double.isNaN(value) || !Double.isFinite(first) || !Double.isFinite(last) || first == last) throw NumberFunctions.badBuckets();
+    if (count <= 0 || Double.isNaN(value) || !Double.isFinite(first) || !Double.isFinite(last) || first == last)
+      throw NumberFunctions.badBuckets();
     if (first > last) return bucket(-value, -first, -last, count);
     if (value < first) return 0;
     if (value >= last) return NumberRanges.integer(PgType.INT4, count + 1);

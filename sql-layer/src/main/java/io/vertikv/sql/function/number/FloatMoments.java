@@ -38,18 +38,26 @@ final class FloatMoments implements AggregateState {
   static void addTo(FunctionTable table) {
     for (String signature : List.of("(float4) float8", "(float8) float8")) {
       table.addAggregate("avg" + signature, () -> new FloatMoments(all -> all.y.sum / all.count, null));
-      for (String name : SumAggregates.SPREADS) table.addAggregate(name + signature, () -> new FloatMoments(all -> all.spread(name, all.y.squares), null));
+      for (String name : SumAggregates.SPREADS)
+        table.addAggregate(name + signature, () -> new FloatMoments(all -> all.spread(name, all.y.squares), null));
     }
     for (String name : List.of("covar_pop", "covar_samp")) paired(table, name, all -> all.spread(name, all.products));
-    paired(table, "corr", all -> all.x.squares == 0 || all.y.squares == 0 ? null : all.products / Math.sqrt(all.x.squares * all.y.squares));
+    paired(table, "corr",
+        all -> all.x.squares == 0 || all.y.squares == 0
+            ? null
+            : all.products / Math.sqrt(all.x.squares * all.y.squares));
     paired(table, "regr_avgx", all -> all.x.sum / all.count);
     paired(table, "regr_avgy", all -> all.y.sum / all.count);
     paired(table, "regr_sxx", all -> all.x.squares);
     paired(table, "regr_syy", all -> all.y.squares);
     paired(table, "regr_sxy", all -> all.products);
     paired(table, "regr_slope", all -> all.x.squares == 0 ? null : all.products / all.x.squares);
-    paired(table, "regr_intercept", all -> all.x.squares == 0 ? null : (all.y.sum - all.x.sum * all.products / all.x.squares) / all.count);
-    paired(table, "regr_r2", all -> all.x.squares == 0 ? null : all.y.squares == 0 ? 1.0 : all.products * all.products / (all.x.squares * all.y.squares));
+    paired(table, "regr_intercept",
+        all -> all.x.squares == 0 ? null : (all.y.sum - all.x.sum * all.products / all.x.squares) / all.count);
+    paired(table, "regr_r2",
+        all -> all.x.squares == 0
+            ? null
+            : all.y.squares == 0 ? 1.0 : all.products * all.products / (all.x.squares * all.y.squares));
     table.addAggregate("regr_count(float8, float8) int8", () -> new FloatMoments(all -> (long) all.count, 0L));
   }
 

@@ -30,16 +30,20 @@ final class IntegerFunctions {
       table.add(of(type, "-(T) T"), call -> exact(type, Math::subtractExact, 0, call.integer(0)));
       table.add(of(type, "~(T) T"), call -> ~call.integer(0));
       for (String name : List.of("abs", "@"))
-        table.add(of(type, name + "(T) T"), call -> exact(type, Math::multiplyExact, call.integer(0), Long.signum(call.integer(0))));
+        table.add(of(type, name + "(T) T"),
+            call -> exact(type, Math::multiplyExact, call.integer(0), Long.signum(call.integer(0))));
       int unused = Long.SIZE - type.length() * Byte.SIZE;
       int distanceMask = (type == PgType.INT8 ? Long.SIZE : Integer.SIZE) - 1;
-      table.add(of(type, "<<(T, int4) T"), call -> ((call.integer(0) << (call.integer(1) & distanceMask)) << unused) >> unused);
+      table.add(of(type, "<<(T, int4) T"),
+          call -> ((call.integer(0) << (call.integer(1) & distanceMask)) << unused) >> unused);
       table.add(of(type, ">>(T, int4) T"), call -> call.integer(0) >> (call.integer(1) & distanceMask));
       if (type == PgType.INT2) continue;
       table.add(of(type, "to_hex(T) text"), call -> Long.toHexString((call.integer(0) << unused) >>> unused));
       binary(table, type, "gcd", IntegerFunctions::gcd);
-      binary(table, type, "lcm", (one, other) -> one == 0 || other == 0 ? 0 : Math.absExact(Math.multiplyExact(one / gcd(one, other), other)));
-      table.addSet(of(type, "generate_series(T, T, T = 1) T"), call -> series(call.integer(0), call.integer(1), call.integer(2)));
+      binary(table, type, "lcm",
+          (one, other) -> one == 0 || other == 0 ? 0 : Math.absExact(Math.multiplyExact(one / gcd(one, other), other)));
+      table.addSet(of(type, "generate_series(T, T, T = 1) T"),
+          call -> series(call.integer(0), call.integer(1), call.integer(2)));
     }
   }
 
@@ -55,7 +59,9 @@ final class IntegerFunctions {
     }
   }
 
-  private static long gcd(long one, long other) { return NumberConversions.integer(PgType.INT8, BigInteger.valueOf(one).gcd(BigInteger.valueOf(other))); }
+  private static long gcd(long one, long other) {
+    return NumberConversions.integer(PgType.INT8, BigInteger.valueOf(one).gcd(BigInteger.valueOf(other)));
+  }
 
   private static Iterator<Long> series(long first, long last, long step) {
     if (step == 0) throw NumberFunctions.zeroStep();

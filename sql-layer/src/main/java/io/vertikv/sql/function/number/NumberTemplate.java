@@ -35,7 +35,8 @@ final class NumberTemplate {
   private int cellsBeforeSign;
 
   private NumberTemplate(String template) {
-    if (template.length() > LENGTH_MAX) throw SqlError.unsupported("a template of more than " + LENGTH_MAX + " characters");
+    if (template.length() > LENGTH_MAX)
+      throw SqlError.unsupported("a template of more than " + LENGTH_MAX + " characters");
     for (Matcher next = PART.matcher(template); next.find();) {
       if (next.group(2) != null) throw SqlError.unsupported(next.group() + " in the template of a number");
       if (next.group(1) == null) parts.add(new Part("", next.group(next.group(3) == null ? 4 : 3)));
@@ -43,7 +44,8 @@ final class NumberTemplate {
     }
     whole = cells.indexOf(".") < 0 ? cells.length() : cells.indexOf(".");
     decimals = Math.max(0, cells.length() - whole - 1);
-    if (cells.isEmpty() && parts.stream().anyMatch(part -> !part.key.isEmpty())) throw SqlError.unsupported("a template with no digit");
+    if (cells.isEmpty() && parts.stream().anyMatch(part -> !part.key.isEmpty()))
+      throw SqlError.unsupported("a template with no digit");
     if (whole + 1 == cells.length()) throw SqlError.unsupported("a template with no digit after its point");
   }
 
@@ -64,10 +66,14 @@ final class NumberTemplate {
   static void addTo(FunctionTable table) {
     for (String type : List.of("int4", "int8", "numeric"))
       table.add("to_char(" + type + ", text) text stable",
-          call -> new NumberTemplate(call.text(1)).writeExact(call.get(0) instanceof Long number ? BigDecimal.valueOf(number) : call.numeric(0)));
-    table.add("to_char(float4, text) text stable", call -> new NumberTemplate(call.text(1)).writeFloat(call.real(0), NumberConversions.FLOAT4_DIGITS));
-    table.add("to_char(float8, text) text stable", call -> new NumberTemplate(call.text(1)).writeFloat(call.real(0), NumberConversions.FLOAT8_DIGITS));
-    table.add("to_number(text, text) numeric stable", call -> call.text(1).isEmpty() ? null : new NumberTemplate(call.text(1)).new Reading(call.text(0)).number());
+          call -> new NumberTemplate(call.text(1))
+              .writeExact(call.get(0) instanceof Long number ? BigDecimal.valueOf(number) : call.numeric(0)));
+    table.add("to_char(float4, text) text stable",
+        call -> new NumberTemplate(call.text(1)).writeFloat(call.real(0), NumberConversions.FLOAT4_DIGITS));
+    table.add("to_char(float8, text) text stable",
+        call -> new NumberTemplate(call.text(1)).writeFloat(call.real(0), NumberConversions.FLOAT8_DIGITS));
+    table.add("to_number(text, text) numeric stable",
+        call -> call.text(1).isEmpty() ? null : new NumberTemplate(call.text(1)).new Reading(call.text(0)).number());
   }
 
   private String writeExact(BigDecimal number) {
@@ -94,7 +100,8 @@ final class NumberTemplate {
     for (Part part : parts) {
       switch (part.key) {
         case "0", "9", "." -> {
-          if (cell == first && (sign.isEmpty() || sign.equals("PR"))) out.append(!negative ? blank : sign.isEmpty() ? "-" : "<");
+          if (cell == first && (sign.isEmpty() || sign.equals("PR")))
+            out.append(!negative ? blank : sign.isEmpty() ? "-" : "<");
           if (cell == first && sign.equals("S") && signLeads) out.append(always);
           if (filled.charAt(cell) != ' ' || !compact) out.append(filled.charAt(cell));
           cell++;
@@ -143,7 +150,8 @@ final class NumberTemplate {
     private int decimalsRead;
 
     Reading(String text) {
-      if (!text.chars().allMatch(each -> each <= Byte.MAX_VALUE)) throw SqlError.unsupported("to_number of a text outside of ASCII");
+      if (!text.chars().allMatch(each -> each <= Byte.MAX_VALUE))
+        throw SqlError.unsupported("to_number of a text outside of ASCII");
       this.text = text;
     }
 
@@ -162,15 +170,20 @@ final class NumberTemplate {
         }
       }
       BigDecimal number = (BigDecimal) TextForm.read(PgType.NUMERIC.single(), signRead + digits, null);
-      if (number.signum() != 0 && NumberRanges.wholeDigits(number) > whole) throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("numeric field overflow");
+      if (number.signum() != 0 && NumberRanges.wholeDigits(number) > whole)
+        throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE.error("numeric field overflow");
       return number;
     }
 
     private void cell(String key) {
       if (sees(" ")) at++;
-      if (signRead.isEmpty() && !key.equals(".") && wholeRead + decimalsRead == 0 && sees(sign.equals("PR") ? "+-<" : "+-")) takeSign();
+      if (signRead.isEmpty() && !key.equals(".") && wholeRead + decimalsRead == 0
+          && sees(sign.equals("PR") ? "+-<" : "+-"))
+        takeSign();
       boolean afterPoint = digits.indexOf(".") >= 0;
-      boolean taken = sees("0123456789") ? !afterPoint || decimalsRead < decimals : sees(".") && decimals > 0 && !afterPoint;
+      boolean taken = sees("0123456789")
+          ? !afterPoint || decimalsRead < decimals
+          : sees(".") && decimals > 0 && !afterPoint;
       if (taken) {
         digits.append(text.charAt(at));
         if (afterPoint) decimalsRead++;

@@ -35,10 +35,13 @@ final class NumericPowers {
 
   static BigDecimal root(BigDecimal number, int scale) {
     NumberFunctions.checkRoot(number.signum());
-    return new BigDecimal(number.scaleByPowerOfTen(2 * (scale + 1)).toBigInteger().sqrt(), scale + 1).setScale(scale, HALF_UP);
+    return new BigDecimal(number.scaleByPowerOfTen(2 * (scale + 1)).toBigInteger().sqrt(), scale + 1).setScale(scale,
+        HALF_UP);
   }
 
-  private static int expMagnitude(double exponent) { return (int) (Math.clamp(exponent, -EXPONENT_MAX, EXPONENT_MAX) * LOG10_OF_E); }
+  private static int expMagnitude(double exponent) {
+    return (int) (Math.clamp(exponent, -EXPONENT_MAX, EXPONENT_MAX) * LOG10_OF_E);
+  }
 
   private static int lnMagnitude(BigDecimal number) {
     NumberFunctions.checkLogarithm(number.signum());
@@ -54,14 +57,16 @@ final class NumericPowers {
   }
 
   private static MathContext digits(int needed) {
-    if (needed > SERIES_DIGITS_MAX) throw SqlError.unsupported("a power or logarithm of more than " + SERIES_DIGITS_MAX + " digits");
+    if (needed > SERIES_DIGITS_MAX)
+      throw SqlError.unsupported("a power or logarithm of more than " + SERIES_DIGITS_MAX + " digits");
     return new MathContext(Math.max(needed, 0) + SPARE_DIGITS);
   }
 
   private static BigDecimal exp(BigDecimal exponent, int scale) {
     double rough = exponent.doubleValue();
     if (rough >= EXPONENT_MAX) throw NumberRanges.numericOverflow();
-    return (rough <= -EXPONENT_MAX ? BigDecimal.ZERO : exp(exponent, digits(scale + expMagnitude(rough)))).setScale(scale, HALF_UP);
+    return (rough <= -EXPONENT_MAX ? BigDecimal.ZERO : exp(exponent, digits(scale + expMagnitude(rough))))
+        .setScale(scale, HALF_UP);
   }
 
   /** Taylor's series of a small fraction of the exponent. */
@@ -77,7 +82,9 @@ final class NumericPowers {
     return sum.pow(parts, digits);
   }
 
-  private static BigDecimal roundedLn(BigDecimal number, int scale) { return ln(number, scale).setScale(scale, HALF_UP); }
+  private static BigDecimal roundedLn(BigDecimal number, int scale) {
+    return ln(number, scale).setScale(scale, HALF_UP);
+  }
 
   /** With more than so many right decimals: an estimate, and the series of ln(1 - x) for its error. */
   private static BigDecimal ln(BigDecimal number, int scale) {
@@ -102,7 +109,8 @@ final class NumericPowers {
   private static BigDecimal power(BigDecimal base, BigDecimal exponent) {
     boolean whole = Numerics.leastScale(exponent) == 0;
     NumberFunctions.checkPower(base.signum(), exponent.signum(), whole);
-    if (whole && exponent.toBigInteger().bitLength() < Integer.SIZE) return wholePower(base, exponent.intValue()).setScale(Numerics.scale(0, base), HALF_UP);
+    if (whole && exponent.toBigInteger().bitLength() < Integer.SIZE)
+      return wholePower(base, exponent.intValue()).setScale(Numerics.scale(0, base), HALF_UP);
     if (base.signum() == 0) return BigDecimal.ZERO.setScale(Numerics.scale(0));
     int roughScale = ESTIMATE_DIGITS - lnMagnitude(base.abs());
     double rough = roundedLn(base.abs(), roughScale).multiply(exponent).setScale(roughScale, HALF_UP).doubleValue();

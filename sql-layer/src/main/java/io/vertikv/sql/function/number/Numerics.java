@@ -25,7 +25,8 @@ final class Numerics {
   static void addTo(FunctionTable table) {
     binary(table, BigDecimal::add, "+");
     binary(table, BigDecimal::subtract, "-");
-    binary(table, (one, other) -> round(one.multiply(other), (long) one.scale() + other.scale(), RoundingMode.HALF_UP), "*");
+    binary(table, (one, other) -> round(one.multiply(other), (long) one.scale() + other.scale(), RoundingMode.HALF_UP),
+        "*");
     binary(table, Numerics::divide, "/");
     binary(table, Numerics::wholeQuotient, "div");
     binary(table, (one, other) -> one.subtract(wholeQuotient(one, other).multiply(other)), "%", "mod");
@@ -37,22 +38,30 @@ final class Numerics {
     unary(table, number -> number.setScale(0, RoundingMode.CEILING), "ceil", "ceiling");
     unary(table, number -> number.setScale(0, RoundingMode.FLOOR), "floor");
     unary(table, number -> number.setScale(leastScale(number)), "trim_scale");
-    table.add("round(numeric, int4 = 0) numeric", call -> round(call.numeric(0), call.integer(1), RoundingMode.HALF_UP));
+    table.add("round(numeric, int4 = 0) numeric",
+        call -> round(call.numeric(0), call.integer(1), RoundingMode.HALF_UP));
     table.add("trunc(numeric, int4 = 0) numeric", call -> round(call.numeric(0), call.integer(1), RoundingMode.DOWN));
     table.add("scale(numeric) int4", call -> (long) call.numeric(0).scale());
     table.add("min_scale(numeric) int4", call -> (long) leastScale(call.numeric(0)));
     table.add("factorial(int8) numeric", Numerics::factorial);
-    table.add("width_bucket(numeric, numeric, numeric, int4) int4", call -> bucket(call.numeric(0), call.numeric(1), call.numeric(2), call.integer(3)));
-    table.add("width_bucket(anycompatible, anycompatible[]) int4", _ -> { throw SqlError.unsupported("width_bucket with an array"); });
-    table.addSet("generate_series(numeric, numeric, numeric = 1) numeric", call -> series(call.numeric(0), call.numeric(1), call.numeric(2)));
+    table.add("width_bucket(numeric, numeric, numeric, int4) int4",
+        call -> bucket(call.numeric(0), call.numeric(1), call.numeric(2), call.integer(3)));
+    table.add("width_bucket(anycompatible, anycompatible[]) int4", _ -> {
+      throw SqlError.unsupported("width_bucket with an array");
+    });
+    table.addSet("generate_series(numeric, numeric, numeric = 1) numeric",
+        call -> series(call.numeric(0), call.numeric(1), call.numeric(2)));
   }
 
   static void unary(FunctionTable table, UnaryOperator<BigDecimal> function, String... names) {
-    for (String name : names) table.add(name + "(numeric) numeric", call -> checked(call, function.apply(call.numeric(0))));
+    for (String name : names)
+      table.add(name + "(numeric) numeric", call -> checked(call, function.apply(call.numeric(0))));
   }
 
   static void binary(FunctionTable table, BinaryOperator<BigDecimal> function, String... names) {
-    for (String name : names) table.add(name + "(numeric, numeric) numeric", call -> checked(call, function.apply(call.numeric(0), call.numeric(1))));
+    for (String name : names)
+      table.add(name + "(numeric, numeric) numeric",
+          call -> checked(call, function.apply(call.numeric(0), call.numeric(1))));
   }
 
   private static BigDecimal checked(CallArguments call, BigDecimal result) {
@@ -75,11 +84,15 @@ final class Numerics {
   }
 
   /** The power of ten of the first digit. */
-  static int magnitude(BigDecimal number) { return number.signum() == 0 ? 0 : number.precision() - number.scale() - 1; }
+  static int magnitude(BigDecimal number) {
+    return number.signum() == 0 ? 0 : number.precision() - number.scale() - 1;
+  }
 
   static int weight(BigDecimal number) { return Math.floorDiv(magnitude(number), GROUP_DIGITS); }
 
-  private static int firstGroup(BigDecimal number) { return number.abs().scaleByPowerOfTen(-weight(number) * GROUP_DIGITS).intValue(); }
+  private static int firstGroup(BigDecimal number) {
+    return number.abs().scaleByPowerOfTen(-weight(number) * GROUP_DIGITS).intValue();
+  }
 
   private static BigDecimal wholeQuotient(BigDecimal one, BigDecimal other) {
     if (other.signum() == 0) throw NumberFunctions.divisionByZero();
@@ -109,7 +122,8 @@ final class Numerics {
     int direction = last.compareTo(first);
     if (count <= 0 || direction == 0) throw NumberFunctions.badBuckets();
     if (value.subtract(first).signum() * direction < 0) return 0;
-    long before = value.subtract(last).signum() * direction >= 0 ? count
+    long before = value.subtract(last).signum() * direction >= 0
+        ? count
         : divide(value.subtract(first).multiply(BigDecimal.valueOf(count)), last.subtract(first)).longValue();
     return NumberRanges.integer(PgType.INT4, before + 1);
   }

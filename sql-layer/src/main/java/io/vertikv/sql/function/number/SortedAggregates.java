@@ -21,15 +21,20 @@ final class SortedAggregates implements AggregateState {
 
   static void addTo(FunctionTable table) {
     table.addAggregate("mode(anyelement) anyelement ordered", () -> new SortedAggregates((values, _) -> mode(values)));
-    percentile(table, "percentile_disc", "anyelement", (values, share) -> values.get(Math.max(0, (int) Math.ceil(share * values.size()) - 1)));
-    for (String type : List.of("float8", "interval")) percentile(table, "percentile_cont", type, SortedAggregates::interpolated);
+    percentile(table, "percentile_disc", "anyelement",
+        (values, share) -> values.get(Math.max(0, (int) Math.ceil(share * values.size()) - 1)));
+    for (String type : List.of("float8", "interval"))
+      percentile(table, "percentile_cont", type, SortedAggregates::interpolated);
   }
 
-  private static void percentile(FunctionTable table, String name, String type, BiFunction<List<Object>, Double, Object> pick) {
-    BiFunction<List<Object>, Object, Object> one = (values, share) -> share == null ? null : pick.apply(values, checked((Double) share));
+  private static void percentile(FunctionTable table, String name, String type,
+      BiFunction<List<Object>, Double, Object> pick) {
+    BiFunction<List<Object>, Object, Object> one = (values,
+        share) -> share == null ? null : pick.apply(values, checked((Double) share));
     table.addAggregate(name + "(float8, " + type + ") " + type + " ordered", () -> new SortedAggregates(one));
     table.addAggregate(name + "(float8[], " + type + ") " + type + "[] ordered",
-        () -> new SortedAggregates((values, shares) -> ((List<?>) shares).stream().map(share -> one.apply(values, share)).toList()));
+        () -> new SortedAggregates(
+            (values, shares) -> ((List<?>) shares).stream().map(share -> one.apply(values, share)).toList()));
   }
 
   private static double checked(double share) {

@@ -26,10 +26,13 @@ final class SumAggregates {
     }
     for (PgType type : List.of(PgType.INT2, PgType.INT4, PgType.INT8, PgType.NUMERIC)) {
       if (type == PgType.INT2 || type == PgType.INT4)
-        fold(table, of(type, "sum(T) int8"), Long.class, (one, other) -> IntegerFunctions.exact(PgType.INT8, Math::addExact, one, other));
+        fold(table, of(type, "sum(T) int8"), Long.class,
+            (one, other) -> IntegerFunctions.exact(PgType.INT8, Math::addExact, one, other));
       else table.addAggregate(of(type, "sum(T) numeric"), () -> new ExactSums(false, sums -> sums.sum));
-      table.addAggregate(of(type, "avg(T) numeric"), () -> new ExactSums(false, sums -> Numerics.divide(sums.sum, BigDecimal.valueOf(sums.count))));
-      for (String name : SPREADS) table.addAggregate(of(type, name + "(T) numeric"), () -> new ExactSums(true, sums -> sums.spread(name)));
+      table.addAggregate(of(type, "avg(T) numeric"),
+          () -> new ExactSums(false, sums -> Numerics.divide(sums.sum, BigDecimal.valueOf(sums.count))));
+      for (String name : SPREADS)
+        table.addAggregate(of(type, name + "(T) numeric"), () -> new ExactSums(true, sums -> sums.spread(name)));
     }
     fold(table, "sum(float4) float4", Double.class, (one, other) -> FloatFunctions.sum(one, other, true));
     fold(table, "sum(float8) float8", Double.class, (one, other) -> FloatFunctions.sum(one, other, false));
@@ -43,7 +46,9 @@ final class SumAggregates {
       private T value;
 
       @Override
-      public void add(CallArguments row) { value = value == null ? row.get(0, kind) : step.apply(value, row.get(0, kind)); }
+      public void add(CallArguments row) {
+        value = value == null ? row.get(0, kind) : step.apply(value, row.get(0, kind));
+      }
 
       @Override
       public Object result() { return value; }

@@ -17,7 +17,8 @@ final class SystemMath {
   static final DoubleBinaryOperator ATAN2 = binary("atan2");
   private static final Map<String, DoubleUnaryOperator> UNARY = Stream
       .of("exp", "log", "log10", "cbrt", "sin", "cos", "tan", "asin", "acos", "atan", "sinh", "cosh", "tanh")
-      .collect(Collectors.toUnmodifiableMap(name -> name, name -> link(name, DoubleUnaryOperator.class, FunctionDescriptor.of(JAVA_DOUBLE, JAVA_DOUBLE))));
+      .collect(Collectors.toUnmodifiableMap(name -> name,
+          name -> link(name, DoubleUnaryOperator.class, FunctionDescriptor.of(JAVA_DOUBLE, JAVA_DOUBLE))));
 
   private SystemMath() {}
 
@@ -30,6 +31,7 @@ final class SystemMath {
   @SuppressWarnings("restricted")
   private static <T> T link(String name, Class<T> kind, FunctionDescriptor signature) {
     Linker linker = Linker.nativeLinker();
-    return MethodHandleProxies.asInterfaceInstance(kind, linker.downcallHandle(linker.defaultLookup().findOrThrow(name), signature));
+    return MethodHandleProxies.asInterfaceInstance(kind,
+        linker.downcallHandle(linker.defaultLookup().findOrThrow(name), signature));
   }
 }

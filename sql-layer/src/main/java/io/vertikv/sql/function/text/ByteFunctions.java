@@ -31,26 +31,32 @@ final class ByteFunctions {
   private ByteFunctions() {}
 
   static void addTo(FunctionTable table) {
-    for (String name : List.of("length", "octet_length")) table.add(name + "(bytea) int4", call -> (long) call.bytes(0).length);
+    for (String name : List.of("length", "octet_length"))
+      table.add(name + "(bytea) int4", call -> (long) call.bytes(0).length);
     table.add("bit_length(bytea) int4", call -> (long) call.bytes(0).length * Byte.SIZE);
     table.add("get_byte(bytea, int4) int4", call -> Byte.toUnsignedLong(call.bytes(0)[index(call)]));
-    table.add("set_byte(bytea, int4, int4) bytea", call -> ByteBuffer.wrap(call.bytes(0).clone()).put(index(call), (byte) call.integer(2)).array());
+    table.add("set_byte(bytea, int4, int4) bytea",
+        call -> ByteBuffer.wrap(call.bytes(0).clone()).put(index(call), (byte) call.integer(2)).array());
     table.add("encode(bytea, text) text", call -> encode(call.scope(), call.bytes(0), call.text(1)));
     table.add("decode(text, text) bytea", call -> decode(call.text(0), call.text(1)));
     table.add("convert_to(text, name) bytea stable", call -> inUtf8(call).text(0).getBytes(UTF_8));
     table.add("convert_from(bytea, name) text stable", call -> TextForm.utf8(inUtf8(call).bytes(0)));
-    table.add("length(bytea, name) int4 stable", call -> (long) Substrings.length(TextForm.utf8(inUtf8(call).bytes(0))));
+    table.add("length(bytea, name) int4 stable",
+        call -> (long) Substrings.length(TextForm.utf8(inUtf8(call).bytes(0))));
     table.add("md5(text) text", call -> HexFormat.of().formatHex(hash("MD5", call.text(0).getBytes(UTF_8))));
     table.add("md5(bytea) text", call -> HexFormat.of().formatHex(hash("MD5", call.bytes(0))));
-    for (String bits : List.of("224", "256", "384", "512")) table.add("sha" + bits + "(bytea) bytea", call -> hash("SHA-" + bits, call.bytes(0)));
-    for (String name : List.of("gen_random_uuid", "uuid_generate_v4")) table.add(name + "() uuid volatile", call -> uuid(call.scope().context().random()));
+    for (String bits : List.of("224", "256", "384", "512"))
+      table.add("sha" + bits + "(bytea) bytea", call -> hash("SHA-" + bits, call.bytes(0)));
+    for (String name : List.of("gen_random_uuid", "uuid_generate_v4"))
+      table.add(name + "() uuid volatile", call -> uuid(call.scope().context().random()));
   }
 
   /** Adds a function of text, and the same for bytea, where it sees each byte as a character. */
   static void addForBoth(FunctionTable table, String signature, Function<CallArguments, Object> body) {
     table.add(signature, body);
     table.add(signature.replace("text", "bytea"), call -> {
-      Object result = body.apply(new CallArguments(call.scope(), call.types(), Arrays.stream(call.values()).map(ByteFunctions::asText).toArray()));
+      Object result = body.apply(new CallArguments(call.scope(), call.types(),
+          Arrays.stream(call.values()).map(ByteFunctions::asText).toArray()));
       return result instanceof String text ? bytes(text) : result;
     });
   }
@@ -61,7 +67,8 @@ final class ByteFunctions {
 
   private static int index(CallArguments call) {
     if (call.integer(1) >= 0 && call.integer(1) < call.bytes(0).length) return (int) call.integer(1);
-    throw SqlState.ARRAY_SUBSCRIPT_ERROR.error("index " + call.integer(1) + " out of valid range, 0.." + (call.bytes(0).length - 1));
+    throw SqlState.ARRAY_SUBSCRIPT_ERROR
+        .error("index " + call.integer(1) + " out of valid range, 0.." + (call.bytes(0).length - 1));
   }
 
   private static CallArguments inUtf8(CallArguments call) {
@@ -102,7 +109,9 @@ final class ByteFunctions {
     }
   }
 
-  private static SqlError unknown(String format) { return SqlState.INVALID_PARAMETER_VALUE.error("unrecognized encoding: \"" + format + "\""); }
+  private static SqlError unknown(String format) {
+    return SqlState.INVALID_PARAMETER_VALUE.error("unrecognized encoding: \"" + format + "\"");
+  }
 
   private static byte[] hash(String algorithm, byte[] bytes) {
     try {

@@ -15,11 +15,13 @@ public final class LikePattern {
 
   static void addTo(FunctionTable table) {
     for (String not : List.of("", "!")) {
-      Function<CallArguments, Object> like = call -> matches(call.scope(), call.get(0).toString(), call.text(1)) == not.isEmpty();
+      Function<CallArguments, Object> like = call -> matches(call.scope(), call.get(0).toString(), call.text(1)) == not
+          .isEmpty();
       ByteFunctions.addForBoth(table, not + "~~(text, text) bool", like);
       for (String type : List.of("bpchar", "name")) table.add(not + "~~(" + type + ", text) bool", like);
       for (String type : List.of("text", "bpchar", "name"))
-        table.add(not + "~~*(" + type + ", text) bool", call -> matches(call.scope(), lower(call.get(0)), lower(call.get(1))) == not.isEmpty());
+        table.add(not + "~~*(" + type + ", text) bool",
+            call -> matches(call.scope(), lower(call.get(0)), lower(call.get(1))) == not.isEmpty());
     }
     ByteFunctions.addForBoth(table, "like_escape(text, text) text", LikePattern::withBackslashes);
   }
@@ -41,7 +43,8 @@ public final class LikePattern {
     int taken = 0;
     for (int at = 0; at < text.length();) {
       int wanted = next < pattern.length() ? pattern.charAt(next++) : -1;
-      if (wanted == '\\' && next == pattern.length()) throw SqlState.INVALID_ESCAPE_SEQUENCE.error("LIKE pattern must not end with escape character");
+      if (wanted == '\\' && next == pattern.length())
+        throw SqlState.INVALID_ESCAPE_SEQUENCE.error("LIKE pattern must not end with escape character");
       if (wanted == '%') {
         if (next == pattern.length()) return true;
         afterPercent = next;

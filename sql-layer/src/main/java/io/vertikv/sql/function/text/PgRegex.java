@@ -47,13 +47,16 @@ final class PgRegex {
   long nextRound() { return ++rounds; }
 
   Step automaton(RegexNode node, boolean forward) {
-    return (forward ? forwards : backwards).computeIfAbsent(node, _ -> build(node.form(), new Step(null, null, null), forward, true));
+    return (forward ? forwards : backwards).computeIfAbsent(node,
+        _ -> build(node.form(), new Step(null, null, null), forward, true));
   }
 
   /** What is left of an optional repetition after one round. */
   RegexNode afterOneRound(RegexNode node) {
     RegexNode.Repetition all = (RegexNode.Repetition) node.form();
-    return all.max() == RegexNode.UNBOUNDED ? node : shortened.computeIfAbsent(node, _ -> RegexNode.of(new RegexNode.Repetition(all.body(), 0, all.max() - 1)));
+    return all.max() == RegexNode.UNBOUNDED
+        ? node
+        : shortened.computeIfAbsent(node, _ -> RegexNode.of(new RegexNode.Repetition(all.body(), 0, all.max() - 1)));
   }
 
   /** A back reference accepts whatever its group could match in any place; the search then compares the texts. */
@@ -64,9 +67,11 @@ final class PgRegex {
       case RegexNode.OneOf _ -> new Step(form, next, null);
       case RegexNode.Boundary _, RegexNode.Lookaround _ -> testsPlaces ? new Step(form, next, null) : next;
       case RegexNode.Capture group -> before.apply(group.body(), next);
-      case RegexNode.BackReference(var group, int min, int max) -> build(new RegexNode.Repetition(group.body(), min, max), next, forward, false);
+      case RegexNode.BackReference(var group, int min, int max) ->
+        build(new RegexNode.Repetition(group.body(), min, max), next, forward, false);
       case RegexNode.Alternatives(var branches) ->
-        branches.stream().map(branch -> before.apply(branch, next)).reduce((one, other) -> new Step(null, one, other)).orElseThrow();
+        branches.stream().map(branch -> before.apply(branch, next)).reduce((one, other) -> new Step(null, one, other))
+            .orElseThrow();
       case RegexNode.Chain(var parts) -> {
         Step first = next;
         for (RegexNode part : forward ? parts.reversed() : parts) first = before.apply(part, first);

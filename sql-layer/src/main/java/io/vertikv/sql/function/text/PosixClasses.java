@@ -37,6 +37,7 @@ final class PosixClasses {
 
   private static boolean isPrintable(int each) {
     int type = Character.getType(each);
-    return type != Character.UNASSIGNED && type != Character.CONTROL && type != Character.LINE_SEPARATOR && type != Character.PARAGRAPH_SEPARATOR;
+    return type != Character.UNASSIGNED && type != Character.CONTROL && type != Character.LINE_SEPARATOR
+        && type != Character.PARAGRAPH_SEPARATOR;
   }
 }

@@ -26,18 +26,23 @@ final class RegexFunctions {
   static void addTo(FunctionTable table) {
     for (String type : List.of("text", "bpchar", "name")) {
       for (String name : List.of("~", "~*", "!~", "!~*"))
-        table.add(name + "(" + type + ", text) bool", call -> search(call, call.text(1), name.endsWith("*") ? "i" : "").found() != name.startsWith("!"));
+        table.add(name + "(" + type + ", text) bool",
+            call -> search(call, call.text(1), name.endsWith("*") ? "i" : "").found() != name.startsWith("!"));
     }
     table.add("similar_to_escape(text, text = \\) text", call -> SimilarPattern.regex(call.text(0), call.text(1)));
     table.add("substring(text, text) text", call -> substring(call, call.text(1)));
-    table.add("substring(text, text, text) text", call -> substring(call, SimilarPattern.regex(call.text(1), call.text(2))));
+    table.add("substring(text, text, text) text",
+        call -> substring(call, SimilarPattern.regex(call.text(1), call.text(2))));
     table.add("regexp_like(text, text, text = c) bool", call -> notGlobal(call, 2).found());
     table.add("regexp_match(text, text, text = c) text[]", call -> groups(notGlobal(call, 2)).findFirst().orElse(null));
     table.addSet("regexp_matches(text, text, text = c) text[]",
-        call -> groups(search(call, call.text(1), call.text(2))).limit(call.text(2).contains("g") ? Long.MAX_VALUE : 1).iterator());
-    table.add("regexp_replace(text, text, text, text = c) text", call -> replace(call, 0, call.text(3).contains("g") ? 0 : 1, call.text(3)));
+        call -> groups(search(call, call.text(1), call.text(2))).limit(call.text(2).contains("g") ? Long.MAX_VALUE : 1)
+            .iterator());
+    table.add("regexp_replace(text, text, text, text = c) text",
+        call -> replace(call, 0, call.text(3).contains("g") ? 0 : 1, call.text(3)));
     table.add("regexp_replace(text, text, text, int4) text", call -> replace(call, start(call, 3), 1, ""));
-    table.add("regexp_replace(text, text, text, int4, int4, text = c) text", call -> replace(call, start(call, 3), atLeast(call, 4, 0), call.text(5)));
+    table.add("regexp_replace(text, text, text, int4, int4, text = c) text",
+        call -> replace(call, start(call, 3), atLeast(call, 4, 0), call.text(5)));
     table.add("regexp_count(text, text, int4 = 1, text = c) int4", call -> {
       int start = start(call, 2);
       return notGlobal(call, 3).matches(start).count();
@@ -55,13 +60,15 @@ final class RegexFunctions {
   }
 
   private static RegexSearch notGlobal(CallArguments call, int flags) {
-    if (call.text(flags).contains("g")) throw SqlState.INVALID_PARAMETER_VALUE.error("the function does not support the \"global\" option");
+    if (call.text(flags).contains("g"))
+      throw SqlState.INVALID_PARAMETER_VALUE.error("the function does not support the \"global\" option");
     return search(call, call.text(1), call.text(flags));
   }
 
   private static int atLeast(CallArguments call, int index, int least) {
     if (call.integer(index) >= least) return (int) call.integer(index);
-    throw SqlState.INVALID_PARAMETER_VALUE.error("invalid value for parameter " + (index + 1) + ": " + call.integer(index));
+    throw SqlState.INVALID_PARAMETER_VALUE
+        .error("invalid value for parameter " + (index + 1) + ": " + call.integer(index));
   }
 
   private static int start(CallArguments call, int index) {
@@ -79,18 +86,22 @@ final class RegexFunctions {
     int skipped = atLeast(call, 3, 1) - 1;
     int group = atLeast(call, 5, 0);
     RegexSearch search = notGlobal(call, 4);
-    return search.matches(start).skip(skipped).findFirst().map(match -> search.group(match, group == 1 && search.groups() == 0 ? 0 : group)).orElse(null);
+    return search.matches(start).skip(skipped).findFirst()
+        .map(match -> search.group(match, group == 1 && search.groups() == 0 ? 0 : group)).orElse(null);
   }
 
   private static Stream<List<Object>> groups(RegexSearch search) {
     return search.matches(0).map(match -> ListText.collect(
-        IntStream.rangeClosed(Math.min(1, search.groups()), search.groups()).mapToObj(number -> search.group(match, number))));
+        IntStream.rangeClosed(Math.min(1, search.groups()), search.groups())
+            .mapToObj(number -> search.group(match, number))));
   }
 
   /** @param occurrence 0: all */
   private static String replace(CallArguments call, int start, int occurrence, String flags) {
     RegexSearch search = search(call, call.text(1), flags);
-    Iterator<int[]> matches = (occurrence == 0 ? search.matches(start) : search.matches(start).skip(occurrence - 1L).limit(1)).iterator();
+    Iterator<int[]> matches = (occurrence == 0
+        ? search.matches(start)
+        : search.matches(start).skip(occurrence - 1L).limit(1)).iterator();
     BoundedText out = new BoundedText();
     String with = call.text(2);
     int copied = 0;
@@ -122,6 +133,8 @@ final class RegexFunctions {
       }
       return new Piece(text.substring(start), -1);
     };
-    return Stream.iterate(piece.apply(0), Objects::nonNull, last -> last.nextStart < 0 ? null : piece.apply(last.nextStart)).map(Piece::text);
+    return Stream
+        .iterate(piece.apply(0), Objects::nonNull, last -> last.nextStart < 0 ? null : piece.apply(last.nextStart))
+        .map(Piece::text);
   }
 }

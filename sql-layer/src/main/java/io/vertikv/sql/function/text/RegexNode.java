@@ -57,13 +57,16 @@ record RegexNode(Form form, Greed greed, boolean plain) {
     return new RegexNode(new Chain(parts), greed, true);
   }
 
-  private static RegexNode pair(RegexNode first, RegexNode second) { return new RegexNode(new Chain(List.of(first, second)), first.greed.or(second.greed), false); }
+  private static RegexNode pair(RegexNode first, RegexNode second) {
+    return new RegexNode(new Chain(List.of(first, second)), first.greed.or(second.greed), false);
+  }
 
   /** Only the last round captures. */
   RegexNode repeated(int min, int max, Greed wanted) {
     if (max == 0) return chain(List.of());
     Greed whole = wanted.or(greed);
-    if (form instanceof BackReference reference) return new RegexNode(new BackReference(reference.group, min, max), whole, false);
+    if (form instanceof BackReference reference)
+      return new RegexNode(new BackReference(reference.group, min, max), whole, false);
     if (plain || min == 0) return new RegexNode(new Repetition(this, min, max), whole, plain && wanted.suits(greed));
     return pair(new RegexNode(new Repetition(this, min - 1, max == UNBOUNDED ? max : max - 1), whole, true), this);
   }

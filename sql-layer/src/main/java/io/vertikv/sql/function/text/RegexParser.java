@@ -19,7 +19,8 @@ final class RegexParser {
   private static final Pattern BOUNDS_START = Pattern.compile("\\{\\d");
   private static final Pattern LOOKAROUND = Pattern.compile("\\?(<?)([=!])");
   private static final Pattern CLASS = Pattern.compile("\\[:(.*?):]|\\\\([dswDSW])");
-  private static final Pattern CODE = Pattern.compile("u\\p{XDigit}{4}|U0\\p{XDigit}{7}|x\\p{XDigit}{1,7}+(?!\\p{XDigit})|0[0-7]{0,2}");
+  private static final Pattern CODE = Pattern
+      .compile("u\\p{XDigit}{4}|U0\\p{XDigit}{7}|x\\p{XDigit}{1,7}+(?!\\p{XDigit})|0[0-7]{0,2}");
   private static final Pattern REFERENCE = Pattern.compile("\\\\([1-9])(?!\\d)");
 
   private final String pattern;
@@ -41,17 +42,23 @@ final class RegexParser {
   }
 
   static PgRegex parse(String pattern, String flags) {
-    if (pattern.length() > LENGTH_MAX) throw SqlError.unsupported("a regular expression of more than " + LENGTH_MAX + " characters");
+    if (pattern.length() > LENGTH_MAX)
+      throw SqlError.unsupported("a regular expression of more than " + LENGTH_MAX + " characters");
     RegexParser parser = new RegexParser(pattern);
     parser.options(flags.replace("g", ""), SqlState.INVALID_PARAMETER_VALUE);
     if (pattern.startsWith("***")) throw SqlError.unsupported("*** in a regular expression");
-    if (!parser.literal && parser.take(OPTIONS)) parser.options(parser.token.group(1), SqlState.INVALID_REGULAR_EXPRESSION);
-    RegexNode root = parser.literal ? RegexNode.chain(pattern.substring(parser.at).codePoints().mapToObj(each -> oneOf(parser.single(each))).toList())
+    if (!parser.literal && parser.take(OPTIONS))
+      parser.options(parser.token.group(1), SqlState.INVALID_REGULAR_EXPRESSION);
+    RegexNode root = parser.literal
+        ? RegexNode
+            .chain(pattern.substring(parser.at).codePoints().mapToObj(each -> oneOf(parser.single(each))).toList())
         : parser.alternatives(false);
     return new PgRegex(root, parser.groups.size(), parser.ignoresCase, parser.references > 0);
   }
 
-  static SqlError invalid(String why) { return SqlState.INVALID_REGULAR_EXPRESSION.error("invalid regular expression: " + why); }
+  static SqlError invalid(String why) {
+    return SqlState.INVALID_REGULAR_EXPRESSION.error("invalid regular expression: " + why);
+  }
 
   private void options(String flags, SqlState ifUnknown) {
     flags.chars().forEach(flag -> {
@@ -78,7 +85,8 @@ final class RegexParser {
     } while (take("|"));
     if (take(")") != nested) throw invalid("parentheses () not balanced");
     if (branches.size() == 1) return branches.getFirst();
-    return new RegexNode(new RegexNode.Alternatives(branches), Greed.LONGEST, branches.stream().allMatch(each -> each.plain() && each.greed() != Greed.SHORTEST));
+    return new RegexNode(new RegexNode.Alternatives(branches), Greed.LONGEST,
+        branches.stream().allMatch(each -> each.plain() && each.greed() != Greed.SHORTEST));
   }
 
   private void skipSpace() {
@@ -138,7 +146,8 @@ final class RegexParser {
     if (take(CLASS)) return oneOf(characterClass());
     if (!take(REFERENCE)) return oneOf(single(character()));
     int index = Integer.parseInt(token.group(1)) - 1;
-    if (lookarounds > 0 || index >= groups.size() || groups.get(index) == null) throw invalid("invalid backreference number");
+    if (lookarounds > 0 || index >= groups.size() || groups.get(index) == null)
+      throw invalid("invalid backreference number");
     references++;
     return new RegexNode(new RegexNode.BackReference(groups.get(index), 1, 1), Greed.NEUTRAL, false);
   }
@@ -152,7 +161,8 @@ final class RegexParser {
     boolean exact = token.group(2) == null;
     int min = Integer.parseInt(token.group(1));
     int max = exact ? min : token.group(3) == null ? RegexNode.UNBOUNDED : Integer.parseInt(token.group(3));
-    if (min > max || (max == RegexNode.UNBOUNDED ? min : max) > REPETITIONS_MAX) throw invalid("invalid repetition count(s)");
+    if (min > max || (max == RegexNode.UNBOUNDED ? min : max) > REPETITIONS_MAX)
+      throw invalid("invalid repetition count(s)");
     Greed greed = greed();
     return atom.repeated(min, max, exact ? Greed.NEUTRAL : greed);
   }
@@ -161,7 +171,9 @@ final class RegexParser {
 
   private static RegexNode oneOf(IntPredicate characters) { return RegexNode.of(new RegexNode.OneOf(characters)); }
 
-  private IntPredicate allBut(IntPredicate characters) { return each -> !characters.test(each) && !(stopsAtLines && each == '\n'); }
+  private IntPredicate allBut(IntPredicate characters) {
+    return each -> !characters.test(each) && !(stopsAtLines && each == '\n');
+  }
 
   private IntPredicate single(int character) {
     int lower = ignoresCase ? Character.toLowerCase(character) : character;
@@ -192,25 +204,32 @@ final class RegexParser {
     return !ignoresCase ? within : within.or(each -> {
       int lower = Character.toLowerCase(each);
       int upper = Character.toUpperCase(each);
-      return (within.test(lower) && Character.toUpperCase(lower) == each) || (within.test(upper) && Character.toLowerCase(upper) == each);
+      return (within.test(lower) && Character.toUpperCase(lower) == each)
+          || (within.test(upper) && Character.toLowerCase(upper) == each);
     });
   }
 
   private IntPredicate characterClass() {
     String name = token.group(1);
-    if (name != null) return PosixClasses.named(ignoresCase && (name.equals("lower") || name.equals("upper")) ? "alpha" : name);
+    if (name != null)
+      return PosixClasses.named(ignoresCase && (name.equals("lower") || name.equals("upper")) ? "alpha" : name);
     char letter = token.group(2).charAt(0);
-    IntPredicate named = PosixClasses.named(List.of("digit", "space", "word").get("dsw".indexOf(Character.toLowerCase(letter))));
+    IntPredicate named = PosixClasses
+        .named(List.of("digit", "space", "word").get("dsw".indexOf(Character.toLowerCase(letter))));
     return Character.isUpperCase(letter) ? named.negate() : named;
   }
 
   private int character() {
     if (!take("\\")) return next();
-    if (take(CODE)) return token.group().startsWith("0") ? Integer.parseInt(token.group(), 8) : Integer.parseInt(token.group().substring(1), 16);
+    if (take(CODE))
+      return token.group().startsWith("0")
+          ? Integer.parseInt(token.group(), 8)
+          : Integer.parseInt(token.group().substring(1), 16);
     int letter = next();
     int known = "abBefnrtv".indexOf(letter);
     if (known >= 0) return "\007\b\\\033\f\n\r\t\013".charAt(known);
-    if (letter == 'c' || PosixClasses.isDigit(letter)) throw SqlError.unsupported("this use of \\" + (char) letter + " in a regular expression");
+    if (letter == 'c' || PosixClasses.isDigit(letter))
+      throw SqlError.unsupported("this use of \\" + (char) letter + " in a regular expression");
     if (letter <= Byte.MAX_VALUE && Character.isLetter(letter)) throw invalid("invalid escape \\ sequence");
     return letter;
   }

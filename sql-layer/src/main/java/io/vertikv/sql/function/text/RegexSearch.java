@@ -35,20 +35,26 @@ final class RegexSearch {
 
   boolean found() { return regex.hasReferences ? find(0) != null : !startsFromEnd.isEmpty(); }
 
-  Stream<int[]> matches(int from) { return Stream.iterate(find(from), Objects::nonNull, last -> find(Math.max(last[1], last[0] + 1))); }
+  Stream<int[]> matches(int from) {
+    return Stream.iterate(find(from), Objects::nonNull, last -> find(Math.max(last[1], last[0] + 1)));
+  }
 
   /** Null if the group took no part. */
   String group(int[] bounds, int number) {
-    return number > regex.groups || bounds[2 * number] < 0 ? null : text.substring(bounds[2 * number], bounds[2 * number + 1]);
+    return number > regex.groups || bounds[2 * number] < 0
+        ? null
+        : text.substring(bounds[2 * number], bounds[2 * number + 1]);
   }
 
   private int[] find(int from) {
     RegexNode root = regex.root;
     match = new int[2 * regex.groups + 2];
     Arrays.fill(match, -1);
-    for (int rest = startsFromEnd.previousSetBit(text.length() - from); rest >= 0; rest = startsFromEnd.previousSetBit(rest - 1)) {
+    for (int rest = startsFromEnd.previousSetBit(text.length() - from); rest >= 0; rest = startsFromEnd
+        .previousSetBit(rest - 1)) {
       int start = text.length() - rest;
-      BitSet lengths = run(root, true, start, text.length(), false, root.greed() == Greed.SHORTEST && !regex.hasReferences);
+      BitSet lengths = run(root, true, start, text.length(), false,
+          root.greed() == Greed.SHORTEST && !regex.hasReferences);
       int length = preferred(root, lengths, each -> divide(root, start, start + each));
       if (length < 0) continue;
       match[0] = start;
@@ -83,7 +89,8 @@ final class RegexSearch {
         RegexNode first = parts.getFirst();
         BitSet rests = lengths(parts.getLast(), false, start, end);
         yield preferred(first, lengths(first, true, start, end),
-            each -> rests.get(end - start - each) && divide(first, start, start + each) && divide(parts.getLast(), start + each, end)) >= 0;
+            each -> rests.get(end - start - each) && divide(first, start, start + each)
+                && divide(parts.getLast(), start + each, end)) >= 0;
       }
       case RegexNode.Alternatives(var branches) -> branches.stream().anyMatch(branch -> covers(branch, start, end));
       case RegexNode.Repetition all -> all.body().plain() || lastRound(node, all, start, end);
@@ -93,12 +100,14 @@ final class RegexSearch {
   }
 
   private boolean covers(RegexNode node, int start, int end) {
-    return preferred(node, lengths(node, true, start, end), each -> each == end - start && divide(node, start, end)) >= 0;
+    return preferred(node, lengths(node, true, start, end),
+        each -> each == end - start && divide(node, start, end)) >= 0;
   }
 
   private boolean lastRound(RegexNode node, RegexNode.Repetition all, int start, int end) {
     RegexNode body = all.body();
-    if (start == end) return body.greed() == Greed.SHORTEST || lengths(body, true, end, end).isEmpty() || divide(body, end, end);
+    if (start == end)
+      return body.greed() == Greed.SHORTEST || lengths(body, true, end, end).isEmpty() || divide(body, end, end);
     RegexNode rest = node;
     BitSet rests = new BitSet();
     for (int at = start;;) {
@@ -122,7 +131,9 @@ final class RegexSearch {
         && text.regionMatches(regex.ignoresCase, start, group.repeat(times), 0, end - start);
   }
 
-  private BitSet lengths(RegexNode node, boolean forward, int start, int end) { return run(node, forward, start, end, false, false); }
+  private BitSet lengths(RegexNode node, boolean forward, int start, int end) {
+    return run(node, forward, start, end, false, false);
+  }
 
   /**
    * The distances at which the node's automaton accepts, from the start of the range or back from its end.
@@ -166,7 +177,8 @@ final class RegexSearch {
   }
 
   private boolean holds(RegexNode.Form test, int at) {
-    if (test instanceof RegexNode.Boundary(var holds)) return holds.test(at == 0 ? -1 : text.codePointBefore(at), at == text.length() ? -1 : text.codePointAt(at));
+    if (test instanceof RegexNode.Boundary(var holds))
+      return holds.test(at == 0 ? -1 : text.codePointBefore(at), at == text.length() ? -1 : text.codePointAt(at));
     RegexNode.Lookaround look = (RegexNode.Lookaround) test;
     if (!lookarounds.containsKey(look.body())) {
       scope.allow((lookarounds.size() + 1L) * text.length() / Byte.SIZE);

@@ -22,7 +22,8 @@ final class SimilarPattern {
     for (int at = 0; at < pattern.length(); at = pattern.offsetByCodePoints(at, 1)) {
       int each = pattern.codePointAt(at);
       if (escaped && each == '"' && depth == 0) {
-        if (!quotes.hasNext()) throw SqlState.INVALID_USE_OF_ESCAPE_CHARACTER.error("the pattern has more than two escaped double quotes");
+        if (!quotes.hasNext())
+          throw SqlState.INVALID_USE_OF_ESCAPE_CHARACTER.error("the pattern has more than two escaped double quotes");
         out.add(quotes.next());
       } else if (escaped || (each == '\\' && each != escape)) out.add("\\" + Character.toString(each));
       else if (each != escape) {

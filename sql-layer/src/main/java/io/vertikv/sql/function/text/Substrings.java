@@ -23,23 +23,28 @@ final class Substrings {
   static void addTo(FunctionTable table) {
     for (String name : List.of("substring", "substr")) {
       ByteFunctions.addForBoth(table, name + "(text, int4) text", call -> from(call.text(0), call.integer(1)));
-      ByteFunctions.addForBoth(table, name + "(text, int4, int4) text", call -> part(call.text(0), call.integer(1), call.integer(2)));
+      ByteFunctions.addForBoth(table, name + "(text, int4, int4) text",
+          call -> part(call.text(0), call.integer(1), call.integer(2)));
     }
     ByteFunctions.addForBoth(table, "overlay(text, text, int4) text", call -> overlay(call, length(call.text(1))));
     ByteFunctions.addForBoth(table, "overlay(text, text, int4, int4) text", call -> overlay(call, call.integer(3)));
     ByteFunctions.addForBoth(table, "position(text, text) int4", Substrings::position);
     table.add("strpos(text, text) int4", Substrings::position);
-    table.add("left(text, int4) text", call -> first(call.text(0), call.integer(1) + (call.integer(1) < 0 ? length(call.text(0)) : 0)));
+    table.add("left(text, int4) text",
+        call -> first(call.text(0), call.integer(1) + (call.integer(1) < 0 ? length(call.text(0)) : 0)));
     // The number of skipped characters wraps around as in PostgreSQL.
-    table.add("right(text, int4) text", call -> from(call.text(0), 1L + (int) ((call.integer(1) < 0 ? 0 : length(call.text(0))) - call.integer(1))));
+    table.add("right(text, int4) text",
+        call -> from(call.text(0), 1L + (int) ((call.integer(1) < 0 ? 0 : length(call.text(0))) - call.integer(1))));
     for (String name : List.of("btrim", "ltrim", "rtrim")) {
       table.add(name + "(text) text", call -> trim(call, " ", name));
       ByteFunctions.addForBoth(table, name + "(text, text) text", call -> trim(call, call.text(1), name));
     }
-    table.add("replace(text, text, text) text", call -> replace(call.scope(), call.text(0), call.text(1), call.text(2)));
+    table.add("replace(text, text, text) text",
+        call -> replace(call.scope(), call.text(0), call.text(1), call.text(2)));
     table.add("split_part(text, text, int4) text", Substrings::splitPart);
     for (String parameters : List.of("(text, text)", "(text, text, text)")) {
-      table.add("string_to_array" + parameters + " text[] nullable", call -> call.get(0) == null ? null : ListText.collect(fields(call)));
+      table.add("string_to_array" + parameters + " text[] nullable",
+          call -> call.get(0) == null ? null : ListText.collect(fields(call)));
       table.addSet("string_to_table" + parameters + " text nullable", call -> fields(call).iterator());
     }
   }
@@ -47,7 +52,9 @@ final class Substrings {
   static int length(String text) { return text.codePointCount(0, text.length()); }
 
   /** After so many characters, but within the text. */
-  static int offset(String text, long characters) { return text.offsetByCodePoints(0, Math.clamp(characters, 0, length(text))); }
+  static int offset(String text, long characters) {
+    return text.offsetByCodePoints(0, Math.clamp(characters, 0, length(text)));
+  }
 
   static String first(String text, long count) { return text.substring(0, offset(text, count)); }
 
@@ -84,8 +91,10 @@ final class Substrings {
     characters.codePoints().forEach(dropped::set);
     int start = 0;
     int end = text.length();
-    while (!name.equals("rtrim") && start < end && dropped.get(text.codePointAt(start))) start = text.offsetByCodePoints(start, 1);
-    while (!name.equals("ltrim") && start < end && dropped.get(text.codePointBefore(end))) end = text.offsetByCodePoints(end, -1);
+    while (!name.equals("rtrim") && start < end && dropped.get(text.codePointAt(start)))
+      start = text.offsetByCodePoints(start, 1);
+    while (!name.equals("ltrim") && start < end && dropped.get(text.codePointBefore(end)))
+      end = text.offsetByCodePoints(end, -1);
     return text.substring(start, end);
   }
 
@@ -96,7 +105,9 @@ final class Substrings {
   private static Stream<String> split(StatementScope scope, String text, String separator) {
     if (separator.isEmpty()) return Stream.of(text);
     IntFunction<int[]> field = start -> new int[]{start, find(scope, text, separator, start)};
-    return Stream.iterate(field.apply(0), Objects::nonNull, last -> last[1] < 0 ? null : field.apply(last[1] + separator.length()))
+    return Stream
+        .iterate(field.apply(0), Objects::nonNull,
+            last -> last[1] < 0 ? null : field.apply(last[1] + separator.length()))
         .map(bounds -> text.substring(bounds[0], bounds[1] < 0 ? text.length() : bounds[1]));
   }
 
@@ -110,7 +121,9 @@ final class Substrings {
   private static Stream<String> fields(CallArguments call) {
     if (call.get(0) == null || call.text(0).isEmpty()) return Stream.empty();
     String forNull = call.count() > 2 ? call.text(2) : null;
-    Stream<String> fields = call.get(1) == null ? call.text(0).codePoints().mapToObj(Character::toString) : split(call.scope(), call.text(0), call.text(1));
+    Stream<String> fields = call.get(1) == null
+        ? call.text(0).codePoints().mapToObj(Character::toString)
+        : split(call.scope(), call.text(0), call.text(1));
     return fields.map(field -> field.equals(forNull) ? null : field);
   }
 }

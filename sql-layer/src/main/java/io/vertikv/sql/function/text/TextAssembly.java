@@ -31,11 +31,14 @@ final class TextAssembly {
     table.add("||(text, anynonarray) text stable", call -> both(call.scope(), call.text(0), cast(call, 1)));
     table.add("||(anynonarray, text) text stable", call -> both(call.scope(), cast(call, 0), call.text(1)));
     table.add("concat(any...) text nullable stable", call -> concat(call, 0, ""));
-    table.add("concat_ws(text, any...) text nullable stable", call -> call.get(0) == null ? null : concat(call, 1, call.text(0)));
+    table.add("concat_ws(text, any...) text nullable stable",
+        call -> call.get(0) == null ? null : concat(call, 1, call.text(0)));
     table.add("repeat(text, int4) text", call -> repeat(call.scope(), call.text(0), call.integer(1)));
     for (String parameters : List.of("(text, int4) text", "(text, int4, text) text")) {
-      table.add("lpad" + parameters, call -> both(call.scope(), padding(call), Substrings.first(call.text(0), call.integer(1))));
-      table.add("rpad" + parameters, call -> both(call.scope(), Substrings.first(call.text(0), call.integer(1)), padding(call)));
+      table.add("lpad" + parameters,
+          call -> both(call.scope(), padding(call), Substrings.first(call.text(0), call.integer(1))));
+      table.add("rpad" + parameters,
+          call -> both(call.scope(), Substrings.first(call.text(0), call.integer(1)), padding(call)));
     }
     table.add("quote_ident(text) text", call -> identifier(call.scope(), call.text(0)));
     for (String signature : List.of("(text) text", "(anyelement) text stable")) {
@@ -59,11 +62,14 @@ final class TextAssembly {
 
   private static String cast(CallArguments call, int index) {
     Object value = call.get(index);
-    return value instanceof Boolean || value instanceof PaddedText ? TextFunctions.unpadded(value) : written(call, index);
+    return value instanceof Boolean || value instanceof PaddedText
+        ? TextFunctions.unpadded(value)
+        : written(call, index);
   }
 
   private static String concat(CallArguments call, int first, String separator) {
-    return join(call.scope(), IntStream.range(first, call.count()).mapToObj(i -> written(call, i)).filter(Objects::nonNull), separator);
+    return join(call.scope(),
+        IntStream.range(first, call.count()).mapToObj(i -> written(call, i)).filter(Objects::nonNull), separator);
   }
 
   static String join(StatementScope scope, Stream<String> parts, String separator) {
@@ -89,14 +95,16 @@ final class TextAssembly {
   }
 
   private static String identifier(StatementScope scope, String name) {
-    if (name == null) throw SqlState.NULL_VALUE_NOT_ALLOWED.error("null values cannot be formatted as an SQL identifier");
+    if (name == null)
+      throw SqlState.NULL_VALUE_NOT_ALLOWED.error("null values cannot be formatted as an SQL identifier");
     scope.allow(name.length() + name.chars().filter(each -> each == '"').count());
     return Keywords.quotedIfNeeded(name);
   }
 
   private static String literal(StatementScope scope, String text) {
     if (text == null) return "NULL";
-    return (text.contains("\\") ? "E'" : "'") + Substrings.replace(scope, Substrings.replace(scope, text, "'", "''"), "\\", "\\\\") + "'";
+    return (text.contains("\\") ? "E'" : "'")
+        + Substrings.replace(scope, Substrings.replace(scope, text, "'", "''"), "\\", "\\\\") + "'";
   }
 
   private static String format(CallArguments call) {
@@ -117,10 +125,13 @@ final class TextAssembly {
     return out.toString();
   }
 
-  private static int number(String digits) { return ((Long) TextForm.read(PgType.INT4.single(), digits, null)).intValue(); }
+  private static int number(String digits) {
+    return ((Long) TextForm.read(PgType.INT4.single(), digits, null)).intValue();
+  }
 
   private static String formatted(CallArguments call, int argument, String kind) {
-    if (argument == 0 || argument >= call.count()) throw SqlState.INVALID_PARAMETER_VALUE.error("format() has no argument " + argument);
+    if (argument == 0 || argument >= call.count())
+      throw SqlState.INVALID_PARAMETER_VALUE.error("format() has no argument " + argument);
     String text = written(call, argument);
     return switch (kind) {
       case "s" -> text == null ? "" : text;

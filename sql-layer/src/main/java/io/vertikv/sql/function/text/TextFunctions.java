@@ -36,18 +36,22 @@ public final class TextFunctions {
     table.add("lower(text) text", call -> mapped(call.text(0), Character::toLowerCase));
     table.add("upper(text) text", call -> mapped(call.text(0), Character::toUpperCase));
     // A name has the collation C, whose only letters are those of ASCII.
-    table.add("lower(name) text", call -> mapped(call.text(0), each -> each > Byte.MAX_VALUE ? each : Character.toLowerCase(each)));
-    table.add("upper(name) text", call -> mapped(call.text(0), each -> each > Byte.MAX_VALUE ? each : Character.toUpperCase(each)));
+    table.add("lower(name) text",
+        call -> mapped(call.text(0), each -> each > Byte.MAX_VALUE ? each : Character.toLowerCase(each)));
+    table.add("upper(name) text",
+        call -> mapped(call.text(0), each -> each > Byte.MAX_VALUE ? each : Character.toUpperCase(each)));
     table.add("initcap(text) text", call -> capitalized(call.text(0)));
     table.add("reverse(text) text", call -> new StringBuilder(call.text(0)).reverse().toString());
     table.add("translate(text, text, text) text", TextFunctions::translate);
     table.add("ascii(text) int4", call -> call.text(0).isEmpty() ? 0L : (long) call.text(0).codePointAt(0));
     table.add("chr(int4) text", call -> character((int) call.integer(0)));
-    for (String name : List.of("starts_with", "^@")) table.add(name + "(text, text) bool", call -> call.text(0).startsWith(call.text(1)));
+    for (String name : List.of("starts_with", "^@"))
+      table.add(name + "(text, text) bool", call -> call.text(0).startsWith(call.text(1)));
   }
 
   private static void addCasts(FunctionTable table) {
-    for (String signature : List.of("(text) varchar", "(varchar) text", "(name) text", "(char) text")) table.addCast(signature, IMPLICIT, null);
+    for (String signature : List.of("(text) varchar", "(varchar) text", "(name) text", "(char) text"))
+      table.addCast(signature, IMPLICIT, null);
     for (String type : List.of("text", "varchar")) {
       table.addCast("(bpchar) " + type, IMPLICIT, call -> unpadded(call.get(0)));
       table.addCast("(" + type + ") bpchar", IMPLICIT, call -> new PaddedText(call.text(0)));
@@ -58,7 +62,8 @@ public final class TextFunctions {
       table.addCast(type + " char", ASSIGNMENT, call -> ByteText.firstByte(call.get(0).toString()));
     }
     for (String type : List.of("(name)", "(char)")) table.addCast(type + " varchar", ASSIGNMENT, null);
-    for (String type : List.of("(name)", "(bool)")) table.addCast(type + " bpchar", ASSIGNMENT, call -> new PaddedText(call.get(0).toString()));
+    for (String type : List.of("(name)", "(bool)"))
+      table.addCast(type + " bpchar", ASSIGNMENT, call -> new PaddedText(call.get(0).toString()));
     table.addCast("(char) bpchar", ASSIGNMENT, call -> {
       // PostgreSQL makes a string with a zero byte of it.
       if (call.text(0).isEmpty()) throw SqlError.unsupported("a cast of the empty \"char\" to character");
@@ -71,7 +76,9 @@ public final class TextFunctions {
     });
   }
 
-  static String unpadded(Object value) { return value instanceof PaddedText padded ? padded.trimmed() : value.toString(); }
+  static String unpadded(Object value) {
+    return value instanceof PaddedText padded ? padded.trimmed() : value.toString();
+  }
 
   /** @param mapping gives a negative number to drop a character */
   static String mapped(String text, IntUnaryOperator mapping) {
@@ -86,7 +93,9 @@ public final class TextFunctions {
   private static String capitalized(String text) {
     StringBuilder out = new StringBuilder(text.length());
     text.codePoints().forEach(each -> out.appendCodePoint(
-        !out.isEmpty() && PosixClasses.isAlphanumeric(out.codePointBefore(out.length())) ? Character.toLowerCase(each) : Character.toUpperCase(each)));
+        !out.isEmpty() && PosixClasses.isAlphanumeric(out.codePointBefore(out.length()))
+            ? Character.toLowerCase(each)
+            : Character.toUpperCase(each)));
     return out.toString();
   }
 

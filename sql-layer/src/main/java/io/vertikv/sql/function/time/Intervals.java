@@ -27,7 +27,9 @@ final class Intervals {
     }
 
     @Override
-    public Object result() { return count == 0 ? null : average ? TimeFunctions.inRange("interval", () -> divided(sum, (double) count)) : sum; }
+    public Object result() {
+      return count == 0 ? null : average ? TimeFunctions.inRange("interval", () -> divided(sum, (double) count)) : sum;
+    }
   }
 
   static long whole(double number) {
@@ -58,7 +60,9 @@ final class Intervals {
     return PgInterval.of(span.months(), days + carry, span.microsOfDay() - carry * PgInterval.MICROS_PER_DAY);
   }
 
-  static PgInterval justifyDays(PgInterval span) { return ofDays((long) span.months() * PgInterval.DAYS_PER_MONTH + span.days(), span.micros()); }
+  static PgInterval justifyDays(PgInterval span) {
+    return ofDays((long) span.months() * PgInterval.DAYS_PER_MONTH + span.days(), span.micros());
+  }
 
   static PgInterval justify(PgInterval span) {
     int carry = span.wholeDays() < 0 && span.microsOfDay() > 0 ? 1 : 0;

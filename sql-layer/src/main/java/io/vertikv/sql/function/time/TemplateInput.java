@@ -51,7 +51,9 @@ final class TemplateInput {
   }
 
   private static boolean beginsWithDigit(TemplatePart part) {
-    return part.isField() ? part.words().isEmpty() && !part.key().equals("TZH") : Character.isDigit(part.text().charAt(0));
+    return part.isField()
+        ? part.words().isEmpty() && !part.key().equals("TZH")
+        : Character.isDigit(part.text().charAt(0));
   }
 
   private static boolean isSeparator(char next) { return next <= '~' && !Character.isLetterOrDigit(next); }
@@ -70,17 +72,22 @@ final class TemplateInput {
       zoneSign = (signed || skipped > 0) && text.charAt(at - 1) == '-' ? -1 : 1;
     }
     int start = at;
-    int value = part.words().isEmpty() ? number(part, beforeDigit && !part.compact() && part.suffix().isEmpty()) : word(part);
+    int value = part.words().isEmpty()
+        ? number(part, beforeDigit && !part.compact() && part.suffix().isEmpty())
+        : word(part);
     int length = at - start;
-    if (field.endsWith("YYY") && part.digits() < 4 && length < 4) value += value < 70 ? 2000 : value < 100 ? 1900 : value < 520 ? 2000 : 1000;
+    if (field.endsWith("YYY") && part.digits() < 4 && length < 4)
+      value += value < 70 ? 2000 : value < 100 ? 1900 : value < 520 ? 2000 : 1000;
     if (field.equals("US"))
-      value = Math.multiplyExact(value, Math.powExact(10, Math.max(part.key().equals("MS") ? 3 : 0, Times.MICRO_DIGITS - length)));
+      value = Math.multiplyExact(value,
+          Math.powExact(10, Math.max(part.key().equals("MS") ? 3 : 0, Times.MICRO_DIGITS - length)));
     if (part.key().startsWith("FF")) precision = part.digits();
     if (part.words().isEmpty()) at = Math.min(text.length(), at + part.suffix().length());
     Integer earlier = fields.put(field, value);
     if (earlier != null && earlier != 0 && earlier != value) {
       if (field.equals("US")) throw SqlError.unsupported("a template with two fractions of a second");
-      throw SqlState.INVALID_DATETIME_FORMAT.error("conflicting values for \"" + part.text() + "\" field in formatting string");
+      throw SqlState.INVALID_DATETIME_FORMAT
+          .error("conflicting values for \"" + part.text() + "\" field in formatting string");
     }
   }
 
@@ -101,7 +108,8 @@ final class TemplateInput {
   }
 
   private SqlError invalid(TemplatePart part) {
-    return SqlState.INVALID_DATETIME_FORMAT.error("invalid value \"" + text.substring(at, Math.min(text.length(), at + part.digits())) + "\" for \"" + part.text() + "\"");
+    return SqlState.INVALID_DATETIME_FORMAT.error("invalid value \""
+        + text.substring(at, Math.min(text.length(), at + part.digits())) + "\" for \"" + part.text() + "\"");
   }
 
   private int field(String name) { return fields.getOrDefault(name, 0); }
@@ -120,7 +128,8 @@ final class TemplateInput {
   private LocalDateTime local() {
     int hour = hasAny("HH12") ? field("HH12") : field("HH24");
     if (hasAny("HH12", "PM")) {
-      if (hour < 1 || hour > 12) throw SqlState.INVALID_DATETIME_FORMAT.error("hour \"" + hour + "\" is invalid for the 12-hour clock");
+      if (hour < 1 || hour > 12)
+        throw SqlState.INVALID_DATETIME_FORMAT.error("hour \"" + hour + "\" is invalid for the 12-hour clock");
       hour = hour % 12 + (field("PM") == 2 ? 12 : 0);
     }
     return Times.checked(day()).atTime(hour, field("MI"), field("SS")).with(ChronoField.MICRO_OF_SECOND, field("US"));
@@ -132,10 +141,12 @@ final class TemplateInput {
     int year = (field("YYYY") + field("IYYY")) * (field("BC") == 2 ? -1 : 1);
     if (year < 0) year++;
     if (field("IW") != 0)
-      return LocalDate.of(year, 1, 4).with(DayOfWeek.of(fromOne(hasAny("ID") ? "ID" : "DAY"))).plusWeeks(field("IW") - 1L);
+      return LocalDate.of(year, 1, 4).with(DayOfWeek.of(fromOne(hasAny("ID") ? "ID" : "DAY")))
+          .plusWeeks(field("IW") - 1L);
     int dayOfYear = field("WW") != 0 ? Math.multiplyExact(field("WW") - 1, 7) + 1 : field("DDD");
     if (dayOfYear == 0) return LocalDate.of(year, fromOne("MM"), fromOne("DD"));
-    if (hasAny("MM", "DD") || !hasAny("YYYY")) throw SqlError.unsupported("a day of the year with a month, or without a year,");
+    if (hasAny("MM", "DD") || !hasAny("YYYY"))
+      throw SqlError.unsupported("a day of the year with a month, or without a year,");
     return LocalDate.ofYearDay(year, dayOfYear);
   }
 }

@@ -39,14 +39,17 @@ final class TemplateOutput {
 
   static String write(Object value, String template, ZoneId zone) {
     if (template.isEmpty() || Times.infinity(value) != 0) return null;
-    return TemplatePart.parse(template).stream().map(new TemplateOutput(value, zone)::text).collect(Collectors.joining());
+    return TemplatePart.parse(template).stream().map(new TemplateOutput(value, zone)::text)
+        .collect(Collectors.joining());
   }
 
   private String text(TemplatePart part) {
     if (!part.words().isEmpty()) return word(part);
     if (date == null && (part.key().equals("OF") || part.key().startsWith("TZ")))
       throw SqlState.INVALID_DATETIME_FORMAT.error("invalid format specification for an interval value");
-    int offset = value instanceof OffsetDateTime time ? zone.getRules().getOffset(time.toInstant()).getTotalSeconds() : 0;
+    int offset = value instanceof OffsetDateTime time
+        ? zone.getRules().getOffset(time.toInstant()).getTotalSeconds()
+        : 0;
     int minutes = Math.abs(offset) / 60;
     String sign = offset < 0 ? "-" : "+";
     return switch (part.key()) {
@@ -55,7 +58,8 @@ final class TemplateOutput {
       case "TZ" -> inCaseOf(part.text(), zoneName());
       case "TZH" -> sign + TimeText.padded(minutes / 60, 2);
       case "TZM" -> TimeText.padded(minutes % 60, 2);
-      case "OF" -> sign + TimeText.padded(minutes / 60, part.compact() ? 0 : 2) + (offset % 3600 == 0 ? "" : ":" + TimeText.padded(minutes % 60, 2));
+      case "OF" -> sign + TimeText.padded(minutes / 60, part.compact() ? 0 : 2)
+          + (offset % 3600 == 0 ? "" : ":" + TimeText.padded(minutes % 60, 2));
       default -> digits(part);
     };
   }
@@ -64,7 +68,8 @@ final class TemplateOutput {
     if (!(value instanceof OffsetDateTime time)) return "";
     String name = DateTimeFormatter.ofPattern("zzz", Locale.US).format(time.atZoneSameInstant(zone));
     if (name.equals("UTC") || (date.getYear() >= COMMON_ZONE_YEAR_MIN && COMMON_ZONE.matcher(name).matches()
-        && ZoneNames.named(name).equals(zone.getRules().getOffset(time.toInstant())))) return name;
+        && ZoneNames.named(name).equals(zone.getRules().getOffset(time.toInstant()))))
+      return name;
     throw SqlError.unsupported("the abbreviation of the time zone " + zone);
   }
 
@@ -86,7 +91,9 @@ final class TemplateOutput {
 
   private static String inCaseOf(String model, String upper) {
     if (Character.isLowerCase(model.charAt(0))) return upper.toLowerCase(Locale.ROOT);
-    return Character.isLowerCase(model.charAt(1)) ? upper.charAt(0) + upper.substring(1).toLowerCase(Locale.ROOT) : upper;
+    return Character.isLowerCase(model.charAt(1))
+        ? upper.charAt(0) + upper.substring(1).toLowerCase(Locale.ROOT)
+        : upper;
   }
 
   private String digits(TemplatePart part) {
@@ -104,10 +111,12 @@ final class TemplateOutput {
     };
     if (field.endsWith("YYY") && width < 4) number %= Math.powExact(10, width);
     if (number < 0 && (field.equals("US") || field.startsWith("DD"))) width--;
-    String digits = TimeText.padded(number, field.equals("SSSS") || (part.compact() && !field.equals("US")) ? 0 : width);
+    String digits = TimeText.padded(number,
+        field.equals("SSSS") || (part.compact() && !field.equals("US")) ? 0 : width);
     if (part.suffix().isEmpty()) return digits;
     int last = (int) Math.abs(number % 100);
-    return digits + inCaseOf(part.suffix(), List.of("TH", "ST", "ND", "RD").get(last / 10 == 1 || last % 10 > 3 ? 0 : last % 10));
+    return digits
+        + inCaseOf(part.suffix(), List.of("TH", "ST", "ND", "RD").get(last / 10 == 1 || last % 10 > 3 ? 0 : last % 10));
   }
 
   private static long ofInterval(String field, PgInterval span) {

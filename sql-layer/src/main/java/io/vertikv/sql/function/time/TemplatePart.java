@@ -21,14 +21,17 @@ import java.util.stream.Stream;
  * @param suffix TH, th or empty
  */
 record TemplatePart(String key, String text, boolean compact, String suffix, boolean quoted) {
-  static final List<String> ROMAN_MONTHS = List.of("I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX", "X", "XI", "XII");
+  static final List<String> ROMAN_MONTHS = List.of("I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX", "X", "XI",
+      "XII");
   private static final int TEMPLATE_LENGTH_MAX = 10_000;
   private static final String KEYS = "A\\.[DM]\\.|A[DM]|B\\.C\\.|BC|CC|DAY|DY|D{1,3}|FF[1-6]|FX|HH24|HH12|HH|IDDD|ID|IW|IY{0,3}|J|MI|MM"
       + "|MONTH|MON|MS|OF|P\\.M\\.|PM|Q|RM|S{4,5}|SS|TZ[HM]?|US|WW?|Y,YYY|Y{1,4}";
-  private static final Pattern FIELD = Pattern.compile("(FM|fm|TM|tm)?(?:(Day|Dy|Month|Mon|" + KEYS + "|" + KEYS.toLowerCase(Locale.ROOT) + ")(?:(TH|th)|SP)?)?");
+  private static final Pattern FIELD = Pattern.compile(
+      "(FM|fm|TM|tm)?(?:(Day|Dy|Month|Mon|" + KEYS + "|" + KEYS.toLowerCase(Locale.ROOT) + ")(?:(TH|th)|SP)?)?");
 
   static List<TemplatePart> parse(String template) {
-    if (template.length() > TEMPLATE_LENGTH_MAX) throw SqlError.unsupported("a template of more than " + TEMPLATE_LENGTH_MAX + " characters");
+    if (template.length() > TEMPLATE_LENGTH_MAX)
+      throw SqlError.unsupported("a template of more than " + TEMPLATE_LENGTH_MAX + " characters");
     List<TemplatePart> parts = new ArrayList<>();
     Matcher field = FIELD.matcher(template);
     boolean quoted = false;
@@ -39,7 +42,8 @@ record TemplatePart(String key, String text, boolean compact, String suffix, boo
         String name = field.group(2);
         if (name == null) continue;
         String key = name.toUpperCase(Locale.ROOT);
-        boolean compact = field.group(1) != null && (field.group(1).equalsIgnoreCase("FM") || key.equals("DAY") || key.equals("MONTH"));
+        boolean compact = field.group(1) != null
+            && (field.group(1).equalsIgnoreCase("FM") || key.equals("DAY") || key.equals("MONTH"));
         parts.add(new TemplatePart(key, name, compact, Objects.requireNonNullElse(field.group(3), ""), false));
       } else if (template.charAt(at) == '"') {
         quoted = !quoted;

@@ -22,11 +22,14 @@ final class TimeArithmetic {
   private TimeArithmetic() {}
 
   static <T> T finite(T time) {
-    if (Times.infinity(time) != 0) throw SqlState.DATETIME_FIELD_OVERFLOW.error("cannot subtract infinite dates or timestamps");
+    if (Times.infinity(time) != 0)
+      throw SqlState.DATETIME_FIELD_OVERFLOW.error("cannot subtract infinite dates or timestamps");
     return time;
   }
 
-  static LocalDate plusDays(LocalDate date, long days) { return Times.infinity(date) != 0 ? date : Times.checked(date.plusDays(days)); }
+  static LocalDate plusDays(LocalDate date, long days) {
+    return Times.infinity(date) != 0 ? date : Times.checked(date.plusDays(days));
+  }
 
   /** Months and days are those of the zone's calendar, so a day may have 23 hours. A date becomes a timestamp. */
   static Object plus(Object value, PgInterval span, ZoneId zone) {
@@ -46,16 +49,20 @@ final class TimeArithmetic {
 
   /** Subtracts field by field. A borrowed month has the length of the earlier time's month. */
   static PgInterval age(Object end, Object start, ZoneId zone) {
-    if (Times.infinity(end) != 0 || Times.infinity(start) != 0) throw SqlError.unsupported("the age of an infinite timestamp");
-    if (Times.utc(end).isBefore(Times.utc(start))) return elapsed(Times.local(end, zone), Times.local(start, zone)).times(-1);
+    if (Times.infinity(end) != 0 || Times.infinity(start) != 0)
+      throw SqlError.unsupported("the age of an infinite timestamp");
+    if (Times.utc(end).isBefore(Times.utc(start)))
+      return elapsed(Times.local(end, zone), Times.local(start, zone)).times(-1);
     return elapsed(Times.local(start, zone), Times.local(end, zone));
   }
 
   private static PgInterval elapsed(LocalDateTime from, LocalDateTime to) {
     long micros = Times.micros(to.toLocalTime()) - Times.micros(from.toLocalTime());
     int days = to.getDayOfMonth() - from.getDayOfMonth() - (micros < 0 ? 1 : 0);
-    long months = to.getLong(ChronoField.PROLEPTIC_MONTH) - from.getLong(ChronoField.PROLEPTIC_MONTH) - (days < 0 ? 1 : 0);
-    return PgInterval.of(months, days < 0 ? days + from.toLocalDate().lengthOfMonth() : days, Math.floorMod(micros, PgInterval.MICROS_PER_DAY));
+    long months = to.getLong(ChronoField.PROLEPTIC_MONTH) - from.getLong(ChronoField.PROLEPTIC_MONTH)
+        - (days < 0 ? 1 : 0);
+    return PgInterval.of(months, days < 0 ? days + from.toLocalDate().lengthOfMonth() : days,
+        Math.floorMod(micros, PgInterval.MICROS_PER_DAY));
   }
 
   static Object bin(PgInterval stride, Object time, Object origin) {
@@ -70,7 +77,8 @@ final class TimeArithmetic {
   static Iterator<Object> series(Object first, Object last, PgInterval step, ZoneId zone) {
     int direction = Integer.signum(step.compareTo(PgInterval.ZERO));
     if (direction == 0) throw SqlState.INVALID_PARAMETER_VALUE.error("step size cannot equal zero");
-    return Stream.iterate(first, time -> Integer.signum(SqlValues.compare(time, last)) != direction, time -> plus(time, step, zone)).iterator();
+    return Stream.iterate(first, time -> Integer.signum(SqlValues.compare(time, last)) != direction,
+        time -> plus(time, step, zone)).iterator();
   }
 
   /** Null if it depends on an end that is null. */
@@ -80,7 +88,8 @@ final class TimeArithmetic {
     if (one[0] == null || other[0] == null) return null;
     int order = SqlValues.compare(one[0], other[0]);
     Object earlierEnd = order < 0 ? one[1] : other[1];
-    if (order != 0 && earlierEnd != null && SqlValues.compare(order < 0 ? other[0] : one[0], earlierEnd) < 0) return true;
+    if (order != 0 && earlierEnd != null && SqlValues.compare(order < 0 ? other[0] : one[0], earlierEnd) < 0)
+      return true;
     return one[1] == null || other[1] == null ? null : Boolean.valueOf(order == 0);
   }
 

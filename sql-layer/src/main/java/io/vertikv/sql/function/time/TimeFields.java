@@ -21,8 +21,10 @@ import java.util.Set;
 
 /** extract, date_part and date_trunc. */
 final class TimeFields {
-  private static final Set<String> OTHER_FIELDS = Set.of("epoch", "dow", "isodow", "doy", "isoyear", "julian", "timezone", "timezone_hour", "timezone_minute");
-  private static final Set<String> GROWING_FIELDS = Set.of("epoch", "isoyear", "julian", "year", "decade", "century", "millennium");
+  private static final Set<String> OTHER_FIELDS = Set.of("epoch", "dow", "isodow", "doy", "isoyear", "julian",
+      "timezone", "timezone_hour", "timezone_minute");
+  private static final Set<String> GROWING_FIELDS = Set.of("epoch", "isoyear", "julian", "year", "decade", "century",
+      "millennium");
   private static final long SECONDS_PER_DAY = 86_400;
   /** Of 365.25 days. */
   private static final long SECONDS_PER_YEAR = 31_557_600;
@@ -41,15 +43,19 @@ final class TimeFields {
     return OTHER_FIELDS.contains(lower) ? lower : unit(name).name().toLowerCase(Locale.ROOT);
   }
 
-  private static SqlError unsupported(String field) { return SqlError.unsupported("the unit \"" + field + "\" for this type"); }
+  private static SqlError unsupported(String field) {
+    return SqlError.unsupported("the unit \"" + field + "\" for this type");
+  }
 
   /** The sums are made of floats in PostgreSQL's order, which decides the last digit. */
   static Double part(String name, Object value, ZoneId zone) {
     String field = field(name);
-    if (Times.infinity(value) != 0) return GROWING_FIELDS.contains(field) ? Double.valueOf(Times.infinity(value) * Double.POSITIVE_INFINITY) : null;
+    if (Times.infinity(value) != 0)
+      return GROWING_FIELDS.contains(field) ? Double.valueOf(Times.infinity(value) * Double.POSITIVE_INFINITY) : null;
     if (field.equals("epoch") && value instanceof PgInterval span) {
       long years = span.months() / 12;
-      return span.micros() / 1e6 + SECONDS_PER_YEAR * years + SECONDS_PER_DAY * PgInterval.DAYS_PER_MONTH * (span.months() % 12) + SECONDS_PER_DAY * span.days();
+      return span.micros() / 1e6 + SECONDS_PER_YEAR * years
+          + SECONDS_PER_DAY * PgInterval.DAYS_PER_MONTH * (span.months() % 12) + SECONDS_PER_DAY * span.days();
     }
     BigDecimal exact = extract(field, value instanceof LocalDate ? Times.utc(value) : value, zone);
     double divisor = Math.pow(10, exact.scale());
@@ -68,7 +74,8 @@ final class TimeFields {
     if (value instanceof LocalDate date) return BigDecimal.valueOf(ofDate(field, date));
     if (value instanceof OffsetDateTime time && field.startsWith("timezone")) {
       int seconds = zone.getRules().getOffset(time.toInstant()).getTotalSeconds();
-      return BigDecimal.valueOf(field.endsWith("hour") ? seconds / 3600 : field.endsWith("minute") ? seconds / 60 % 60 : seconds);
+      return BigDecimal
+          .valueOf(field.endsWith("hour") ? seconds / 3600 : field.endsWith("minute") ? seconds / 60 % 60 : seconds);
     }
     long micros = switch (value) {
       case PgInterval span -> span.micros();
@@ -83,7 +90,9 @@ final class TimeFields {
       case "hour" -> BigDecimal.valueOf(micros / Times.MICROS_PER_HOUR);
       default -> {
         if (value instanceof LocalTime || field.equals("julian")) throw unsupported(field);
-        yield BigDecimal.valueOf(value instanceof PgInterval span ? ofInterval(field, span) : ofDate(field, Times.local(value, zone).toLocalDate()));
+        yield BigDecimal.valueOf(value instanceof PgInterval span
+            ? ofInterval(field, span)
+            : ofDate(field, Times.local(value, zone).toLocalDate()));
       }
     };
   }
@@ -94,11 +103,14 @@ final class TimeFields {
       case LocalTime time -> seconds(0, Times.micros(time));
       case PgInterval span -> seconds(SECONDS_PER_YEAR * (span.months() / 12)
           + SECONDS_PER_DAY * (span.months() % 12L * PgInterval.DAYS_PER_MONTH + span.days()), span.micros());
-      default -> seconds(Times.utc(value).toEpochSecond(ZoneOffset.UTC), Times.utc(value).get(ChronoField.MICRO_OF_SECOND));
+      default ->
+        seconds(Times.utc(value).toEpochSecond(ZoneOffset.UTC), Times.utc(value).get(ChronoField.MICRO_OF_SECOND));
     };
   }
 
-  private static BigDecimal seconds(long seconds, long micros) { return BigDecimal.valueOf(micros, Times.MICRO_DIGITS).add(BigDecimal.valueOf(seconds)); }
+  private static BigDecimal seconds(long seconds, long micros) {
+    return BigDecimal.valueOf(micros, Times.MICRO_DIGITS).add(BigDecimal.valueOf(seconds));
+  }
 
   static long ofDate(String field, LocalDate date) {
     return switch (field) {
@@ -141,7 +153,8 @@ final class TimeFields {
     LocalDateTime local = Times.local(value, zone);
     long step = unit.length().micros();
     // Within a day the offset stays, also in an hour that the zone repeats.
-    if (step > 0) return TimeArithmetic.plus(value, new PgInterval(0, 0, -Times.micros(local.toLocalTime()) % step), zone);
+    if (step > 0)
+      return TimeArithmetic.plus(value, new PgInterval(0, 0, -Times.micros(local.toLocalTime()) % step), zone);
     LocalDateTime start = Times.checked(firstDay(unit, local.toLocalDate()).atStartOfDay());
     return value instanceof OffsetDateTime ? Times.instant(start, zone) : start;
   }

@@ -37,7 +37,8 @@ public final class TimeFunctions {
     functions.addTimestampFunctions("timestamp", "");
     functions.addTimestampFunctions("timestamptz", " stable");
     functions.addZoneFunctions();
-    for (String type : List.of("date", "time", "timestamp", "timestamptz", "interval")) functions.addFieldFunctions(type);
+    for (String type : List.of("date", "time", "timestamp", "timestamptz", "interval"))
+      functions.addFieldFunctions(type);
     for (String type : List.of("time", "timestamp", "timestamptz")) functions.addOverlaps(type);
   }
 
@@ -54,10 +55,12 @@ public final class TimeFunctions {
     }
   }
 
-  private void addCommutative(String operator, String left, String right, String result, Function<CallArguments, Object> body) {
+  private void addCommutative(String operator, String left, String right, String result,
+      Function<CallArguments, Object> body) {
     add(operator + "(" + left + ", " + right + ") " + result, body);
     add(operator + "(" + right + ", " + left + ") " + result,
-        call -> body.apply(new CallArguments(call.scope(), call.types().reversed(), new Object[]{call.get(1), call.get(0)})));
+        call -> body
+            .apply(new CallArguments(call.scope(), call.types().reversed(), new Object[]{call.get(1), call.get(0)})));
   }
 
   private static ZoneId zone(CallArguments call) { return call.scope().zone(); }
@@ -102,10 +105,12 @@ public final class TimeFunctions {
     add("interval_literal(text, text, text) interval",
         call -> IntervalText.read(call.text(0), TimeFields.unit(call.text(1)), TimeFields.unit(call.text(2))));
     add("to_timestamp(float8) timestamptz", call -> Times.instant(sinceEpoch(call.real(0)), ZoneOffset.UTC));
-    add("to_timestamp(text, text) timestamptz stable", call -> new TemplateInput(call.text(0), call.text(1)).instant(zone(call)));
+    add("to_timestamp(text, text) timestamptz stable",
+        call -> new TemplateInput(call.text(0), call.text(1)).instant(zone(call)));
     add("to_date(text, text) date stable", call -> new TemplateInput(call.text(0), call.text(1)).date());
     for (String type : List.of("timestamp", "timestamptz", "interval"))
-      add("to_char(" + type + ", text) text stable", call -> TemplateOutput.write(call.get(0), call.text(1), zone(call)));
+      add("to_char(" + type + ", text) text stable",
+          call -> TemplateOutput.write(call.get(0), call.text(1), zone(call)));
   }
 
   private static LocalDate makeDate(CallArguments call) {
@@ -132,22 +137,26 @@ public final class TimeFunctions {
 
   private static LocalDateTime sinceEpoch(double seconds) {
     if (Double.isInfinite(seconds)) return Times.infinite((int) seconds);
-    return Times.timestamp(Intervals.whole((seconds - Times.timestamp(0).toEpochSecond(ZoneOffset.UTC)) * Times.MICROS_PER_SECOND));
+    return Times.timestamp(
+        Intervals.whole((seconds - Times.timestamp(0).toEpochSecond(ZoneOffset.UTC)) * Times.MICROS_PER_SECOND));
   }
 
   private void addShifts(String type, String result) {
     addCommutative("+", type, "interval", result, call -> TimeArithmetic.plus(call.get(0), span(call, 1), zone(call)));
-    add("-(" + type + ", interval) " + result, call -> TimeArithmetic.plus(call.get(0), span(call, 1).times(-1), zone(call)));
+    add("-(" + type + ", interval) " + result,
+        call -> TimeArithmetic.plus(call.get(0), span(call, 1).times(-1), zone(call)));
   }
 
   private void addDateOperators() {
     addShifts("date", "timestamp");
     addShifts("time", "time");
-    addCommutative("+", "date", "int4", "date", call -> TimeArithmetic.plusDays(call.get(0, LocalDate.class), call.integer(1)));
+    addCommutative("+", "date", "int4", "date",
+        call -> TimeArithmetic.plusDays(call.get(0, LocalDate.class), call.integer(1)));
     add("-(date, int4) date", call -> TimeArithmetic.plusDays(call.get(0, LocalDate.class), -call.integer(1)));
     add("-(date, date) int4", call -> ChronoUnit.DAYS.between(TimeArithmetic.finite(call.get(1, LocalDate.class)),
         TimeArithmetic.finite(call.get(0, LocalDate.class))));
-    addCommutative("+", "date", "time", "timestamp", call -> TimeArithmetic.plus(call.get(0), new PgInterval(0, 0, clock(call, 1)), zone(call)));
+    addCommutative("+", "date", "time", "timestamp",
+        call -> TimeArithmetic.plus(call.get(0), new PgInterval(0, 0, clock(call, 1)), zone(call)));
     add("-(time, time) interval", call -> new PgInterval(0, 0, clock(call, 0) - clock(call, 1)));
   }
 
@@ -155,7 +164,8 @@ public final class TimeFunctions {
     add("-(interval) interval", call -> span(call, 0).times(-1));
     add("+(interval, interval) interval", call -> span(call, 0).plus(span(call, 1)));
     add("-(interval, interval) interval", call -> span(call, 0).plus(span(call, 1).times(-1)));
-    addCommutative("*", "interval", "float8", "interval", call -> Intervals.scaled(span(call, 0), field -> field * call.real(1)));
+    addCommutative("*", "interval", "float8", "interval",
+        call -> Intervals.scaled(span(call, 0), field -> field * call.real(1)));
     add("/(interval, float8) interval", call -> Intervals.divided(span(call, 0), call.real(1)));
     add("justify_hours(interval) interval", call -> Intervals.justifyHours(span(call, 0)));
     add("justify_days(interval) interval", call -> Intervals.justifyDays(span(call, 0)));
@@ -169,14 +179,18 @@ public final class TimeFunctions {
   private void addTimestampFunctions(String type, String zoned) {
     String two = type + ", " + type;
     addShifts(type, type + zoned);
-    add("-(" + two + ") interval", call -> Intervals.justifyHours(new PgInterval(0, 0, TimeArithmetic.microsBetween(call.get(1), call.get(0)))));
+    add("-(" + two + ") interval",
+        call -> Intervals.justifyHours(new PgInterval(0, 0, TimeArithmetic.microsBetween(call.get(1), call.get(0)))));
     add("age(" + two + ") interval", call -> TimeArithmetic.age(call.get(0), call.get(1), zone(call)));
     add("age(" + type + ") interval stable",
-        call -> TimeArithmetic.age(LocalDate.ofInstant(call.scope().transactionStart(), zone(call)), local(call, 0), zone(call)));
-    add("date_trunc(text, " + type + ") " + type + zoned, call -> TimeFields.truncate(call.text(0), call.get(1), zone(call)));
+        call -> TimeArithmetic.age(LocalDate.ofInstant(call.scope().transactionStart(), zone(call)), local(call, 0),
+            zone(call)));
+    add("date_trunc(text, " + type + ") " + type + zoned,
+        call -> TimeFields.truncate(call.text(0), call.get(1), zone(call)));
     add("date_bin(interval, " + two + ") " + type, call -> TimeArithmetic.bin(span(call, 0), call.get(1), call.get(2)));
     add("date(" + type + ") date" + zoned, call -> local(call, 0).toLocalDate());
-    table.addCast("(" + type + ") date" + zoned, FunctionTable.Coercion.ASSIGNMENT, call -> local(call, 0).toLocalDate());
+    table.addCast("(" + type + ") date" + zoned, FunctionTable.Coercion.ASSIGNMENT,
+        call -> local(call, 0).toLocalDate());
     table.addCast("(" + type + ") time" + zoned, FunctionTable.Coercion.ASSIGNMENT,
         call -> Times.infinity(call.get(0)) == 0 ? local(call, 0).toLocalTime() : null);
     table.addSet("generate_series(" + two + ", interval) " + type + zoned,
@@ -187,22 +201,27 @@ public final class TimeFunctions {
     for (String type : List.of("text", "interval")) {
       add("timezone(" + type + ", timestamptz) timestamp", call -> Times.local(call.get(1), zoneOf(call.get(0))));
       add("timezone(" + type + ", timestamp) timestamptz", call -> Times.instant(local(call, 1), zoneOf(call.get(0))));
-      add("timezone(" + type + ", time) time nullable", _ -> { throw SqlError.unsupported("a time with a time zone"); });
+      add("timezone(" + type + ", time) time nullable",
+          _ -> { throw SqlError.unsupported("a time with a time zone"); });
     }
-    add("date_trunc(text, timestamptz, text) timestamptz stable", call -> TimeFields.truncate(call.text(0), call.get(1), zoneOf(call.get(2))));
+    add("date_trunc(text, timestamptz, text) timestamptz stable",
+        call -> TimeFields.truncate(call.text(0), call.get(1), zoneOf(call.get(2))));
   }
 
   private static ZoneId zoneOf(Object zone) {
     if (!(zone instanceof PgInterval span)) return ZoneNames.named((String) zone);
-    if (span.months() != 0 || span.days() != 0) throw SqlState.INVALID_PARAMETER_VALUE.error("interval time zone must not include months or days");
+    if (span.months() != 0 || span.days() != 0)
+      throw SqlState.INVALID_PARAMETER_VALUE.error("interval time zone must not include months or days");
     long seconds = span.micros() / Times.MICROS_PER_SECOND;
-    if (Math.abs(seconds) > ZoneOffset.MAX.getTotalSeconds()) throw SqlError.unsupported("an offset of more than 18 hours");
+    if (Math.abs(seconds) > ZoneOffset.MAX.getTotalSeconds())
+      throw SqlError.unsupported("an offset of more than 18 hours");
     return ZoneOffset.ofTotalSeconds((int) seconds);
   }
 
   private void addFieldFunctions(String type) {
     String zoned = type.equals("timestamptz") ? " stable" : "";
-    add("extract(text, " + type + ") numeric" + zoned, call -> TimeFields.extract(call.text(0), call.get(1), zone(call)));
+    add("extract(text, " + type + ") numeric" + zoned,
+        call -> TimeFields.extract(call.text(0), call.get(1), zone(call)));
     add("date_part(text, " + type + ") float8" + zoned, call -> TimeFields.part(call.text(0), call.get(1), zone(call)));
     if (!type.equals("time")) add("isfinite(" + type + ") bool", call -> Times.infinity(call.get(0)) == 0);
   }
@@ -212,7 +231,8 @@ public final class TimeFunctions {
     for (String one : periods)
       for (String other : periods) {
         boolean zoned = type.equals("timestamptz") && (one + other).contains("interval");
-        add("overlaps(" + one + ", " + other + ") bool nullable" + (zoned ? " stable" : ""), call -> TimeArithmetic.overlaps(call.values(), zone(call)));
+        add("overlaps(" + one + ", " + other + ") bool nullable" + (zoned ? " stable" : ""),
+            call -> TimeArithmetic.overlaps(call.values(), zone(call)));
       }
   }
 

@@ -1,8 +1,8 @@
 package io.vertikv.sql.text;
 
-import static io.vertikv.sql.text.Expression.call;
-import static io.vertikv.sql.text.Expression.operator;
-import static io.vertikv.sql.text.Expression.special;
+import static io.vertikv.sql.text.SqlExpr.call;
+import static io.vertikv.sql.text.SqlExpr.operator;
+import static io.vertikv.sql.text.SqlExpr.special;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.type.PgType;
@@ -13,9 +13,11 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 
 /** Reads operators, with PostgreSQL's precedence. {@link OperandParser} reads what stands between them. */
-public final class ExpressionParser {
+public final class OperatorParser {
   /** The weakest first. */
-  private enum Level { NONE, OR, AND, NOT, IS, COMPARISON, PATTERN, OTHER, SUM, PRODUCT, POWER, ZONE, SIGN }
+  private enum Level {
+    NONE, OR, AND, NOT, IS, COMPARISON, PATTERN, OTHER, SUM, PRODUCT, POWER, ZONE, SIGN
+  }
 
   private static final Set<String> PATTERN_WORDS = Set.of("between", "in", "like", "ilike", "similar", "overlaps");
   private static final Set<String> QUANTIFIERS = Set.of("any", "some", "all");
@@ -24,26 +26,34 @@ public final class ExpressionParser {
 
   private final TokenReader in;
 
-  private ExpressionParser(TokenReader in) { this.in = in; }
+  private OperatorParser(TokenReader in) { this.in = in; }
 
-  public static Expression expression(TokenReader in) { return new ExpressionParser(in).above(Level.NONE); }
+  public static SqlExpr expression(TokenReader in) { return new OperatorParser(in).above(Level.NONE); }
 
   /** Without AND, OR and IS, as after DEFAULT. */
-  public static Expression restricted(TokenReader in) { return new ExpressionParser(in).above(Level.IS); }
+  public static SqlExpr restricted(TokenReader in) {
+    return new OperatorParser(in).above(Level.IS);
+  }
 
   /** Without comparisons, IN and LIKE. */
-  static Expression arithmetic(TokenReader in) { return new ExpressionParser(in).above(Level.PATTERN); }
+  static SqlExpr arithmetic(TokenReader in) {
+    return new OperatorParser(in).above(Level.PATTERN);
+  }
 
   /** All that is left, which may be none. */
-  public static List<Expression> expressions(TokenReader in) { return in.atEnd() ? List.of() : in.list(ExpressionParser::expression); }
+  public static List<SqlExpr> expressions(TokenReader in) {
+    return in.atEnd() ? List.of() : in.list(OperatorParser::expression);
+  }
 
   /** The rest of an expression whose first operand was read. */
-  static Expression after(Expression first, TokenReader in) { return new ExpressionParser(in).above(Level.NONE, first); }
+  static SqlExpr after(SqlExpr first, TokenReader in) {
+    return new OperatorParser(in).above(Level.NONE, first);
+  }
 
-  private Expression above(Level floor) { return above(floor, prefixed()); }
+  private SqlExpr above(Level floor) { return above(floor, prefixed()); }
 
-  private Expression above(Level floor, Expression first) {
-    Expression left = first;
+  private SqlExpr above(Level floor, SqlExpr first) {
+    SqlExpr left = first;
     for (Level level = level(); level.compareTo(floor) > 0; level = level()) {
       left = switch (level) {
         case OR, AND -> junction(left, level);
@@ -52,7 +62,7 @@ public final class ExpressionParser {
         case ZONE -> zoneOrCollation(left);
         default -> binary(left, symbol(), level);
       };
-      while (in.skip("::")) left = new Expression.Cast(left, TypeNames.read(in));
+      while (in.skip("::")) left = new SqlExpr.Cast(left, TypeNames.read(in));
     }
     return left;
   }
@@ -85,43 +95,45 @@ public final class ExpressionParser {
     return symbol.equals("!=") ? "<>" : symbol;
   }
 
-  private Expression prefixed() {
+  private SqlExpr prefixed() {
     if (in.skip("not")) return special("not", above(Level.NOT));
     Level level = level();
     if (level == Level.OTHER) return operator(symbol(), above(level));
     if (level != Level.SUM) return OperandParser.operand(in);
     String sign = symbol();
-    Expression operand = above(Level.SIGN);
+    SqlExpr operand = above(Level.SIGN);
     // The sign is part of a number, so that the least integer is one.
-    if (sign.equals("-") && operand instanceof Expression.Literal(_, Number number)) {
+    if (sign.equals("-") && operand instanceof SqlExpr.Literal(_, Number number)) {
       BigDecimal negated = new BigDecimal(number.toString()).negate();
-      return OperandParser.number(negated, number instanceof Long || negated.toString().equals(Long.toString(Long.MIN_VALUE)));
+      return OperandParser.number(negated,
+          number instanceof Long || negated.toString().equals(Long.toString(Long.MIN_VALUE)));
     }
     return operator(sign, operand);
   }
 
-  private Expression junction(Expression first, Level level) {
+  private SqlExpr junction(SqlExpr first, Level level) {
     String word = in.peek().text();
-    List<Expression> operands = new ArrayList<>(List.of(first));
+    List<SqlExpr> operands = new ArrayList<>(List.of(first));
     while (in.skip(word)) operands.add(above(level));
-    return new Expression.Special(word, operands);
+    return new SqlExpr.Special(word, operands);
   }
 
-  private Expression test(Expression left) {
+  private SqlExpr test(SqlExpr left) {
     if (!in.skip("is")) return special(in.next().is("isnull") ? "is null" : "is not null", left);
     boolean not = in.skip("not");
     if (in.skip("distinct", "from")) return not(not, special("is distinct from", left, above(Level.IS)));
     if (in.skip("json")) {
-      if (in.peek().isOneOf(Set.of("array", "object", "scalar", "value"))) throw SqlError.unsupported("IS JSON with a kind");
-      return not(not, call("is_json", new Expression.Cast(left, PgType.TEXT.single())));
+      if (in.peek().isOneOf(Set.of("array", "object", "scalar", "value")))
+        throw SqlError.unsupported("IS JSON with a kind");
+      return not(not, call("is_json", new SqlExpr.Cast(left, PgType.TEXT.single())));
     }
     if (in.has("normalized") || in.has("document")) throw SqlError.unsupported("IS " + in.name());
     return special((not ? "is not " : "is ") + in.next(word -> word.isOneOf(TESTS)).text(), left);
   }
 
-  private static Expression not(boolean not, Expression operand) { return not ? special("not", operand) : operand; }
+  private static SqlExpr not(boolean not, SqlExpr operand) { return not ? special("not", operand) : operand; }
 
-  private Expression negated(boolean not, Expression left) {
+  private SqlExpr negated(boolean not, SqlExpr left) {
     String word = in.name();
     return switch (word) {
       case "between" -> between(not, left);
@@ -129,55 +141,64 @@ public final class ExpressionParser {
       case "overlaps" -> overlaps(left, OperandParser.operand(in));
       case "similar" -> {
         in.expect("to");
-        Expression pattern = above(Level.PATTERN);
-        yield operator(not ? "!~" : "~", left, call("similar_to_escape", in.skip("escape") ? List.of(pattern, above(Level.PATTERN)) : List.of(pattern)));
+        SqlExpr pattern = above(Level.PATTERN);
+        yield operator(not ? "!~" : "~", left,
+            call("similar_to_escape", in.skip("escape") ? List.of(pattern, above(Level.PATTERN)) : List.of(pattern)));
       }
       default -> binary(left, (not ? "!~~" : "~~") + (word.equals("ilike") ? "*" : ""), Level.PATTERN);
     };
   }
 
-  private Expression between(boolean not, Expression value) {
+  private SqlExpr between(boolean not, SqlExpr value) {
     boolean symmetric = !in.skip("asymmetric") && in.skip("symmetric");
-    Expression low = above(Level.PATTERN);
+    SqlExpr low = above(Level.PATTERN);
     in.expect("and");
-    Expression high = above(Level.PATTERN);
-    BinaryOperator<Expression> within = (from, to) -> special(not ? "or" : "and", operator(not ? "<" : ">=", value, from), operator(not ? ">" : "<=", value, to));
-    return symmetric ? special(not ? "and" : "or", within.apply(low, high), within.apply(high, low)) : within.apply(low, high);
+    SqlExpr high = above(Level.PATTERN);
+    BinaryOperator<SqlExpr> within = (from, to) -> special(not ? "or" : "and", operator(not ? "<" : ">=", value, from),
+        operator(not ? ">" : "<=", value, to));
+    return symmetric
+        ? special(not ? "and" : "or", within.apply(low, high), within.apply(high, low))
+        : within.apply(low, high);
   }
 
-  private Expression in(boolean not, Expression left) {
+  private SqlExpr in(boolean not, SqlExpr left) {
     if (QueryParser.isQuery(in.peek()))
-      return new Expression.Quantified(left, not ? "<>" : "=", not, new Expression.Subquery(in.inside(QueryParser::query)));
-    List<Expression> operands = in.inside(inner -> inner.list(ExpressionParser::expression));
+      return new SqlExpr.Quantified(left, not ? "<>" : "=", not, new SqlExpr.Subquery(in.inside(QueryParser::query)));
+    List<SqlExpr> operands = in.inside(inner -> inner.list(OperatorParser::expression));
     operands.addFirst(left);
-    return new Expression.Special(not ? "not in" : "in", operands);
+    return new SqlExpr.Special(not ? "not in" : "in", operands);
   }
 
-  private static Expression overlaps(Expression left, Expression right) {
-    List<Expression> ends = new ArrayList<>();
-    for (Expression side : List.of(left, right)) {
-      if (!(side instanceof Expression.Special row && row.is("row") && row.operands().size() == 2)) throw SqlLexer.syntaxErrorAt("overlaps");
+  private static SqlExpr overlaps(SqlExpr left, SqlExpr right) {
+    List<SqlExpr> ends = new ArrayList<>();
+    for (SqlExpr side : List.of(left, right)) {
+      if (!(side instanceof SqlExpr.Special row && row.is("row") && row.operands().size() == 2))
+        throw SqlLexer.syntaxErrorAt("overlaps");
       ends.addAll(row.operands());
     }
     return call("overlaps", ends);
   }
 
-  private Expression zoneOrCollation(Expression left) {
-    if (in.skip("at", "time", "zone")) return new Expression.Keyword("timezone", call("timezone", above(Level.ZONE), left));
+  private SqlExpr zoneOrCollation(SqlExpr left) {
+    if (in.skip("at", "time", "zone"))
+      return new SqlExpr.Keyword("timezone", call("timezone", above(Level.ZONE), left));
     in.expect("collate");
     String name = in.nameParts().getLast();
     if (!COLLATIONS.contains(name)) throw SqlError.unsupported("the collation " + name);
     return left;
   }
 
-  private Expression binary(Expression left, String symbol, Level level) {
+  private SqlExpr binary(SqlExpr left, String symbol, Level level) {
     if (in.peek().isOneOf(QUANTIFIERS)) {
       boolean all = in.next().is("all");
-      return new Expression.Quantified(left, symbol, all,
-          QueryParser.isQuery(in.peek()) ? new Expression.Subquery(in.inside(QueryParser::query)) : in.inside(ExpressionParser::expression));
+      return new SqlExpr.Quantified(left, symbol, all,
+          QueryParser.isQuery(in.peek())
+              ? new SqlExpr.Subquery(in.inside(QueryParser::query))
+              : in.inside(OperatorParser::expression));
     }
-    Expression right = above(level);
+    SqlExpr right = above(level);
     if (level == Level.COMPARISON && level() == level) throw in.unexpected();
-    return operator(symbol, left, level == Level.PATTERN && in.skip("escape") ? call("like_escape", right, above(level)) : right);
+    return operator(symbol, left,
+        level == Level.PATTERN && in.skip("escape") ? call("like_escape", right, above(level)) : right);
   }
 }
