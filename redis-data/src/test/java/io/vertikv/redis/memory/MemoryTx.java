@@ -29,6 +29,8 @@ import io.vertikv.txn.WatchedRange;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Origin;
+import io.vertikv.txn.named.NamedLockRequest;
+import java.util.function.LongSupplier;
 import java.util.AbstractMap.SimpleEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -173,6 +175,11 @@ public final class MemoryTx implements Tx, Execution, RegionAccess, LeaderDuties
   @Override
   public Participant participant() {
     return new Participant() {
+      @Override
+      public NamedLockRequest.Response lockNames(NamedLockRequest request, LongSupplier random) {
+        throw new UnsupportedOperationException("only a region has named locks");
+      }
+
       @Override
       public long era(LongSupplier random) { return 1; }
 
