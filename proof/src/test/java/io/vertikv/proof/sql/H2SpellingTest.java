@@ -64,4 +64,37 @@ class H2SpellingTest {
       assertEquals("ERROR 22023", ask(sql, "select dateadd('day'', 1, now()), (''', 1, now())"));
     }
   }
+
+  @Test
+  void clausesAndConversionsWorkInQueriesAndInTheTextsOfViews() throws SQLException {
+    String cases = """
+        count(*) from t a join t b left join t c on c.id = a.n where b.id > 1 -> 6
+        count(*) from t a join (t b right join t c on false) -> 9
+        * from t where id = 1 -> 7|1|8|9|1|x
+        * except (a, t.b, c, note) from t where id = 3 -> 3|3
+        u.* except (id, a, b, c) from t, t u where t.id = 1 and u.id = 3 -> 3|x
+        lag(n) ignore nulls over (order by id) from t order by id desc limit 1 -> 1
+        nth_value(n, 2) from last ignore nulls over (order by id) from t order by id desc limit 1 -> 1
+        ratio_to_report(n) over () from t order by id limit 1 -> 0.25
+        name from table(id int = (1, 2), name varchar = array['a', 'b']) x where x.id = 2 -> b
+        sum(id > 1) from t where gen_random_uuid() like '%-%' and id not like '3%' -> 1
+        1 + timestamp '2020-01-01' - 0.25 -> 2020-01-01 18:00:00
+        x'ffffffff'::int, x'ffffffff'::bigint -> -1|4294967295
+        h2version() like '2.%' and pg_postmaster_start_time() between now() - 1 and now() -> t""";
+    try (SqlNode node = new SqlNode()) {
+      Connection sql = node.connect();
+      run(sql, "create table t (id int primary key, n int check n > 0, note varchar(max) default 'x')",
+          "insert into t values (1, 1), (2, null), (3, 3)", "alter table t add a int default 7 first",
+          "alter table t add (b int default 8, c int default 9) after id");
+      for (String line : cases.lines().toList()) {
+        String[] sides = line.split(" -> ", 2);
+        assertEquals(sides[1], ask(sql, "select " + sides[0]), line);
+        run(sql, "drop view if exists v", "create view v as select " + sides[0]);
+        assertEquals(sides[1], ask(sql, "select * from v"), line);
+        assertEquals(sides[1], ask(sql, ask(sql, "select pg_get_viewdef('v'::regclass)")), line);
+      }
+      assertEquals("ERROR 42703", ask(sql, "select * except (missing) from t"));
+      assertEquals("ERROR 23514", ask(sql, "update t set n = 0"));
+    }
+  }
 }

@@ -7,8 +7,8 @@ import io.vertikv.sql.plan.GroupCall;
 import io.vertikv.sql.plan.SortTerm;
 import io.vertikv.sql.plan.Term;
 import io.vertikv.sql.runtime.SqlFunction;
-import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.QuerySyntax;
+import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.NamedOid;
 import io.vertikv.sql.type.PgInterval;
@@ -156,7 +156,7 @@ final class CallAnalyzer {
     Term ownFilter = function.inputs().isVolatile() ? analyzer.let("filter", filter, value -> value) : filter;
     return stages(call.name()).add(
         new GroupCall(call.distinct() ? function.withEach(coercions::comparable) : function, call.distinct(), order,
-            ownFilter, call.over() == null ? null : window(stages.complete(call.over()))));
+            ownFilter, call.over() == null ? null : window(stages.complete(call.over())), call.counting()));
   }
 
   private GroupCall.Window window(QuerySyntax.Window window) {

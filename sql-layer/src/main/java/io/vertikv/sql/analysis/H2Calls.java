@@ -7,8 +7,8 @@ import static io.vertikv.sql.text.SqlExpr.string;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.plan.Term;
-import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.QuerySyntax;
+import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.type.CalendarUnit;
 import io.vertikv.sql.type.PgType;
 import java.math.BigDecimal;
@@ -93,6 +93,8 @@ final class H2Calls {
         call("generate_series", arguments.stream().map(each -> cast(each, PgType.INT8)).toList());
       case "rownum/0" -> new SqlExpr.Call("row_number", arguments, false, List.of(), false, null,
           new QuerySyntax.Window(null, List.of(), List.of(), "", List.of()));
+      case "ratio_to_report/1" -> operator("/", cast(first, PgType.FLOAT8),
+          special("nullif", renamed("sum", List.of(cast(first, PgType.FLOAT8))), SqlExpr.integer(0)));
       case "listagg/1", "listagg/2", "group_concat/1", "group_concat/2" -> joined();
       case "mode/1", "stats_mode/1" -> sorted("mode", List.of(), false);
       case "median/1" -> call("trim_scale", operator("*", operator("+", middle(false), middle(true)), HALF));

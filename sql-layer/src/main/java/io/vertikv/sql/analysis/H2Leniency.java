@@ -6,8 +6,8 @@ import io.vertikv.sql.plan.Predicates;
 import io.vertikv.sql.plan.Term;
 import io.vertikv.sql.runtime.SqlFunction;
 import io.vertikv.sql.schema.TableDefinition;
-import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.QuerySyntax;
+import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.PgInterval;
 import io.vertikv.sql.type.PgType;
@@ -21,6 +21,10 @@ import java.util.function.Supplier;
  */
 final class H2Leniency {
   private static final Set<String> TAKE_ANY_AS_TEXT = Set.of("lpad", "rpad", "string_agg");
+  private static final Set<PgType> MATCHED_AS_TEXT = Set.of(PgType.UUID, PgType.INT2, PgType.INT4, PgType.INT8,
+      PgType.DATE, PgType.TIMESTAMP);
+  /** H2 kept the offset of a time, so its days had one length. */
+  private static final Term DAY = new Term.Constant(PgType.UNKNOWN.single(), "24 hours");
 
   private boolean stored;
 
@@ -51,6 +55,28 @@ final class H2Leniency {
     return new Applied(Applied.Form.CAST, "explicit", type,
         Applied.function(type, true, SqlFunction.Volatility.IMMUTABLE, one -> PgInterval.of(0, one.integer(0), 0)),
         List.of(days));
+  }
+
+  /** Changes only arguments that no function of this name takes in PostgreSQL. */
+  static List<Term> converted(StatementAnalyzer analyzer, String function, List<Term> arguments) {
+    if (arguments.isEmpty() || arguments.size() > 2) return arguments;
+    Term first = arguments.getFirst();
+    Term last = arguments.getLast();
+    if (arguments.size() == 1)
+      return function.equals("sum") && first.type().is(PgType.BOOL)
+          ? List.of(analyzer.coercions.explicit(first, PgType.INT4.single()))
+          : arguments;
+    if (function.contains("~~") && MATCHED_AS_TEXT.stream().anyMatch(first.type()::is))
+      return List.of(analyzer.coercions.explicit(first, PgType.TEXT.single()), last);
+    if (function.equals("+") && areTimeAndDays(last, first)) return converted(analyzer, function, arguments.reversed());
+    if (!(function.equals("+") || function.equals("-")) || !areTimeAndDays(first, last)) return arguments;
+    Term day = analyzer.coercions.explicit(DAY, PgType.INTERVAL.single());
+    return List.of(first, Overloads.call(analyzer, "*", List.of(last, day), List.of()));
+  }
+
+  private static boolean areTimeAndDays(Term time, Term days) {
+    return (time.type().is(PgType.TIMESTAMP) || time.type().is(PgType.TIMESTAMPTZ))
+        && Coercions.category(days.type()) == 'N' && !days.type().is(PgType.INT8) && !isDays(days);
   }
 
   /** Whether it gets the casts that PostgreSQL applies only if they are written. */

@@ -51,7 +51,7 @@ final class Overloads {
 
   /** @param names of the last arguments */
   static Applied call(StatementAnalyzer analyzer, String name, List<Term> arguments, List<String> names) {
-    Overloads overloads = new Overloads(analyzer, name, arguments, names);
+    Overloads overloads = new Overloads(analyzer, name, H2Leniency.converted(analyzer, name, arguments), names);
     return overloads.applied(overloads.choose());
   }
 

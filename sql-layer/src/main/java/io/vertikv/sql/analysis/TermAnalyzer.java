@@ -8,8 +8,8 @@ import io.vertikv.sql.plan.Predicates;
 import io.vertikv.sql.plan.RowSource;
 import io.vertikv.sql.plan.SelectBlock;
 import io.vertikv.sql.plan.Term;
-import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.QuerySyntax;
+import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.SqlLexer;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.PgType;
@@ -234,6 +234,15 @@ final class TermAnalyzer {
       List<Labelled> all = names.star(table);
       all.forEach(_ -> analyzer.step());
       return all;
+    }
+    if (value instanceof SqlExpr.Special(_, List<SqlExpr> operands) && value.is("except")) {
+      List<Labelled> kept = new ArrayList<>(expanded(operands.getFirst(), null));
+      for (SqlExpr column : operands.subList(1, operands.size())) {
+        boolean isQualified = ((SqlExpr.Name) column).parts().size() > 1;
+        if (!kept.remove(new Labelled(label(column), isQualified ? term(column) : names.find(kept, label(column)))))
+          throw SqlState.UNDEFINED_COLUMN.error("column \"" + label(column) + "\" is not among those of *");
+      }
+      return kept;
     }
     if (value instanceof SqlExpr.Field(SqlExpr row, String name) && name == null)
       return Composites.labelledFields(term(row));

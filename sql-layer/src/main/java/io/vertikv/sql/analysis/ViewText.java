@@ -18,9 +18,9 @@ import io.vertikv.sql.schema.ColumnDefinition;
 import io.vertikv.sql.schema.Relation;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.schema.ViewDefinition;
-import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.QueryParser;
 import io.vertikv.sql.text.QuerySyntax;
+import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.SqlLexer;
 import io.vertikv.sql.text.TokenReader;
 import io.vertikv.sql.type.PgType;
@@ -366,7 +366,7 @@ public final class ViewText {
     QuerySyntax.Window over = call.over();
     return over == null
         ? text
-        : text + " OVER "
+        : text + call.counting() + " OVER "
             + (over.base() != null && over.order().isEmpty() && over.frame().isEmpty()
                 ? window(over)
                 : "(" + window(over) + ")");

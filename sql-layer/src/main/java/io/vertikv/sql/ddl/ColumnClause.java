@@ -9,9 +9,9 @@ import io.vertikv.sql.schema.ColumnDefinition;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.table.Sequences;
 import io.vertikv.sql.table.StoredFields;
-import io.vertikv.sql.text.SqlExpr;
-import io.vertikv.sql.text.OperatorParser;
 import io.vertikv.sql.text.Keywords;
+import io.vertikv.sql.text.OperatorParser;
+import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.SqlLexer;
 import io.vertikv.sql.text.SqlToken;
 import io.vertikv.sql.text.TokenReader;
@@ -97,14 +97,20 @@ final class ColumnClause {
     else if (in.skip("invisible"))
       column = column.withOptions(new ColumnDefinition.H2Options(null, column.options().defaultOnNull(), true));
     else if (in.skip("selectivity")) in.next();
-    else if (in.has("first") || in.has("before") || in.has("after")) {
-      List<ColumnDefinition> columns = new ArrayList<>(table.columns());
-      int position = in.skip("first")
-          ? 0
-          : (in.next().is("after") ? 1 : 0) + columns.indexOf(CatalogChange.column(table, in.name()));
-      Collections.rotate(columns.subList(position, columns.size()), 1);
-      change.put(table.withColumns(columns, table.layout().missing()));
-    } else return in.skip("visible");
+    else return in.skip("visible") || place(elements, table.columns().size() - 1, in);
+    return true;
+  }
+
+  /** Moves the columns from a position on, if H2's FIRST, BEFORE or AFTER comes next. */
+  static boolean place(TableElements elements, int firstNew, TokenReader in) {
+    if (!in.has("first") && !in.has("before") && !in.has("after")) return false;
+    TableDefinition table = elements.table();
+    List<ColumnDefinition> columns = new ArrayList<>(table.columns());
+    int position = in.skip("first")
+        ? 0
+        : (in.next().is("after") ? 1 : 0) + columns.indexOf(CatalogChange.column(table, in.name()));
+    Collections.rotate(columns.subList(Math.min(position, firstNew), columns.size()), columns.size() - firstNew);
+    elements.change().put(table.withColumns(columns, table.layout().missing()));
     return true;
   }
 

@@ -85,8 +85,11 @@ final class TableActions {
 
   private void add(TokenReader in) {
     in.skip("column");
-    if (in.peek().isGroup()) elements.readAll(in);
-    else if (in.skip("if", "not", "exists") && table().positionOf(in.peek().text()) >= 0)
+    if (in.peek().isGroup()) {
+      int firstNew = table().columns().size();
+      elements.readAll(in);
+      ColumnClause.place(elements, firstNew, in);
+    } else if (in.skip("if", "not", "exists") && table().positionOf(in.peek().text()) >= 0)
       change.failUnless(true, SqlState.DUPLICATE_COLUMN,
           CatalogChange.describe("column", in.rest().getFirst().text(), table()) + " already exists");
     else elements.read(in);

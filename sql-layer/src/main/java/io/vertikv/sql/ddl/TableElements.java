@@ -10,8 +10,8 @@ import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.store.IndexLayout;
 import io.vertikv.sql.table.StoredFields;
-import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.OperatorParser;
+import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.SqlToken;
 import io.vertikv.sql.text.TokenReader;
 import io.vertikv.sql.type.ColumnType;
@@ -111,7 +111,7 @@ final class TableElements {
   void constraint(TokenReader in, String name, String column) {
     if (in.has("exclude")) throw SqlError.unsupported("EXCLUDE");
     if (in.skip("check")) {
-      SqlExpr condition = in.inside(OperatorParser::expression);
+      SqlExpr condition = in.peek().isGroup() ? in.inside(OperatorParser::expression) : OperatorParser.expression(in);
       boolean validated = immediate(in).validated;
       later(Phase.CHECKS,
           () -> addCheck(name, RowExpression.of(change.scope(), table(), condition, PgType.BOOL.single()), validated));

@@ -104,7 +104,8 @@ final class BlockText {
         ? ofEngine(call.call(), call.distinct())
         : "gather(measure(?1, " + block.gathering(call) + "))";
     if (!call.filter().equals(Term.TRUE)) text += " filter (where holds(?1, " + block.computation(call.filter()) + "))";
-    return call.over() == null ? text : text + " over (" + window(call.over(), call.call().name()) + ")";
+    if (call.over() == null) return text;
+    return text + call.counting() + " over (" + window(call.over(), call.call().name()) + ")";
   }
 
   private String ofEngine(Applied call, boolean distinct) {

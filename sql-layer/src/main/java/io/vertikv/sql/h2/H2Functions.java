@@ -19,6 +19,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.h2.command.query.Select;
+import org.h2.engine.Constants;
 import org.h2.engine.SessionLocal;
 import org.h2.message.DbException;
 import org.h2.util.JSR310Utils;
@@ -60,6 +61,7 @@ public final class H2Functions {
         " stable");
     for (String type : List.of("int2", "int4", "int8")) add(table, OF_INTEGERS.replace("#", type), "");
     add(table, OTHERS, "");
+    table.addFallback("h2version() text stable", _ -> Constants.VERSION);
     table.addFallback("+(text) text", call -> call.get(0));
   }
 

@@ -9,8 +9,10 @@ import java.util.function.UnaryOperator;
  *
  * @param call without a function, it is one of the engine's, which needs only the order of values
  * @param over null for an aggregate of groups
+ * @param counting the engine's keywords before OVER, each after a blank; may be empty
  */
-public record GroupCall(Applied call, boolean distinct, List<SortTerm> order, Term filter, Window over) {
+public record GroupCall(Applied call, boolean distinct, List<SortTerm> order, Term filter, Window over,
+    String counting) {
   /** @param frame keywords, with a question mark for each offset; may be empty */
   public record Window(List<Term> partition, List<SortTerm> order, String frame, List<Term> offsets) {}
 
@@ -21,12 +23,12 @@ public record GroupCall(Applied call, boolean distinct, List<SortTerm> order, Te
             over.order.stream().map(key -> key.with(change)).toList(), over.frame,
             over.offsets.stream().map(change).toList());
     return new GroupCall(call.withEach(change), distinct, order.stream().map(key -> key.with(change)).toList(),
-        change.apply(filter), window);
+        change.apply(filter), window, counting);
   }
 
   public GroupCall withPartition(UnaryOperator<Term> change) {
     return new GroupCall(call, distinct, order, filter,
-        new Window(over.partition.stream().map(change).toList(), over.order, over.frame, over.offsets));
+        new Window(over.partition.stream().map(change).toList(), over.order, over.frame, over.offsets), counting);
   }
 
   public Inputs inputs() {

@@ -5,6 +5,9 @@ import io.vertikv.sql.runtime.CallArguments;
 import io.vertikv.sql.runtime.FunctionTable;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.setting.SessionSettings;
+import io.vertikv.sql.type.Times;
+import java.lang.management.ManagementFactory;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,6 +28,8 @@ final class SessionFunctions {
         call -> call.truth(1) ? settings(call).find(call.text(0)) : settings(call).get(call.text(0)));
     table.add("set_config(text, text, bool) text nullable volatile", SessionFunctions::set);
     table.add("pg_backend_pid() int4 stable", call -> (long) call.scope().context().processId());
+    table.add("pg_postmaster_start_time() timestamptz stable",
+        _ -> Times.instant(Instant.ofEpochMilli(ManagementFactory.getRuntimeMXBean().getStartTime())));
     table.add("pg_sleep(float8) void volatile", call -> {
       if (call.real(0) > 0) call.scope().context().waits().sleep((int) Math.ceil(call.real(0) * MILLIS_PER_SECOND));
       return "";

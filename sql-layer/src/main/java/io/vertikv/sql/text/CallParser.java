@@ -1,7 +1,7 @@
 package io.vertikv.sql.text;
 
-import static io.vertikv.sql.text.SqlExpr.call;
 import static io.vertikv.sql.text.OperatorParser.expression;
+import static io.vertikv.sql.text.SqlExpr.call;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
@@ -99,12 +99,13 @@ final class CallParser {
     boolean withinGroup = order.isEmpty() && in.skip("within", "group");
     if (withinGroup) order = in.inside(QueryParser::order);
     SqlExpr filter = in.skip("filter") ? in.inside(QueryParser::where) : null;
+    String counting = H2Syntax.counting(name, in);
     QuerySyntax.Window over = null;
     if (in.skip("over"))
       over = in.peek().isGroup()
           ? in.inside(CallParser::window)
           : new QuerySyntax.Window(in.name(), List.of(), List.of(), "", List.of());
-    return new SqlExpr.Call(name, arguments, distinct, order, withinGroup, filter, over);
+    return new SqlExpr.Call(name, arguments, distinct, order, withinGroup, filter, over, counting);
   }
 
   private static SqlExpr argument(TokenReader in) {

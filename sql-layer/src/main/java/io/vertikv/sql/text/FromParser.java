@@ -10,8 +10,10 @@ final class FromParser {
 
   private FromParser() {}
 
-  static QuerySyntax.From read(TokenReader in) {
-    for (QuerySyntax.From left = primary(in);;) {
+  static QuerySyntax.From read(TokenReader in) { return joins(primary(in), in); }
+
+  private static QuerySyntax.From joins(QuerySyntax.From first, TokenReader in) {
+    for (QuerySyntax.From left = first;;) {
       if (in.skip("cross", "join")) left = new QuerySyntax.Join("inner", left, primary(in), null, null);
       else if (in.has("natural") || in.has("join") || in.peek().isOneOf(KINDS)) left = join(left, in);
       else return left;
@@ -24,8 +26,10 @@ final class FromParser {
     in.skip("outer");
     in.expect("join");
     if (natural) return new QuerySyntax.Join(kind, left, primary(in), null, List.of());
-    QuerySyntax.From right = read(in);
+    QuerySyntax.From first = primary(in);
+    QuerySyntax.From right = joins(first, in);
     if (in.skip("on")) return new QuerySyntax.Join(kind, left, right, OperatorParser.expression(in), null);
+    if (kind.equals("inner") && !in.has("using")) return H2Syntax.crossed(left, first, right);
     in.expect("using");
     if (in.peek(1).is("as")) throw SqlError.unsupported("an alias for USING");
     return new QuerySyntax.Join(kind, left, right, null, in.names());
@@ -42,6 +46,7 @@ final class FromParser {
     }
     if (H2Syntax.hasValues(in) && in.skip("values"))
       return new QuerySyntax.Derived(new QuerySyntax.Values(in.list(H2Syntax::row)), false, alias(in));
+    if (in.peek(1).isGroup() && in.skip("table")) return H2Syntax.table(in.next(), alias(in));
     if (in.has("rows", "from")) throw SqlError.unsupported("ROWS FROM");
     in.skip("only");
     if (in.peek(in.peek(1).is(".") ? 3 : 1).isGroup() || in.peek().isOneOf(Keywords.RESERVED)

@@ -1,6 +1,7 @@
 package io.vertikv.sql.text;
 
 import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.PgType;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,12 +12,15 @@ public final class H2Syntax {
   private static final Set<String> TESTS = Set.of("=", "<>", "<", "<=", ">", ">=", "is", "in", "like", "ilike");
   private static final Set<String> CHANGED_ROWS = Set.of("final", "new", "old");
   private static final Set<String> OPERAND_STARTS = Set.of("not", "case", "cast", "true", "false");
+  private static final Set<String> OF_OTHER_ROWS = Set.of("lag", "lead", "first_value", "last_value", "nth_value");
 
   private H2Syntax() {}
 
   /** Null, with nothing read, unless one of H2's names comes next. */
   static PgType type(TokenReader in) {
     if (in.skip("binary", "varying") || in.skip("varbinary")) return withoutSize(PgType.BYTEA, in);
+    if (Tokens.has(in.peek(1).inner(), 0, "max") && (in.skip("varchar") || in.skip("nvarchar")))
+      return withoutSize(PgType.VARCHAR, in);
     if (in.skip("decfloat")) return withoutSize(PgType.NUMERIC, in);
     if (in.skip("character", "large", "object") || in.skip("clob")) return PgType.TEXT;
     PgType type = switch (in.peek().text()) {
@@ -85,6 +89,50 @@ public final class H2Syntax {
   static boolean hasValues(TokenReader in) {
     SqlToken next = in.peek(1);
     return in.has("values") && (next.isGroup() || next.isString() || next.kind() == SqlToken.Kind.NUMBER);
+  }
+
+  /** JOIN without ON takes only the first of the tables after it, so that later conditions see the left side. */
+  static QuerySyntax.From crossed(QuerySyntax.From left, QuerySyntax.From first, QuerySyntax.From all) {
+    return all instanceof QuerySyntax.Join join && !all.equals(first)
+        ? new QuerySyntax.Join(join.kind(), crossed(left, first, join.left()), join.right(), join.on(), join.using())
+        : new QuerySyntax.Join("inner", left, all, null, null);
+  }
+
+  /** {@code TABLE(id int = (1, 2), name text = $1)} is unnest of one array for each column. */
+  static QuerySyntax.From table(SqlToken columns, QuerySyntax.Alias alias) {
+    List<String> names = new ArrayList<>();
+    List<SqlExpr> arrays = new ArrayList<>();
+    for (List<SqlToken> column : Tokens.split(columns.inner(), ",")) {
+      TokenReader in = new TokenReader(column);
+      names.add(in.name());
+      ColumnType type = TypeNames.read(in).asArray();
+      in.expect("=");
+      SqlExpr values = in.has("row") || in.peek().isGroup() || in.peek().kind() == SqlToken.Kind.NUMBER
+          ? new SqlExpr.Special("array", in.whole(H2Syntax::row))
+          : in.whole(OperatorParser::expression);
+      arrays.add(new SqlExpr.Cast(values, type));
+    }
+    return new QuerySyntax.Function(SqlExpr.call("unnest", arrays), false, alias != null && !alias.columns().isEmpty()
+        ? alias
+        : new QuerySyntax.Alias(alias == null ? "table" : alias.name(), names));
+  }
+
+  /** The columns that a star leaves out, if any follow. The star is the first operand. */
+  static SqlExpr except(SqlExpr target, TokenReader in) {
+    if (!(target instanceof SqlExpr.Star) || !in.peek(1).isGroup() || QueryParser.isQuery(in.peek(1))
+        || !in.skip("except"))
+      return target;
+    List<SqlExpr> operands = in.inside(inner -> inner.list(_ -> new SqlExpr.Name(inner.nameParts())));
+    operands.addFirst(target);
+    return new SqlExpr.Special("except", operands);
+  }
+
+  /** See {@link SqlExpr.Call#counting}. */
+  static String counting(String function, TokenReader in) {
+    if (!OF_OTHER_ROWS.contains(function)) return "";
+    boolean fromLast = function.equals("nth_value") && !in.skip("from", "first") && in.skip("from", "last");
+    boolean ignoresNulls = !in.skip("respect", "nulls") && in.skip("ignore", "nulls");
+    return (fromLast ? " FROM LAST" : "") + (ignoresNulls ? " IGNORE NULLS" : "");
   }
 
   /** Of UPDATE and DELETE; null if there is none. */

@@ -1,15 +1,16 @@
 package io.vertikv.sql.text;
 
+import static io.vertikv.sql.text.OperatorParser.expression;
 import static io.vertikv.sql.text.SqlExpr.call;
 import static io.vertikv.sql.text.SqlExpr.special;
 import static io.vertikv.sql.text.SqlExpr.string;
-import static io.vertikv.sql.text.OperatorParser.expression;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.TextForm;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -166,7 +167,14 @@ final class OperandParser {
     // As pg_dump writes interval '1' day.
     boolean hasFields = operand instanceof SqlExpr.Literal(_, String _)
         && in.peek(1).isOneOf(TypeNames.INTERVAL_FIELDS);
-    return hasFields && in.skip("interval") ? withFields(operand, in) : new SqlExpr.Cast(operand, TypeNames.read(in));
+    if (hasFields && in.skip("interval")) return withFields(operand, in);
+    ColumnType type = TypeNames.read(in);
+    if (!(operand instanceof SqlExpr.Literal(_, byte[] bits))) return new SqlExpr.Cast(operand, type);
+    if (type.is(PgType.INT4) && bits.length <= Integer.BYTES)
+      return new SqlExpr.Cast(SqlExpr.integer(new BigInteger(1, bits).intValue()), type);
+    boolean isLong = type.is(PgType.INT8) && bits.length <= Long.BYTES;
+    return new SqlExpr.Cast(isLong ? new SqlExpr.Literal(PgType.INT8, new BigInteger(1, bits).longValue()) : operand,
+        type);
   }
 
   private static SqlExpr withFields(SqlExpr text, TokenReader in) {

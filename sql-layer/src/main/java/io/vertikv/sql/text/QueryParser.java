@@ -108,6 +108,7 @@ public final class QueryParser {
   private static QuerySyntax simple(TokenReader in) {
     if (in.peek().isGroup()) return in.inside(QueryParser::query);
     if (in.skip("values")) return new QuerySyntax.Values(in.list(H2Syntax::row));
+    if (in.has("table") && in.peek(1).isGroup()) return allOf(FromParser.read(in));
     if (in.has("table") && in.peek(2).isGroup()) H2Arguments.requireAllowed(in.peek(1).text());
     if (in.skip("table")) return allOf(new QuerySyntax.Table(in.qualifiedName(), null));
     in.expect("select");
@@ -129,8 +130,8 @@ public final class QueryParser {
   }
 
   static QuerySyntax.Target target(TokenReader in) {
-    if (in.skip("*")) return new QuerySyntax.Target(new SqlExpr.Star(List.of()), null);
-    SqlExpr value = expression(in);
+    if (in.skip("*")) return new QuerySyntax.Target(H2Syntax.except(new SqlExpr.Star(List.of()), in), null);
+    SqlExpr value = H2Syntax.except(expression(in), in);
     return new QuerySyntax.Target(value,
         in.skip("as") || (in.peek().isName() && !in.peek().isOneOf(Keywords.CLAUSES)) ? in.name() : null);
   }

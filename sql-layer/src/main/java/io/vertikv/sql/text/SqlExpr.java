@@ -39,10 +39,18 @@ public sealed interface SqlExpr {
   /** An argument with its parameter's name. */
   record Named(String name, SqlExpr value) implements SqlExpr {}
 
-  /** @param withinGroup the order is that of WITHIN GROUP @param filter may be null, as may the window */
+  /**
+   * @param withinGroup the order is that of WITHIN GROUP
+   * @param filter may be null, as may the window
+   * @param counting H2's FROM LAST and IGNORE NULLS, each after a blank; may be empty
+   */
   record Call(String name, List<SqlExpr> arguments, boolean distinct, List<QuerySyntax.Order> order,
-      boolean withinGroup,
-      SqlExpr filter, QuerySyntax.Window over) implements SqlExpr {}
+      boolean withinGroup, SqlExpr filter, QuerySyntax.Window over, String counting) implements SqlExpr {
+    public Call(String name, List<SqlExpr> arguments, boolean distinct, List<QuerySyntax.Order> order,
+        boolean withinGroup, SqlExpr filter, QuerySyntax.Window over) {
+      this(name, arguments, distinct, order, withinGroup, filter, over, "");
+    }
+  }
 
   record Subquery(QuerySyntax query) implements SqlExpr {}
 
