@@ -23,6 +23,24 @@ class SqlRewriteTest {
       "insert into t select g, g from generate_series(1, 2000) g"};
 
   @Test
+  void aLatePrimaryKeyFindsItsRowsWhetherOrNotItEqualsTheirIds() throws SQLException {
+    try (SqlNode node = new SqlNode()) {
+      Connection sql = node.connect();
+      String table = "drop table if exists t; create table t as select g id from generate_series(1, 300) g";
+      for (String last : List.of("301", "999")) {
+        run(sql, table, "insert into t values (" + last + ")", "alter table t add primary key (id)", "vacuum");
+        assertEquals("ERROR 23505", ask(sql, "insert into t values (" + last + ")"));
+        run(sql, "update t set id = -id where id = 7", "insert into t values (7), (302)");
+        assertEquals("303|-7", ask(sql, "select count(*), min(id) from t"));
+      }
+      run(sql, table, "insert into t values (null)");
+      assertEquals("ERROR 23502", ask(sql, "alter table t add primary key (id)"));
+      run(sql, "update t set id = 1 where id is null");
+      assertEquals("ERROR 23505", ask(sql, "alter table t add primary key (id)"));
+    }
+  }
+
+  @Test
   void aCopyDoesNotCommitAfterAnotherTransactionHasWritten() throws SQLException {
     try (SqlNode node = new SqlNode()) {
       Connection sql = node.connect();

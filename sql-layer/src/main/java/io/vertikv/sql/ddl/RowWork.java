@@ -158,9 +158,14 @@ final class RowWork {
     Optional<IndexLayout> spare = Stream.concat(old.layout().indexes().stream(), complete)
         .filter(each -> each.hasShapeOf(index.layout()) && !table.layout().indexes().contains(each)).findFirst();
     if (spare.isPresent()) return index.withLayout(spare.get());
+    long rowsId = old.layout().rows().id();
+    // A write to the table fails this try, so it is made once, and the next one builds the key in steps.
+    if (index.layout().kind() == IndexLayout.Kind.ROWS && (built == null || built.add(rowsId))
+        && ExistingRows.haveKeysOf(scope, old, index))
+      return index.withLayout(index.layout().withId(rowsId));
     // Other writers cannot keep up an index on a column that this statement adds.
     if (built != null && old.layout().fields().containsAll(index.columns()) && !isEmpty())
-      throw new IndexNeeded(old.layout().rows().id(), index.layout(), ExistingRows.duplicate(scope, old, index.name()));
+      throw new IndexNeeded(rowsId, index.layout(), ExistingRows.duplicate(scope, old, index.name()));
     IndexDefinition stored = index.withLayout(index.layout().withId(change.newId()));
     if (!isEmpty()) ExistingRows.fill(scope, table, stored);
     return stored;

@@ -48,7 +48,7 @@ public final class SchemaStatements {
   /**
    * Returns the command tag. The scope then has the catalog to be stored, which is known to load.
    *
-   * @param built ids of complete indexes to choose from; null: an index is filled in this transaction
+   * @param built ids of complete indexes to choose from, and of tables whose own keys were tried; null: an index is filled in this transaction
    * @throws IndexNeeded if there is none to choose
    */
   public static String run(StatementScope scope, Statements statements, SqlStatement.Definition statement,

@@ -8,6 +8,7 @@ import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.store.BulkLoad;
 import io.vertikv.sql.store.DeferredChecks;
 import io.vertikv.sql.store.IndexLayout;
+import io.vertikv.sql.store.TableLayout;
 import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.SqlValues;
 import java.util.ArrayList;
@@ -19,6 +20,8 @@ import java.util.function.Supplier;
 
 /** What a change of the schema must know of a table's rows, or do for each. */
 public final class ExistingRows {
+  /** A commit may have to read them again. */
+  private static final int COMPARED_ROWS_MAX = 2_000_000;
   private static final int BATCH_ROWS = 1_000;
   /** Of heap. */
   static final long BATCH_BYTES = 1 << 20;
@@ -27,6 +30,19 @@ public final class ExistingRows {
 
   public static boolean isEmpty(StatementScope scope, TableDefinition table) {
     return TableRows.of(scope, table).reader().all(1).get() == null;
+  }
+
+  /** True if each row's id equals its new primary key, as after a load of rows that are numbered from 1. */
+  public static boolean haveKeysOf(StatementScope scope, TableDefinition table, IndexDefinition primary) {
+    IndexLayout.Part part = primary.layout().parts().getFirst();
+    if (primary.columns().size() > 1 || part.descending() || !table.layout().fields().contains(part.field()))
+      return false;
+    Supplier<Object[]> rows = TableRows.of(scope, table).reader().all(0);
+    for (int count = 0; count < COMPARED_ROWS_MAX; count++) {
+      Object[] row = rows.get();
+      if (row == null || !row[TableLayout.ROW_ID].equals(row[part.field()])) return row == null;
+    }
+    return false;
   }
 
   public static void requireNotNull(StatementScope scope, TableDefinition table, int position) {
