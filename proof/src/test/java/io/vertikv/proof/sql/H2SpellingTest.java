@@ -70,6 +70,7 @@ class H2SpellingTest {
     String cases = """
         count(*) from t a join t b left join t c on c.id = a.n where b.id > 1 -> 6
         count(*) from t a join (t b right join t c on false) -> 9
+        count(*) from t a left join (select 1 where false) b -> 3
         * from t where id = 1 -> 7|1|8|9|1|x
         * except (a, t.b, c, note) from t where id = 3 -> 3|3
         u.* except (id, a, b, c) from t, t u where t.id = 1 and u.id = 3 -> 3|x

@@ -1,6 +1,7 @@
 package io.vertikv.sql.text;
 
 import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.type.PgType;
 import java.util.List;
 import java.util.Set;
 
@@ -30,7 +31,7 @@ final class FromParser {
     QuerySyntax.From right = joins(first, in);
     if (in.skip("on")) return new QuerySyntax.Join(kind, left, right, OperatorParser.expression(in), null);
     if (kind.equals("inner") && !in.has("using")) return H2Syntax.crossed(left, first, right);
-    in.expect("using");
+    if (!in.skip("using")) return new QuerySyntax.Join(kind, left, right, new SqlExpr.Literal(PgType.BOOL, true), null);
     if (in.peek(1).is("as")) throw SqlError.unsupported("an alias for USING");
     return new QuerySyntax.Join(kind, left, right, null, in.names());
   }
