@@ -27,7 +27,7 @@ final class Coercions {
   private static final Conversion UNCHANGED = new Conversion(Coercion.IMPLICIT, null);
   private static final Pattern MOMENT = Pattern.compile("(?i)now|today|tomorrow|yesterday");
 
-  final H2Leniency leniency = new H2Leniency();
+  final H2Leniency leniency;
   /** The terms are stored as text, so that 'now' must get its value at once. */
   boolean freezesMoments;
   /** Whose query is being analysed; may be null. */
@@ -40,6 +40,7 @@ final class Coercions {
   Coercions(StatementScope scope, ColumnType[] parameters) {
     this.scope = scope;
     this.parameters = parameters;
+    leniency = new H2Leniency(parameters.clone());
   }
 
   static boolean isUnknown(Term term) { return term.type().is(PgType.UNKNOWN); }

@@ -27,6 +27,10 @@ final class H2Leniency {
   private static final Term DAY = new Term.Constant(PgType.UNKNOWN.single(), "24 hours");
 
   private boolean stored;
+  /** The types that the client has given its parameters; null where it has not. */
+  private final ColumnType[] declared;
+
+  H2Leniency(ColumnType[] declared) { this.declared = declared; }
 
   <T> T during(boolean ofStored, Supplier<T> analysis) {
     boolean before = stored;
@@ -86,8 +90,10 @@ final class H2Leniency {
 
   /** A string that is read as the type of its place, such as a parameter from JDBC's setString. */
   boolean isLooseText(Term term) {
-    return Coercions.category(term.type()) == 'S' && (stored || term instanceof Term.Parameter || isCurrentTime(term));
+    return Coercions.category(term.type()) == 'S' && (stored || isDeclared(term) || isCurrentTime(term));
   }
+
+  private boolean isDeclared(Term term) { return term instanceof Term.Parameter(_, int at) && declared[at] != null; }
 
   List<ColumnType> looseTypes(List<? extends Term> terms) {
     return terms.stream()

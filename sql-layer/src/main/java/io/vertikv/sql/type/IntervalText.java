@@ -148,7 +148,7 @@ public final class IntervalText {
   private SqlError invalid() { return TimeInput.invalid(PgType.INTERVAL, text); }
 
   private SqlError unread() {
-    return text.chars().anyMatch(Character::isDigit)
+    return text.chars().anyMatch(each -> Character.isDigit(each) || each == '.')
         ? SqlError.unsupported("the form \"" + text + "\" of an interval")
         : invalid();
   }

@@ -112,6 +112,8 @@ class StatementsTest {
 
   @Test
   void mistakesHaveTheirStates() {
+    assertEquals("0A000", ask("select extract(hour from date 'infinity')"));
+    assertEquals("42883", ask("select array[1] || $1::text", "{2}"));
     assertEquals("42803", ask("select id from t group by boss"));
     assertEquals("42702", ask("select id from t a, t b"));
     assertEquals("21000", ask("select (select id from t)"));

@@ -1,5 +1,6 @@
 package io.vertikv.sql.function.text;
 
+import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.runtime.CallArguments;
 import io.vertikv.sql.runtime.FunctionTable;
@@ -32,9 +33,11 @@ final class Substrings {
     table.add("strpos(text, text) int4", Substrings::position);
     table.add("left(text, int4) text",
         call -> first(call.text(0), call.integer(1) + (call.integer(1) < 0 ? length(call.text(0)) : 0)));
-    // The number of skipped characters wraps around as in PostgreSQL.
-    table.add("right(text, int4) text",
-        call -> from(call.text(0), 1L + (int) ((call.integer(1) < 0 ? 0 : length(call.text(0))) - call.integer(1))));
+    table.add("right(text, int4) text", call -> {
+      // PostgreSQL 15.18 gives the whole string, and 15.20 none of it.
+      if (call.integer(1) == Integer.MIN_VALUE) throw SqlError.unsupported("right() with the least integer");
+      return from(call.text(0), 1 + (call.integer(1) < 0 ? 0 : length(call.text(0))) - call.integer(1));
+    });
     for (String name : List.of("btrim", "ltrim", "rtrim")) {
       table.add(name + "(text) text", call -> trim(call, " ", name));
       ByteFunctions.addForBoth(table, name + "(text, text) text", call -> trim(call, call.text(1), name));

@@ -68,6 +68,7 @@ final class TimeFields {
     String field = field(name);
     if (Times.infinity(value) != 0) {
       if (GROWING_FIELDS.contains(field)) throw SqlError.unsupported("a numeric that is not finite");
+      if (value instanceof LocalDate && field.matches(".*second|minute|hour|timezone.*")) throw unsupported(field);
       return null;
     }
     if (field.equals("epoch")) return epoch(value);
