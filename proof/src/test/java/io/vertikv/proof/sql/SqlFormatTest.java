@@ -125,7 +125,7 @@ class SqlFormatTest {
         assertEquals("ERROR 23514", ask(sql, "insert into s.\"Größe\" (\"Ä\", l) values ('b', 1)"));
         assertEquals("parents|" + (7 - 2 * round), ask(sql, "select obj_description('p'::regclass), nextval('dn')"));
         assertEquals("0", ask(sql, "select count(x) from aloud"));
-        assertTrue(ask(sql, "table odd").startsWith("ERROR"), "it calls h2version()");
+        assertTrue(ask(sql, "table odd").startsWith("ERROR"), "it calls lock_mode()");
         assertEquals("ERROR 2BP01", ask(sql, "drop table c3"));
         run(sql, "comment on schema s is 'converted'");
       }

@@ -37,7 +37,7 @@ class JsonbTest {
   void equalValuesHaveEqualHashes() {
     Jsonb one = Jsonb.parse("{\"b\": 10.00, \"a\": [-0.0]}");
     Jsonb other = Jsonb.parse("{\"a\": [0], \"b\": 1e1}");
-    assertEquals(one, other);
+    assertEquals(0, one.compareTo(other));
     assertEquals(one.hashCode(), other.hashCode());
   }
 }
