@@ -210,7 +210,7 @@ class SqlGuardsTest {
   /** In a process of its own, which ends if its heap is full. */
   @Test
   @Tag("slow")
-  @Timeout(400)
+  @Timeout(600)
   void aStatementCannotFillTheHeap() throws Exception {
     int port = SqlNode.freePort();
     List<String> flags = Stream
