@@ -137,7 +137,10 @@ public enum Feature {
   /** Leaders run TiDB's plans and etcd's calls, and etcd's keys are among the data. */
   TIDB(19),
   /** Transactions of SQL may read committed data and share locks, and its catalog may have format 2. */
-  SQL_READ_COMMITTED(20);
+  SQL_READ_COMMITTED(20),
+
+  /** A cluster may be the standby of another one. */
+  STANDBY(21);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;
