@@ -6,7 +6,7 @@
 
   <groupId>io.vertikv</groupId>
   <artifactId>vertikv</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>VertiKV</name>
   <description>A distributed, transactional key-value database that speaks the Redis protocol.</description>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.vertikv</groupId>
     <artifactId>vertikv</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
   <!-- Error Prone makes javac three times slower, and the modules can only be built one after the other. So it reads all sources,
        tests included, in one run beside them, on Maven's second thread (.mvn/maven.config). Nothing that it compiles is used. -->

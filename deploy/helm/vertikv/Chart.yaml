@@ -2,7 +2,7 @@ apiVersion: v2
 name: vertikv
 description: A distributed, transactional key-value database that speaks the Redis protocol
 type: application
-version: 0.1.0
-appVersion: 0.1.0-SNAPSHOT
+version: 1.0.0
+appVersion: 1.0.0
 kubeVersion: ">=1.29.0-0"
 keywords: [database, redis, raft]
