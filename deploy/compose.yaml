@@ -1,4 +1,4 @@
-# Three nodes on one machine, to try VertiKV. See docs/kubernetes.md.
+# Three nodes on one machine, to try VertiKV. See docs/operate/kubernetes.md.
 #
 #   export VERTIKV_SERVER_REQUIREPASS=secret
 #   docker compose -f deploy/compose.yaml up --wait

@@ -1,4 +1,4 @@
-# The values of the chart, with their defaults. docs/kubernetes.md explains how to use them.
+# The values of the chart, with their defaults. docs/operate/kubernetes.md explains how to use them.
 
 # Number of pods. Lower it only with `helm upgrade`, which first moves the data off the pods that go.
 replicas: 3

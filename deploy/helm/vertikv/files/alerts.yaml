@@ -1,4 +1,4 @@
-# Prometheus rules for all VertiKV clusters that one Prometheus scrapes. See docs/monitoring.md.
+# Prometheus rules for all VertiKV clusters that one Prometheus scrapes. See docs/operate/monitoring.md.
 # Every target needs the label vertikv_cluster. Rules about a whole cluster group by it, so that a healthy cluster hides no other.
 # Rules about a node or store are not aggregated: in a rolling restart some node is always away, but none for long.
 groups:
@@ -10,7 +10,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} does not answer on its admin port."
-          action: Start the node. Its last log lines and its exit code say why it ended (docs/failures.md).
+          action: Start the node. Its last log lines and its exit code say why it ended (docs/operate/failures.md).
       - alert: VertikvNodeNotReady
         expr: vertikv_ready == 0
         for: 15m
@@ -24,7 +24,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has restarted {{ $value }} times in 30 minutes."
-          action: Read the log before the last restart. Exit code 137 means too little memory (docs/memory.md).
+          action: Read the log before the last restart. Exit code 137 means too little memory (docs/operate/memory.md).
       - alert: VertikvRegionWithoutLeader
         expr: vertikv_regions_leaderless > 0
         for: 2m
@@ -33,7 +33,7 @@ groups:
           summary: "{{ $labels.instance }} knows no leader of {{ $value }} regions, so their keys are unavailable there."
           action: >-
             Run `vertikv ctl members`, and bring back the nodes or the network that it shows as missing.
-            If most nodes are lost for good, follow "A lost majority" in docs/failures.md.
+            If most nodes are lost for good, follow "A lost majority" in docs/operate/failures.md.
       - alert: VertikvNoPlacementLeader
         expr: max by (vertikv_cluster, namespace) (vertikv_raft_leads{group="placement"}) == 0
         for: 2m
@@ -54,9 +54,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has no label vertikv_cluster, so some alerts miss it and the dashboards do not show it."
-          action: Add the label to its scrape target (docs/monitoring.md).
+          action: Add the label to its scrape target (docs/operate/monitoring.md).
 
-  # See "Sick nodes, links and clocks" in docs/failures.md.
+  # See "Sick nodes, links and clocks" in docs/operate/failures.md.
   - name: vertikv-health
     rules:
       - alert: VertikvWritesDoNotCommit
@@ -119,7 +119,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is far from the placement leader, and each of its writes waits for that round trip."
-          action: Check the network, or keep the leaders in one zone with a placement rule (docs/placement.md).
+          action: Check the network, or keep the leaders in one zone with a placement rule (docs/operate/placement.md).
       - alert: VertikvTidbSetupMissing
         expr: vertikv_store_condition{condition="tidb-setup-missing"} == 1
         for: 1m
@@ -133,7 +133,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.vertikv_cluster }} keeps all versions of TiKV's transactional keys of the last {{ $value | humanizeDuration }}."
-          action: If the cluster has TiDB's data, a TiDB must run with tidb_gc_enable. Also look for a long transaction or a barrier (docs/tikv.md).
+          action: If the cluster has TiDB's data, a TiDB must run with tidb_gc_enable. Also look for a long transaction or a barrier (docs/use/tikv.md).
       - alert: VertikvReplicasDiffer
         expr: vertikv_store_condition{condition="replicas-differ"} == 1
         for: 1m
@@ -228,7 +228,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Disk damage or a bug has broken {{ $value }} replicas on {{ $labels.instance }}."
-          action: Read /readyz for the region and the cause, check the disk, and follow "A broken region" in docs/failures.md.
+          action: Read /readyz for the region and the cause, check the disk, and follow "A broken region" in docs/operate/failures.md.
       # The maximum comes first, because the term of a single node jumps when it gets its first replica.
       - alert: VertikvManyElections
         expr: |
@@ -269,7 +269,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The disk of {{ $labels.instance }} is full, and the node refuses commands that add data."
-          action: Enlarge the disk or delete keys, and look for a large lease with RETENTION LIST. See "A full disk" in docs/failures.md.
+          action: Enlarge the disk or delete keys, and look for a large lease with RETENTION LIST. See "A full disk" in docs/operate/failures.md.
       - alert: VertikvDiskLow
         expr: (vertikv_disk_free_bytes - vertikv_disk_free_min_bytes) / vertikv_disk_capacity_bytes < 0.1
         for: 10m
@@ -342,7 +342,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A certificate in tls.{{ $labels.file }} of {{ $labels.instance }} has {{ $value | humanizeDuration }} left."
-          action: Replace the file; no restart is needed (docs/security.md). If you have done so, the log says why the node does not use it.
+          action: Replace the file; no restart is needed (docs/operate/security.md). If you have done so, the log says why the node does not use it.
 
   - name: vertikv-backups
     rules:
@@ -362,7 +362,7 @@ groups:
         labels: {severity: info}
         annotations:
           summary: "{{ $labels.vertikv_cluster }} has run for over a day and was never backed up."
-          action: Schedule `vertikv backup create` (docs/backups.md).
+          action: Schedule `vertikv backup create` (docs/operate/backups.md).
       - alert: VertikvLeaseLarge
         expr: vertikv_lease_bytes > vertikv_lease_max_bytes / 2
         for: 10m

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * A cluster of VertiKV, reached over TCP ({@link #connect}) or over its event bus ({@link #create}). Both offer the same calls.
- * A program needs one client, which all its threads may share. See docs/java-client.md.
+ * A program needs one client, which all its threads may share. See docs/use/java-client.md.
  */
 public final class VertikvClient {
   private final Vertx vertx;

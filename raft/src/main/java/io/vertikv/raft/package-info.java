@@ -8,7 +8,7 @@
  * {@code Follower}, {@code PreCandidate}, {@code Candidate}, {@code Leader}, and {@code Safety} (the rules whose
  * violation loses data, each in one line). What the leader needs is beside it: {@code Replicator}, {@code
  * LeaderReads}, {@code Lease}, {@code LeaderTransfer}. The algorithm as implemented, with its departures from the
- * paper, is in docs/raft.md and raft/README.md.
+ * paper, is in docs/internals/raft.md and raft/README.md.
  *
  * <p>
  * Nothing here knows regions, keys, bytes on a wire or files. "Paper" means Ongaro and Ousterhout, "In Search of an

@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * Rows of one unit that are derived from other units, and are too many for one log entry. They are written in steps before their transaction, under an id
- * that nothing refers to yet (docs/protocol.md, "Large values"). Immutable; equal objects make the same rows of the same sources.
+ * that nothing refers to yet (docs/internals/protocol.md, "Large values"). Immutable; equal objects make the same rows of the same sources.
  */
 public interface StagedWrite {
   /** What a row takes in memory beside its key and value, while it is written. */

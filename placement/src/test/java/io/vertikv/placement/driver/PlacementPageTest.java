@@ -10,9 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** docs/placement.md says what the code does. */
+/** docs/operate/placement.md says what the code does. */
 class PlacementPageTest {
-  private final String page = Files.readString(Path.of("..", "docs", "placement.md"));
+  private final String page = Files.readString(Path.of("..", "docs", "operate", "placement.md"));
 
   PlacementPageTest() throws IOException {}
 

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 /** {@code vertikv trial compare}, and the scripts bin/compare-* that call it. */
 @Command(name = "compare", header = "Measure this build beside Valkey and Redis, or beside another build.",
     description = "Starts all servers on temporary data, loads them in turns, and prints a table of medians. "
-        + "Takes about 10 minutes. docs/performance.md explains the method.",
+        + "Takes about 10 minutes. docs/reference/performance.md explains the method.",
     footer = {"", "Parts with one node: plain, latency, pipelined, sync, import, large, idle.",
         "  Only if named: pubsub, queues, scripts, lua, types, users, hotkey, observed, tests, keys,",
         "    collections, splitting, production.",
@@ -34,8 +34,8 @@ import picocli.CommandLine.Parameters;
         "Exit codes: 0 all was measured; 1 a part failed; 2 command line refused."})
 public final class BenchmarkCommand extends TrialCommand {
   private static final String WORDS = "[ ,]+";
-  private static final String PAGE = "performance.md";
-  private static final String CHART = "performance.svg";
+  private static final String PAGE = "reference/performance.md";
+  private static final String CHART = "reference/performance.svg";
   private static final int FIRST_PORT_MAX = 65_000;
 
   @Parameters(arity = "0..1", paramLabel = "OTHER",

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 /** {@code vertikv trial go-ycsb}. */
 @Command(name = "go-ycsb", header = "Measure YCSB's workloads through TiKV's protocol, beside etcd.",
     description = "Starts three nodes and three members of etcd on temporary data, runs go-ycsb against the raw API, the "
-        + "transactional API and etcd in turns, and prints medians and their ratios. docs/testing.md explains the method.",
+        + "transactional API and etcd in turns, and prints medians and their ratios. docs/internals/testing.md explains the method.",
     footer = {"", "Exit codes: 0 all was measured; 1 an operation failed; 2 command line refused."})
 public final class GoYcsbCommand extends EtcdComparison {
   private static final int NODES = 3;

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 /** {@code vertikv trial ycsb}. */
 @Command(name = "ycsb", header = "Measure YCSB's workloads through the Java client, beside etcd.",
     description = "Starts three nodes and three members of etcd on temporary data, loads them in turns, and prints medians "
-        + "and their ratios. docs/testing.md explains the method.",
+        + "and their ratios. docs/internals/testing.md explains the method.",
     footer = {"", "Exit codes: 0 all was measured; 1 an operation failed; 2 command line refused."})
 public final class YcsbCommand extends EtcdComparison {
   private static final int KEY_BYTES = 17;

@@ -39,7 +39,7 @@ final class DataImage {
   private static final int NAME_CHARS_MAX = 80;
   /** A raw key's expiry time can only be computed from its TTL, which is read at some moment of a slow pipeline. */
   private static final long RAW_EXPIRY_TOLERANCE_MILLIS = 60_000;
-  /** The layout, and what docs/migration.md says that copies do not keep. */
+  /** The layout, and what docs/start/migration.md says that copies do not keep. */
   private static final Set<String> STREAM_FIELDS_OF_ONE_NODE = Set.of("radix-tree-keys", "radix-tree-nodes",
       "seen-time", "active-time", "iids-added", "iids-duplicates");
   /** XINFO STREAM shows these defaults only while one of the two counters above is not 0. */

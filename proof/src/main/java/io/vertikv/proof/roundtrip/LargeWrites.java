@@ -21,7 +21,7 @@ final class LargeWrites {
   private static final String TAG = "{block}";
   private static final String KEPT_DATABASE = "5";
 
-  /** They work at any size: see docs/large-keys.md. */
+  /** They work at any size: see docs/use/large-keys.md. */
   private static final Set<String> REMOVALS = Set.of("DEL", "UNLINK", "ZREMRANGEBYSCORE", "ZREMRANGEBYRANK", "LTRIM",
       "LREM", "XTRIM", "EXPIRE", "PEXPIRE", "EXPIREAT", "PEXPIREAT");
 

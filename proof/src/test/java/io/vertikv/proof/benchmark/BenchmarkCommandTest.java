@@ -45,7 +45,8 @@ class BenchmarkCommandTest {
     assertRefused("OTHER is missing", "--builds");
     assertRefused("no-such-server", "--peer=" + folder.resolve("no-such-server"));
     assertRefused("--write needs a whole run", "--only=plain", "--write=" + folder);
-    Files.writeString(folder.resolve("performance.md"), "a page without markers");
+    Path reference = Files.createDirectory(folder.resolve("reference"));
+    Files.writeString(reference.resolve("performance.md"), "a page without markers");
     assertRefused("performance.md must be there, with <!--", "--write=" + folder);
   }
 

@@ -88,7 +88,7 @@ class SessionScriptsTest {
     Shape shape = Shape.PRODUCTION;
     if (LOGINS.matcher(script).find()) shape = shape.withoutPassword();
     if (script.contains("> RETENTION LIST")) shape = shape.withoutLease();
-    // A Lua script can scan raw keys only while all data is in one region: see docs/transactions.md.
+    // A Lua script can scan raw keys only while all data is in one region: see docs/use/transactions.md.
     if (script.contains("redis.call('RAW.SCAN'")) shape = shape.withRegions(1);
     // With several loops or regions a client may get extra invalidations, and a push before its reply. A transcript cannot allow for that.
     if (script.contains("\"invalidate\"") || script.contains("With one event loop")) shape = Shape.BARE;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The recipe of docs/migration.md, from a Redis that a real Sentinel watches to three nodes, under writes. The last step, SENTINEL REMOVE, is forgotten
+ * The recipe of docs/start/migration.md, from a Redis that a real Sentinel watches to three nodes, under writes. The last step, SENTINEL REMOVE, is forgotten
  * on purpose. {@code -Dsentinel.seconds=120} goes on writing for so long after the switch.
  */
 @Tag("slow")

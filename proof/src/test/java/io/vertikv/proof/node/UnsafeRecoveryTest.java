@@ -126,7 +126,7 @@ class UnsafeRecoveryTest {
     assertThrows(StartRefused.class, () -> recover(Set.of(2L, 3L), Set.of(), true));
   }
 
-  /** As it is written in docs/formats.md. */
+  /** As it is written in docs/internals/formats.md. */
   private void breakReplica() {
     byte[] value = new ByteWriter().u8(1).u64(2).u64(0).sized("1".getBytes()).sized("a bad block".getBytes())
         .toByteArray();

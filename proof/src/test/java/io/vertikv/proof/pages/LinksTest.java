@@ -23,9 +23,17 @@ class LinksTest {
   }
 
   @Test
+  void theIndexLeadsToEveryPage() throws IOException {
+    Page index = Page.of("docs/README.md");
+    List<String> listed = index.links().stream().map(link -> "docs/" + link).toList();
+    assertEquals(List.of(index.name()),
+        Page.all().stream().map(Page::name).filter(name -> name.startsWith("docs/") && !listed.contains(name)).toList());
+  }
+
+  @Test
   void aMissingFileOrHeadingIsFound() throws IOException {
-    Page page = Page.of("docs/tutorial.md");
-    List<String> links = List.of("../README.md#start", "#kill-a-node", "../README.md#missing", "#missing",
+    Page page = Page.of("docs/start/tutorial.md");
+    List<String> links = List.of("../../README.md#start", "#kill-a-node", "../../README.md#missing", "#missing",
         "missing.md");
     List<Boolean> results = new ArrayList<>();
     for (String link : links) results.add(page.resolves(link));

@@ -32,9 +32,9 @@ record Page(String name, String text) {
   static List<Page> all() throws IOException {
     List<Page> pages = new ArrayList<>();
     for (String name : List.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md")) pages.add(of(name));
-    try (Stream<Path> files = Files.list(ROOT.resolve("docs"))) {
+    try (Stream<Path> files = Files.walk(ROOT.resolve("docs"))) {
       for (Path file : files.sorted().toList())
-        if (file.toString().endsWith(".md")) pages.add(of("docs/" + file.getFileName()));
+        if (file.toString().endsWith(".md")) pages.add(of(ROOT.relativize(file).toString()));
     }
     try (Stream<Path> modules = Files.list(ROOT)) {
       for (Path module : modules.sorted().toList())

@@ -26,10 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the command lines of the recipes as they stand there, with a node and a real Redis in place of the example hosts. */
 @Tag("slow")
 class RecipesTest {
-  private static final String MIGRATION = "docs/migration.md";
-  private static final String BACKUPS = "docs/backups.md";
-  private static final String OPERATIONS = "docs/operations.md";
-  private static final String SECURITY = "docs/security.md";
+  private static final String MIGRATION = "docs/start/migration.md";
+  private static final String BACKUPS = "docs/operate/backups.md";
+  private static final String OPERATIONS = "docs/operate/operations.md";
+  private static final String SECURITY = "docs/operate/security.md";
 
   @TempDir
   private Path folder;

@@ -22,7 +22,7 @@ class TutorialTest {
 
   @Test
   void eachCommandPrintsWhatThePageShows(@TempDir Path folder) throws Exception {
-    List<Step> steps = Page.of("docs/tutorial.md").steps();
+    List<Step> steps = Page.of("docs/start/tutorial.md").steps();
     assertTrue(steps.size() > 10, "only these steps were found: " + steps);
     try (Terminal terminal = new Terminal(folder)) {
       prepare(terminal);

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A new data type is one package (docs/extending.md, "A data type"). */
+/** A new data type is one package (docs/internals/extending.md, "A data type"). */
 class DataTypesStayApartTest {
   private static final Set<String> LISTS = Set.of("DataTypes.java", "Category.java", "Feature.java");
 

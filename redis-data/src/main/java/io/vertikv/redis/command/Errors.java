@@ -102,7 +102,7 @@ public final class Errors {
     return text.replace('\r', ' ').replace('\n', ' ');
   }
 
-  /** The reply when an operation has no outcome (docs/internals.md, "Failures as the client sees them"). */
+  /** The reply when an operation has no outcome (docs/internals/internals.md, "Failures as the client sees them"). */
   public static String text(RegionFailure failure) {
     return switch (failure) {
       case RegionFailure.NotLeader _ -> ErrorKind.TRY_AGAIN.text("The leader of the data has moved. Nothing was done.");

@@ -5,7 +5,7 @@
  * {@link io.vertikv.txn.action.Lock} keeps others off first and
  * {@link io.vertikv.txn.action.TransactionHeartbeat} keeps it so, {@link io.vertikv.txn.action.Prewrite} checks, locks and remembers,
  * {@link io.vertikv.txn.action.Decision} commits, rolls back, asks and forgets. What a region remembers is a
- * {@link io.vertikv.txn.action.TransactionRecord}. The protocol is told in docs/protocol.md; {@code txn.coordinate} is its
+ * {@link io.vertikv.txn.action.TransactionRecord}. The protocol is told in docs/internals/protocol.md; {@code txn.coordinate} is its
  * other half.
  */
 package io.vertikv.txn.action;

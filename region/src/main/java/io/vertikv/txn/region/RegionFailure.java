@@ -3,7 +3,7 @@ package io.vertikv.txn.region;
 import io.vertikv.txn.SharedSettings;
 import java.util.List;
 
-/** Why an operation has no outcome (docs/internals.md, "Failures as the client sees them"). */
+/** Why an operation has no outcome (docs/internals/internals.md, "Failures as the client sees them"). */
 public sealed interface RegionFailure {
   /** Not executed: another store leads; 0 when none is known to. Try there. */
   record NotLeader(long leaderStore) implements RegionFailure {}

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** SQL.SESSION, by which a SQL server lets one connection stand for one of its clients. docs/formats.md has the exchange. */
+/** SQL.SESSION, by which a SQL server lets one connection stand for one of its clients. docs/internals/formats.md has the exchange. */
 final class SqlSessionCommand implements SessionCommand {
   private static final Logger LOG = LoggerFactory.getLogger(SqlSessionCommand.class);
   private static final int RANDOM_BYTES = 18;

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Writes {@code docs/redis-commands.md} from the command table. What differs from Redis is not in the table: it stands in
+ * Writes {@code docs/reference/redis-commands.md} from the command table. What differs from Redis is not in the table: it stands in
  * {@code redis-differences.md} beside this class, which everybody extends who adds a difference.
  */
 public final class CommandReference {
@@ -29,7 +29,7 @@ public final class CommandReference {
 
       Every command has all options of Redis 8.8, with its replies and its error texts, unless the last section says
       otherwise. A command that is not here answers `ERR unknown command`. *Since* is the version of Redis that had the
-      command first. The commands `TIKV.*` are described with [the change feed](changes.md#tikvs-transactions).
+      command first. The commands `TIKV.*` are described with [the change feed](../use/changes.md#tikvs-transactions).
       """;
 
   private CommandReference() {}

@@ -30,7 +30,7 @@ class KeyspaceEventsTest {
   private static final Set<String> LEFT_OUT = Set.of("QUIT", "RESET", "HELLO", "AUTH", "SHUTDOWN", "CONFIG", "CLIENT",
       "MONITOR", "SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "UNSUBSCRIBE", "PUNSUBSCRIBE", "SUNSUBSCRIBE", "BEGIN",
       "COMMIT", "ROLLBACK", "LOCK", "REPLICAOF", "FAILOVER");
-  /** Redis looks for all weights before it finds that one of them is no number. docs/redis-commands.md lists the others. */
+  /** Redis looks for all weights before it finds that one of them is no number. docs/reference/redis-commands.md lists the others. */
   private static final Set<String> DIFFER = Set.of("SORT l BY d*", "XREAD COUNT 1 STREAMS s nosuch3 zero 0 0 0",
       "MIGRATE 127.0.0.1 1 nosuch 0 100",
       "MIGRATE 127.0.0.1 1  0 100 COPY REPLACE AUTH2 user password KEYS nosuch1 nosuch2");

@@ -280,7 +280,7 @@ final class Formation {
     hindrance = "asking the cluster " + terms.clusterName() + " to be admitted";
     if (memberTicks > ADMISSION_LATE_TICKS)
       hindrance += ", which needs a majority of its nodes with their data: start those that are down. "
-          + "If their data is lost, see \"A lost majority\" in docs/failures.md";
+          + "If their data is lost, see \"A lost majority\" in docs/operate/failures.md";
     if (memberTicks % ASK_TICKS != LISTEN_TICKS + 1) return;
     Announcement one = members.get(random.nextInt(members.size()));
     send.add(new AdmissionAsked(self.nodeId(), self.address(), one.nodeId()));

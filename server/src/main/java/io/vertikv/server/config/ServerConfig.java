@@ -49,7 +49,7 @@ public record ServerConfig(String requirepass, int databases, int eventLoops, Tr
       "Offset of the ports for cluster-aware clients from port, tls.port "
           + "and the port of server.advertise. On these ports clients",
       "see each key and notification once, not once per master "
-          + "(docs/programs.md). The same on all nodes. 0: no such ports.",
+          + "(docs/use/programs.md). The same on all nodes. 0: no such ports.",
       "auto: 5000 in a cluster that was formed with these ports or has "
           + "them; 0 in an older cluster, and with server.advertise.");
   static final Setting<ClusterMode> CLUSTER_MODE = Setting.of("server.cluster-mode",
@@ -68,7 +68,7 @@ public record ServerConfig(String requirepass, int databases, int eventLoops, Tr
       "Master names under which clients of Redis Sentinel ask for this cluster. The same on all nodes. Empty: none.");
   static final Setting<Boolean> EVENT_BUS = Setting.of("server.event-bus", SettingType.yesNo(), "false",
       "Whether to serve clients on the cluster's event bus "
-          + "(docs/event-bus.md). Keys and values then travel unencrypted over",
+          + "(docs/use/event-bus.md). Keys and values then travel unencrypted over",
       "discovery.bus-port. Any program that reaches that port and "
           + "discovery.port, and has the password, can be a client.");
   static final Setting<String> KEYSPACE_EVENTS = Setting.of("server.notify-keyspace-events", TextFormats.EVENT_LETTERS,

@@ -30,7 +30,7 @@ public record TlsConfig(int port, boolean plainPort, String certFile, String key
       "false",
       "Whether nodes use mutual TLS on node-port. The same on all nodes.",
       "optional: use TLS with the nodes that support it, for a change node by node.",
-      "The discovery ports are never encrypted. Keep them in a trusted network (docs/security.md).");
+      "The discovery ports are never encrypted. Keep them in a trusted network (docs/operate/security.md).");
   static final Setting<Boolean> CLUSTER_HOSTS = Setting.of("tls.cluster-hosts", SettingType.yesNo(), "true",
       "Whether a node's certificate must name the host at which other nodes reach it.");
   static final Setting<Boolean> ADMIN = Setting.of("tls.admin", SettingType.yesNo(), "false",

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * Writes traces as OTLP's {@code ExportTraceServiceRequest}, in protobuf: one span for the command on this node, and below it one for each
- * stage. OpenTelemetry's own exporter takes more than a pipelined GET can spare (docs/tracing.md). For one thread.
+ * stage. OpenTelemetry's own exporter takes more than a pipelined GET can spare (docs/operate/tracing.md). For one thread.
  *
  * <pre>
  * request:  1 {1 resource {1 attribute*} | 2 {1 scope {1 name} | 2 span*}}

@@ -38,7 +38,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Format 2 of the catalog, which docs/formats.md describes. */
+/** Format 2 of the catalog, which docs/internals/formats.md describes. */
 final class CatalogCodec {
   private CatalogCodec() {}
 

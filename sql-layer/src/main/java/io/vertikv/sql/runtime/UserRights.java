@@ -12,7 +12,7 @@ import io.vertikv.sql.schema.ViewDefinition;
 import java.util.HashSet;
 import java.util.Set;
 
-/** What one user may do with the objects of a catalog. docs/sql.md has the rules. */
+/** What one user may do with the objects of a catalog. docs/use/sql.md has the rules. */
 public record UserRights(SqlCatalog catalog, String user, boolean isAdministrator, boolean isConfined) {
   /** Also true for what the catalog does not have, such as the system's tables. */
   public boolean has(Privilege privilege, long oid) {

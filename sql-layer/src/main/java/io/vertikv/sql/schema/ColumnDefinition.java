@@ -15,7 +15,7 @@ public record ColumnDefinition(int number, String name, ColumnType type, boolean
   /** The names are stored. */
   public enum Generation { NONE, IDENTITY_BY_DEFAULT, IDENTITY_ALWAYS, STORED }
 
-  /** What PostgreSQL lacks; see docs/sql.md. @param onUpdate an expression, or null */
+  /** What PostgreSQL lacks; see docs/use/sql.md. @param onUpdate an expression, or null */
   public record H2Options(String onUpdate, boolean defaultOnNull, boolean invisible) {
     public static final H2Options NONE = new H2Options(null, false, false);
   }

@@ -27,7 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** Between values and the tuple fields that are stored. Fields sort as their values do. docs/formats.md lists them. */
+/** Between values and the tuple fields that are stored. Fields sort as their values do. docs/internals/formats.md lists them. */
 public final class StoredFields {
   private static final long NANOS_PER_MICRO = 1_000;
   private static final long MICROS_PER_SECOND = 1_000_000;

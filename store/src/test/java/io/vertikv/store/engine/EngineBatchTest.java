@@ -34,7 +34,7 @@ class EngineBatchTest {
     assertEquals(expected.length() / 2, batch.sizeBytes());
   }
 
-  /** The layout of docs/formats.md, "The engine". */
+  /** The layout of docs/internals/formats.md, "The engine". */
   @Test
   void theExampleInTheDocumentsIsTrue() {
     EngineBatch batch = new EngineBatch().put(Family.META, utf8("k"), utf8("vv")).delete(Family.META, utf8("k"));

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * </pre>
  *
  * Members that only overwrite may skip the read, and the prewrite checks what they have assumed. After a loss the members go back to the scheduler, for
- * batches of half the size. docs/protocol.md says why this is strictly serializable.
+ * batches of half the size. docs/internals/protocol.md says why this is strictly serializable.
  */
 final class TransactionBatch {
   static final RegionFailure CHANGED = new RegionFailure.Unavailable("its keys keep changing");

@@ -5,6 +5,6 @@
  * {@code InteractiveTransaction} (many, answered one by one), {@code AcquiredLocks} (what one has locked first),
  * {@code RegionLocks} (where others may not write meanwhile), and
  * {@link io.vertikv.txn.coordinate.TransactionCleaner} (those whose coordinator is gone). The regions' half is {@code txn.action}; the
- * protocol is told in docs/protocol.md.
+ * protocol is told in docs/internals/protocol.md.
  */
 package io.vertikv.txn.coordinate;

@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 
 /**
  * The store that a connection's first frame names: HELLO from the one that dials, WELCOME from the one that is reached
- * (docs/formats.md, "Wire"). This much of the protocol never changes.
+ * (docs/internals/formats.md, "Wire"). This much of the protocol never changes.
  */
 final class Greeting {
   private static final long MAGIC = 0x56455254494B5657L; // VERTIKVW

@@ -56,7 +56,7 @@ import org.slf4j.LoggerFactory;
  *   run's writes → batch → timestamp → propose → committed → apply thread → clean
  * </pre>
  *
- * The rules that hold it together (docs/internals.md, "Rules of the region"):
+ * The rules that hold it together (docs/internals/internals.md, "Rules of the region"):
  * <ul>
  * <li>R1: batches are proposed in the order of their runs, and their timestamps rise.
  * <li>R2: {@link OpenRun} notes the youngest uncommitted batch that an operation read or wrote; it completes with it.

@@ -40,7 +40,7 @@ import java.util.function.IntConsumer;
  * <li>unless he had left: but when he is run there again, he had not.
  * </ul>
  * Leaders that lose their office and regions that split send back who waits, so nothing is said of an order between two leaders: that much
- * docs/redis-commands.md excuses, and no more.
+ * docs/reference/redis-commands.md excuses, and no more.
  */
 public final class ServiceOrder {
   /** Who comes again tells how long he has waited, by the clock of his store; those of two stores differ by less than this. */

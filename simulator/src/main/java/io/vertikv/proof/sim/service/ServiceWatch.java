@@ -26,7 +26,7 @@ final class ServiceWatch {
   private static final int ELECTIONS_TO_SERVE = 8;
   /** Of a transaction over two regions, with its timestamps and a second attempt. */
   private static final int STEPS_PER_REQUEST = 16;
-  /** So many of its waits for a leader may a region wait for a commit; docs/failures.md promises it. */
+  /** So many of its waits for a leader may a region wait for a commit; docs/operate/failures.md promises it. */
   private static final int COMMIT_WAITS = 6;
   private static final long LOOK_NANOS = 5 * MILLI;
 

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What one region does for a transaction over several of them: the table of docs/protocol.md, row by row. A unit of these
+ * What one region does for a transaction over several of them: the table of docs/internals/protocol.md, row by row. A unit of these
  * tests is a single key; the record of a transaction lies beside it.
  */
 class TransactionStepsTest {
