@@ -40,7 +40,7 @@ record Page(String name, String text) {
       for (Path module : modules.sorted().toList())
         if (Files.exists(module.resolve("README.md"))) pages.add(of(module.getFileName() + "/README.md"));
     }
-    return pages;
+    return pages.stream().distinct().toList();
   }
 
   /** From this heading to the next one of its level. */
