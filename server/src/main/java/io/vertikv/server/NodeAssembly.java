@@ -82,7 +82,7 @@ public final class NodeAssembly implements NodeServices {
     TikvPorts tikv = new TikvPorts(context);
     AdminFeature adminCommands = new AdminFeature(store.facts(), new NetDialer(context.vertx()), replication,
         () -> tikv.withAccount(store.memoryAccounts()));
-    ConfigFeature directives = new ConfigFeature(new ConfigCommands(store.facts()));
+    ConfigFeature directives = new ConfigFeature(new ConfigCommands(store.facts(), StoredConfigService.cipher(context)));
     FrontEnd frontEnd = store.core().openFrontEnd(
         NodeFeatures.all(adminCommands, users.feature(), directives, scripts));
     users.serve(frontEnd.access(), store);
@@ -106,7 +106,7 @@ public final class NodeAssembly implements NodeServices {
     services.add(store);
     services.add(InsightService.open(context, store, frontEnd, admin));
     services.add(users);
-    services.add(new StoredConfigService(directives.open(), store));
+    services.add(new StoredConfigService(directives, store));
     // Between the data and the clients: when no client waits any more, no endless script may hold up the data's stop.
     services.add(Service.of("running scripts", Future::succeededFuture, () -> {
       scripts.stop();

@@ -43,6 +43,7 @@ final class SentinelService implements Service {
     frontEnd = new SentinelFrontEnd(facts::cluster, facts.sentinelMasters()).create(redisPort, ports.port(),
         context.config().sentinel().password());
     frontEnd.configure(config -> config.withDrainMillis(Math.min(config.drainMillis(), DRAIN_MILLIS)));
+    frontEnd.access().acceptAlso(context.config().sentinel().passwordPrevious());
     frontEnd.access().auditTo(this::audit);
     switches = new MasterSwitches(facts.sentinelMasters(), frontEnd.channels(), true);
   }

@@ -10,6 +10,7 @@ import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.store.bytes.ByteReader;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -93,6 +94,14 @@ public final class Access {
     UserText.passwords(text).forEach((name, given) -> configured.users().computeIfPresent(name,
         (_, user) -> user.usesSql() ? user.withScramKeys(given) : user));
     adopt(configured);
+  }
+
+  /** Before the start: a second password beside the configured one, until that is changed. Empty: none. */
+  public synchronized void acceptAlso(String previous) {
+    if (previous.isEmpty()) return;
+    List<String> rules = List.of(User.passwordRule(previous));
+    ofPassword = ofPassword.with(rules).withScramKeys(User.passwordsIn(rules));
+    adopt(state.table);
   }
 
   /** CONFIG SET requirepass. */

@@ -12,8 +12,11 @@ import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.output.ReplyPromise;
+import io.vertikv.resp.shared.PasswordCipher;
+import io.vertikv.resp.shared.PasswordRenewal;
 import io.vertikv.resp.shared.SharedRecord;
 import io.vertikv.resp.shared.StoredConfig;
+import io.vertikv.resp.shared.StoredPassword;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.Feature;
@@ -60,14 +63,22 @@ public final class ConfigCommands {
 
   /** By each of their names. */
   private final SortedMap<String, Directive> directives = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+  private final PasswordCipher cipher;
+  private StoredPassword masterPassword;
+  private PasswordRenewal renewal;
   private DirectiveValues values;
   private SharedRecord<StoredConfig> record;
 
   /** Without the directives that describe a process. */
-  public ConfigCommands() { add(Directives.ofFrontEnd()); }
+  public ConfigCommands() { this(PasswordCipher.withoutSecret()); }
 
-  public ConfigCommands(ServerFacts facts) {
-    this();
+  private ConfigCommands(PasswordCipher cipher) {
+    this.cipher = cipher;
+    add(Directives.ofFrontEnd());
+  }
+
+  public ConfigCommands(ServerFacts facts, PasswordCipher cipher) {
+    this(cipher);
     add(Directives.ofProcess(facts));
   }
 
@@ -82,9 +93,21 @@ public final class ConfigCommands {
    * @param transport of the home loop; null: there are no other nodes
    */
   public SharedRecord<StoredConfig> open(FrontEnd frontEnd, Loop home, RegionGateway regions, Transport transport) {
-    values = new DirectiveValues(frontEnd, directives);
-    record = new SharedRecord<>(values, home, regions, transport, (_, written) -> written.run());
+    masterPassword = new StoredPassword(cipher, () -> frontEnd.supports(Feature.ENCRYPTED_PASSWORDS));
+    values = new DirectiveValues(frontEnd, directives, masterPassword);
+    record = new SharedRecord<>(values, home, regions, transport,
+        (next, adopt) -> prepareCipherIf(StoredPassword.isIn(StoredConfig.decode(next)), adopt));
+    renewal = new PasswordRenewal(masterPassword, record, home);
     return record;
+  }
+
+  /** On the home loop, after the record's first reading and then once a second. See {@link PasswordRenewal}. */
+  public void renewPassword(Runnable tried) { renewal.check(values.current(), tried); }
+
+  /** A node that stores no password derives no keys. */
+  private void prepareCipherIf(boolean needed, Runnable then) {
+    if (needed) cipher.prepare(then);
+    else then.run();
   }
 
   /** By the names of the table. */
@@ -213,8 +236,7 @@ public final class ConfigCommands {
   private RespReply stored(Session session, Args args) {
     record.refresh(session.loop(), unlessFailed(session, answer -> {
       ReplyFields fields = new ReplyFields();
-      values.current().values()
-          .forEach((name, value) -> fields.put(name, name.equals(Directives.MASTER_PASSWORD) ? "(redacted)" : value));
+      masterPassword.shown(values.current()).forEach(fields::put);
       answer.reply(fields.map());
     }));
     return SessionCommand.LATER;
@@ -229,21 +251,24 @@ public final class ConfigCommands {
     if (names.contains(Directives.PASSWORD)) throw PASSWORD_OF_USER;
     requireRightToSet(session, "UNSET");
     Map<String, String> before = values.unstored();
-    return change(session, stored -> stored.without(names), answer -> {
+    return change(session, names, stored -> StoredPassword.without(stored, names), answer -> {
       values.unset(names, before);
       spreadEvents(session, names, () -> answer.reply(RespReply.OK));
     });
   }
 
   private RespReply store(Session session, Map<String, String> more, Consumer<ReplyPromise> then) {
-    if (!more.isEmpty()) return change(session, stored -> stored.with(more), then);
+    if (!more.isEmpty()) return change(session, more.keySet(), stored -> masterPassword.with(stored, more), then);
     then.accept(session.later());
     return SessionCommand.LATER;
   }
 
-  private RespReply change(Session session, UnaryOperator<StoredConfig> change, Consumer<ReplyPromise> then) {
+  private RespReply change(Session session, Set<String> names, UnaryOperator<StoredConfig> change,
+      Consumer<ReplyPromise> then) {
     requireStoring(session);
-    record.change(change, session.loop(), unlessFailed(session, then));
+    Consumer<CommandError> told = unlessFailed(session, then);
+    Loop caller = session.loop();
+    prepareCipherIf(names.contains(Directives.MASTER_PASSWORD), () -> record.change(change, caller, told));
     return SessionCommand.LATER;
   }
 

@@ -4,6 +4,7 @@ import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.shared.RecordContent;
 import io.vertikv.resp.shared.StoredConfig;
+import io.vertikv.resp.shared.StoredPassword;
 import io.vertikv.store.rpc.RequestKind;
 import java.util.Map;
 import java.util.Objects;
@@ -25,10 +26,14 @@ final class DirectiveValues implements RecordContent<StoredConfig> {
   private final Map<String, String> configured = new TreeMap<>();
   /** The names that CONFIG SET has changed here, and that are not stored with that value. */
   private final Set<String> changed = new TreeSet<>();
+  private final StoredPassword password;
   private volatile StoredConfig stored;
+  /** The values of {@link #stored}, decrypted. */
+  private Map<String, String> readable = Map.of();
 
   /** The front end has the values of the node's own settings. */
-  DirectiveValues(FrontEnd frontEnd, Map<String, Directive> directives) {
+  DirectiveValues(FrontEnd frontEnd, Map<String, Directive> directives, StoredPassword password) {
+    this.password = password;
     this.frontEnd = frontEnd;
     this.directives = directives;
     for (Directive each : directives.values())
@@ -69,10 +74,12 @@ final class DirectiveValues implements RecordContent<StoredConfig> {
 
   @Override
   public synchronized void adopt(StoredConfig newer) {
-    Map<String, String> before = stored == null ? Map.of() : stored.values();
+    Map<String, String> before = readable;
+    readable = password.readable(newer);
+    password.warning(newer).ifPresent(LOG::warn);
     stored = newer;
     for (String name : configured.keySet()) {
-      String value = newer.values().get(name);
+      String value = readable.get(name);
       if (Objects.equals(value, before.get(name))) continue;
       if (hasValue(name, value)) changed.remove(name);
       if (!changed.contains(name)) follow(name);
@@ -88,12 +95,12 @@ final class DirectiveValues implements RecordContent<StoredConfig> {
 
   private void apply(String name) {
     try {
-      directives.get(name).parse(frontEnd, stored.values().getOrDefault(name, configured.get(name))).apply(frontEnd);
+      directives.get(name).parse(frontEnd, readable.getOrDefault(name, configured.get(name))).apply(frontEnd);
     } catch (Directive.Refused refused) {
       LOG.warn("the stored value of {} is not used at this node: {}", name, refused.getMessage());
       return;
     }
-    if (stored.values().containsKey(name)) LOG.info("{} has the value that is stored for the cluster", name);
+    if (readable.containsKey(name)) LOG.info("{} has the value that is stored for the cluster", name);
   }
 
   @Override

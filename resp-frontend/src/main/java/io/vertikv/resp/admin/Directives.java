@@ -11,6 +11,7 @@ import io.vertikv.redis.type.EventKind;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.shared.StoredPassword;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -29,7 +30,7 @@ final class Directives {
   static final String EVENTS = "notify-keyspace-events";
   /** Holds on all nodes where the default user is defined. */
   static final String PASSWORD = "requirepass";
-  static final String MASTER_PASSWORD = "masterauth";
+  static final String MASTER_PASSWORD = StoredPassword.DIRECTIVE;
   static final String PROTECTED_MODE = "protected-mode";
   private static final Map<String, String> FSYNC = Map.of("always", "always", "interval", "everysec", "never", "no");
 

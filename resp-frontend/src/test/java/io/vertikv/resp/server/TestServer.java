@@ -29,6 +29,7 @@ import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.TestPorts;
 import io.vertikv.resp.session.dispatch.FrontEnds;
 import io.vertikv.resp.session.operation.Migration;
+import io.vertikv.resp.shared.PasswordCipher;
 import io.vertikv.resp.table.ConnectionCommands;
 import io.vertikv.resp.table.TransactionCommands;
 import io.vertikv.store.loop.Loop;
@@ -75,7 +76,7 @@ public final class TestServer implements AutoCloseable {
     scripts = new Scripts(() -> true, () -> true, System::nanoTime);
     session.putAll(scripts.sessionCommands());
     vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(loops));
-    ConfigCommands directives = new ConfigCommands(facts);
+    ConfigCommands directives = new ConfigCommands(facts, PasswordCipher.withoutSecret());
     session.putAll(directives.handlers());
     session.putAll(AclCommands.all(null, new Random(seed)));
     session.put("MIGRATE", Migration.through(new NetDialer(vertx)));

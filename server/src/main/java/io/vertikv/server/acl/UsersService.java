@@ -47,6 +47,7 @@ public final class UsersService implements Service {
 
   private void applySettings(Access access) {
     access.protect(context.config().acl().protectedMode());
+    access.acceptAlso(context.config().server().requirepassPrevious());
     if (file != null) configure(access);
     if (!context.config().acl().auditLog().isEmpty()) access.auditTo(audit = audit(context.config().acl().auditLog()));
   }

@@ -30,6 +30,7 @@ public record ClusterConfig(String name, List<String> join, int founders, String
       if (own.isEmpty() && !previous.isEmpty())
         throw new IllegalArgumentException(
             "cluster-secret-previous: must be empty unless cluster-secret or server.requirepass is set");
+      if (previous.isEmpty() && values.get(SECRET).isEmpty()) previous = values.get(ServerConfig.REQUIREPASS_PREVIOUS);
       return new Secret(Stream.of(own, previous).filter(text -> !text.isEmpty()).distinct().toList(),
           values.get(SECRET_OPTIONAL));
     }

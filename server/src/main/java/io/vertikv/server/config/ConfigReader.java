@@ -27,7 +27,7 @@ public final class ConfigReader {
   private record Written(String text, SettingOrigin origin) {}
 
   private static final Pattern BEFORE_SECRET = Pattern
-      .compile("(?is)(requirepass|masterauth|primaryauth|password|secret)[^\\w-].*");
+      .compile("(?is)(requirepass|masterauth|primaryauth|password|secret)(?:-previous)?[^\\w-].*");
 
   private final Machine machine;
   private final Map<String, Setting<?>> known = new LinkedHashMap<>();

@@ -10,13 +10,17 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /** How Redis clients are served. */
-public record ServerConfig(String requirepass, int databases, int eventLoops, TransportChoice transport, int backlog,
+public record ServerConfig(String requirepass, String requirepassPrevious, int databases, int eventLoops, TransportChoice transport, int backlog,
     long idleMillis, long drainMillis, String advertise, ClusterMode clusterMode, boolean eventBus,
     long keepAliveMillis, String keyspaceEvents, long busyReplyMillis, OptionalInt clusterClientOffset,
     long shutdownDelayMillis, List<String> sentinelMasters) {
   static final Setting<String> REQUIREPASS = Setting.of("server.requirepass", TextFormats.PASSWORD, "",
       "Password that clients must give with AUTH or HELLO. Empty: none.",
       "As a flag it is visible in the process list; prefer the environment or the file.").asSecret().withShortFlag();
+  static final Setting<String> REQUIREPASS_PREVIOUS = Setting.of("server.requirepass-previous", TextFormats.PASSWORD,
+      "", "A second password that is accepted while clients change to a new server.requirepass.",
+      "If the password serves as the cluster secret, this is also the default of cluster-secret-previous.").asSecret()
+      .withShortFlag();
   static final Setting<Integer> DATABASES = Setting.of("server.databases", SettingType.integer(1, 16384), "16",
       "Number of databases for SELECT.");
   static final Setting<Integer> EVENT_LOOPS = Setting.of("server.event-loops",
@@ -78,18 +82,22 @@ public record ServerConfig(String requirepass, int databases, int eventLoops, Tr
   static final Setting<Long> BUSY_REPLY = Setting.of("server.busy-reply-threshold", SettingType.time(0, 60_000), "5s",
       "After a script has run for this long on this node, clients that wait for its data get BUSY, as in Redis.",
       "0: they wait until the script ends. Use the same value on all nodes.");
-  static final List<Setting<?>> SETTINGS = List.of(REQUIREPASS, DATABASES, EVENT_LOOPS, TRANSPORT, BACKLOG,
+  static final List<Setting<?>> SETTINGS = List.of(REQUIREPASS, REQUIREPASS_PREVIOUS,
+      DATABASES, EVENT_LOOPS, TRANSPORT, BACKLOG,
       TIMEOUT, KEEP_ALIVE, DRAIN, SHUTDOWN_DELAY, ADVERTISE, CLUSTER_CLIENT_OFFSET, CLUSTER_MODE, SENTINEL_MASTERS,
       EVENT_BUS,
       KEYSPACE_EVENTS,
       BUSY_REPLY);
 
   public ServerConfig {
+    if (requirepass.isEmpty() && !requirepassPrevious.isEmpty())
+      throw new IllegalArgumentException("server.requirepass-previous: must be empty unless server.requirepass is set");
     if (!advertise.isEmpty()) ClusterConfig.checkPort("server.advertise", advertise);
   }
 
   static ServerConfig from(SettingValues values) {
-    return new ServerConfig(values.get(REQUIREPASS), values.get(DATABASES), values.get(EVENT_LOOPS),
+    return new ServerConfig(values.get(REQUIREPASS), values.get(REQUIREPASS_PREVIOUS),
+        values.get(DATABASES), values.get(EVENT_LOOPS),
         values.get(TRANSPORT),
         values.get(BACKLOG), values.get(TIMEOUT), values.get(DRAIN), values.get(ADVERTISE),
         values.get(CLUSTER_MODE), values.get(EVENT_BUS), values.get(KEEP_ALIVE), values.get(KEYSPACE_EVENTS),

@@ -51,7 +51,11 @@ public final class ConfigFeature implements NodeFeature {
     if (!reached.stream().allMatch(host.reaches()::test)) record.doubt();
     reached = peers.stream().filter(host.reaches()::test).toList();
     record.look(peers);
+    renewPassword(() -> {});
   }
+
+  /** See {@link ConfigCommands#renewPassword}. */
+  public void renewPassword(Runnable tried) { commands.renewPassword(tried); }
 
   @Override
   public void connected(long store) {

@@ -56,7 +56,7 @@ class ReferenceConfigTest {
         new StorageConfig(Path.of("./data"), SyncSetting.ALWAYS, 1000, 64 << 20, 1 << 30, 256 << 20, 0, 60_000),
         config.storage());
     assertEquals(
-        new ServerConfig("", 16, 2, TransportChoice.AUTO, 1024, 0, 10_000, "", ClusterMode.AUTO, false, 300_000,
+        new ServerConfig("", "", 16, 2, TransportChoice.AUTO, 1024, 0, 10_000, "", ClusterMode.AUTO, false, 300_000,
             "", 5_000, OptionalInt.empty(), 0, List.of("mymaster")),
         config.server());
     assertEquals(

@@ -138,6 +138,8 @@ public enum Feature {
   TIDB(19),
   /** Transactions of SQL may read committed data and share locks, and its catalog may have format 2. */
   SQL_READ_COMMITTED(20),
+  /** The stored configuration has masterauth only in encrypted form. */
+  ENCRYPTED_PASSWORDS(21),
 
   /** A cluster may be the standby of another one. */
   STANDBY(21);
