@@ -67,6 +67,7 @@
     <awssdk.version>2.59.7</awssdk.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <micrometer.version>1.18.1</micrometer.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <jackson.version>2.23.1</jackson.version>
     <config.version>1.4.10</config.version>
@@ -99,6 +100,13 @@
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
         <version>${junit.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-bom</artifactId>
+        <version>${opentelemetry.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -333,6 +341,11 @@
       <properties><test.tags>slow &amp; !long</test.tags></properties>
       <!-- Error Prone, which takes minutes. -->
       <modules><module>build</module></modules>
+    </profile>
+    <!-- The client and the embedded node for programs with other versions of their libraries. -->
+    <profile>
+      <id>shaded</id>
+      <modules><module>shaded</module></modules>
     </profile>
     <!-- A test named by -Dtest runs, whatever its tier. -->
     <profile>

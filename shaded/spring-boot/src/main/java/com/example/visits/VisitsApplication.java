@@ -1,0 +1,29 @@
+package com.example.visits;
+
+import io.vertikv.client.VertikvClient;
+import io.vertikv.embedded.Vertikv;
+import io.vertx.core.Vertx;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.context.annotation.Bean;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+
+/** An embedded node, with Lettuce and VertiKV's client connected to it. Spring closes all of them. */
+@SpringBootApplication
+public class VisitsApplication {
+  public static void main(String[] arguments) { SpringApplication.run(VisitsApplication.class, arguments); }
+
+  @Bean
+  Vertikv node() { return Vertikv.start(); }
+
+  @Bean
+  LettuceConnectionFactory redis(Vertikv node) { return new LettuceConnectionFactory(node.host(), node.port()); }
+
+  @Bean
+  Vertx vertx() { return Vertx.vertx(); }
+
+  @Bean
+  VertikvClient client(Vertx vertx, Vertikv node) {
+    return VertikvClient.connect(vertx, node.host() + ":" + node.port()).await();
+  }
+}
