@@ -54,6 +54,7 @@ public final class Vertikv implements AutoCloseable {
   public static Vertikv start(VertikvOptions options) { return start(options, new NodeAssembly()); }
 
   static Vertikv start(VertikvOptions options, NodeServices services) {
+    refuseOldNetty();
     refuseEventLoop("Vertikv.start(vertx, options)");
     NodeThread thread = NodeThread.start(options, services, Optional.empty());
     try {
@@ -146,6 +147,16 @@ public final class Vertikv implements AutoCloseable {
       thread.stopped().join();
     } catch (CompletionException failed) {
       throw new IllegalStateException("the node has failed: " + failed.getCause(), failed.getCause());
+    }
+  }
+
+  /** Vert.x would fail with the name of a missing class, which does not say what to do. */
+  private static void refuseOldNetty() {
+    try {
+      Class.forName("io.netty.channel.IoHandler", false, Vertx.class.getClassLoader());
+    } catch (ClassNotFoundException missing) {
+      throw new StartRefused("this program has a Netty older than 4.2, as Spring Boot 3 does: depend on "
+          + "io.vertikv:embedded-shaded and client-shaded instead of embedded and client", missing);
     }
   }
 

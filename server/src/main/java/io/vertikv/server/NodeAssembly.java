@@ -137,9 +137,9 @@ public final class NodeAssembly implements NodeServices {
     TraceCounts counts = TraceCounts.in(context.meters());
     NodeConfig config = context.config();
     if (!config.tracing().isOn()) return Optional.empty();
-    TraceExport export = new TraceExport(config.tracing(), config.cluster().name(), member.store(), counts);
-    frontEnd.traceTo(export);
-    return Optional.of(export);
+    Optional<TraceExport> export = TraceExport.open(config.tracing(), config.cluster().name(), member.store(), counts);
+    export.ifPresent(frontEnd::traceTo);
+    return export.map(Service.class::cast);
   }
 
   private static void serveConsole(NodeContext context, AdminBackend admin, Access access, FrontEndService clients) {

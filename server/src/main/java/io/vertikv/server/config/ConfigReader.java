@@ -3,6 +3,7 @@ package io.vertikv.server.config;
 import io.vertikv.server.config.choice.NodeRole;
 import io.vertikv.server.config.file.SettingsFile;
 import io.vertikv.server.config.setting.Machine;
+import io.vertikv.server.config.setting.OtelVariables;
 import io.vertikv.server.config.setting.Setting;
 import io.vertikv.server.config.setting.SettingOrigin;
 import io.vertikv.server.config.setting.SettingValue;
@@ -13,8 +14,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -46,7 +49,23 @@ public final class ConfigReader {
     sources.file().ifPresent(reader::takeFile); // weakest first: later ones overwrite
     reader.takeEnvironment(sources.environment());
     reader.takeFlags(sources.flags());
-    return reader.resolve();
+    OtelVariables otel = OtelVariables.in(sources.environment());
+    if (!otel.byName().isEmpty()) reader.takeOtel(otel);
+    return reader.resolve(otel);
+  }
+
+  private void takeOtel(OtelVariables otel) {
+    takeIfMissing(TracingConfig.ENDPOINT, () -> otel.endpoint(machine, notes::add));
+    if (!written.containsKey(TracingConfig.ENDPOINT.path())) return;
+    otel.turnedOffBy().ifPresentOrElse(variable -> notes.add("tracing is off because of " + variable), () -> {
+      takeIfMissing(TracingConfig.ONE_IN, () -> otel.oneIn(notes::add));
+      otel.noteUnused(notes::add);
+    });
+  }
+
+  private void takeIfMissing(Setting<?> setting, Supplier<Optional<OtelVariables.Given>> source) {
+    if (written.containsKey(setting.path())) return;
+    source.get().ifPresent(given -> take(setting.path(), given.text(), SettingOrigin.Source.ENVIRONMENT, given.variable()));
   }
 
   private void takeFlags(Map<String, String> flags) {
@@ -94,7 +113,7 @@ public final class ConfigReader {
     return BEFORE_SECRET.matcher(text).replaceFirst("$1 (hidden)").replaceFirst("(?s).*@", "(hidden)@");
   }
 
-  private EffectiveConfig resolve() {
+  private EffectiveConfig resolve(OtelVariables otel) {
     Map<String, SettingValue<?>> values = new LinkedHashMap<>();
     SettingValue<List<NodeRole>> roles = valueOf(ClusterConfig.ROLES, machine);
     Machine used = roles != null && roles.value().contains(NodeRole.GATEWAY) ? machine.ofGateway() : machine;
@@ -103,7 +122,7 @@ public final class ConfigReader {
       if (value != null) values.put(setting.path(), value);
     });
     if (!problems.isEmpty()) throw new ConfigRefused(problems);
-    SettingValues complete = new SettingValues(values);
+    SettingValues complete = new SettingValues(values, otel);
     try {
       return new EffectiveConfig(NodeConfig.from(complete), complete.all(), notes);
     } catch (IllegalArgumentException doesNotFitTogether) {

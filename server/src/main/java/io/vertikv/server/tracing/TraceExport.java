@@ -1,30 +1,29 @@
 package io.vertikv.server.tracing;
 
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.sdk.autoconfigure.ResourceConfiguration;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
+import io.opentelemetry.sdk.autoconfigure.spi.internal.DefaultConfigProperties;
+import io.opentelemetry.sdk.resources.Resource;
+import io.opentelemetry.sdk.trace.data.SpanData;
 import io.vertikv.resp.trace.CommandTrace;
 import io.vertikv.resp.trace.TraceSink;
 import io.vertikv.server.config.TracingConfig;
 import io.vertikv.server.node.ProductVersion;
 import io.vertikv.server.node.Service;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,26 +35,49 @@ public final class TraceExport implements Service, TraceSink {
   private static final Logger LOG = LoggerFactory.getLogger(TraceExport.class);
   /** Traces; about 300 bytes each. */
   private static final int QUEUE_MAX = 16_384;
-  /** Traces in a request, which then has at most 3 MB. */
-  private static final int BATCH_MAX = 4_096;
+  /** Spans in a request, which then has less than 3 MB. */
+  private static final int BATCH_MAX = 16_384;
   /** A request costs far more than a trace in it, so there are few. */
-  private static final long PERIOD_MILLIS = 500;
-  private static final long TIMEOUT_SECONDS = 5;
+  private static final Duration PERIOD = Duration.ofMillis(500);
+  /** The exporter backs off between the attempts of one request. The pause between requests that fail doubles up to this. */
+  private static final long BACK_OFF_MILLIS_MAX = 16_000;
+  private static final Duration LAST_REQUESTS = Duration.ofSeconds(5);
+  private static final long WARNING_GAP_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final TracingConfig config;
   private final TraceCounts counts;
-  private final OtlpEncoder encoder;
+  private final Resource resource;
+  private final long periodMillis;
+  private final int batchSpans;
+  private final CollectorLink collector;
   private final BlockingQueue<CommandTrace> queue = new ArrayBlockingQueue<>(QUEUE_MAX);
-  private final ScheduledExecutorService thread = Executors
-      .newSingleThreadScheduledExecutor(Thread.ofPlatform().name("trace-export").daemon().factory());
-  private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-  private boolean failing;
+  private final Thread thread = Thread.ofPlatform().name("trace-export").daemon().unstarted(this::run);
+  private final CountDownLatch stopping = new CountDownLatch(1);
+  private volatile boolean failing;
+  private boolean warned;
+  private long nextWarningNanos = System.nanoTime();
 
-  /** Blocks. @param store this node's id */
-  public TraceExport(TracingConfig config, String cluster, long store, TraceCounts counts) {
+  private TraceExport(TracingConfig config, String cluster, long store, TraceCounts counts) {
     this.config = config;
     this.counts = counts;
-    encoder = new OtlpEncoder(cluster, store, ProductVersion.number());
+    ConfigProperties properties = DefaultConfigProperties.createFromMap(config.exporterProperties());
+    resource = Resource.create(Attributes.builder().put("service.name", "vertikv").put("service.namespace", cluster)
+        .put("service.instance.id", String.valueOf(store)).put("service.version", ProductVersion.number())
+        .putAll(ResourceConfiguration.createEnvironmentResource(properties).getAttributes()).build());
+    periodMillis = Math.max(1, properties.getDuration("otel.bsp.schedule.delay", PERIOD).toMillis());
+    batchSpans = Math.clamp(properties.getInt("otel.bsp.max.export.batch.size", BATCH_MAX), FinishedSpan.OF_A_TRACE_MAX,
+        BATCH_MAX);
+    collector = new CollectorLink(properties, config.headers());
+  }
+
+  /** Blocks. Empty, with the cause in the log, if the exporter refuses a variable or header. @param store this node's id */
+  public static Optional<TraceExport> open(TracingConfig config, String cluster, long store, TraceCounts counts) {
+    try {
+      return Optional.of(new TraceExport(config, cluster, store, counts));
+    } catch (RuntimeException refused) {
+      LOG.error("tracing is off; correct tracing.headers or the OTEL_ variables: {}", refused.getMessage());
+      return Optional.empty();
+    }
   }
 
   /** The gaps vary, since a fixed one could meet the same command of a repeating pattern each time. */
@@ -76,68 +98,75 @@ public final class TraceExport implements Service, TraceSink {
 
   @Override
   public Future<?> start() {
-    var _ = thread.scheduleWithFixedDelay(this::sendQueued, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    thread.start();
     return Future.succeededFuture();
   }
 
   @Override
   public Future<?> stop() {
-    Promise<Void> stopped = Promise.promise();
-    thread.execute(() -> {
-      if (!failing) sendQueued();
-      client.shutdownNow();
-      stopped.complete();
-    });
-    thread.shutdown();
-    return stopped.future();
+    stopping.countDown();
+    return Future.fromCompletionStage(
+        CompletableFuture.runAsync(this::close, Thread.ofPlatform().name("trace-export-stop").daemon()::start));
   }
 
-  /** A request that is under way, and the last one. */
   @Override
-  public Duration closingTime() { return Duration.ofSeconds(2 * TIMEOUT_SECONDS + 1); }
+  public Duration closingTime() { return LAST_REQUESTS.multipliedBy(2); }
 
-  private void sendQueued() {
-    List<CommandTrace> batch = new ArrayList<>(BATCH_MAX);
-    do {
-      batch.clear();
-      if (queue.drainTo(batch, BATCH_MAX) == 0) return;
-      String problem = send(batch);
-      (problem == null ? counts.sent() : counts.dropped()).add(batch.size());
-      if (problem != null && !failing)
-        LOG.warn("traces are dropped, because {} does not take them: {}", config.url(), problem);
-      if (problem == null && failing) LOG.info("{} takes traces again", config.url());
-      failing = problem != null;
-    } while (!failing && batch.size() == BATCH_MAX);
-  }
-
-  /** Returns the problem, or null. An exception would end the periodic task. */
-  private String send(List<CommandTrace> batch) {
-    CompletableFuture<HttpResponse<Void>> answer = new CompletableFuture<>();
+  private void close() {
     try {
-      answer = client.sendAsync(request(batch), HttpResponse.BodyHandlers.discarding());
-      int status = answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).statusCode();
-      return status / 100 == 2 ? null : "HTTP status " + status;
-    } catch (TimeoutException _) {
-      answer.cancel(true);
-      return "no answer within " + TIMEOUT_SECONDS + " s";
+      if (!failing) thread.join(LAST_REQUESTS.toMillis());
+      thread.interrupt();
+      thread.join();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      return "interrupted";
-    } catch (ExecutionException failed) {
-      return failed.getCause().toString();
-    } catch (RuntimeException refused) {
-      return refused.toString();
+    }
+    collector.close();
+  }
+
+  private void run() {
+    try {
+      long pauseMillis = periodMillis;
+      for (boolean last = false; !last;) {
+        last = stopping.await(pauseMillis, TimeUnit.MILLISECONDS);
+        sendQueued();
+        pauseMillis = Math.max(periodMillis, failing ? Math.min(2 * pauseMillis, BACK_OFF_MILLIS_MAX) : 0);
+      }
+    } catch (InterruptedException _) {
+      LOG.info("the node stops without waiting for {}", config.url());
     }
   }
 
-  private HttpRequest request(List<CommandTrace> batch) {
-    long epochNanos = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()) - System.nanoTime();
-    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(config.url()));
-    for (String header : config.headers()) {
-      int equals = header.indexOf('=');
-      request.header(header.substring(0, equals), header.substring(equals + 1));
+  /** Ends with a request that empties the queue or fails. */
+  private void sendQueued() throws InterruptedException {
+    for (boolean more = !queue.isEmpty(); more;) {
+      long epochNanos = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()) - System.nanoTime();
+      List<SpanData> spans = new ArrayList<>();
+      int traces = 0;
+      while (more && spans.size() + FinishedSpan.OF_A_TRACE_MAX <= batchSpans) {
+        FinishedSpan.addAll(queue.remove(), resource, epochNanos, spans);
+        traces++;
+        more = !queue.isEmpty();
+      }
+      CollectorLink.Receipt receipt = collector.send(spans);
+      failing = receipt.lostSpans() == spans.size();
+      // The collector does not say which spans it has rejected.
+      long lost = Math.ceilDiv(receipt.lostSpans() * traces, spans.size());
+      counts.dropped().add(lost);
+      counts.sent().add(traces - lost);
+      report(lost, receipt.problem());
+      if (failing) return;
     }
-    return request.setHeader("content-type", "application/x-protobuf")
-        .POST(HttpRequest.BodyPublishers.ofByteArray(encoder.encode(batch, epochNanos))).build();
+  }
+
+  private void report(long lost, String problem) {
+    if (problem.isEmpty()) {
+      if (warned) LOG.info("{} takes traces again", config.url());
+      warned = false;
+    } else if (System.nanoTime() - nextWarningNanos >= 0) {
+      if (lost == 0) LOG.warn("{} takes traces, with a warning: {}", config.url(), problem);
+      else LOG.warn("traces are dropped, because {} does not take them: {}", config.url(), problem);
+      warned = true;
+      nextWarningNanos = System.nanoTime() + WARNING_GAP_NANOS;
+    }
   }
 }

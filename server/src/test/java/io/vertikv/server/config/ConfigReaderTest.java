@@ -238,6 +238,34 @@ class ConfigReaderTest {
   }
 
   @Test
+  void openTelemetrysVariablesFillTheSettingsThatAreNotGiven() {
+    Map<String, String> variables = Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", "http://c/otlp/\r", "OTEL_SDK_DISABLED", "",
+        "OTEL_TRACES_SAMPLER", "parentbased_traceidratio", "OTEL_TRACES_SAMPLER_ARG", "0.25", "OTEL_PROPAGATORS", "b3",
+        "OTEL_EXPORTER_OTLP_HEADERS", "key=sesame");
+    EffectiveConfig config = read(Map.of(), variables, null);
+    assertEquals("tracing to 'http://c/otlp/v1/traces' of one in 4", config.node().tracing().toString());
+    assertEquals(List.of("OTEL_PROPAGATORS has no effect"), config.notes());
+    assertFalse((config.text() + config.node()).contains("sesame"));
+    assertEquals("tracing to 'http://d' of one in 7",
+        read(Map.of("tracing.endpoint", "http://d", "tracing.one-in", "7"), variables, null).node().tracing().toString());
+    assertFalse(read(Map.of("tracing.endpoint", ""), variables, null).node().tracing().isOn());
+    assertEquals("http://e",
+        read(Map.of(), Map.of("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "http://e"), null).node().tracing().url());
+  }
+
+  @Test
+  void aVariableThatTurnsTracingOffIsNamedAndStopsNoNode() {
+    Map.of("OTEL_SDK_DISABLED", "TRUE", "OTEL_TRACES_EXPORTER", "none", "OTEL_TRACES_SAMPLER", "always_off",
+        "OTEL_EXPORTER_OTLP_PROTOCOL", "grpc", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "http://user:sesame@c")
+        .forEach((variable, text) -> {
+          EffectiveConfig config = read(Map.of(), Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", "http://c", variable, text), null);
+          assertFalse(config.node().tracing().isOn(), variable);
+          assertTrue(config.notes().getFirst().contains(variable), variable);
+          assertFalse(config.text().contains("sesame"));
+        });
+  }
+
+  @Test
   void whatIsPrintedReadsBackAsTheSameConfiguration() throws IOException {
     EffectiveConfig config = read(
         Map.of("data", "/a \"quoted\" folder", "limits.bulk-length", "1048577", "gc.interval", "1500ms"));

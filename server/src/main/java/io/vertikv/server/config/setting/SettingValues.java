@@ -6,8 +6,14 @@ import java.util.Map;
 /** The value in force of every setting: what a room's record is made from. */
 public final class SettingValues {
   private final Map<String, SettingValue<?>> byPath;
+  private final OtelVariables otel;
 
-  public SettingValues(Map<String, SettingValue<?>> byPath) { this.byPath = byPath; }
+  public SettingValues(Map<String, SettingValue<?>> byPath, OtelVariables otel) {
+    this.byPath = byPath;
+    this.otel = otel;
+  }
+
+  public OtelVariables otel() { return otel; }
 
   /** Safe: a path belongs to one setting, whose kind has read the value. */
   @SuppressWarnings("unchecked")
