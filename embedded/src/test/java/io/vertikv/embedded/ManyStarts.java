@@ -67,8 +67,9 @@ final class ManyStarts {
         && thread.getThreadGroup().getName().equals("main")).count();
   }
 
+  /** Counts only on Linux, where the entries are links. */
   private static long files() {
-    try (Stream<Path> open = Files.list(Path.of("/proc/self/fd"))) {
+    try (Stream<Path> open = Files.list(Path.of("/dev/fd"))) {
       return open.filter(ManyStarts::isNoJar).count();
     } catch (IOException unreadable) {
       throw new AssertionError(unreadable);

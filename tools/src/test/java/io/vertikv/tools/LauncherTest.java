@@ -24,7 +24,7 @@ class LauncherTest {
   private static final Path SCRIPT = Path.of("../bin/vertikv");
   private static final List<String> PROGRAMS = List.of("sh", "basename", "cat", "dirname", "find", "grep", "head", "ls",
       "mkdir",
-      "readlink", "sed", "touch", "uname");
+      "readlink", "sed", "touch");
 
   @TempDir
   private Path temp;
@@ -47,8 +47,9 @@ class LauncherTest {
     Files.createFile(root.resolve("lib/a.jar"));
     install(Files.readString(SCRIPT));
     environment.put("PATH", programs().toString());
-    environment.put("HOME", temp.toString());
+    environment.put("HOME", temp.toRealPath().toString());
     environment.put("VERTIKV_DRY_RUN", "1");
+    system("Linux");
   }
 
   @Test
@@ -67,12 +68,37 @@ class LauncherTest {
 
   @Test
   void theUsualFoldersAreSearchedAndTheOldestThatWillDoIsTaken() throws Exception {
-    install(
-        Files.readString(SCRIPT).replace("/usr/lib/jvm/* /usr/java/* /opt/* /opt/java/* /opt/jdk/* /usr/local/*", ""));
+    searchOnlyInTemp();
     jdk(".sdkman/candidates/java/99", "99.0.1");
     Path best = jdk(".sdkman/candidates/java/27-tem", "27.0.2");
     jdk(".sdkman/candidates/java/17-tem", "17.0.2");
     assertEquals(best + "/bin/java", run().command().getFirst());
+  }
+
+  @Test
+  void onMacOsTheStubInUsrIsPassedOverForARealJdk() throws Exception {
+    system("Darwin");
+    searchOnlyInTemp();
+    Files.createSymbolicLink(temp.resolve("programs/java"), jdk("usr", "25").resolve("bin/java"));
+    Path brewed = jdk("opt/homebrew/opt/openjdk/libexec/openjdk.jdk/Contents/Home", "26");
+    assertEquals(brewed + "/bin/java", run().command().getFirst());
+    Path installed = jdk("Library/Java/JavaVirtualMachines/temurin-25.jdk/Contents/Home", "25");
+    assertEquals(installed + "/bin/java", run().command().getFirst());
+  }
+
+  @Test
+  void onlyLinuxGetsTheFlagForHugePages() throws Exception {
+    environment.put("JAVA_HOME", jdk("good", "25.0.3").toString());
+    assertTrue(run().command().contains("-XX:+UseTransparentHugePages"));
+    system("Darwin");
+    assertFalse(run().command().stream().anyMatch(word -> word.isEmpty() || word.contains("HugePages")));
+  }
+
+  /** The training runs without a cache, so the flags must not depend on one. */
+  @Test
+  void theStartUpCacheGetsNoMachineCode() throws Exception {
+    environment.put("JAVA_HOME", jdk("good", "25.0.3").toString());
+    assertTrue(run().out().contains("-XX:+UnlockDiagnosticVMOptions\n-XX:-AOTAdapterCaching\n-XX:-AOTStubCaching\n"));
   }
 
   @Test
@@ -205,6 +231,15 @@ class LauncherTest {
     int status = builder.start().waitFor();
     return new Ended(status, Files.readString(out, StandardCharsets.UTF_8),
         Files.readString(err, StandardCharsets.UTF_8));
+  }
+
+  private void system(String name) throws IOException {
+    executable(temp.resolve("programs/uname"), "#!/bin/sh\necho " + name + "\n");
+  }
+
+  /** Hides the JDKs of this machine. */
+  private void searchOnlyInTemp() throws IOException {
+    install(Files.readString(SCRIPT).replaceAll("(?<=[ :])/(usr|opt|Library)\\b", temp.toRealPath() + "$0"));
   }
 
   private void install(String script) throws IOException {

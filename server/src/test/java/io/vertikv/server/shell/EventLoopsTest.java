@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.internal.resolver.NameResolver;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
@@ -27,11 +29,13 @@ class EventLoopsTest {
         new VertxOptions().setAddressResolverOptions(EventLoops.addresses().setHostsPath(hosts.toString())));
     try {
       NetServer server = vertx.createNetServer().connectHandler(NetSocket::close);
-      int port = server.listen(0, "0.0.0.0").await().actualPort();
+      int port = server.listen(0, "127.0.0.1").await().actualPort();
       NetClient client = vertx.createNetClient();
       assertEquals("127.0.0.1", reached(client, port));
       Files.writeString(hosts, "127.0.0.2 moved.test\n");
-      while (!reached(client, port).equals("127.0.0.2")) Thread.onSpinWait();
+      // Without a connection, because macOS does not have this address.
+      NameResolver names = ((VertxInternal) vertx).nameResolver();
+      while (!names.resolve("moved.test").await().getHostAddress().equals("127.0.0.2")) Thread.onSpinWait();
     } finally {
       vertx.close().await();
     }

@@ -4,10 +4,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** CPU time (user and system, all threads) and resident memory of a process, as /proc tells them. Linux only. */
+/** CPU time (user and system, all threads) and resident memory of a process, as /proc tells them. */
 public record ProcessUsage(long cpuNanos, long residentBytes) {
   static final ProcessUsage NONE = new ProcessUsage(0, 0);
   /** USER_HZ: 100 on every Linux that Java runs on. */
@@ -26,6 +27,7 @@ public record ProcessUsage(long cpuNanos, long residentBytes) {
   }
 
   public static ProcessUsage of(long pid) {
+    if (!Files.exists(Path.of("/proc/self/stat"))) return withoutProc(pid);
     try {
       Path folder = Path.of("/proc", pid == 0 ? "self" : String.valueOf(pid));
       return parse(Files.readString(folder.resolve("stat"), StandardCharsets.ISO_8859_1),
@@ -33,6 +35,13 @@ public record ProcessUsage(long cpuNanos, long residentBytes) {
     } catch (IOException unreadable) {
       throw new BenchFailed("no figures of process " + pid + " under /proc: is it running?", unreadable);
     }
+  }
+
+  /** As on macOS. Of this process, only the CPU time is reported. */
+  private static ProcessUsage withoutProc(long pid) {
+    if (pid == 0)
+      return new ProcessUsage(ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toNanos(), 0);
+    throw new BenchFailed("the figures of a server's process are read from /proc, which only Linux has");
   }
 
   static ProcessUsage parse(String stat, List<String> status) {

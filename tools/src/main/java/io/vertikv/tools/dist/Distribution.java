@@ -97,10 +97,18 @@ public final class Distribution {
     Path archive = target.resolve(name + ".tar.gz");
     Files.deleteIfExists(archive);
     // The server runs as another user than the one who unpacks it, whatever the umask of the build was.
-    List<String> tar = List.of("tar", "--owner=0", "--group=0", "--mode=go+rX,go-w", "-czf", archive.toString(), name);
-    int status = BuildProcess.run(work, Map.of(), tar).status();
-    if (status != 0) throw new IOException("tar ended with " + status);
+    run(work, "chmod", "-R", "go+rX,go-w", name);
+    boolean bsd = run(work, "tar", "--version").contains("bsdtar");
+    run(work, "tar", bsd ? "--uid=0" : "--owner=0", bsd ? "--gid=0" : "--group=0", "--numeric-owner", "-czf",
+        archive.toString(), name);
     Folders.delete(work);
     say(archive.getFileName() + ": " + (Files.size(archive) >> 20) + " MiB");
+  }
+
+  private static String run(Path folder, String... command) throws IOException, InterruptedException {
+    // macOS' tar otherwise adds files for extended attributes.
+    BuildProcess.Ended ended = BuildProcess.run(folder, Map.of("COPYFILE_DISABLE", "1"), List.of(command));
+    if (ended.status() != 0) throw new IOException(command[0] + " ended with " + ended.status() + ": " + ended.output());
+    return ended.output();
   }
 }

@@ -8,7 +8,9 @@ import java.util.Locale;
 final class Platform {
   private Platform() {}
 
-  static String name() { return System.getProperty("os.name").toLowerCase(Locale.ROOT) + "-" + architecture(); }
+  static String name() {
+    return System.getProperty("os.name").toLowerCase(Locale.ROOT).replace("mac os x", "macos") + "-" + architecture();
+  }
 
   static String architecture() {
     return switch (System.getProperty("os.arch")) {
