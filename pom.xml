@@ -45,6 +45,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
+    <!-- Only the modules that programs use have Javadoc in a release. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The quick tier. The profile "full" runs the rest. -->
     <test.tags>!slow</test.tags>
     <!-- A module's tests end before an optimizing compiler pays. -->
@@ -346,6 +348,36 @@
     <profile>
       <id>shaded</id>
       <modules><module>shaded</module></modules>
+    </profile>
+    <!-- For bin/release. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <executions>
+              <execution><goals><goal>jar-no-fork</goal></goals></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <configuration>
+              <doclint>all,-missing</doclint>
+              <quiet>true</quiet>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <additionalOptions><option>--no-fonts</option></additionalOptions>
+            </configuration>
+            <executions>
+              <execution><goals><goal>jar</goal></goals></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- A test named by -Dtest runs, whatever its tier. -->
     <profile>

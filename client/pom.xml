@@ -14,6 +14,7 @@
   <properties>
     <!-- Applications may be older than the database. -->
     <maven.compiler.release>17</maven.compiler.release>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
 
   <dependencies>

@@ -3,7 +3,9 @@
 FROM maven:3-eclipse-temurin-25 AS archive
 WORKDIR /source
 COPY . .
-RUN mvn -B -ntp -DskipTests -Dspotless.check.skip package
+# For `vertikv version`, because .git is not copied: --build-arg COMMIT=$(build/commit)
+ARG COMMIT
+RUN mvn -B -ntp "-Dvertikv.commit=$COMMIT" -DskipTests -Dspotless.check.skip package
 
 FROM debian:12-slim AS root-folder
 RUN apt-get update && apt-get install --yes --no-install-recommends busybox-static libstdc++6

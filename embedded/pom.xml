@@ -10,6 +10,9 @@
   </parent>
   <artifactId>embedded</artifactId>
   <name>VertiKV embedded: a node in a Java program or its tests</name>
+  <properties>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.vertikv</groupId>

@@ -81,8 +81,30 @@
     </dependency>
   </dependencies>
 
+  <properties>
+    <!-- Empty: git is asked. -->
+    <vertikv.commit/>
+  </properties>
+
   <build>
     <plugins>
+      <!-- For ProductVersion. After the tests, so that they need no git and compile nothing for a new commit. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>name-commit</id>
+            <phase>prepare-package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>sh</executable>
+              <commandlineArgs>../build/commit ${vertikv.commit}</commandlineArgs>
+              <outputFile>${project.build.outputDirectory}/io/vertikv/server/node/commit.txt</outputFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -7,7 +7,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code vertikv version}: what runs here. */
-@Command(name = "version", header = "Print the versions of VertiKV and Java.")
+@Command(name = "version", header = "Print VertiKV's version and commit, and Java's version.")
 final class VersionCommand implements Callable<Integer>, CommandLine.IVersionProvider {
   @CommandLine.Spec
   private CommandLine.Model.CommandSpec spec;
@@ -23,7 +23,7 @@ final class VersionCommand implements Callable<Integer>, CommandLine.IVersionPro
 
   @Override
   public String[] getVersion() {
-    return new String[]{"VertiKV " + ProductVersion.number(), "Java " + Runtime.version() + ", "
+    return new String[]{"VertiKV " + ProductVersion.withCommit(), "Java " + Runtime.version() + ", "
         + System.getProperty("os.name") + " "
         + System.getProperty("os.arch")};
   }

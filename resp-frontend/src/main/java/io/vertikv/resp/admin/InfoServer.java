@@ -9,12 +9,15 @@ import io.vertikv.resp.replication.ReplicaConnection;
 import io.vertikv.resp.replication.ReplicationMarker;
 import io.vertikv.resp.session.FrontEnd;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The sections of INFO that are about the process and its role. */
 final class InfoServer {
   private static final long SECONDS_PER_DAY = 86_400;
   private static final String NO_REPLICATION_ID = "0".repeat(40);
+  private static final Pattern SHORT_COMMIT = Pattern.compile("[0-9a-f]{8}");
 
   private InfoServer() {}
 
@@ -22,11 +25,14 @@ final class InfoServer {
     ServerFacts.Identity identity = findings.facts().identity();
     long nowMillis = findings.nowMillis();
     long upSeconds = Math.max(0, nowMillis - identity.startedUnixMillis()) / 1000;
+    Matcher shortCommit = SHORT_COMMIT.matcher(identity.commit());
     lines.put("redis_version", RedisVersion.TEXT)
         .put("vertikv_version", identity.version())
+        .put("vertikv_commit", identity.commit())
         .put("vertikv_cluster_version", findings.facts().clusterVersion())
         .put("vertikv_cluster_client_port", findings.port().forClusterClients() ? 1 : 0)
-        .put("redis_git_sha1", "00000000").put("redis_git_dirty", 0).put("redis_build_id", 0)
+        .put("redis_git_sha1", shortCommit.lookingAt() ? shortCommit.group() : "00000000")
+        .put("redis_git_dirty", identity.commit().endsWith("-dirty") ? 1 : 0).put("redis_build_id", 0)
         .put("redis_mode", findings.frontEnd().config().mode())
         .put("os", identity.os())
         .put("arch_bits", 64)

@@ -57,8 +57,8 @@ public interface ServerFacts {
    * @param runId 40 hexadecimal digits, new at each start
    * @param configFile empty: none
    */
-  record Identity(String version, String runId, String os, long processId, String executable, String configFile,
-      long startedUnixMillis) {}
+  record Identity(String version, String commit, String runId, String os, long processId, String executable,
+      String configFile, long startedUnixMillis) {}
 
   /**
    * Bytes. {@code resident}: of the whole process, as the operating system sees it, now and at its highest; {@code direct}:

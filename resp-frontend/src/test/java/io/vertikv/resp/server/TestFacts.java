@@ -34,7 +34,8 @@ public record TestFacts(CompletableFuture<Void> asked, ClusterMap cluster) imple
 
   @Override
   public Identity identity() {
-    return new Identity("0.1", "0123456789012345678901234567890123456789", "Linux 6 x86_64", 42, "/bin/vertikv", "",
+    return new Identity("0.1", "abcdef0123-dirty",
+        "0123456789012345678901234567890123456789", "Linux 6 x86_64", 42, "/bin/vertikv", "",
         1_700_000_000_000L);
   }
 

@@ -31,7 +31,7 @@ public final class ApplyMarksFile implements AutoCloseable {
       if (!Files.exists(file) || Files.size(file) != ApplyMarks.BYTES) Files.write(file, new byte[ApplyMarks.BYTES]);
       try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
         return new ApplyMarks(channel.map(FileChannel.MapMode.READ_WRITE, 0, ApplyMarks.BYTES, mapping),
-            ProductVersion.number());
+            ProductVersion.withCommit());
       }
     } catch (IOException failure) {
       LOG.warn("{} cannot be used, so an entry that ends the process will not be found: {}", file, failure.toString());

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -57,7 +58,7 @@ public final class ProcessFacts implements ServerFacts {
     byte[] runId = new byte[RUN_ID_BYTES];
     new SecureRandom().nextBytes(runId);
     ProcessHandle process = ProcessHandle.current();
-    identity = new Identity(ProductVersion.number(), HexFormat.of().formatHex(runId),
+    identity = new Identity(ProductVersion.number(), ProductVersion.commit(), HexFormat.of().formatHex(runId),
         System.getProperty("os.name") + " " + System.getProperty("os.version") + " " + System.getProperty("os.arch"),
         process.pid(), process.info().command().orElse("java"), System.getProperty("vertikv.config.file", ""),
         process.info().startInstant().orElseGet(Instant::now).toEpochMilli());
@@ -104,7 +105,8 @@ public final class ProcessFacts implements ServerFacts {
   @Override
   public Processor processor() {
     List<String> stat = lines(Path.of("/proc/self/stat"));
-    if (stat.isEmpty()) return new Processor(0, 0);
+    if (stat.isEmpty()) // other systems tell only the sum
+      return new Processor(ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toMillis() / 1e3, 0);
     String[] fields = stat.getFirst().substring(stat.getFirst().lastIndexOf(')') + 2).split(" ");
     return new Processor(Long.parseLong(fields[11]) / TICKS_PER_SECOND, Long.parseLong(fields[12]) / TICKS_PER_SECOND);
   }

@@ -1,0 +1,62 @@
+name: Release
+
+on:
+  push:
+    tags: ['v*']
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash # with pipefail
+
+jobs:
+  test:
+    uses: ./.github/workflows/ci.yml
+
+  build:
+    runs-on: ubuntu-24.04 # has Maven and Helm
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '25'
+
+      - run: bin/release "$GITHUB_REF_NAME"
+
+      - name: Run the archive on an older processor
+        run: |
+          sudo apt-get update -qq && sudo apt-get install -qq --yes qemu-user
+          tar -xzf target/release/vertikv-*-linux-x86_64.tar.gz -C "$RUNNER_TEMP" --strip-components=1
+          VERTIKV_DRY_RUN=1 "$RUNNER_TEMP/bin/vertikv" version | xargs -d '\n' qemu-x86_64 -cpu Nehalem
+
+      - uses: actions/upload-artifact@v7
+        with:
+          name: release
+          path: target/release
+
+  # A job of its own, so that the build's plugins never have a token that can write.
+  publish:
+    needs: [test, build]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v7
+        with:
+          name: release
+
+      - env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: |
+          sha256sum --check SHA256SUMS
+          gh release create "$GITHUB_REF_NAME" ./* --verify-tag --title "VertiKV ${GITHUB_REF_NAME#v}" \
+            --notes "Read the [changelog]($GITHUB_SERVER_URL/$GH_REPO/blob/$GITHUB_REF_NAME/CHANGELOG.md) before you upgrade."

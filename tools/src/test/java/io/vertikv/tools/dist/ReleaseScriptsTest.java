@@ -1,0 +1,82 @@
+package io.vertikv.tools.dist;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.tools.folder.Folders;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs build/commit and the checks of bin/release in a small repository, with a Maven and a Helm that do nothing. */
+class ReleaseScriptsTest {
+  @TempDir
+  private Path folder;
+
+  @BeforeEach
+  void commitAProject() throws Exception {
+    output("mkdir -p bin build programs deploy/helm/vertikv");
+    for (String file : List.of("bin/release", "build/commit", ".gitattributes"))
+      Folders.copy(Path.of("..", file), folder.resolve(file));
+    output("""
+        echo '  <version>2.1.0</version>' >pom.xml
+        echo '## 2.1.0 (since 2.0.0)' >CHANGELOG.md
+        printf '%s: 2.1.0\\n' version appVersion >deploy/helm/vertikv/Chart.yaml
+        echo '#!/bin/sh' | tee programs/mvn programs/helm
+        chmod +x programs/*
+        git init -q
+        git config user.name test
+        git config user.email test@example.com
+        git add .
+        git commit -qm first
+        """);
+  }
+
+  @Test
+  void theCommitIsNamedAlsoWithATagAndInAnExport() throws Exception {
+    String commit = output("git rev-parse HEAD");
+    assertEquals(commit, output("git tag -am release v2.1.0; build/commit"));
+    assertEquals(commit + "-dirty", output("echo >>pom.xml; build/commit"));
+    assertEquals(commit, output("git archive --prefix=export/ HEAD | tar -xf -; export/build/commit"));
+  }
+
+  @Test
+  void aCopyInsideAnotherRepositoryHasNoCommitUnlessOneIsGiven() throws Exception {
+    assertEquals("unknown", output("mkdir copy; cp -R build copy; copy/build/commit"));
+    assertEquals("abc", output("copy/build/commit abc"));
+  }
+
+  @Test
+  void aReleaseWhosePartsDisagreeOrAreMissingIsRefused() throws Exception {
+    refused("bin/release v2.0.0", "the tag must be v2.1.0");
+    refused("git tag v2.1.0; bin/release v2.1.0", "made no archive");
+    refused("git commit --allow-empty -qm next; bin/release v2.1.0", "does not have the tag");
+    refused("echo '## Unreleased' >CHANGELOG.md; bin/release", "commit them first:\n M CHANGELOG.md");
+    refused("git commit -qam next; bin/release", "does not begin with 2.1.0");
+    refused("echo '  <version>3</version>' >pom.xml; git commit -qam next; bin/release", "Chart.yaml is not 3");
+  }
+
+  private void refused(String script, String reason) throws Exception {
+    BuildProcess.Ended ended = run(script);
+    assertEquals(1, ended.status(), ended.output());
+    assertTrue(ended.output().contains(reason), ended.output());
+    assertFalse(Files.exists(folder.resolve("target/release")));
+  }
+
+  private String output(String script) throws Exception {
+    BuildProcess.Ended ended = run(script);
+    assertEquals(0, ended.status(), ended.output());
+    return ended.output().strip();
+  }
+
+  /** In an empty environment: under a git hook, GIT_DIR would name the project's own repository. */
+  private BuildProcess.Ended run(String script) throws Exception {
+    return BuildProcess.run(folder, Map.of(),
+        List.of("env", "-i", "PATH=" + folder.resolve("programs") + ":" + System.getenv("PATH"), "sh", "-ec", script));
+  }
+}
