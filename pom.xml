@@ -354,6 +354,12 @@
       <id>release</id>
       <build>
         <plugins>
+          <!-- Tests are not compiled. With maven.test.skip, the dependencies on test jars could not be resolved. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration><skip>true</skip></configuration>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
@@ -369,6 +375,7 @@
             <configuration>
               <doclint>all,-missing</doclint>
               <quiet>true</quiet>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
               <detectOfflineLinks>false</detectOfflineLinks>
               <additionalOptions><option>--no-fonts</option></additionalOptions>
             </configuration>

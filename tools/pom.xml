@@ -167,9 +167,10 @@
       <id>full</id>
       <properties><vertikv.tarball>false</vertikv.tarball></properties>
     </profile>
-    <!-- The archive's bill of materials. -->
+    <!-- The archive with its bill of materials, and no start-up cache for the checkout. -->
     <profile>
       <id>release</id>
+      <properties><vertikv.tarball>only</vertikv.tarball></properties>
       <build>
         <plugins>
           <plugin>

@@ -87,6 +87,17 @@ class LauncherTest {
   }
 
   @Test
+  void anArchiveThatWasUnpackedOverAnotherIsRefused() throws Exception {
+    environment.put("JAVA_HOME", jdk("good", "25.0.3").toString());
+    Files.createFile(root.resolve("lib/server-1.0.0.jar"));
+    assertEquals(ExitCode.OK, run().status());
+    Files.createFile(root.resolve("lib/server-0.1.0-SNAPSHOT.jar"));
+    Ended ended = run();
+    assertEquals(ExitCode.NOT_STARTED, ended.status());
+    assertTrue(ended.err().contains("/lib has the jars of several releases"), ended.err());
+  }
+
+  @Test
   void onlyLinuxGetsTheFlagForHugePages() throws Exception {
     environment.put("JAVA_HOME", jdk("good", "25.0.3").toString());
     assertTrue(run().command().contains("-XX:+UseTransparentHugePages"));

@@ -38,10 +38,15 @@ public final class Distribution {
   }
 
   public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
-    if (arguments.length != 4) throw new IllegalArgumentException("expected: PROJECT JARS VERSION TARBALL(true|false)");
+    if (arguments.length != 4)
+      throw new IllegalArgumentException("expected: PROJECT JARS VERSION TARBALL(true|false|only)");
     Distribution distribution = new Distribution(Path.of(arguments[0]).toAbsolutePath(), Path.of(arguments[1]),
         arguments[2]);
     Path layout = distribution.layOut();
+    if (arguments[3].equals("only")) {
+      distribution.pack(distribution.copyForArchive(layout));
+      return;
+    }
     Path packed = Boolean.parseBoolean(arguments[3]) ? distribution.copyForArchive(layout) : null;
     // Each Java needs its own cache, and most of the work for one keeps only one processor busy.
     try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
