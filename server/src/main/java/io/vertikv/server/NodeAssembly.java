@@ -10,6 +10,7 @@ import io.vertikv.server.acl.UsersService;
 import io.vertikv.server.admin.AdminBackend;
 import io.vertikv.server.admin.FollowPage;
 import io.vertikv.server.admin.LogLevelPage;
+import io.vertikv.server.admin.StandbyPages;
 import io.vertikv.server.cluster.FoundedCluster;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.console.CommandPage;
@@ -78,7 +79,7 @@ public final class NodeAssembly implements NodeServices {
     // The front end answers REPLICAOF through the replication, which writes through the front end's loops.
     AtomicReference<FrontEndService> served = new AtomicReference<>();
     ReplicationService replication = new ReplicationService(context.vertx(), context.config().replication(),
-        context.data(), member.store(), () -> served.get().loops());
+        context.data(), member.store(), () -> served.get().loops(), store::appliedSettings);
     TikvPorts tikv = new TikvPorts(context);
     AdminFeature adminCommands = new AdminFeature(store.facts(), new NetDialer(context.vertx()), replication,
         () -> tikv.withAccount(store.memoryAccounts()));
@@ -121,6 +122,7 @@ public final class NodeAssembly implements NodeServices {
       services.add(new SentinelService(context, store.facts(), frontEnd));
     serveConsole(context, admin, frontEnd.access(), clients);
     admin.open(new FollowPage(replication, () -> store.supports(Feature.RETENTION)));
+    StandbyPages.serve(admin, replication, frontEnd);
     if (!context.embedded()) LogLevelPage.serve(admin);
     services.add(Service.of("replication", replication::start, replication::stop));
     services.add(leaseLimit);

@@ -19,6 +19,8 @@ public enum FailureKind {
   TOO_LARGE("ERR the transaction has read and written too much", "ERR the command would write or hold"),
   /** The next commit of the feed of changes must be read in pages. */
   LARGE_COMMIT("LARGECOMMIT "),
+  /** The cluster is a standby, or the node follows a master. */
+  READ_ONLY("READONLY "),
   OTHER;
 
   private static final List<FailureKind> ALL = List.of(values());

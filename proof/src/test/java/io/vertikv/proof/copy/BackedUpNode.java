@@ -6,6 +6,7 @@ import io.vertikv.proof.run.Shape;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.tools.backup.BackupCommand;
+import io.vertikv.tools.ctl.CtlCommand;
 import io.vertikv.transfer.copy.BulkLoader;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.LeaseKeeper;
@@ -40,7 +41,14 @@ final class BackedUpNode implements AutoCloseable {
 
   BackedUpNode() throws IOException { this(Shape.PRODUCTION, Map.of()); }
 
-  private RedisServer server() { return new RedisServer(node.host(), node.port(), OPERATOR, "", null); }
+  RunningNode running() { return node; }
+
+  ToolRun ctl(Object... words) {
+    return ToolRun.of(new CtlCommand(),
+        Stream.concat(Stream.of("--admin", node.host() + ":" + node.adminPort(), "--user", OPERATOR), Stream.of(words)).toArray());
+  }
+
+  RedisServer server() { return new RedisServer(node.host(), node.port(), OPERATOR, "", null); }
 
   ClusterLink newLink() { return new ClusterLink(server()); }
 

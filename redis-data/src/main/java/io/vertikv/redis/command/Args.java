@@ -7,6 +7,7 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.Numbers;
 import io.vertikv.redis.type.Slice;
+import io.vertikv.redis.type.WriteFence;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -105,6 +106,12 @@ public final class Args {
 
   /** Null: whatever it calls is allowed. */
   public Caller caller() { return caller; }
+
+  /** False if it has no caller, or that is a standby. */
+  public boolean isRestricted() { return caller != null && caller.writer() == WriteFence.CLIENTS; }
+
+  /** The token that the {@link WriteFence} must have for this command to write. */
+  public long writer() { return caller == null ? WriteFence.CLIENTS : caller.writer(); }
 
   /** The same arguments, for one run of a script. */
   public Args heardBy(ScriptListener listener) {

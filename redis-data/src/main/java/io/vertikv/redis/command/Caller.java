@@ -1,5 +1,9 @@
 package io.vertikv.redis.command;
 
+import io.vertikv.redis.type.WriteFence;
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+
 /**
  * The restricted user for whom a script runs. It travels with the script, because the leader may not know the user yet.
  *
@@ -9,4 +13,11 @@ package io.vertikv.redis.command;
 public record Caller(String client, byte[] encoded) {
   /** For a command on a range of raw keys, which has a caller only if its user has no right to SQL's keys. */
   public static final Caller WITHOUT_SQL = new Caller("", new byte[0]);
+
+  private static final String STANDBY = "standby";
+
+  /** For the commands by which a standby applies its primary's commits. */
+  public static Caller ofStandby(long writer) { return new Caller(STANDBY, new ByteWriter().u64(writer).toByteArray()); }
+
+  long writer() { return client.equals(STANDBY) ? new ByteReader(encoded).u64() : WriteFence.CLIENTS; }
 }

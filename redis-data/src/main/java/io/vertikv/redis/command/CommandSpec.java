@@ -63,6 +63,8 @@ public final class CommandSpec {
     EXECUTES_BLOCK,
     /** Changes the settings that all regions share. */
     CHANGES_SETTINGS,
+    /** Decides by itself whether it may write at a standby. */
+    CHECKS_WRITER,
     /** Later commands of its block see other databases. */
     SWAPS_DATABASES,
     /** Has the same effect whichever database is selected. */

@@ -4,6 +4,7 @@ import io.vertikv.redis.type.DatabaseNumbers;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.RedisUnits;
 import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.redis.type.WriteFence;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.split.KeyUnits;
@@ -93,6 +94,11 @@ public final class KeySpaces {
     @Override
     public boolean haveSameLayout(SharedSettings before, SharedSettings after) {
       return DatabaseNumbers.noSwapBetween(before, after);
+    }
+
+    @Override
+    public boolean haveSameWriter(SharedSettings before, SharedSettings after) {
+      return WriteFence.writerOf(before) == WriteFence.writerOf(after);
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Numbers;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.ValueType;
+import io.vertikv.redis.type.WriteFence;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.engine.NotInMemory;
@@ -32,6 +33,7 @@ import java.util.function.IntUnaryOperator;
  * {@code REPLAY name [from to (db count word...)...]}: repeats what another server has done. The commands run in one transaction, without expiry,
  * and move a named <em>checkpoint</em> from one text to another. So each runs exactly once, however often the whole is sent, and whoever goes on
  * after a crash asks where. The reply lists those that failed, by their index; they leave nothing, and the others stand.
+ * At a standby, one failure fails all.
  *
  * <pre>
  * the key "replay:" + name of database 65535, a PLAIN string:  checkpoint sized | the last reply, as {@link ReplyCodec} writes it
@@ -104,6 +106,12 @@ public final class ReplayCommand implements Keys {
     return is ? args.integer(at) : -1;
   }
 
+  /** Empty: there is none. */
+  public static byte[] checkpoint(Tx tx, byte[] name) {
+    byte[] stored = tx.get(RedisKeys.checkpoint(name));
+    return stored == null ? new byte[0] : Header.decode(stored).body().sized();
+  }
+
   public static RespReply run(Tx tx, Args args) {
     byte[] key = RedisKeys.checkpoint(args.bytes(1));
     byte[] stored = tx.get(key);
@@ -113,10 +121,13 @@ public final class ReplayCommand implements Keys {
     if (args.count() < FIRST_COMMAND || args.length(1) > TEXT_BYTES_MAX || args.length(3) > TEXT_BYTES_MAX)
       throw CommandError.SYNTAX;
     List<Args> commands = commands(args).orElseThrow(() -> CommandError.SYNTAX);
+    // A checkpoint alone is no data: a backup of a standby moves some.
+    boolean ofStandby = args.writer() != WriteFence.CLIENTS;
+    if ((ofStandby || !commands.isEmpty()) && !WriteFence.admits(tx, args.writer())) throw Errors.REPLICA;
     if (Arrays.equals(checkpoint, args.bytes(3)))
       return record == null ? RespReply.EMPTY_ARRAY : ReplyCodec.read(record);
     if (!Arrays.equals(checkpoint, args.bytes(2))) throw MOVED;
-    RespReply failures = runAll(FixedExpiry.none(tx), commands);
+    RespReply failures = runAll(FixedExpiry.none(tx), commands, ofStandby);
     if (args.length(3) == 0) {
       tx.delete(key);
     } else {
@@ -128,7 +139,7 @@ public final class ReplayCommand implements Keys {
   }
 
   /** One that misses a row does not end the run: each miss would cost a round trip and a new run of all before it. */
-  private static RespReply runAll(Tx tx, List<Args> commands) {
+  private static RespReply runAll(Tx tx, List<Args> commands, boolean allOrNone) {
     List<RespReply> failures = new ArrayList<>();
     NotInMemory missed = null;
     for (int i = 0; i < commands.size(); i++) {
@@ -136,6 +147,8 @@ public final class ReplayCommand implements Keys {
       int events = tx.execution().tally().events().happened().size();
       try {
         if (!(runOne(tx, commands.get(i)) instanceof RespReply.Failure(String text))) continue;
+        if (allOrNone && missed == null)
+          throw new CommandError(ErrorKind.INCOMPLETE, Errors.shown(commands.get(i), 0, SHOWN_BYTES_MAX) + " has failed: " + text);
         failures.add(RespReply.array(RespReply.integer(i), RespReply.bulk(text)));
       } catch (NotInMemory cold) {
         missed = cold;

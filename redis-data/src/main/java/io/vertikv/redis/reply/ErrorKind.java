@@ -31,6 +31,7 @@ public enum ErrorKind {
       + "Long replies that clients have not read fill their memory limit (limits.total-output-buffer)."),
   /** The reply to a stop of following that outlasts its "answerSeconds". The same order waits for it again. */
   STILL_STOPPING("TRYAGAIN the last writes of the master are still being applied"),
+  ROLE_CHANGED("CHECKPOINT the cluster's role has changed meanwhile"),
 
   ERR("ERR %s"),
   TRY_AGAIN("TRYAGAIN %s"),
@@ -41,6 +42,7 @@ public enum ErrorKind {
   TOO_OLD("TOOOLD %s"),
   NO_PERMISSION("NOPERM %s"),
   OOM("OOM %s"),
+  READ_ONLY("READONLY %s"),
   NO_ROOM("MISCONF %s"),
   WRONG_TYPE("WRONGTYPE %s"),
   NO_GROUP("NOGROUP %s"),

@@ -15,6 +15,7 @@ import java.util.Arrays;
  * <pre>
  * version u8 = 2 | count varint | (stored number varint | since varint)*
  * version u8 = 3, while there are libraries of functions: as 2 | their digest sized
+ * version u8 = 4: see {@link WriteFence}
  * version u8 = 1 | count varint | (stored number varint)*
  * </pre>
  *
@@ -32,8 +33,10 @@ public final class DatabaseNumbers {
   private final int[] stored;
   private final long[] since;
   private final Bytes libraries;
+  private final WriteFence fence;
 
-  private DatabaseNumbers(int[] stored, long[] since, Bytes libraries) {
+  private DatabaseNumbers(int[] stored, long[] since, Bytes libraries, WriteFence fence) {
+    this.fence = fence;
     this.stored = stored;
     this.since = since;
     this.libraries = libraries;
@@ -66,7 +69,7 @@ public final class DatabaseNumbers {
     return decode(settings.content().array());
   }
 
-  /** True if only the libraries may differ. Settings of number 0 do not show a map that is in the record. */
+  /** True if only the libraries and the fence may differ. Settings of number 0 do not show a map that is in the record. */
   public static boolean noSwapBetween(SharedSettings before, SharedSettings after) {
     return Arrays.equals(swapsIn(before), swapsIn(after));
   }
@@ -88,7 +91,14 @@ public final class DatabaseNumbers {
   public static void settleLibraries(Tx tx, Bytes digest) {
     SharedSettings before = tx.region().settings();
     DatabaseNumbers now = before.number() == 0 ? ofRecord(tx) : of(before);
-    tx.region().settle(before.changedTo(Bytes.of(new DatabaseNumbers(now.stored, now.since, digest).encode(SETTLED))));
+    tx.region().settle(before.changedTo(Bytes.of(new DatabaseNumbers(now.stored, now.since, digest, now.fence).encode(SETTLED))));
+  }
+
+  /** All regions agree on who may write. */
+  public static void settleFence(Tx tx, WriteFence fence) {
+    SharedSettings before = tx.region().settings();
+    DatabaseNumbers now = before.number() == 0 ? ofRecord(tx) : of(before);
+    tx.region().settle(before.changedTo(Bytes.of(new DatabaseNumbers(now.stored, now.since, now.libraries, fence).encode(SETTLED))));
   }
 
   /** All regions agree on what the record says. */
@@ -107,7 +117,7 @@ public final class DatabaseNumbers {
 
   public static DatabaseNumbers ofRecord(Tx tx) {
     byte[] record = tx.get(KEY);
-    return record == null ? new DatabaseNumbers(new int[0], new long[0], Bytes.EMPTY) : decode(record);
+    return record == null ? new DatabaseNumbers(new int[0], new long[0], Bytes.EMPTY, WriteFence.NONE) : decode(record);
   }
 
   /** The same in the record, for a cluster in which an older program may still run. */
@@ -122,12 +132,12 @@ public final class DatabaseNumbers {
     Arrays.setAll(all, this::stored);
     all[first] = stored(second);
     all[second] = stored(first);
-    return new DatabaseNumbers(all, Arrays.copyOf(since, all.length), libraries);
+    return new DatabaseNumbers(all, Arrays.copyOf(since, all.length), libraries, fence);
   }
 
   private byte[] encode(int version) {
     boolean adds = version == SETTLED && libraries.length() > 0;
-    ByteWriter writer = new ByteWriter().u8(adds ? WITH_LIBRARIES : version).varint(stored.length);
+    ByteWriter writer = fence.writeTo(new ByteWriter()).u8(adds ? WITH_LIBRARIES : version).varint(stored.length);
     for (int i = 0; i < stored.length; i++) {
       writer.varint(stored[i]);
       if (version == SETTLED) writer.varint(since[i]);
@@ -138,6 +148,7 @@ public final class DatabaseNumbers {
 
   static DatabaseNumbers decode(byte[] record) {
     ByteReader reader = new ByteReader(record, 0, record.length);
+    WriteFence fence = WriteFence.readFrom(reader);
     int version = reader.u8();
     if (version < OF_RECORD || version > WITH_LIBRARIES) {
       throw new MalformedBytes("a map of databases of version " + version);
@@ -150,6 +161,6 @@ public final class DatabaseNumbers {
       stored[i] = (int) reader.varint();
       if (version != OF_RECORD) since[i] = reader.varint();
     }
-    return new DatabaseNumbers(stored, since, version == WITH_LIBRARIES ? Bytes.of(reader.sized()) : Bytes.EMPTY);
+    return new DatabaseNumbers(stored, since, version == WITH_LIBRARIES ? Bytes.of(reader.sized()) : Bytes.EMPTY, fence);
   }
 }

@@ -74,4 +74,7 @@ public interface OpenTransaction extends RegionGateway {
 
   /** Memory for what it has read and written. */
   long bytes();
+
+  /** Its later operations and its commit fail with this, and its locks are released. */
+  void spoil(RegionFailure failure);
 }

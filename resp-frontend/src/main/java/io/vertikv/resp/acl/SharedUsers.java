@@ -42,6 +42,9 @@ public final class SharedUsers implements RecordContent<UserTable> {
   public RequestKind requestKind() { return RequestKind.USERS; }
 
   @Override
+  public boolean followsPrimary() { return true; }
+
+  @Override
   public UserTable empty() { return UserTable.NONE; }
 
   @Override

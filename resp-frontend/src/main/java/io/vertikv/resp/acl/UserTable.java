@@ -4,6 +4,7 @@ import io.vertikv.redis.reply.CommandError;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,7 +32,7 @@ public record UserTable(long number, SortedMap<String, User> users) {
   /** Without reading the users. */
   static long numberOf(byte[] record) { return begin(record).varint(); }
 
-  static UserTable decode(CommandCatalog catalog, byte[] record) {
+  public static UserTable decode(CommandCatalog catalog, byte[] record) {
     ByteReader in = begin(record);
     long number = in.varint();
     SortedMap<String, User> users = new TreeMap<>();
@@ -61,7 +62,7 @@ public record UserTable(long number, SortedMap<String, User> users) {
     return new UserTable(number, plain);
   }
 
-  byte[] encode() { return encode(hasScramKeys()); }
+  public byte[] encode() { return encode(hasScramKeys()); }
 
   /** Keys for SCRAM do not count, so that all users still fit once they have them. */
   boolean isTooLarge() {
@@ -82,5 +83,12 @@ public record UserTable(long number, SortedMap<String, User> users) {
     UserTable next = new UserTable(number + 1, new TreeMap<>(users));
     change.accept(next);
     return next;
+  }
+
+  /** At a standby. Its own default user stays if the primary only configures one, or it might lose its password. */
+  public UserTable replacedBy(UserTable ofPrimary) {
+    SortedMap<String, User> next = new TreeMap<>(ofPrimary.users);
+    if (users.containsKey(User.DEFAULT)) next.putIfAbsent(User.DEFAULT, users.get(User.DEFAULT));
+    return Arrays.equals(encode(), new UserTable(number, next).encode()) ? this : new UserTable(number + 1, next);
   }
 }

@@ -23,7 +23,6 @@ import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.resp.table.BoundCommand;
-import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.version.Feature;
 import java.util.BitSet;
 import java.util.HexFormat;
@@ -156,9 +155,7 @@ public final class AclCommands {
 
   /** Older rules that deny ACL LIST do not name this command. */
   private static RespReply listWithKeys(Session session, Args args) {
-    Args list = Args.of(0, Bytes.utf8("ACL").array(), Bytes.utf8("LIST").array());
-    CommandError refusal = session.login().refusal(access(session).catalog().find(list), list, false);
-    if (refusal != null) throw refusal;
+    session.login().require("ACL", "LIST");
     // Configured users have keys at any version, and an older release could not restore them.
     if (!session.frontEnd().supports(Feature.SQL_READ_COMMITTED)) return each(session, User::line);
     return each(session,

@@ -4,6 +4,7 @@ import io.vertikv.resp.admin.cluster.ClusterHandlers;
 import io.vertikv.resp.admin.copy.CopyCommands;
 import io.vertikv.resp.admin.copy.PlacementCommands;
 import io.vertikv.resp.admin.copy.ReplicationCommands;
+import io.vertikv.resp.admin.copy.StandbyCommands;
 import io.vertikv.resp.admin.sentinel.SentinelCommands;
 import io.vertikv.resp.session.SessionCommand;
 import java.util.HashMap;
@@ -29,6 +30,7 @@ public final class AdminCommands {
     all.putAll(ReplicationCommands.code());
     all.put("ROLE", sentinel.role(all.get("ROLE")));
     all.putAll(CopyCommands.code());
+    all.putAll(StandbyCommands.code(facts::cluster));
     all.putAll(PlacementCommands.code(facts.placement()));
     all.put("DEBUG", DebugCommand::run);
     all.put("MODULE|LIST", (session, args) -> BuiltInModules.list());

@@ -90,11 +90,12 @@ final class InfoServer {
 
   static void replication(Findings findings, Lines lines) {
     ServerFacts.Replication raft = findings.facts().replication();
-    List<RedisReplication.MasterLink> masters = findings.frontEnd().replication().masters();
+    List<RedisReplication.MasterLink> masters = findings.frontEnd().replication().sources();
     List<RedisReplication.Replica> replicas = findings.frontEnd().replication().replicas();
     lines.put("role", masters.isEmpty() && !findings.port().forReplicaClients() ? "master" : "slave");
     if (!masters.isEmpty()) masters(masters, lines);
     else if (findings.port().forReplicaClients()) senior(findings.facts().cluster(), lines);
+    findings.frontEnd().replication().primary().ifPresent(link -> lines.put("vertikv_standby_lag_ms", link.silentMillis()));
     lines.put("connected_slaves", raft.followers() + replicas.size());
     for (int i = 0; i < replicas.size(); i++) lines.put("slave" + i, replica(replicas.get(i)));
     if (!replicas.isEmpty())

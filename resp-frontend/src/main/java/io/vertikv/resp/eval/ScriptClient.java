@@ -12,6 +12,7 @@ import io.vertikv.redis.reply.ReplyMeter;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.EventKind;
 import io.vertikv.redis.type.Numbers;
+import io.vertikv.redis.type.WriteFence;
 import io.vertikv.resp.acl.User;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.pubsub.Publication;
@@ -71,7 +72,7 @@ final class ScriptClient {
     meter = tx.execution()::keep;
     db = script.db();
     dbNumber = script.dbNumber();
-    user = script.caller() == null ? null : frontEnd.access().userOf(script.caller());
+    user = script.isRestricted() ? frontEnd.access().userOf(script.caller()) : null;
   }
 
   /** The database of the next call's {@link Args}. */
@@ -110,6 +111,7 @@ final class ScriptClient {
     if (code == null) throw NOT_ALLOWED;
     if (user != null) frontEnd.access().checkCall(user, script.caller(), args, tx.nowMillis());
     if (readOnly && route.mayWrite()) throw READ_ONLY;
+    if (route.fenced && !WriteFence.admits(tx, WriteFence.CLIENTS)) throw Errors.REPLICA;
     if (!frontEnd.isUnderstood(command, args)) throw Errors.UNKNOWN_TO_SOME;
     // What a script has written stays when it fails, and MISCONF promises that nothing was done.
     String lacking = wrote || !route.is(Flag.DENYOOM) ? null : frontEnd.roomLacking();

@@ -3,12 +3,12 @@ package io.vertikv.resp.evict;
 import io.vertikv.redis.type.EventKind;
 import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.redis.type.WriteFence;
 import io.vertikv.resp.events.ExpiredKeys;
 import io.vertikv.resp.evict.VictimSearch.Victim;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
-import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
@@ -44,7 +44,7 @@ final class VictimRemoval implements RegionOperation {
 
   /** True while a Redis is followed, or commands are imported or restored: later commands of that source rely on its keys. */
   static boolean isSuspended(Tx tx) {
-    return tx.region().leases().keep(RetentionLease.Kind.EXPIRED);
+    return WriteFence.stopsRemovals(tx);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** What REPLICAOF, PSYNC and SAVE ask of the node. Any thread; nothing here blocks. */
@@ -47,6 +48,15 @@ public interface RedisReplication {
   }
 
   default List<MasterLink> masters() { return List.of(); }
+
+  /** The cluster whose standby this one is; its offsets are timestamps, and its silence is the lag. */
+  default Optional<MasterLink> primary() { return Optional.empty(); }
+
+  /** What INFO and ROLE name as masters. */
+  default List<MasterLink> sources() { return primary().map(List::of).orElseGet(this::masters); }
+
+  /** STANDBY YIELD. @param done hears the reply, once writes have stopped */
+  default void yieldTo(String addresses, MasterLogin login, boolean tls, Consumer<RespReply> done) { throw NOT_HERE; }
 
   default List<Replica> replicas() { return List.of(); }
 

@@ -7,6 +7,7 @@ import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteFence;
 import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.acl.Denial;
 import io.vertikv.resp.acl.RuleText;
@@ -16,6 +17,7 @@ import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.client.Subscriptions;
 import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.store.bytes.Bytes;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -44,6 +46,7 @@ public final class Login {
   /** See {@link User#widened}. */
   private boolean widened;
   private SqlClient sql;
+  private long writer = WriteFence.CLIENTS;
 
   public Login(Session session, Access access) {
     this.session = session;
@@ -190,10 +193,23 @@ public final class Login {
 
   /** The arguments, with the user's rules where the command calls others or finds its keys itself. */
   public Args sign(BoundCommand command, Args args) {
+    if (writer != WriteFence.CLIENTS) return args.by(Caller.ofStandby(writer));
     if (user.isUnrestricted()) return args;
     return command.command.runsScript()
         ? args.by(new Caller(ClientInfo.of(session), user.encoded()))
         : user.confine(command, args);
+  }
+
+  /** The connection's token for the {@link WriteFence}. */
+  public long writer() { return writer; }
+
+  public void writeAs(long token) { writer = token; }
+
+  /** For a command that does as much as another one, which older rules may deny. @throws CommandError if the user may not run that */
+  public void require(String command, String subcommand) {
+    Args other = Args.of(0, Bytes.utf8(command).array(), Bytes.utf8(subcommand).array());
+    CommandError refusal = refusal(access.catalog().find(other), other, false);
+    if (refusal != null) throw refusal;
   }
 
   private Access.Attempt attempt(boolean inBlock) {

@@ -5,6 +5,7 @@ import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.type.Encoding;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.ValueType;
+import io.vertikv.redis.type.WriteFence;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
@@ -27,13 +28,13 @@ final class RecordTransactions<T> {
     this.regions = regions;
   }
 
-  void read(Consumer<Outcome<T>> told) { change(null, told); }
+  void read(Consumer<Outcome<T>> told) { change(WriteFence.CLIENTS, null, told); }
 
   /** @param change null: it only reads */
-  void change(UnaryOperator<T> change, Consumer<Outcome<T>> told) {
+  void change(long writer, UnaryOperator<T> change, Consumer<Outcome<T>> told) {
     OpenTransaction transaction = regions.begin();
     if (change != null) transaction.lockFirst();
-    transaction.submit(new Step(transaction, change, told));
+    transaction.submit(new Step(transaction, writer, change, told));
     transaction.flush();
   }
 
@@ -47,12 +48,14 @@ final class RecordTransactions<T> {
 
   private final class Step implements RegionOperation {
     private final OpenTransaction transaction;
+    private final long writer;
     private final UnaryOperator<T> change;
     private final Consumer<Outcome<T>> told;
     private Outcome<T> outcome;
 
-    Step(OpenTransaction transaction, UnaryOperator<T> change, Consumer<Outcome<T>> told) {
+    Step(OpenTransaction transaction, long writer, UnaryOperator<T> change, Consumer<Outcome<T>> told) {
       this.transaction = transaction;
+      this.writer = writer;
       this.change = change;
       this.told = told;
     }
@@ -73,8 +76,10 @@ final class RecordTransactions<T> {
     }
 
     private T changed(Tx tx) {
-      T next = change.apply(newest(tx));
-      tx.put(content.key(), Header.of(ValueType.STRING, Encoding.PLAIN, 0, content.encode(next)).bytes());
+      T before = newest(tx);
+      if (content.followsPrimary() && !WriteFence.admits(tx, writer)) throw Errors.REPLICA;
+      T next = change.apply(before);
+      if (content.number(next) != content.number(before)) tx.put(content.key(), Header.of(ValueType.STRING, Encoding.PLAIN, 0, content.encode(next)).bytes());
       return next;
     }
 

@@ -1,6 +1,7 @@
 package io.vertikv.resp.shared;
 
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.type.WriteFence;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
@@ -131,7 +132,12 @@ public final class SharedRecord<T> implements RequestDispatcher.RequestHandler {
    * @param told on the caller's loop, when all nodes have it that answer within a second; null: it is done
    */
   public void change(UnaryOperator<T> change, Loop caller, Consumer<CommandError> told) {
-    home.execute(() -> record.change(change, outcome -> {
+    changeAs(WriteFence.CLIENTS, change, caller, told);
+  }
+
+  /** The same with a token for the {@link WriteFence}. */
+  public void changeAs(long writer, UnaryOperator<T> change, Loop caller, Consumer<CommandError> told) {
+    home.execute(() -> record.change(writer, change, outcome -> {
       Runnable over = () -> caller.execute(() -> told.accept(outcome.failure()));
       doubts |= outcome.content() == null;
       if (outcome.content() == null) over.run();

@@ -55,6 +55,8 @@ public final class BoundCommand {
   public final List<BoundCommand> subcommands;
   /** May add data that counts against {@code maxmemory}; only Redis keys do. */
   public final boolean growsKeys;
+  /** A standby refuses it to clients. */
+  public final boolean fenced;
   /** Publishes, or runs commands that may. */
   public final boolean mayPublish;
   /** Its reply may be as long as data are. */
@@ -76,6 +78,7 @@ public final class BoundCommand {
     scope = command.scope();
     space = Objects.requireNonNullElse(KeySpaces.ofCommand(command.name()), KeySpaces.REDIS);
     mode = command.exclusive() ? Mode.EXCLUSIVE : command.mayWrite() ? Mode.WRITE : Mode.READ;
+    fenced = command.is(Flag.WRITE) && !command.is(Trait.CHECKS_WRITER);
     growsKeys = command.is(Flag.DENYOOM) && space == KeySpaces.REDIS;
     mayPublish = kind == Kind.EXEC || kind == Kind.SCRIPT || command.is(Flag.PUBSUB) && command.is(Flag.MAY_REPLICATE);
     repliesWithData = kind == Kind.EXEC || kind == Kind.SCRIPT || handler != null && mode == Mode.READ;

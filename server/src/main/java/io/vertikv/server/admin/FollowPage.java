@@ -51,6 +51,7 @@ public final class FollowPage {
   /** The status, and at a node that does not follow what the cluster has on record as missing. Blocks. */
   JsonObject report() {
     JsonObject status = status();
+    if (replication.primary().isPresent()) return status.put("standby", StandbyPages.json(replication.standbyWatch().status()));
     if (!status.getJsonArray("masters").isEmpty() || !understood.getAsBoolean()) return status;
     try {
       return status.put("missing", replication.missing());
@@ -78,12 +79,15 @@ public final class FollowPage {
       done.accept(RespReply.error("ERR leaveOut: " + unknown.getMessage().replaceAll("\\p{Cntrl}", " ")));
       return;
     }
-    replication.follow(new ReplicationService.FollowOrder(order.getString("master", ""), order.getString("user", ""),
-        order.getString("password", ""), isSet(order, "tls"), isSet(order, "cluster"), isSet(order, "force"), leaveOut),
-        done);
+    replication.follow(order(order, leaveOut), done);
   }
 
-  private static boolean isSet(JsonObject order, String flag) { return Boolean.TRUE.equals(order.getValue(flag)); }
+  static ReplicationService.FollowOrder order(JsonObject order, Set<ExtraData> leaveOut) {
+    return new ReplicationService.FollowOrder(order.getString("master", ""), order.getString("user", ""),
+        order.getString("password", ""), isSet(order, "tls"), isSet(order, "cluster"), isSet(order, "force"), leaveOut);
+  }
+
+  static boolean isSet(JsonObject order, String flag) { return Boolean.TRUE.equals(order.getValue(flag)); }
 
   /** The admin port, like most proxies, closes a connection that is silent for a minute; so a client may ask for an answer in time. */
   private synchronized CompletableFuture<RespReply> stop(JsonObject order) {

@@ -43,6 +43,7 @@ import io.vertikv.store.snapshot.SnapshotBudget;
 import io.vertikv.store.snapshot.SnapshotConfig;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.check.CheckConfig;
 import io.vertikv.txn.region.execute.RegionStats;
 import io.vertikv.txn.region.replica.QuarantineRecord;
@@ -56,6 +57,7 @@ import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +77,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class StoreService implements Service {
 
+  /** All regions have the same settings, but a replica may lag. */
+  private static final int SAMPLED_REPLICAS = 16;
   private static final Logger LOG = LoggerFactory.getLogger(StoreService.class);
   private static final int TICK_MILLIS = 20;
   private static final long SECOND_MILLIS = 1000;
@@ -331,6 +335,12 @@ public final class StoreService implements Service {
 
   /** As of a moment ago. Any thread. */
   public LeaseReadings leases() { return leases.readings(); }
+
+  /** The newest that a replica has applied; empty: no replica has data. Any thread. */
+  public Optional<SharedSettings> appliedSettings() {
+    return host.all().stream().filter(region -> !region.group().isEmpty()).limit(SAMPLED_REPLICAS)
+        .map(region -> region.executor().applied().settings()).max(Comparator.comparingLong(SharedSettings::number));
+  }
 
   /** Any thread. */
   public List<MemoryAccount> memoryAccounts() {

@@ -102,6 +102,7 @@ public final class Waits {
       case NOT_AUTHENTICATED -> SqlState.INVALID_PASSWORD;
       case WRONG_TYPE, ABORTED, ERROR -> switch (failure.kind()) {
         case NO_PERMISSION -> SqlState.INSUFFICIENT_PRIVILEGE;
+        case READ_ONLY -> SqlState.READ_ONLY_SQL_TRANSACTION;
         case TOO_LARGE -> SqlState.PROGRAM_LIMIT_EXCEEDED;
         default -> SqlState.SYSTEM_ERROR;
       };

@@ -1,5 +1,7 @@
 package io.vertikv.tikv.call;
 
+import io.vertikv.redis.keyspace.KeySpaces;
+import io.vertikv.redis.type.WriteFence;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
@@ -103,10 +105,18 @@ public sealed class CallOperation implements PortableOperation {
     try {
       result = new CallResult.Answered(
           ScopedValue.where(CallLimits.ROOM, room).call(() -> call.run(tx, bounds)).toByteArray());
+      if (call.mode() != Mode.READ && tx.execution().savepoint() != before) requirePrimary(tx);
     } catch (CallEnded ended) {
       tx.execution().rollbackTo(before);
       result = ended.result();
     }
+  }
+
+  /** The rows of etcd's API are each cluster's own. */
+  private void requirePrimary(Tx tx) {
+    if (WriteFence.admits(tx, WriteFence.CLIENTS) || KeySpaces.ETCD.contains(bounds.start())) return;
+    String reason = "this cluster is a standby, and takes no writes";
+    throw call.isBounded() ? new CallEnded(RegionMessages.busy(reason)) : CallEnded.refused(reason);
   }
 
   @Override

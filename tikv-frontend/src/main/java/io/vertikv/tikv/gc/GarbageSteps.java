@@ -1,5 +1,6 @@
 package io.vertikv.tikv.gc;
 
+import io.vertikv.redis.type.WriteFence;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallEnded;
@@ -13,7 +14,6 @@ import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
-import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.List;
 import java.util.function.Consumer;
@@ -45,8 +45,8 @@ public final class GarbageSteps {
 
   /** In a restore that is half done, a lock's primary may still be missing. */
   private static void requireNoCopy(Tx tx) {
-    if (tx.region().leases().keep(RetentionLease.Kind.EXPIRED))
-      throw CallEnded.refused("a lease of the kind EXPIRED exists, as during a restore");
+    if (WriteFence.stopsRemovals(tx))
+      throw CallEnded.refused("a lease of the kind EXPIRED exists, as during a restore, or this is a standby");
   }
 
   private static final class Search {

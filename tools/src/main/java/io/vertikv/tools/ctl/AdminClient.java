@@ -53,9 +53,9 @@ final class AdminClient {
     return ask(emptyPost(path));
   }
 
-  /** Ending it waits for the last writes. */
-  JsonObject follow(JsonObject order, long seconds) throws InterruptedException {
-    return ask(request("/follow").timeout(Duration.ofSeconds(seconds)).header("content-type", "application/json")
+  /** For a change that may take long, or has a password. */
+  JsonObject order(String path, JsonObject order, long seconds) throws InterruptedException {
+    return ask(request(path).timeout(Duration.ofSeconds(seconds)).header("content-type", "application/json")
         .POST(HttpRequest.BodyPublishers.ofString(order.encode())).build());
   }
 

@@ -37,6 +37,10 @@ final class FollowCommand extends CtlSubcommand {
   @Option(names = "--cluster", description = "Follow all masters of the Redis Cluster that the master belongs to.")
   private boolean cluster;
 
+  @Option(names = "--standby", description = "Make the whole cluster a read-only standby of a VertiKV, with all data and users. "
+      + "Several addresses may be given, with commas.")
+  private boolean standby;
+
   @Option(names = "--leave-out", split = ",", paramLabel = "KIND", converter = ExtraDataWords.class,
       completionCandidates = ExtraDataWords.class,
       description = "Accept that this data of another VertiKV is not copied: ${COMPLETION-CANDIDATES}.")
@@ -49,7 +53,7 @@ final class FollowCommand extends CtlSubcommand {
   private boolean stops;
 
   @Option(names = "--force",
-      description = "With an address: erase the data even if the cluster has switched before. "
+      description = "With an address: erase the data even if the cluster has switched before, or is to be a standby and is not empty. "
           + "With --stop, after an incomplete switch: accept the missing data.")
   private boolean force;
 
@@ -59,12 +63,23 @@ final class FollowCommand extends CtlSubcommand {
       if (stops && master != null) throw new CtlFailed("--stop takes no address");
       if (force && !stops && master == null) throw new CtlFailed("--force needs an address or --stop");
       if (!leaveOut.isEmpty() && master == null) throw new CtlFailed("--leave-out needs an address");
+      if (standby) {
+        followAsStandby(client);
+        return;
+      }
       JsonObject said = stops
           ? stop(client)
-          : master != null ? client.follow(order(), ctl.seconds()) : client.get("/follow");
+          : master != null ? client.order("/follow", order(), ctl.seconds()) : client.get("/follow");
       if (waits && !stops) said = await(client);
       show(said, FollowCommand::print);
     });
+  }
+
+  private void followAsStandby(AdminClient client) throws InterruptedException {
+    if (master == null || cluster || !leaveOut.isEmpty())
+      throw new CtlFailed("--standby needs an address, and takes neither --cluster nor --leave-out");
+    client.order("/standby/follow", order(), ctl.seconds());
+    show(waits ? await(client) : client.get("/follow"), FollowCommand::print);
   }
 
   private JsonObject stop(AdminClient client) throws InterruptedException {
@@ -72,7 +87,7 @@ final class FollowCommand extends CtlSubcommand {
       long seconds = Math.min(left, ANSWER_SECONDS_MAX);
       try {
         // A node of an older version answers only at the end.
-        return client.follow(new JsonObject().put("force", force).put("answerSeconds", seconds),
+        return client.order("/follow", new JsonObject().put("force", force).put("answerSeconds", seconds),
             left + ANSWER_SECONDS_MAX);
       } catch (CtlFailed failure) {
         if (failure.kind() != ErrorKind.STILL_STOPPING) throw failure;
@@ -92,6 +107,7 @@ final class FollowCommand extends CtlSubcommand {
     long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(ctl.seconds());
     while (true) {
       JsonObject said = client.get("/follow");
+      if (said.containsKey("standby")) return said.put("standby", StandbyControl.awaitCaughtUp(ctl, client));
       List<JsonObject> masters = said.getJsonArray("masters").stream().map(JsonObject.class::cast).toList();
       if (masters.isEmpty()) throw new CtlFailed("this node follows no master");
       if (masters.stream().allMatch(FollowCommand::isNear)) return said;
@@ -112,6 +128,10 @@ final class FollowCommand extends CtlSubcommand {
   }
 
   private static void print(JsonObject status, PrintWriter out) {
+    if (status.containsKey("standby")) {
+      StandbyControl.print(status.getJsonObject("standby"), out);
+      return;
+    }
     JsonArray masters = status.getJsonArray("masters");
     if (masters.isEmpty()) {
       out.println("this node follows no master");

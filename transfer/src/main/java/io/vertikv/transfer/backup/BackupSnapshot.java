@@ -18,7 +18,7 @@ import java.util.List;
  * The snapshot that a full backup reads, with its lease. If the lease also keeps the changes, the snapshot outlasts
  * range deletions, SWAPDB and changes of functions; otherwise they end it with TOOOLD. Any thread may scan.
  */
-final class BackupSnapshot implements Closeable {
+public final class BackupSnapshot implements Closeable {
   /** Each try fails only if the first region loses history between two requests. */
   private static final int BEGIN_TRIES = 200;
 
@@ -38,7 +38,7 @@ final class BackupSnapshot implements Closeable {
     return new BackupSnapshot(cluster, RetentionLease.Kind.SNAPSHOT);
   }
 
-  static BackupSnapshot withChanges(RespLink.Opener cluster, ClusterLink link) throws IOException {
+  public static BackupSnapshot withChanges(RespLink.Opener cluster, ClusterLink link) throws IOException {
     BackupSnapshot snapshot = new BackupSnapshot(cluster, RetentionLease.Kind.SNAPSHOT, RetentionLease.Kind.CHANGES);
     try {
       snapshot.begin(link);
@@ -63,10 +63,10 @@ final class BackupSnapshot implements Closeable {
     }
   }
 
-  long ts() { return ts; }
+  public long ts() { return ts; }
 
   /** @param first of SNAPSHOT CURSORS */
-  void scan(ClusterLink link, String first, PastReader.Sink each) throws IOException {
+  public void scan(ClusterLink link, String first, PastReader.Sink each) throws IOException {
     if (databases == null) {
       PastReader.snapshot(link, ts, first, each);
       return;
@@ -80,7 +80,7 @@ final class BackupSnapshot implements Closeable {
   }
 
   /** A page may have lacked a deleted range, so the backup needs a {@link SnapshotCatchUp}. */
-  boolean isPartial() {
+  public boolean isPartial() {
     return partial;
   }
 

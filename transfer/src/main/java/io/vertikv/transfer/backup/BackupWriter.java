@@ -201,16 +201,10 @@ public final class BackupWriter {
 
   /** Reads the commits after one timestamp, at least up to another. Returns the timestamp that it has reached. */
   private long readChanges(ClusterLink link, long afterTs, long untilTs, PastReader.Sink each) throws IOException {
-    PastReader.Changes changes = PastReader.Changes.upTo(afterTs);
-    while (changes.untilTs() < untilTs || changes.endsWithinCommit()) {
-      changes = PastReader.changes(link, changes.untilTs(), changes.cursor());
-      for (PastReader.Commit commit : changes.commits()) {
-        each.accept(commit);
-        throttle.pass(commit.commands().stream().flatMap(command -> command.words().stream())
-            .mapToLong(word -> word.length).sum());
-      }
-    }
-    return changes.untilTs();
+    return PastReader.changes(link, afterTs, untilTs, commit -> {
+      each.accept(commit);
+      throttle.pass(commit.commands().stream().flatMap(command -> command.words().stream()).mapToLong(word -> word.length).sum());
+    });
   }
 
   /**

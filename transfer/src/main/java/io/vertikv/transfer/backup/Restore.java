@@ -145,7 +145,8 @@ public final class Restore {
     return found[0];
   }
 
-  private static void clear(ClusterLink link, List<OrderedKeySpace> spaces) throws IOException {
+  /** Deletes all Redis keys, the functions, and these key spaces. */
+  public static void clear(ClusterLink link, List<OrderedKeySpace> spaces) throws IOException {
     link.call("FLUSHALL");
     link.call("FUNCTION", "FLUSH");
     for (OrderedKeySpace space : spaces) link.deleteRange(space, new byte[0], new byte[0]);

@@ -9,6 +9,7 @@ import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.LoadLimits;
 import io.vertikv.transfer.copy.Refusal;
+import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.load.Report;
 import io.vertx.core.json.JsonObject;
@@ -25,8 +26,6 @@ import java.util.stream.Stream;
 
 /** Finds out whether a cluster would take a restore, without changing its data. For one thread. */
 public final class RestoreCheck {
-  /** The lease that a cluster has while it follows another server. Only one of its nodes refuses writes then. */
-  private static final String FOLLOWING = "follow";
   /** What a restore and its loaders send for any backup. */
   private static final List<WriteCommand> ALWAYS_SENT = List.of(WriteCommand.of(0, "FLUSHALL"),
       WriteCommand.of(0, "FUNCTION", "FLUSH"),
@@ -81,7 +80,8 @@ public final class RestoreCheck {
 
   /** @throws IOException the cluster follows another server, which would write to it during and after a restore */
   static void requireNotFollowing(ClusterLink link) throws IOException {
-    if (LeaseKeeper.find(link, FOLLOWING).isPresent())
+    if (LeaseKeeper.find(link, LeaseKeeper.FOLLOWING).isPresent()
+        || ReplyParts.text(link.call("INFO", "replication")).contains("vertikv_standby_lag_ms:"))
       throw new IOException("the cluster follows another server. Nothing was done; see ctl follow");
   }
 

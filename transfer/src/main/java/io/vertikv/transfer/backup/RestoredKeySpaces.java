@@ -3,9 +3,7 @@ package io.vertikv.transfer.backup;
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.keyspace.OrderedKeySpace;
-import io.vertikv.redis.reply.RespReply;
 import io.vertikv.transfer.copy.ClusterLink;
-import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.load.Report;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -51,13 +49,7 @@ final class RestoredKeySpaces {
       report.warn("if the cluster has " + space.title() + ", they stay: the user may not run " + space.command("SCAN"));
       return false;
     }
-    for (RespReply from = RespReply.bulk(""); !(from instanceof RespReply.Nil);) {
-      List<RespReply> page = link.scan(space, ReplyParts.bytes(from), new byte[0], "COUNT", 1,
-          space.keepsVersions() ? List.of("KEYSONLY", "WITHABSENT") : List.of());
-      if (!ReplyParts.items(page.getLast()).isEmpty()) return true;
-      from = page.getFirst();
-    }
-    return false;
+    return link.hasRows(space);
   }
 
   /**

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
  * so a restored cluster has its own. Any thread; blocks.
  */
 public final class BackupMarks {
-  private static final String CLUSTER = "backup:cluster";
+  public static final String CLUSTER = "backup:cluster";
   private static final String LAST = "backup:last";
 
   private BackupMarks() {}

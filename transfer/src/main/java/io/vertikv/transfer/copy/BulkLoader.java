@@ -93,7 +93,7 @@ public final class BulkLoader implements Closeable {
   }
 
   /** Why it cannot be sent; null: it can. */
-  static String objection(WriteCommand command, ClusterLink link, LoadLimits limits) throws IOException {
+  public static String objection(WriteCommand command, ClusterLink link, LoadLimits limits) throws IOException {
     return link.hasDatabase(command.db()) ? limits.objection(command) : "there is no such database (server.databases)";
   }
 

@@ -104,6 +104,17 @@ public final class ClusterLink implements Closeable {
       from = call(space.command("DELRANGE"), ReplyParts.bytes(from), end);
   }
 
+  /** Locks and deleted keys count. */
+  public boolean hasRows(OrderedKeySpace space) throws IOException {
+    for (RespReply from = RespReply.bulk(""); !(from instanceof RespReply.Nil);) {
+      List<RespReply> page = scan(space, ReplyParts.bytes(from), new byte[0], "COUNT", 1,
+          space.keepsVersions() ? List.of("KEYSONLY", "WITHABSENT") : List.of());
+      if (!ReplyParts.items(page.getLast()).isEmpty()) return true;
+      from = page.getFirst();
+    }
+    return false;
+  }
+
   public boolean hasRedisKeys() throws IOException {
     // Outside a block, most nodes show no keys on their port for cluster clients.
     RespReply info = patiently(() -> {

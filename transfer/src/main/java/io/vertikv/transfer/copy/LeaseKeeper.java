@@ -19,6 +19,8 @@ public final class LeaseKeeper implements Closeable {
   /** For work that nobody goes on with when its process has ended. */
   public static final Duration SHORT = Duration.ofMinutes(3);
 
+  /** The name of the lease that a cluster has while a node follows a master. */
+  public static final String FOLLOWING = "follow";
   private static final Logger LOG = LoggerFactory.getLogger(LeaseKeeper.class);
   private static final long RENEWAL_MILLIS = 5_000;
   private static final Duration FAREWELL = Duration.ofSeconds(3);

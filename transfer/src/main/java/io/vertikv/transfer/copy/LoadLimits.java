@@ -21,11 +21,11 @@ public record LoadLimits(long wordBytesMax, long commandBytesMax) {
   public static final long REPLAY_BYTES = 4 << 10;
 
   /** Its connections take the arguments that {@link #of} allows. */
-  static RespLink.Opener lifted(RespLink.Opener cluster) {
+  public static RespLink.Opener lifted(RespLink.Opener cluster) {
     return cluster.beginningWith(Refusal::isPassing, ALLOW);
   }
 
-  static LoadLimits of(ClusterLink link) throws IOException {
+  public static LoadLimits of(ClusterLink link) throws IOException {
     long bulkBytes = directive(link, "proto-max-bulk-len");
     long commandBytes = directive(link, "client-query-buffer-limit") - REPLAY_BYTES;
     RespReply allowed = link.pipeline(List.of(WriteCommand.of(WriteCommand.NO_DATABASE, ALLOW))).getFirst();

@@ -47,6 +47,16 @@ public final class PastReader {
     }
   }
 
+  /** Reads the commits after one timestamp, at least up to another. Returns the timestamp that it has reached. */
+  public static long changes(ClusterLink link, long afterTs, long untilTs, Sink each) throws IOException {
+    Changes changes = Changes.upTo(afterTs);
+    while (changes.untilTs() < untilTs || changes.endsWithinCommit()) {
+      changes = changes(link, changes.untilTs(), changes.cursor());
+      for (Commit commit : changes.commits()) each.accept(commit);
+    }
+    return changes.untilTs();
+  }
+
   /** The next changes, without waiting for any. A large commit comes in pages. @param cursor of the last ones */
   public static Changes changes(ClusterLink link, long afterTs, String cursor) throws IOException {
     List<RespReply> reply;

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /** The masters that this node follows at once: one, or those of a Redis Cluster. They share a {@link FollowClaim}. Blocks. */
 final class Following {
-  static final String LEASE = "follow";
+  static final String LEASE = LeaseKeeper.FOLLOWING;
   private static final Logger LOG = LoggerFactory.getLogger(Following.class);
   private static final Duration FAREWELL = Duration.ofSeconds(2);
 

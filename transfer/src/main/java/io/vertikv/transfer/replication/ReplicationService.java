@@ -13,6 +13,10 @@ import io.vertikv.transfer.copy.ExtraData;
 import io.vertikv.transfer.copy.RedisServer;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.RespLink;
+import io.vertikv.transfer.standby.StandbyNode;
+import io.vertikv.transfer.standby.StandbyOrders;
+import io.vertikv.transfer.standby.StandbyWatch;
+import io.vertikv.txn.SharedSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -21,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Callable;
@@ -95,6 +100,7 @@ public final class ReplicationService implements RedisReplication {
   private static final String FOLDER = "replication";
   private static final int REPLICAS_MAX = 8;
   private static final int ORDERS_WAITING_MAX = 16;
+  private static final int ORDER_TRIES = 5;
   private static final Duration FAREWELL = Duration.ofSeconds(4);
   private static final CommandError TOO_MANY_REPLICAS = new CommandError(
       "ERR this node feeds " + REPLICAS_MAX + " replicas, which is the limit");
@@ -107,6 +113,8 @@ public final class ReplicationService implements RedisReplication {
   private final Settings config;
   private final Host node;
   private final RdbSaver saver;
+  private final StandbyWatch standbyWatch;
+  private final StandbyOrders standbyOrders;
   private final List<ReplicaFeed> feeds = new CopyOnWriteArrayList<>();
   /** Begins and ends following, in the order in which that was asked for. */
   private final ExecutorService orders = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS,
@@ -118,14 +126,18 @@ public final class ReplicationService implements RedisReplication {
   /** Null: this node follows no master. Written by the thread of {@link #orders}. */
   private volatile Following following;
 
-  /** @param loops of the front end, once that has started */
-  public ReplicationService(Vertx vertx, Settings config, Path data, long store, Supplier<List<FrontLoop>> loops) {
+  /** @param loops of the front end, once that has started @param applied see {@link StandbyWatch} */
+  public ReplicationService(Vertx vertx, Settings config, Path data, long store, Supplier<List<FrontLoop>> loops,
+      Supplier<Optional<SharedSettings>> applied) {
     this.vertx = vertx;
     this.config = config;
     login = new MasterLogin(config.masteruser(), config.masterauth());
     node = new Host(loops, data.resolve(FOLDER), store, config.leaveOut());
     dialect = config.rdbDialect();
     saver = new RdbSaver(node, config.rdbFile());
+    StandbyNode standby = new StandbyNode(store, node.cluster(), () -> loops.get().getFirst(), node.scratch(), this::tls);
+    standbyWatch = new StandbyWatch(standby, applied);
+    standbyOrders = new StandbyOrders(standby);
   }
 
   /** Opens sessions of this node that may do everything, once the front end has started. */
@@ -141,12 +153,14 @@ public final class ReplicationService implements RedisReplication {
         // A full disk must not keep the node from serving.
         LOG.warn("{} cannot be used, which REPLICAOF, PSYNC and SAVE need: {}", node.scratch(), failure.toString());
       }
+      standbyWatch.start();
       return null;
     });
   }
 
   public Future<?> stop() {
     orders.shutdownNow();
+    standbyWatch.stop();
     feeds.forEach(ReplicaFeed::stop);
     return vertx.executeBlocking(() -> {
       saver.stop(FAREWELL);
@@ -154,6 +168,33 @@ public final class ReplicationService implements RedisReplication {
       for (ReplicaFeed feed : feeds) feed.awaitEnd(FAREWELL);
       return null;
     });
+  }
+
+  // ---- as a standby, or its primary
+
+  public StandbyWatch standbyWatch() { return standbyWatch; }
+
+  /** Call them within an {@link #order}. */
+  public StandbyOrders standbyOrders() { return standbyOrders; }
+
+  /** Within an {@link #order}. */
+  public void followAsStandby(FollowOrder order) throws IOException {
+    standbyOrders.follow(order.address(), loginOf(order), order.tls() || config.tls(), order.force());
+  }
+
+  @Override
+  public Optional<MasterLink> primary() { return standbyWatch.status().asMaster(); }
+
+  @Override
+  public void yieldTo(String addresses, MasterLogin offered, boolean tls, Consumer<RespReply> done) {
+    order(() -> {
+      standbyOrders.yieldTo(addresses, offered, tls);
+      return RespReply.OK;
+    }, done);
+  }
+
+  private void refuseAtStandby() throws Refusal {
+    if (primary().isPresent()) throw new Refusal("ERR this cluster is a standby; use vertikv ctl switchover or ctl promote");
   }
 
   // ---- as a replica
@@ -201,9 +242,7 @@ public final class ReplicationService implements RedisReplication {
    */
   public void follow(FollowOrder order, Consumer<RespReply> done) {
     order(() -> {
-      MasterLogin given = order.user().isEmpty() && order.password().isEmpty()
-          ? login
-          : new MasterLogin(order.user(), order.password());
+      MasterLogin given = loginOf(order);
       RedisServer master = new RedisServer("", 0, given.user(), given.password(),
           order.tls() || config.tls() ? tls() : null).at(order.address());
       try (RespLink link = master.open()) {
@@ -220,6 +259,10 @@ public final class ReplicationService implements RedisReplication {
     }, done);
   }
 
+  private MasterLogin loginOf(FollowOrder order) {
+    return order.user().isEmpty() && order.password().isEmpty() ? login : new MasterLogin(order.user(), order.password());
+  }
+
   private SSLContext tls() throws IOException {
     return RedisServer.tls(config.tlsCa(), config.tlsCert(), config.tlsKey());
   }
@@ -227,6 +270,7 @@ public final class ReplicationService implements RedisReplication {
   /** A refused order leaves an earlier one running. */
   private void begin(List<MasterShard> shards, UnaryOperator<RedisServer> withLogin, boolean force,
       OmissionWatch omissions, boolean refusesOmissions) throws IOException, InterruptedException {
+    refuseAtStandby();
     try (ClusterLink cluster = new ClusterLink(node.cluster())) {
       FollowRecord admitted = FollowGuard.admit(cluster, node.store(), force);
       Lineage.refuseLoop(Lineage.identity(cluster), withLogin.apply(shards.getFirst().master()));
@@ -242,6 +286,7 @@ public final class ReplicationService implements RedisReplication {
   public void stopFollowing(boolean force, Consumer<RespReply> done) {
     order(() -> {
       if (following == null) {
+        refuseAtStandby();
         try (ClusterLink cluster = new ClusterLink(node.cluster())) {
           return FollowGuard.stopIdle(cluster, node.store(), force);
         }
@@ -253,7 +298,8 @@ public final class ReplicationService implements RedisReplication {
     }, done);
   }
 
-  private void order(Callable<RespReply> work, Consumer<RespReply> done) {
+  /** Runs blocking work after the earlier orders. @param done hears its reply or its failure, on any thread */
+  public void order(Callable<RespReply> work, Consumer<RespReply> done) {
     try {
       orders.execute(() -> done.accept(outcome(work)));
     } catch (RejectedExecutionException full) {
@@ -261,11 +307,22 @@ public final class ReplicationService implements RedisReplication {
     }
   }
 
+  /** A standby's worker may change the role between an order's checks and its compare-and-set. */
+  private static RespReply repeated(Callable<RespReply> work) throws Exception {
+    for (int tries = 1;; tries++) {
+      try {
+        return work.call();
+      } catch (Refusal refusal) {
+        if (!refusal.is(ErrorKind.ROLE_CHANGED) || tries == ORDER_TRIES) throw refusal;
+      }
+    }
+  }
+
   private static RespReply outcome(Callable<RespReply> work) {
     try {
-      return work.call();
+      return repeated(work);
     } catch (Exception failure) {
-      LOG.warn("the master cannot be changed: {}", failure.getMessage());
+      LOG.warn("an order of replication is refused: {}", failure.getMessage());
       boolean hasCode = failure instanceof Refusal refusal
           && Stream.of(ErrorKind.ERR, ErrorKind.LOOP, ErrorKind.SWITCHED, ErrorKind.INCOMPLETE).anyMatch(refusal::is);
       return RespReply.error(((hasCode ? "" : "ERR ") + failure.getMessage()).replaceAll("\\p{Cntrl}", " "));

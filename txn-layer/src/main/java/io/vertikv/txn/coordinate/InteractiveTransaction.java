@@ -143,8 +143,8 @@ final class InteractiveTransaction implements OpenTransaction {
       idle = home.loop().schedule(IDLE_MILLIS_MAX, () -> spoil(new RegionFailure.IdleTimeout()));
   }
 
-  /** Nothing will come of it: others need not wait. */
-  private void spoil(RegionFailure failure) {
+  @Override
+  public void spoil(RegionFailure failure) {
     spoiled = failure;
     locks.release();
   }

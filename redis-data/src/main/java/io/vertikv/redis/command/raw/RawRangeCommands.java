@@ -88,7 +88,7 @@ public final class RawRangeCommands {
     return mayUseSql(args) ? scan : scan.withoutSql();
   }
 
-  private static boolean mayUseSql(Args args) { return args.caller() == null; }
+  private static boolean mayUseSql(Args args) { return !args.isRestricted(); }
 
   private static RespReply scan(Tx tx, Args args) {
     ScanOptions options = ScanOptions.of(args);

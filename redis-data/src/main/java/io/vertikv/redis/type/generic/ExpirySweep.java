@@ -7,12 +7,12 @@ import io.vertikv.redis.type.RedisHash;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.Reminder;
 import io.vertikv.redis.type.SweepBatch;
+import io.vertikv.redis.type.WriteFence;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
-import io.vertikv.txn.lease.RetentionLease;
-import io.vertikv.txn.ordered.RawEntry;
 import io.vertikv.txn.ordered.OrderedKeys;
+import io.vertikv.txn.ordered.RawEntry;
 
 /**
  * Removes keys and fields of hashes whose time has come and that nobody asked for since, in the background: one operation finds reminders that
@@ -75,7 +75,7 @@ public final class ExpirySweep {
 
   /** Somebody repeats what another server has done a while ago, and that may have given a key more time. */
   private static boolean isSuspended(Tx tx) {
-    return tx.region().leases().keep(RetentionLease.Kind.EXPIRED);
+    return WriteFence.stopsRemovals(tx);
   }
 
   private static void removeField(Tx tx, byte[] element) {

@@ -117,10 +117,10 @@ public final class RegionApplier implements RegionWrite.Visitor {
     publish();
   }
 
-  private record Kept(RetentionLeases leases, long commitTs, long changesFloor, long lastChangeTs, long forgotten) {}
+  private record Kept(RetentionLeases leases, long commitTs, long changesFloor, long lastChangeTs, long forgotten, SharedSettings settings) {}
 
   private void publish() {
-    kept = new Kept(state.leases, state.commitTs, state.changesFloor, state.lastChangeTs, garbage.forgotten());
+    kept = new Kept(state.leases, state.commitTs, state.changesFloor, state.lastChangeTs, garbage.forgotten(), state.settings);
   }
 
   /** Of the apply thread; the loop may look at it only while nothing is being applied. */
@@ -159,6 +159,9 @@ public final class RegionApplier implements RegionWrite.Visitor {
   public RetentionLeases leases() {
     return kept.leases;
   }
+
+  /** As they are applied. Any thread. */
+  public SharedSettings settings() { return kept.settings; }
 
   /** Any thread: up to here history may go. */
   public long safePoint(long nowTs) {

@@ -3,6 +3,7 @@ package io.vertikv.txn.region.execute;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.message.SnapshotMark;
 import io.vertikv.store.group.ApplyTarget;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.RegionConfig;
@@ -87,6 +88,9 @@ public final class AppliedReplica {
   public RetentionLeases leases() {
     return applier.leases();
   }
+
+  /** Any thread. */
+  public SharedSettings settings() { return applier.settings(); }
 
   /** The keys at which the region's change logs lie. Any thread. */
   public List<byte[]> changeLogs() {

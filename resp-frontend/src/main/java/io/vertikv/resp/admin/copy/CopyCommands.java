@@ -114,7 +114,7 @@ public final class CopyCommands {
           .syntax("key <NEW | offset> unix-time-milliseconds serialized-value").doc(SERVER, SINCE,
               "O(N) with N elements",
               "Creates a key from the first part of a value, or adds the next part."),
-      CommandSpec.write("REPLAY", -2, ReplayCommand.KEYS, ReplayCommand::run).checking(Subject.REPLAYED_COMMANDS)
+      CommandSpec.write("REPLAY", -2, ReplayCommand.KEYS, ReplayCommand::run).checking(Subject.REPLAYED_COMMANDS).with(CommandSpec.Trait.CHECKS_WRITER)
           .denyOom()
           .with(Flag.ADMIN, Flag.NOSCRIPT, Flag.SKIP_SLOWLOG)
           .syntax("name [from to [argument...]]").doc(SERVER, SINCE, "Depends on the commands.",
@@ -136,7 +136,7 @@ public final class CopyCommands {
 
   public static final List<CommandSpec> TABLE = Stream
       .concat(WITH_RETENTION.stream(),
-          Stream.of(RESTORE_KEYS, ALLOW_OOM, ALLOW_LONG_ARGUMENTS, PlacementCommands.COMMAND))
+          Stream.of(RESTORE_KEYS, ALLOW_OOM, ALLOW_LONG_ARGUMENTS, PlacementCommands.COMMAND, StandbyCommands.COMMAND))
       .toList();
 
   private CopyCommands() {}

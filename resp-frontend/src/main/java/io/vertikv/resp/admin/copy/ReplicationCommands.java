@@ -72,7 +72,7 @@ public final class ReplicationCommands {
   private static RedisReplication of(Session session) { return session.frontEnd().replication(); }
 
   /** Behind what the connection has sent before. */
-  private static RespReply later(Session session, Consumer<Consumer<RespReply>> work) {
+  static RespReply later(Session session, Consumer<Consumer<RespReply>> work) {
     ReplyPromise answer = session.later();
     session.whenAnswered(() -> {
       try {
@@ -141,7 +141,7 @@ public final class ReplicationCommands {
   }
 
   private static RespReply role(RedisReplication replication, long offset) {
-    List<RedisReplication.MasterLink> masters = replication.masters();
+    List<RedisReplication.MasterLink> masters = replication.sources();
     if (!masters.isEmpty()) {
       RedisReplication.MasterLink master = masters.getFirst();
       return RespReply.array(RespReply.bulk("slave"), RespReply.bulk(master.host()), RespReply.integer(master.port()),

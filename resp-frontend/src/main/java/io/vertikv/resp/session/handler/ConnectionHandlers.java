@@ -159,7 +159,7 @@ public final class ConnectionHandlers {
   }
 
   private static RespReply greeting(Session session) {
-    boolean isReplica = session.isReplicaClient() || session.frontEnd().replication().isFollowing();
+    boolean isReplica = session.isReplicaClient() || !session.frontEnd().replication().sources().isEmpty();
     return new ReplyFields().put("server", "redis").put("version", RedisVersion.TEXT).put("proto", session.protocol())
         .put("id", session.id()).put("mode", session.frontEnd().config().mode())
         .put("role", isReplica ? "replica" : "master").put("modules", RespReply.EMPTY_ARRAY).map();

@@ -3,6 +3,7 @@ package io.vertikv.resp.session.operation;
 import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.redis.type.WriteFence;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.session.client.WatchedKey;
@@ -123,15 +124,29 @@ final class BlockRun implements OperationRun {
       }
     }
     long room = replyBytesMax;
+    // A standby applies a commit whole or not at all.
+    boolean ofStandby = !commands.isEmpty() && commands.getFirst().args().writer() != WriteFence.CLIENTS;
+    int savepoint = ofStandby ? tx.execution().savepoint() : 0;
     for (CommandRun command : commands) {
       long start = clock.nanoTime();
       command.run(tx, databases, events, room);
+      if (ofStandby && command.failed()) {
+        tx.execution().rollbackTo(savepoint);
+        commands.forEach(each -> each.says(command.reply()));
+        return;
+      }
       room = left(room, command.replyBytes());
       command.took(clock.nanoTime() - start);
       boolean mayHaveSwapped = command.route().is(Trait.SWAPS_DATABASES)
           || command.route().kind == Kind.SCRIPT && tx.region().settings().number() != 0;
       if (mayHaveSwapped) databases = maps.reloadedAt(tx);
     }
+  }
+
+  /** After the outcome has come: this is a standby, so none of its writes was done. */
+  boolean wasFencedOff() {
+    for (CommandRun command : commands) if (command.route().fenced && command.wasFencedOff()) return true;
+    return false;
   }
 
   long replyBytes() {

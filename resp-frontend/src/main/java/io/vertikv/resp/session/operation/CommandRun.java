@@ -5,6 +5,7 @@ import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Group;
 import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.Keys;
 import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.command.raw.RawRangeCommands;
@@ -16,6 +17,7 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Keyspace;
 import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.redis.type.WriteFence;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.protocol.RespEncoder;
@@ -221,6 +223,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
     int savepoint = tx.execution().savepoint();
     try {
       if (trail != null) trail.clear();
+      if (isFencedOff(tx)) throw Errors.REPLICA;
       reply = route.handler.run(tx, args.boundTo(databases).measuredBy(this).heardBy(trail));
       replyBytes = RespEncoder.lengthUpTo(reply, replyBytesMax);
       if (replyBytes > replyBytesMax) throw ReplyMemory.tooLong(replyBytesMax);
@@ -246,6 +249,11 @@ final class CommandRun implements OperationRun, ReplyMeter {
     changed = tx.execution().savepoint() != savepoint;
     take(tally);
   }
+
+  boolean isFencedOff(Tx tx) { return route.fenced && !WriteFence.admits(tx, args.writer()); }
+
+  /** After its outcome has come. */
+  boolean wasFencedOff() { return failed() && reply.is(ErrorKind.READ_ONLY); }
 
   @Override
   public void grows(long bytes) {

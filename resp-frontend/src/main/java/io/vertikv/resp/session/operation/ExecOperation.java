@@ -139,6 +139,10 @@ public final class ExecOperation extends DataReply {
       end(RespReply.NIL_ARRAY);
       return;
     }
+    if (run.wasFencedOff()) {
+      end(RespReply.error(Errors.execAborted(Errors.REPLICA).text()));
+      return;
+    }
     int at = 0;
     for (CommandRun command : run.commands()) {
       command.count(session);

@@ -206,7 +206,10 @@ public final class Migration {
       }
 
       @Override
-      public void completed() { then.accept(block.commands().stream().map(CommandRun::reply).toList()); }
+      public void completed() { 
+        if (block.wasFencedOff()) abandon(RespReply.error(Errors.REPLICA.text()));
+        else then.accept(block.commands().stream().map(CommandRun::reply).toList());
+      }
 
       @Override
       public void failed(RegionFailure failure) {

@@ -106,12 +106,13 @@ final class WaitRun implements OperationRun {
   }
 
   private boolean hasTurn(Tx tx, Args bound) {
-    return turn == Turn.NONE
+    return turn == Turn.NONE || run.isFencedOff(tx)
         || LeaderDuties.of(tx).takeTurn(place, bound.key(only).header(), wait.elements(tx, bound, only));
   }
 
   private boolean isThere(Tx tx, Args bound, Keys wanted) {
-    boolean[] any = new boolean[1];
+    // The client gets an error, and looks for the new primary.
+    boolean[] any = {run.isFencedOff(tx)};
     wanted.each(bound, i -> any[0] |= wait.isReady(tx, bound, i));
     return any[0];
   }

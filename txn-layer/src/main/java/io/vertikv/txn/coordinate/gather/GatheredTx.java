@@ -66,7 +66,7 @@ public final class GatheredTx extends BufferedTx {
     this.units = units;
     this.seed = seed;
     this.clock = new GatheredClock(nowMillis);
-    this.known = new KnownUnits(units, settings, clock);
+    this.known = new KnownUnits(units, settings, clock, this::wrote);
     this.place = new RunPlace(clock);
     this.access = new UnitAccess(units, known, clock, version.supports(Feature.PAGED_READS), this::miss,
         unit -> hasTime() && overview != null ? overview.readAhead(unit) : List.of());

@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -25,6 +26,7 @@ public final class KnownUnits {
   private final KeyUnits units;
   private final GatheredClock clock;
   /** By which the units are placed: all regions that are asked must have them. */
+  private final BooleanSupplier wrote;
   private SharedSettings settings;
   private final Map<Bytes, GatheredUnit> known = new LinkedHashMap<>();
   private long readBytes;
@@ -41,7 +43,8 @@ public final class KnownUnits {
   private final List<GatheredUnit> guessed = new ArrayList<>(0);
   private final List<GatheredUnit> outdated = new ArrayList<>(0);
 
-  KnownUnits(KeyUnits units, SharedSettings settings, GatheredClock clock) {
+  KnownUnits(KeyUnits units, SharedSettings settings, GatheredClock clock, BooleanSupplier wrote) {
+    this.wrote = wrote;
     this.units = units;
     this.settings = settings;
     this.clock = clock;
@@ -49,17 +52,18 @@ public final class KnownUnits {
 
   SharedSettings settings() { return settings; }
 
-  /** Between two runs: switches to other settings. False: a key that it has used may lie elsewhere under them. */
+  /** Between two runs: switches to other settings. False: a key that it has used may lie elsewhere under them, or its writes may be forbidden. */
   public boolean adopt(SharedSettings current) {
     KeyRange ordered = units.ordered();
-    if (!all().stream().allMatch(unit -> ordered.contains(unit.start))) return adoptSameLayout(current);
+    if (!all().stream().allMatch(unit -> ordered.contains(unit.start)) && !units.haveSameLayout(settings, current)) return false;
+    if (wrote.getAsBoolean() && !units.haveSameWriter(settings, current)) return false;
     settings = current;
     return true;
   }
 
   /** As {@link #adopt}, but also during a run, which has placed its keys already. */
   public boolean adoptSameLayout(SharedSettings current) {
-    if (!units.haveSameLayout(settings, current)) return false;
+    if (!units.haveSameLayout(settings, current) || !units.haveSameWriter(settings, current)) return false;
     settings = current;
     return true;
   }

@@ -1,0 +1,48 @@
+package io.vertikv.redis.type;
+
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.lease.RetentionLease;
+
+/**
+ * Says who may write: the clients, or only the task by which a standby applies its primary's commits. It is part of the
+ * {@link SharedSettings}, so it changes in all regions at one timestamp, and also stops writes that are already under way.
+ *
+ * <pre>
+ * version u8 = 4 | writer u64 | record sized | {@link DatabaseNumbers}
+ * </pre>
+ *
+ * @param writer {@link #CLIENTS}, or the token that a command's caller must have
+ * @param record the cluster's role, which only the standby's own code reads; empty if it never had one
+ */
+public record WriteFence(long writer, Bytes record) {
+  public static final long CLIENTS = 0;
+  static final WriteFence NONE = new WriteFence(CLIENTS, Bytes.EMPTY);
+  private static final int VERSION = 4;
+
+  public static WriteFence of(SharedSettings settings) { return readFrom(new ByteReader(settings.content().array())); }
+
+  /** Cheap enough for every write. */
+  public static long writerOf(SharedSettings settings) {
+    byte[] content = settings.content().array();
+    return content.length == 0 || content[0] != VERSION ? CLIENTS : new ByteReader(content, 1, Long.BYTES).u64();
+  }
+
+  public static boolean admits(Tx tx, long writer) { return writerOf(tx.region().settings()) == writer; }
+
+  /** True while another server's writes are repeated here. They rely on every key, so expiry and eviction must remove none. */
+  public static boolean stopsRemovals(Tx tx) {
+    return tx.region().leases().keep(RetentionLease.Kind.EXPIRED) || !admits(tx, CLIENTS);
+  }
+
+  static WriteFence readFrom(ByteReader in) {
+    if (in.remaining() == 0 || in.peek() != VERSION) return NONE;
+    in.u8();
+    return new WriteFence(in.u64(), Bytes.of(in.sized()));
+  }
+
+  ByteWriter writeTo(ByteWriter out) { return equals(NONE) ? out : out.u8(VERSION).u64(writer).sized(record.array()); }
+}

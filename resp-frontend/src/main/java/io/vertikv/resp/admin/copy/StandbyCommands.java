@@ -1,0 +1,149 @@
+package io.vertikv.resp.admin.copy;
+
+import static io.vertikv.redis.command.CommandSpec.Group.SERVER;
+
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec.Flag;
+import io.vertikv.redis.command.CommandSpec.Subject;
+import io.vertikv.redis.command.CommandSpec.Trait;
+import io.vertikv.redis.command.Keys;
+import io.vertikv.redis.command.Scope;
+import io.vertikv.redis.replay.ReplayCommand;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.DatabaseNumbers;
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.redis.type.WriteFence;
+import io.vertikv.resp.acl.Access;
+import io.vertikv.resp.acl.UserTable;
+import io.vertikv.resp.cluster.ClusterMap;
+import io.vertikv.resp.replication.RedisReplication;
+import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.output.ReplyPromise;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.version.Feature;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.Tx;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+
+/** STANDBY: what a standby cluster asks of its primary, and of its own nodes. Operators use {@code vertikv ctl} instead. */
+public final class StandbyCommands {
+  private static final CommandError INTERNAL = new CommandError(
+      "ERR only the node itself may send this; see vertikv ctl follow, switchover and promote");
+  private static final SessionCommand HELP = SessionCommand.help(
+      "STANDBY <subcommand> [<arg> ...]. Nodes send these; use vertikv ctl follow, switchover and promote.",
+      "CHECKPOINT <name>", "    Return a checkpoint of REPLAY.",
+      "GET", "    Return the settings that hold the cluster's role.",
+      "NODES [TLS]", "    List the addresses of the nodes.",
+      "SET <record> <writer> <next>", "    Change the role.",
+      "SETUSERS <table>", "    Replace the users by those of the primary.",
+      "USERS", "    Return the table of users.",
+      "WRITER <writer>", "    Let the connection write to a standby.",
+      "YIELD <addresses> <user> <password> [TLS]", "    Stop writes for a switchover.",
+      "HELP", "    Print this help.");
+
+  private static final Keys CHECKPOINT_KEY = new Keys() {
+    @Override
+    public void each(Args args, IntConsumer position) {}
+
+    @Override
+    public void places(Args args, Consumer<byte[]> each) { each.accept(RedisKeys.checkpoint(args.bytes(2))); }
+  };
+
+  static final CommandSpec COMMAND = CommandSpec.session("STANDBY", -2).containing(List.of(
+      row(CommandSpec.read("CHECKPOINT", 3, CHECKPOINT_KEY, (tx, args) -> RespReply.bulk(ReplayCommand.checkpoint(tx, args.bytes(2))))
+          .without(Flag.READONLY).syntax("name"), "Returns a checkpoint of REPLAY, also where writes are refused."),
+      row(CommandSpec.read("GET", 2, Keys.NONE, StandbyCommands::get).without(Flag.READONLY),
+          "Returns the number and the content of the settings that hold the cluster's role."),
+      CopyCommands.help(),
+      row(CommandSpec.session("NODES", -2).syntax("[TLS]"), "Lists the addresses at which clients reach the nodes."),
+      row(CommandSpec.write("SET", 5, Keys.NONE, StandbyCommands::set).alone().over(Scope.KEYSPACE)
+          .with(Trait.CHANGES_SETTINGS, Trait.CHECKS_WRITER).syntax("record writer next"),
+          "For the node itself: changes the cluster's role, if its record is the given one."),
+      row(CommandSpec.session("SETUSERS", 3).syntax("table"), "For the node itself: takes over the primary's users."),
+      row(CommandSpec.session("USERS", 2), "Returns the stored table of users."),
+      row(CommandSpec.session("WRITER", 3).syntax("writer"), "For the node itself: lets the connection write to a standby."),
+      row(CommandSpec.session("YIELD", -5).checking(Subject.ALL_KEYS).syntax("addresses user password [TLS]"),
+          "Stops writes, if the standby at these addresses has begun a switchover.")))
+      .doc(SERVER, "VertiKV", "Depends on subcommand.", "A container for the commands between a standby and its primary.");
+
+  private StandbyCommands() {}
+
+  private static CommandSpec row(CommandSpec command, String summary) {
+    return command.with(Flag.ADMIN, Flag.NOSCRIPT, Flag.NO_MULTI, Flag.SKIP_SLOWLOG).with(Trait.GRANTED_ONLY_AS_ADMIN)
+        .needing(Feature.STANDBY, _ -> true).doc(SERVER, "VertiKV", "O(N) with N regions, nodes or users", summary);
+  }
+
+  public static Map<String, SessionCommand> code(Supplier<ClusterMap> cluster) {
+    return Map.of("STANDBY|HELP", HELP, "STANDBY|NODES", (_, args) -> nodes(cluster.get(), hasTls(args, 2)),
+        "STANDBY|SETUSERS", StandbyCommands::setUsers, "STANDBY|USERS", StandbyCommands::users,
+        "STANDBY|WRITER", StandbyCommands::writer, "STANDBY|YIELD", StandbyCommands::yieldTo);
+  }
+
+  private static boolean hasTls(Args args, int at) {
+    if (args.count() > at + 1 || (args.count() > at && !args.is(at, "TLS"))) throw CommandError.SYNTAX;
+    return args.count() > at;
+  }
+
+  private static RespReply get(Tx tx, Args args) {
+    SharedSettings settings = tx.region().settings();
+    return RespReply.array(RespReply.integer(settings.number()), RespReply.bulk(settings.content().array()));
+  }
+
+  /** It may be sent twice. */
+  private static RespReply set(Tx tx, Args args) {
+    if (args.writer() == WriteFence.CLIENTS) throw INTERNAL;
+    WriteFence now = WriteFence.of(tx.region().settings());
+    WriteFence next = new WriteFence(args.integer(3), Bytes.of(args.bytes(4)));
+    if (now.equals(next)) return RespReply.OK;
+    if (!now.record().equals(Bytes.of(args.bytes(2))))
+      throw new CommandError(ErrorKind.ROLE_CHANGED.text());
+    DatabaseNumbers.settleFence(tx, next);
+    return RespReply.OK;
+  }
+
+  private static RespReply nodes(ClusterMap cluster, boolean tls) {
+    return RespReply.array(cluster.nodes().stream().map(node -> RespReply.bulk(node.host() + ":" + node.port(tls))).toList());
+  }
+
+  private static RespReply writer(Session session, Args args) {
+    if (!session.isInternal()) throw INTERNAL;
+    session.login().writeAs(args.integer(2));
+    return RespReply.OK;
+  }
+
+  /** This node's copy may lack a change that another node has acknowledged, so the record is read. */
+  private static RespReply users(Session session, Args args) {
+    session.login().require("ACL", "LIST");
+    Access access = session.frontEnd().access();
+    ReplyPromise answer = session.later();
+    access.shared().refresh(session.loop(), failure -> answer
+        .reply(failure == null ? RespReply.bulk(access.state().table().encode()) : RespReply.error(failure.text())));
+    return SessionCommand.LATER;
+  }
+
+  private static RespReply setUsers(Session session, Args args) {
+    if (!session.isInternal()) throw INTERNAL;
+    Access access = session.frontEnd().access();
+    UserTable ofPrimary = UserTable.decode(access.catalog(), args.bytes(2));
+    ReplyPromise answer = session.later();
+    access.shared().changeAs(session.login().writer(), table -> table.replacedBy(ofPrimary), session.loop(),
+        failure -> answer.reply(failure == null ? RespReply.OK : RespReply.error(failure.text())));
+    return SessionCommand.LATER;
+  }
+
+  private static RespReply yieldTo(Session session, Args args) {
+    // The other cluster will define the users of this one.
+    session.login().require("ACL", "SETUSER");
+    boolean tls = hasTls(args, 5);
+    return ReplicationCommands.later(session, done -> session.frontEnd().replication().yieldTo(args.text(2),
+        new RedisReplication.MasterLogin(args.text(3), args.text(4)), tls, done));
+  }
+}

@@ -1,0 +1,90 @@
+package io.vertikv.server.admin;
+
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.version.Feature;
+import io.vertikv.transfer.replication.ReplicationService;
+import io.vertikv.transfer.standby.StandbyOrders;
+import io.vertikv.transfer.standby.StandbyStatus;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.Callable;
+
+/** /standby on the admin port: the cluster's role, and the orders that change it. A login comes in the body, so that no log has it. */
+public final class StandbyPages {
+  @FunctionalInterface
+  private interface Order {
+    /** Blocks. Returns what the operator is told. */
+    String run(JsonObject body) throws IOException;
+  }
+
+  private final ReplicationService replication;
+  private final FrontEnd frontEnd;
+
+  private StandbyPages(ReplicationService replication, FrontEnd frontEnd) {
+    this.replication = replication;
+    this.frontEnd = frontEnd;
+  }
+
+  public static void serve(AdminBackend admin, ReplicationService replication, FrontEnd frontEnd) {
+    StandbyPages pages = new StandbyPages(replication, frontEnd);
+    StandbyOrders orders = replication.standbyOrders();
+    admin.get("/standby", request -> pages.inOrder(() -> {
+      JsonObject status = json(replication.standbyWatch().read());
+      return request.parameter("followed").isEmpty() ? status : status.put("followed", orders.isFollowedByPeer());
+    }));
+    admin.post("/standby/follow", pages.changing(body -> {
+      replication.followAsStandby(FollowPage.order(body, Set.of()));
+      return "this cluster is a standby";
+    }));
+    admin.post("/standby/switchover", pages.changing(body -> {
+      orders.switchOver(body.getString("address", ""));
+      return "the switchover has begun";
+    }));
+    admin.post("/standby/promote",
+        pages.changing(body -> "this cluster is a primary; " + orders.promote(FollowPage.isSet(body, "force"))));
+  }
+
+  public static JsonObject json(StandbyStatus status) {
+    return new JsonObject().put("state", status.state().name().toLowerCase(Locale.ROOT)).put("primary", status.peer())
+        .put("store", status.store()).put("appliedTs", status.appliedTs()).put("lagMillis", status.lagMillis())
+        .put("copiedBytes", status.copiedBytes()).put("problem", status.problem()).put("cancelled", status.cancelled());
+  }
+
+  private AdminBackend.Responder changing(Order order) {
+    return request -> {
+      // A standby takes its data and its users from another cluster.
+      for (List<String> needed : List.of(List.of("STANDBY", "YIELD"), List.of("ACL", "SETUSER")))
+        if (!frontEnd.access().allows(request.user(), Args.of(0, Bytes.utf8(needed.getFirst()).array(), Bytes.utf8(needed.getLast()).array())))
+          return Future.succeededFuture(AdminPage.text(403, "the user needs +standby +acl|setuser ~*"));
+      try {
+        JsonObject body = new JsonObject(request.body());
+        return inOrder(() -> new JsonObject().put("outcome", order.run(body)));
+      } catch (DecodeException _) {
+        // The message would quote the password.
+        return Future.succeededFuture(AdminPage.text(400, "the body must be a JSON object"));
+      }
+    };
+  }
+
+  private Future<AdminPage> inOrder(Callable<JsonObject> work) {
+    if (!frontEnd.supports(Feature.STANDBY))
+      return Future.succeededFuture(AdminPage.text(409, "a standby needs cluster version " + Feature.STANDBY.since()));
+    Promise<AdminPage> page = Promise.promise();
+    replication.order(() -> {
+      page.complete(AdminPage.json(work.call()));
+      return RespReply.OK;
+    }, reply -> {
+      if (reply instanceof RespReply.Failure(String text)) page.complete(AdminPage.text(409, text));
+    });
+    return page.future();
+  }
+}

@@ -1,0 +1,138 @@
+package io.vertikv.transfer.standby;
+
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteFence;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.ReplyParts;
+import io.vertikv.txn.SharedSettings;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.List;
+
+/**
+ * Whether a cluster is a primary or a standby, and of which other cluster. It is stored as JSON in the {@link WriteFence}.
+ * Immutable; a field that this version does not know is kept.
+ */
+final class ClusterRole {
+  enum Phase {
+    /** Clients write. */
+    PRIMARY,
+    /** The data is being replaced by a snapshot of the primary. */
+    COPYING,
+    FOLLOWING,
+    /** A standby that asks its primary to yield. It alone decides the switchover, by leaving this phase. */
+    SWITCHING,
+    /** A primary that has stopped its writes, and waits for that decision. */
+    YIELDED
+  }
+
+  private static final SecureRandom RANDOM = new SecureRandom();
+  /** Marks a connection as the node's own, and is never the token of a fence. */
+  private static final long NO_WRITER = -1;
+
+  private final String text;
+  private final JsonObject fields;
+
+  private ClusterRole(String text) {
+    this.text = text;
+    fields = text.isEmpty() ? new JsonObject() : new JsonObject(text);
+  }
+
+  static ClusterRole of(SharedSettings settings) {
+    return new ClusterRole(new String(WriteFence.of(settings).record().array(), StandardCharsets.UTF_8));
+  }
+
+  static SharedSettings settings(ClusterLink cluster) throws IOException {
+    List<RespReply> reply = ReplyParts.items(cluster.call("STANDBY", "GET"));
+    return new SharedSettings(ReplyParts.integer(reply.getFirst()), Bytes.of(ReplyParts.bytes(reply.getLast())));
+  }
+
+  static ClusterRole read(ClusterLink cluster) throws IOException { return of(settings(cluster)); }
+
+  /** @throws Refusal CHECKPOINT, if the stored role is no longer this one */
+  ClusterRole replaceBy(ClusterRole next, StandbyNode node) throws IOException {
+    try (ClusterLink own = new ClusterLink(node.writingAs(NO_WRITER), StandbyNode.PATIENCE)) {
+      own.call("STANDBY", "SET", text, next.writer(), next.text);
+      node.role(own);
+    }
+    return next;
+  }
+
+  Phase phase() { return Phase.valueOf(fields.getString("phase", Phase.PRIMARY.name())); }
+
+  /** The token that writes must carry. */
+  long writer() { return fields.getLong("writer", WriteFence.CLIENTS); }
+
+  /** The store whose node applies the commits. */
+  long owner() { return fields.getLong("owner", 0L); }
+
+  /** True while the data is no state that the primary ever had. */
+  boolean isPartial() { return fields.getBoolean("partial", false); }
+
+  /** The id of the other cluster. A primary keeps it, and the addresses, from its time as a standby. */
+  String peer() { return fields.getString("peer", ""); }
+
+  /** Of the other cluster, as the operator has given them, with commas. */
+  String addresses() { return fields.getString("addresses", ""); }
+
+  /** Those that the other cluster has named itself. */
+  String learnedAddresses() { return fields.getString("learned", ""); }
+
+  /** Where the other cluster reaches this one; empty: at the advertised addresses. */
+  String ownAddresses() { return fields.getString("own", ""); }
+
+  boolean tls() { return fields.getBoolean("tls", false); }
+
+  /** The id of the last switchover; 0: none, or a promotion came after it. */
+  long switchover() { return fields.getLong("switchover", 0L); }
+
+  /** This cluster's timestamp at which it took over, with exactly the data of the other one; 0: it has not. */
+  long handoverTs() { return fields.getLong("handover", 0L); }
+
+  /** Why the last switchover was cancelled; empty: it was not. */
+  String cancelled() { return fields.getString("cancelled", ""); }
+
+  private ClusterRole with(String name, Object value) { return new ClusterRole(fields.copy().put(name, value).encode()); }
+
+  private ClusterRole in(Phase phase) { return with("phase", phase.name()); }
+
+  private static long newToken() { return RANDOM.nextLong(1, Long.MAX_VALUE); }
+
+  static ClusterRole copying(long store) {
+    return new ClusterRole("").in(Phase.COPYING).partial(true).ownedBy(store);
+  }
+
+  /** @param standby the role of the cluster that asks */
+  static ClusterRole yielded(long store, ClusterRole standby) {
+    return new ClusterRole("").in(Phase.YIELDED).with("switchover", standby.switchover())
+        .with("own", standby.addresses()).ownedBy(store);
+  }
+
+  /** The writes of the earlier owner fail from here on. */
+  ClusterRole ownedBy(long store) { return with("owner", store).with("writer", newToken()); }
+
+  ClusterRole withPeer(String id, String addresses, boolean tls) {
+    return with("peer", id).with("addresses", addresses).with("tls", tls);
+  }
+
+  ClusterRole learned(String addresses) { return with("learned", addresses); }
+
+  ClusterRole partial(boolean is) { return with("partial", is); }
+
+  ClusterRole following() { return in(Phase.FOLLOWING).partial(false); }
+
+  ClusterRole switching(String ownAddresses) {
+    return in(Phase.SWITCHING).with("switchover", newToken()).with("own", ownAddresses).with("cancelled", "");
+  }
+
+  ClusterRole cancelling(String why) { return in(Phase.FOLLOWING).with("cancelled", why); }
+
+  ClusterRole handedOver(long ts) { return primary().with("switchover", switchover()).with("handover", ts); }
+
+  ClusterRole primary() {
+    return in(Phase.PRIMARY).partial(false).with("writer", WriteFence.CLIENTS).with("switchover", 0);
+  }
+}

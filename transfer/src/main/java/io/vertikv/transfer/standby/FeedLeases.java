@@ -1,0 +1,43 @@
+package io.vertikv.transfer.standby;
+
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.LeaseKeeper;
+import io.vertikv.transfer.copy.ReplyParts;
+import io.vertikv.txn.lease.RetentionLease;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The retention leases by which a primary keeps its changes for its standbys. Blocks. */
+final class FeedLeases {
+  private static final String PREFIX = "standby-";
+  /** A weekend with the link down. {@code disk.lease-max} protects the primary's disks. */
+  private static final Duration LASTS = Duration.ofDays(3);
+
+  private FeedLeases() {}
+
+  /** @param standby its cluster's id */
+  static String name(String standby) { return PREFIX + standby; }
+
+  /** Afterwards the lease covers all changes from now on. */
+  static void ensure(ClusterLink primary, String standby) throws IOException {
+    if (!LeaseKeeper.renew(primary, name(standby), 0))
+      LeaseKeeper.create(primary, name(standby), LASTS, RetentionLease.Kind.CHANGES);
+  }
+
+  static void drop(ClusterLink primary, String standby) throws IOException {
+    primary.call("RETENTION", "DROP", name(standby));
+  }
+
+  /** The ids of the clusters that follow this one. */
+  static List<String> standbys(ClusterLink primary) throws IOException {
+    List<String> ids = new ArrayList<>();
+    for (RespReply lease : ReplyParts.items(primary.call("RETENTION", "LIST"))) {
+      String name = ReplyParts.text(ReplyParts.items(lease).get(1));
+      if (name.startsWith(PREFIX + "cluster-")) ids.add(name.substring(PREFIX.length()));
+    }
+    return ids;
+  }
+}

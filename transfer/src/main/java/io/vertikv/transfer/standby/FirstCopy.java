@@ -1,0 +1,92 @@
+package io.vertikv.transfer.standby;
+
+import io.vertikv.redis.keyspace.KeySpaces;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.transfer.backup.BackupSnapshot;
+import io.vertikv.transfer.backup.Restore;
+import io.vertikv.transfer.backup.SnapshotCatchUp;
+import io.vertikv.transfer.copy.BackupMarks;
+import io.vertikv.transfer.copy.BulkLoader;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.PastReader;
+import io.vertikv.transfer.copy.Replayer;
+import io.vertikv.transfer.copy.ReplyParts;
+import io.vertikv.transfer.copy.RespLink;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongConsumer;
+
+/** Replaces a standby's data by a snapshot of its primary. For one thread and one run; blocks. */
+final class FirstCopy {
+  private static final int CONNECTIONS = 4;
+
+  private final RespLink.Opener cluster;
+  private final PeerCluster peer;
+  private final LongConsumer progress;
+  private final AtomicReference<String> refused = new AtomicReference<>();
+  private long bytes;
+
+  /** @param cluster carries the writer's token @param progress hears how many bytes are read */
+  FirstCopy(RespLink.Opener cluster, PeerCluster peer, LongConsumer progress) {
+    this.cluster = cluster;
+    this.peer = peer;
+    this.progress = progress;
+  }
+
+  /** Afterwards the {@link FeedPosition} is stored, and the primary keeps the changes from there. */
+  void run() throws IOException {
+    try (ClusterLink own = new ClusterLink(cluster); ClusterLink primary = new ClusterLink(peer)) {
+      if (ClusterRole.read(primary).isPartial()) throw new IOException("the other cluster has only a part of its data");
+      String id = BackupMarks.clusterId(own);
+      FeedLeases.ensure(primary, id);
+      try (BackupSnapshot snapshot = BackupSnapshot.withChanges(peer, primary)) {
+        clear(own);
+        load(snapshot, primary);
+        long ts = snapshot.isPartial() ? catchUp(snapshot.ts(), primary) : snapshot.ts();
+        requireAll();
+        own.call("STANDBY", "SETUSERS", ReplyParts.bytes(primary.call("STANDBY", "USERS")));
+        primary.call("RETENTION", "RENEW", FeedLeases.name(id), ts);
+        FeedPosition.at(ts).store(own);
+      }
+    }
+  }
+
+  private static void clear(ClusterLink own) throws IOException {
+    FeedPosition.at(0).store(own);
+    // This cluster's own standbys stop, and keep their data.
+    for (String standby : FeedLeases.standbys(own)) FeedLeases.drop(own, standby);
+    Restore.clear(own, KeySpaces.ORDERED);
+  }
+
+  private void load(BackupSnapshot snapshot, ClusterLink primary) throws IOException {
+    try (BulkLoader loader = new BulkLoader(cluster, CONNECTIONS, BulkLoader.SMALL_BUFFER_BYTES, refused::set)) {
+      snapshot.scan(primary, PastReader.ALL, page -> {
+        for (WriteCommand command : page.commands()) {
+          loader.add(command);
+          bytes += command.bytes();
+        }
+        progress.accept(bytes);
+        requireAll();
+      });
+      loader.finish();
+    }
+  }
+
+  /** A range was deleted before it was read. Returns the timestamp from which the copy is exact. */
+  private long catchUp(long snapshotTs, ClusterLink primary) throws IOException {
+    SnapshotCatchUp catchUp = new SnapshotCatchUp(snapshotTs);
+    PastReader.changes(primary, snapshotTs, primary.now(), catchUp::survey);
+    try (Replayer replayer = new Replayer(cluster, FeedPosition.NAME + "-copy", refused::set)) {
+      AtomicLong pages = new AtomicLong();
+      PastReader.changes(primary, snapshotTs, catchUp.untilTs(),
+          commit -> replayer.add(catchUp.needed(commit).commands(), snapshotTs + "+" + pages.incrementAndGet()));
+      replayer.finish();
+    }
+    return catchUp.untilTs();
+  }
+
+  private void requireAll() throws IOException {
+    if (refused.get() != null) throw new IOException("the copy cannot store " + refused.get());
+  }
+}

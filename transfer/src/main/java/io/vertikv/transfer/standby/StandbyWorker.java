@@ -1,0 +1,224 @@
+package io.vertikv.transfer.standby;
+
+import io.vertikv.redis.reply.ErrorKind;
+import io.vertikv.resp.replication.RedisReplication.MasterLogin;
+import io.vertikv.transfer.copy.BackupMarks;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.Refusal;
+import io.vertikv.transfer.standby.ClusterRole.Phase;
+import java.io.EOFException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The thread of the node that owns the role: it does what the phase asks for, until the role has another writer. */
+final class StandbyWorker {
+  private static final Logger LOG = LoggerFactory.getLogger(StandbyWorker.class);
+  private static final long PAUSE_MILLIS_MIN = 5;
+  private static final long PAUSE_MILLIS_MAX = 100;
+  private static final long RETRY_MILLIS = 250;
+  /** Each attempt reads all data. */
+  private static final long COPY_RETRY_MILLIS = 10_000;
+  private static final long USERS_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /** The primary is asked to yield when a round of catching up takes less. */
+  private static final long NEAR_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long SWITCH_SECONDS_MAX = 60;
+
+  private final StandbyNode node;
+  private final long token;
+  private final PeerCluster peer;
+  private final ClusterLink own;
+  private final ClusterLink other;
+  private final CommitWriter writer;
+  private final Thread thread = Thread.ofPlatform().daemon().name("standby").unstarted(this::run);
+  private volatile ClusterRole role;
+  private volatile String problem = "";
+  private volatile long copiedBytes;
+  /** Null until there is a copy to follow from. */
+  private FeedFollower feed;
+  private long pauseMillis = PAUSE_MILLIS_MIN;
+  private long usersNanos = System.nanoTime() - USERS_NANOS;
+  private long switchover;
+  private long switchDeadlineNanos;
+
+  StandbyWorker(StandbyNode node, ClusterRole claimed) {
+    this.node = node;
+    role = claimed;
+    token = claimed.writer();
+    peer = PeerCluster.of(node, () -> role);
+    own = new ClusterLink(node.writingAs(token), StandbyNode.PATIENCE);
+    other = new ClusterLink(peer, Duration.ZERO);
+    writer = new CommitWriter(node.writingAs(token), this::markPartial);
+  }
+
+  void start() { thread.start(); }
+
+  /** It needs no waiting for: the fence refuses its writes once another worker has begun. */
+  void stop() { thread.interrupt(); }
+
+  boolean serves(ClusterRole stored) { return stored.writer() == token && thread.isAlive(); }
+
+  /** The latest failure, until a step succeeds; empty: none. */
+  String problem() { return problem; }
+
+  long copiedBytes() { return copiedBytes; }
+
+  private void run() {
+    try (own; other; writer) {
+      try {
+        while (!thread.isInterrupted() && role.writer() == token) tryStep();
+      } finally {
+        if (feed != null) feed.close();
+      }
+    } catch (IOException stopped) {
+      LOG.debug("the standby's worker has ended: {}", stopped.toString());
+    }
+  }
+
+  private void tryStep() throws IOException {
+    try {
+      // A newer role only waits for the next step: each change is a compare-and-set, and each write carries the token.
+      role = node.knownRole();
+      if (role.writer() != token) return;
+      switch (role.phase()) {
+        case COPYING -> copy();
+        case FOLLOWING -> follow();
+        case SWITCHING -> takeOver();
+        case YIELDED -> awaitDecision();
+        case PRIMARY -> throw new IllegalStateException("a primary has no writer");
+      }
+      if (!problem.isEmpty()) LOG.info("the standby goes on");
+      problem = "";
+    } catch (IOException | RuntimeException failure) {
+      if (thread.isInterrupted()) return;
+      if (failure instanceof Refusal refusal && (refusal.is(ErrorKind.ROLE_CHANGED) || refusal.is(ErrorKind.READ_ONLY))) {
+        // The watch brings the new role.
+        ClusterLink.pause(RETRY_MILLIS);
+        return;
+      }
+      String why = StandbyPulse.shortened(switch (failure) {
+        case EOFException _ -> "the connection was closed";
+        case IOException expected -> expected.getMessage();
+        default -> failure.toString();
+      });
+      if (!why.equals(problem))
+        LOG.atWarn().setCause(failure instanceof IOException ? null : failure).log("the standby is interrupted: {}", why);
+      problem = why;
+      other.close();
+      ClusterLink.pause(role.phase() == Phase.COPYING ? COPY_RETRY_MILLIS : RETRY_MILLIS);
+    }
+  }
+
+  private void become(ClusterRole next) throws IOException { role = role.replaceBy(next, node); }
+
+  private void markPartial(boolean partial) throws IOException {
+    if (role.isPartial() != partial) become(role.partial(partial));
+  }
+
+  private FeedFollower feed() throws IOException {
+    if (feed == null) feed = new FeedFollower(node, own, peer, writer);
+    return feed;
+  }
+
+  private void copy() throws IOException {
+    learnAddresses();
+    LOG.info("the copy of {} begins", role.addresses());
+    new FirstCopy(node.writingAs(token), peer, bytes -> copiedBytes = bytes).run();
+    // With a new token, so that no repeated request of the copy arrives after a later commit.
+    become(role.following().ownedBy(node.store()));
+    LOG.info("the copy of {} is complete, {} bytes", role.addresses(), copiedBytes);
+  }
+
+  private void learnAddresses() throws IOException {
+    String nodes = PeerCluster.nodesOf(other, role.tls());
+    if (!PeerCluster.split(role.learnedAddresses()).containsAll(PeerCluster.split(nodes))) become(role.learned(nodes));
+  }
+
+  private void follow() throws IOException {
+    // An earlier worker may have ended between its mark and a commit's first part, or after the last one.
+    if (writer.position().commands() == 0) markPartial(false);
+    boolean busy = feed().advance(Long.MAX_VALUE);
+    if (System.nanoTime() - usersNanos >= USERS_NANOS) {
+      feed.copyUsers();
+      learnAddresses();
+      usersNanos = System.nanoTime();
+    }
+    pauseMillis = busy ? PAUSE_MILLIS_MIN : Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
+    ClusterLink.pause(pauseMillis);
+  }
+
+  /** The standby's side of a switchover. After a failure it begins again, until its time is up. */
+  private void takeOver() throws IOException {
+    if (switchover != role.switchover()) {
+      switchover = role.switchover();
+      switchDeadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(SWITCH_SECONDS_MAX);
+    }
+    if (isLate()) {
+      cancel(problem.isEmpty() ? "the standby has not caught up within " + SWITCH_SECONDS_MAX + " s" : problem);
+      return;
+    }
+    FeedLeases.ensure(own, role.peer());
+    long beganNanos = System.nanoTime();
+    if (!reach(other.now()) || System.nanoTime() - beganNanos > NEAR_NANOS || !askToYield()) return;
+    long lastTs = other.now();
+    if (!reach(lastTs)) return;
+    feed().copyUsers();
+    StandbyOrders.awaitClock(own, lastTs);
+    // An operator may have promoted it again.
+    if (ClusterRole.read(other).switchover() != switchover) {
+      cancel("the primary has resumed its writes");
+      return;
+    }
+    become(role.handedOver(own.now()));
+    LOG.info("this cluster is the primary, with all commits of {}", role.addresses());
+  }
+
+  private boolean isLate() { return System.nanoTime() - switchDeadlineNanos > 0; }
+
+  private boolean reach(long ts) throws IOException {
+    while (writer.position().ts() < ts && !isLate()) feed().advance(ts);
+    return writer.position().ts() >= ts;
+  }
+
+  private boolean askToYield() throws IOException {
+    MasterLogin login = node.frontEnd().replication().login();
+    String addresses = role.ownAddresses().isEmpty() ? PeerCluster.nodesOf(own, role.tls()) : role.ownAddresses();
+    try {
+      other.call("STANDBY", "YIELD", addresses, login.user(), login.password(), role.tls() ? List.of("TLS") : List.of());
+      return true;
+    } catch (Refusal refusal) {
+      if (refusal.isPassing()) throw refusal;
+      cancel("the primary says: " + refusal.getMessage());
+      return false;
+    }
+  }
+
+  private void cancel(String why) throws IOException {
+    become(role.cancelling(StandbyPulse.shortened(why)));
+    LOG.warn("the switchover is cancelled: {}", why);
+    FeedLeases.drop(own, role.peer());
+  }
+
+  /** The old primary's side. */
+  private void awaitDecision() throws IOException {
+    ClusterRole standby = ClusterRole.read(other);
+    boolean same = standby.switchover() == role.switchover();
+    if (same && standby.handoverTs() != 0) {
+      FeedPosition.at(standby.handoverTs()).store(own);
+      FeedLeases.drop(own, role.peer());
+      become(role.following());
+      LOG.info("this cluster is the standby of {}", role.addresses());
+    } else if (same && standby.phase() == Phase.SWITCHING) {
+      ClusterLink.pause(PAUSE_MILLIS_MAX);
+    } else if (standby.phase() != Phase.PRIMARY && standby.peer().equals(BackupMarks.clusterId(own))) {
+      become(role.primary());
+      LOG.warn("the switchover is cancelled, and this cluster takes writes again");
+    } else {
+      throw new IOException("the other cluster has left the switchover by an operator's command. "
+          + "Use ctl promote here, or ctl follow --standby --force");
+    }
+  }
+}
