@@ -70,7 +70,7 @@
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
-      <scope>test</scope>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
@@ -122,18 +122,19 @@
     <!-- bin/vertikv looks for it. -->
     <finalName>proof</finalName>
     <plugins>
-      <!-- The driver of `trial tidb` is not in the distribution. It lies beside proof.jar, whose manifest names it. -->
+      <!-- The drivers of `trial tidb` and `trial story` are not in the distribution. They lie beside proof.jar, whose manifest names them. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>mysql-driver</id>
+            <id>sql-drivers</id>
             <phase>prepare-package</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
                 <artifactItem><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId></artifactItem>
+                <artifactItem><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}</outputDirectory>
             </configuration>
@@ -145,7 +146,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>
-            <manifestEntries><Class-Path>mariadb-java-client-${mariadb.version}.jar</Class-Path></manifestEntries>
+            <manifestEntries><Class-Path>mariadb-java-client-${mariadb.version}.jar postgresql-${pgjdbc.version}.jar</Class-Path></manifestEntries>
           </archive>
         </configuration>
       </plugin>

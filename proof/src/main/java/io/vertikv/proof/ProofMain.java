@@ -41,6 +41,7 @@ import io.vertikv.proof.sim.SimCommand;
 import io.vertikv.proof.sql.PgDumpCommand;
 import io.vertikv.proof.sql.PgbenchCommand;
 import io.vertikv.proof.sql.SqlDiffCommand;
+import io.vertikv.proof.story.StoryCommand;
 import io.vertikv.proof.tidb.TidbCommand;
 import io.vertikv.proof.tikv.TikvBankCommand;
 import io.vertikv.proof.trial.TrialCommand;
@@ -78,7 +79,7 @@ public final class ProofMain {
         new HotCommand(), new BankCommand(), new BusyCommand(), new MemoryCommand(), new GrowthCommand(),
         new ScaleCommand(), new BenchmarkCommand(), new PauseCommand(), new ManyCommand(), new OracleCommand(),
         new MonitoringCommand(), new MergeTrialCommand(), new RenameTrialCommand(), new YcsbCommand(),
-        new GoYcsbCommand(),
+        new GoYcsbCommand(), new StoryCommand(),
         new MoveTestCommand(), new RoundTripCommand(),
         new BackupTestCommand(), new KubernetesCommand(),
         new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new ConsoleCommand(),

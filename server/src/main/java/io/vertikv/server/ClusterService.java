@@ -67,16 +67,26 @@ final class ClusterService implements Service {
       ClusterIdentity identity = context.lifetime().await(node.identity());
       return new StoreMembership(identity.clusterName(), identity.store(), new TreeSet<>(identity.founders().keySet()),
           node.directory()::addresses, node.directory()::listen, node::forget,
-          new StoreMembership.Clients(node.directory()::clients, node::serves), node.authentication());
+          new StoreMembership.Clients(node.directory()::clients, node::serves), node.authentication(),
+          identity.growing());
     } catch (CompletionException failed) {
       throw new StartRefused("cannot join or form the cluster: " + failed.getCause().getMessage(), failed);
     }
   }
 
-  /** From now on others may join: they get ids from the placement group. */
+  /** From now on others may join, with ids from the placement group. A former single node waits for {@link #grown}. */
   void admitThrough(StoreService store, Access access) {
     node.watch(() -> store.supports(Feature.PEER_AUTHENTICATION), access::hasOwnPassword);
+    if (!store.startsAlone()) admitThrough(store);
+  }
+
+  private void admitThrough(StoreService store) {
     node.admitThrough((nodeId, address) -> admit(store, nodeId, address));
+  }
+
+  /** Lets others join a former single node. Fails if that cannot be recorded now. */
+  Future<Void> grown(StoreService store) {
+    return node.grown().onSuccess(_ -> admitThrough(store));
   }
 
   private static Future<Long> admit(StoreService store, long nodeId, StoreAddress address) {

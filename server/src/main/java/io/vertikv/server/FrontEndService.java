@@ -67,7 +67,7 @@ final class FrontEndService implements Service {
     NodeConfig config = context.config();
     ClusterClientPorts ports = new ClusterClientPorts(config, context.data());
     boolean founds = member.isFounder() && !Files.exists(context.data().resolve(StoreDisk.ENGINE_FOLDER));
-    if (founds) ports.enable();
+    if (founds || member.growing()) ports.enable();
     if (config.listen().port() == 0 && config.tls().plainPort()) return;
     int port = config.tls().plainPort() ? config.listen().port() : config.tls().port();
     ClientAddress address = ClientAddress.of(config, ClientAddress.hostOf(config), port);
@@ -100,7 +100,7 @@ final class FrontEndService implements Service {
   private Future<Void> settleOldSwaps() {
     Promise<Void> tried = Promise.promise();
     store.loop().execute(() -> oldSwaps.settle(tried::complete));
-    return store.isAlone() ? tried.future() : Future.succeededFuture();
+    return store.startsAlone() ? tried.future() : Future.succeededFuture();
   }
 
   private Future<?> open() {

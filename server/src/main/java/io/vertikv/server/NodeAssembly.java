@@ -71,7 +71,7 @@ public final class NodeAssembly implements NodeServices {
         ? StoreMembership.alone(context.config().cluster().name())
         : cluster.member();
     if (cluster != null) FrontEndService.announceStart(context, member);
-    UsersService users = new UsersService(context, member.isAlone());
+    UsersService users = new UsersService(context, member.startsAlone());
     StoreService store = StoreService.open(context, volume, member);
     store.serve(admin);
     Scripts scripts = new Scripts(() -> store.supports(Feature.SCRIPTS), () -> store.supports(Feature.FUNCTIONS),
@@ -132,6 +132,7 @@ public final class NodeAssembly implements NodeServices {
       services.add(new EventBusService(cluster, clients, member.store(), context.config().listen().onlyThisMachine()));
     SqlMeters sql = SqlService.meters(context, frontEnd);
     if (context.config().sql().isOn()) services.add(new SqlService(context, clients, sql));
+    if (member.growing()) services.add(new GrowthService(cluster, store));
     return services;
   }
 

@@ -47,7 +47,7 @@ final class StoredConfigService implements Service {
     Promise<Void> started = Promise.promise();
     store.loop().execute(() -> {
       record.start(() -> directives.renewPassword(started::tryComplete));
-      if (!store.isAlone()) store.loop().schedule(PATIENCE_MILLIS, started::tryComplete);
+      if (!store.startsAlone()) store.loop().schedule(PATIENCE_MILLIS, started::tryComplete);
     });
     return started.future();
   }

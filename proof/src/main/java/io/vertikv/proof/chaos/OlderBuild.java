@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 
 /** The jars of an earlier commit, built from the git repository of the working folder. They stay in the cache for the next time. */
-final class OlderBuild {
+public final class OlderBuild {
   private static final int COMMIT_DIGITS = 12;
   /** Only the jars of a node: no tests, lints, list of licences, start-up cache or archive. */
   private static final List<String> MAVEN = List.of("mvn", "-B", "-q", "-pl", "tools", "-am", "-DskipTests",
@@ -25,7 +25,7 @@ final class OlderBuild {
   private OlderBuild() {}
 
   /** The folder that has the jars in {@code lib}. Blocks for a minute or two if they have to be built. */
-  static Path of(String commit, PrintWriter out) throws IOException, InterruptedException {
+  public static Path of(String commit, PrintWriter out) throws IOException, InterruptedException {
     String id = answer(List.of("git", "rev-parse", "--verify", "--short=" + COMMIT_DIGITS, commit + "^{commit}"));
     Path build = CacheFolder.of("builds").resolve(id);
     if (Files.isDirectory(build.resolve("lib"))) {

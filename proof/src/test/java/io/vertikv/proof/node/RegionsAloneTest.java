@@ -7,9 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.vertikv.proof.chaos.cluster.AdminPort;
+import io.vertikv.proof.chaos.cluster.GroupVoters;
+import io.vertikv.proof.run.ChaosPorts;
+import io.vertikv.proof.run.Poll;
 import io.vertikv.resp.script.SessionScript;
 import io.vertikv.resp.script.TcpTarget;
 import io.vertikv.server.core.SplitRunner;
+import io.vertikv.server.node.StartRefused;
+import io.vertikv.server.store.GenerationsFile;
 import io.vertikv.server.store.StoreVolume;
 import io.vertikv.tools.ctl.CtlCommand;
 import java.io.IOException;
@@ -19,6 +25,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -193,6 +200,38 @@ class RegionsAloneTest {
       String schedulers = ctl(node, "schedulers");
       assertTrue(schedulers.lines().anyMatch(line -> line.matches("split +yes.*")), schedulers);
     }
+  }
+
+  /** The folder is of the first release, and its node was killed. It is upgraded and becomes a cluster in one start. */
+  @Test
+  void anOldFolderGrowsToThreeNodesThatServeWithoutIt(@TempDir Path others) throws Exception {
+    unpack("split-alone-killed");
+    List<ChaosPorts> ports = ChaosPorts.free(3);
+    TestNode first = join(data, ports, 0);
+    try (TestNode second = join(others.resolve("2"), ports, 1);
+        TestNode third = join(others.resolve("3"), ports, 2);
+        AdminPort admin = new AdminPort(second.adminPort())) {
+      try (first) {
+        assertTrue(Poll.until(Duration.ofMinutes(2), 200, () -> GroupVoters.everyGroupHas(3, admin)),
+            () -> ctl(second, "members"));
+      }
+      try (Jedis client = client(third)) {
+        assertEquals(400, client.dbSize());
+        assertEquals("new", client.get("k2"));
+        assertEquals(32_503_680_000L, client.expireTime("e1"));
+        assertEquals("OK", client.mset("k1", "a", "k2", "b", "k3", "c"));
+      }
+    }
+    // What is left looks like the folder of a member below cluster version 14 that has lost its identity.
+    Files.delete(data.resolve("CLUSTER"));
+    Files.delete(data.resolve(GenerationsFile.NAME));
+    String refusal = assertThrows(StartRefused.class, () -> join(data, ports, 0)).getMessage();
+    assertTrue(refusal.contains("its original file CLUSTER is lost"), refusal);
+  }
+
+  private static TestNode join(Path folder, List<ChaosPorts> ports, int number) {
+    return TestNode.start(folder, StoreVolume.FILES, Map.of("sync", "never", "node-port",
+        Integer.toString(ports.get(number).node()), "join", "127.0.0.1:" + ports.getFirst().node()));
   }
 
   /** Written by an earlier build: 0 stands for the second, 1 for the third and 2 for the first. */

@@ -91,8 +91,8 @@ public final class UsersService implements Service {
     Promise<Void> started = Promise.promise();
     store.loop().execute(() -> {
       // It may have ended between a change and writing its copy, and nobody else would tell it.
-      users.start(store.isAlone() ? started::complete : () -> {});
-      if (!store.isAlone()) awaitKnown(PATIENCE_MILLIS, started);
+      users.start(store.startsAlone() ? started::complete : () -> {});
+      if (!store.startsAlone()) awaitKnown(PATIENCE_MILLIS, started);
     });
     return started.future();
   }

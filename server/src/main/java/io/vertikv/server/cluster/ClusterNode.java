@@ -3,6 +3,7 @@ package io.vertikv.server.cluster;
 import io.vertikv.server.cluster.ClusterMessage.AdmissionAsked;
 import io.vertikv.server.cluster.ClusterMessage.Announcement;
 import io.vertikv.server.cluster.FormationState.Formed;
+import io.vertikv.server.cluster.FormationState.SingleNode;
 import io.vertikv.server.cluster.FormationState.Unformed;
 import io.vertikv.server.config.ClusterConfig;
 import io.vertikv.server.config.NodeConfig;
@@ -51,8 +52,6 @@ public final class ClusterNode implements AutoCloseable {
   private static final long SILENT_TICKS_MIN = 60;
   private static final long SILENT_TICKS_MAX = 1_200;
   private static final int CLOSE_SECONDS = 5;
-  /** What a single node leaves in its data folder. */
-  private static final Set<String> SINGLE_NODE_DATA = Set.of("log", "engine");
   private static final String LACKS_PASSWORD = "asks its clients for a password, and this node does not: set server.requirepass";
 
   private final NodeConfig config;
@@ -125,14 +124,16 @@ public final class ClusterNode implements AutoCloseable {
   public static ClusterNode open(NodeConfig config, Path data, Consumer<Throwable> fatal) {
     ClusterFile file = new ClusterFile(data);
     Optional<ClusterRecord> found = file.read();
-    found.ifPresentOrElse(record -> checkSame(config, record, data), () -> checkNoOtherData(data));
+    boolean single = SingleNodeFolder.holdsData(data, found);
+    if (single) SingleNodeFolder.checkFounder(data, terms(config), OwnAddress.of(config));
+    found.ifPresent(record -> checkSame(config, record, data));
     ClusterRecord record = found.map(last -> last.startedAgain(System.currentTimeMillis()))
         .orElseGet(() -> new ClusterRecord(Formation.drawId(new SecureRandom()), 1, config.cluster().name(),
-            new Unformed(), new TreeMap<>(), false));
+            single ? new SingleNode() : new Unformed(), new TreeMap<>(), false, single));
     GatewayMarker.check(data, config.cluster().gateway(), !(record.standing() instanceof Unformed));
     SecretMarker.check(data, config.cluster().secret(), record.standing() instanceof Formed);
     ClusterNode node = new ClusterNode(config, file, record, fatal);
-    file.write(record);
+    if (!single) file.write(record);
     if (record.standing() instanceof Formed formed) node.formed(formed);
     return node;
   }
@@ -143,7 +144,7 @@ public final class ClusterNode implements AutoCloseable {
     thread.scheduleWithFixedDelay(() -> guarded(this::tick), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** Complete as soon as the node belongs to a cluster; that may be for ever in coming. */
+  /** Complete as soon as the node belongs to a cluster; that may never happen. Fails for a single node that finds other data. */
   public Future<ClusterIdentity> identity() {
     return identity.future();
   }
@@ -186,6 +187,22 @@ public final class ClusterNode implements AutoCloseable {
     run(() -> {
       if (directory.dropDeparted(departed, ticks)) addressesChanged();
     });
+  }
+
+  /** Records that this former single node may have other members from now on. Completes when that is on disk, or fails if it is not. */
+  public Future<Void> grown() {
+    Promise<Void> written = Promise.promise();
+    run(() -> {
+      try {
+        file.write(record.withGrowing(false));
+      } catch (UncheckedIOException failed) {
+        written.fail(failed);
+        return;
+      }
+      record = record.withGrowing(false);
+      written.complete();
+    });
+    return written.future();
   }
 
   /** From now on other nodes may join through this one. */
@@ -242,12 +259,6 @@ public final class ClusterNode implements AutoCloseable {
           + ", which it has not found yet: start it with join as before, or choose another folder with --data");
   }
 
-  private static void checkNoOtherData(Path data) {
-    if (SINGLE_NODE_DATA.stream().anyMatch(name -> Files.exists(data.resolve(name))))
-      throw new StartRefused("the data in " + data + " is that of a single node and cannot be taken into a cluster: "
-          + "leave join empty, or choose another folder with --data");
-  }
-
   private static FoundingRules terms(NodeConfig config) {
     ClusterConfig cluster = config.cluster();
     if (cluster.gateway()) return FoundingRules.ofGateway(cluster.name());
@@ -301,6 +312,7 @@ public final class ClusterNode implements AutoCloseable {
     ControlPlane open = plane;
     formation.discovered(open == null ? 0 : open.nodes());
     perform(formation.tick());
+    formation.refusal().ifPresent(why -> identity.tryFail(SingleNodeFolder.besideOtherData(why)));
     if (record.standing() instanceof Formed ours && directory.dropReplaced(ours.storeId(), ticks)) addressesChanged();
     if (plane == null || !expectsOthers() || ++silentTicks < silentTicksMax) return;
     LOG.info("no contact with other nodes for {} s: restarting discovery", silentTicks * TICK_MILLIS / 1000);

@@ -2,6 +2,7 @@ package io.vertikv.server.cluster;
 
 import io.vertikv.server.cluster.FormationState.Formed;
 import io.vertikv.server.cluster.FormationState.Reserved;
+import io.vertikv.server.cluster.FormationState.SingleNode;
 import io.vertikv.server.cluster.FormationState.Unformed;
 import io.vertikv.store.bytes.Crc;
 import io.vertikv.store.rpc.StoreAddress;
@@ -31,6 +32,8 @@ final class ClusterRecordText {
   private static final String ADDRESS = "address.";
   /** Left out while it is true, as older programs do. */
   private static final String LEGACY = "legacy";
+  /** Older programs drop this line, which is right, because they admit other nodes at once. */
+  private static final String GROWING = "growing";
 
   private ClusterRecordText() {}
 
@@ -40,8 +43,10 @@ final class ClusterRecordText {
     line(text, "incarnation", record.incarnation());
     line(text, "name", record.clusterName());
     if (!record.legacy()) line(text, LEGACY, false);
+    if (record.growing()) line(text, GROWING, true);
     switch (record.standing()) {
       case Unformed _ -> line(text, "standing", "unformed");
+      case SingleNode _ -> throw new IllegalStateException("a single node has no file " + ClusterFile.NAME);
       case Reserved reserved -> {
         line(text, "standing", "reserved");
         manifest(text, reserved.manifest());
@@ -80,7 +85,7 @@ final class ClusterRecordText {
       if (name.startsWith(ADDRESS)) addresses.put(Long.valueOf(name.substring(ADDRESS.length())), address(value));
     });
     return new ClusterRecord(id(lines, "node"), Long.parseLong(value(lines, "incarnation")), value(lines, "name"),
-        standing(lines), addresses, !"false".equals(lines.get(LEGACY)));
+        standing(lines), addresses, !"false".equals(lines.get(LEGACY)), lines.containsKey(GROWING));
   }
 
   private static FormationState standing(Map<String, String> lines) {

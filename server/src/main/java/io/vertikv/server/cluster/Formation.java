@@ -7,6 +7,7 @@ import io.vertikv.server.cluster.ClusterMessage.Proposal;
 import io.vertikv.server.cluster.ClusterMessage.Release;
 import io.vertikv.server.cluster.FormationState.Formed;
 import io.vertikv.server.cluster.FormationState.Reserved;
+import io.vertikv.server.cluster.FormationState.SingleNode;
 import io.vertikv.server.cluster.FormationState.Unformed;
 import io.vertikv.store.rpc.StoreAddress;
 import java.util.ArrayList;
@@ -41,6 +42,9 @@ import java.util.stream.Stream;
  *
  * <p>A node that sees a cluster of its name does not found one but asks to be admitted. A gateway is silent until it sees
  * one, so that no proposer counts it as a founder.
+ *
+ * <p>A node with the data of a single node promises nothing and is never admitted. It listens for other data, and if there is none, it
+ * founds the cluster alone. Empty nodes wait for that, and then join.
  */
 final class Formation {
   /** Who has not been heard of for so many ticks is not counted on for a new cluster. */
@@ -55,6 +59,8 @@ final class Formation {
   private static final int PROPOSER_LATE_TICKS = 60;
   /** Time enough for all members to answer a newcomer's announcement, those that would turn it away too. */
   private static final int LISTEN_TICKS = 2;
+  /** The same for a node with data. It is longer, because founding beside another cluster cannot be undone. */
+  private static final int SINGLE_LISTEN_TICKS = 4;
   /** An admission takes a few seconds, unless the cluster cannot decide anything. */
   private static final int ADMISSION_LATE_TICKS = 30;
   private static final int ADDRESS_CHARS_MAX = 300;
@@ -95,6 +101,7 @@ final class Formation {
   private Optional<ClientAddress> clients = Optional.empty();
   /** Told to people. Empty when all is well. */
   private String hindrance = "";
+  private Optional<String> refusal = Optional.empty();
   private Optional<FormationState> persist = Optional.empty();
   private List<ClusterMessage> send = new ArrayList<>();
   private Optional<AdmissionAsked> ask = Optional.empty();
@@ -114,6 +121,9 @@ final class Formation {
     if (misfit == null) return hindrance;
     return hindrance.isEmpty() ? misfit.text : hindrance + "; " + misfit.text;
   }
+
+  /** Why this single node must not become a cluster, for people. Once present it stays, and the node founds nothing. */
+  Optional<String> refusal() { return refusal; }
 
   /** @param why a sentence without its subject */
   void heardMisfit(Announcement said, Misfit kind, String why) {
@@ -147,6 +157,7 @@ final class Formation {
     if (misfit != null && ticks - misfit.tick > RIVAL_TICKS) misfit = null;
     switch (standing) {
       case Unformed _ -> seekCluster();
+      case SingleNode _ -> foundAlone();
       case Reserved reserved when mine(reserved.manifest()) -> pursue(reserved.manifest());
       case Reserved reserved -> awaitProposer(reserved.manifest());
       case Formed ours -> {
@@ -177,14 +188,24 @@ final class Formation {
   }
 
   private void heard(Announcement said) {
+    if (isOfACopy(said))
+      heardMisfit(said, Misfit.PREVENTS_JOINING, "and another node run on copies of one data folder: "
+          + "stop the node with the copy, and start it with an empty folder");
     if (said.nodeId() == self.nodeId()) return;
     Heard before = others.get(said.nodeId());
     if (before == null || said.newerThan(before.said())) others.put(said.nodeId(), new Heard(said, ticks));
     switch (said.standing()) {
-      case Unformed _ -> announceSoon |= standing instanceof Formed;
+      case Unformed _, SingleNode _ -> announceSoon |= standing instanceof Formed;
       case Reserved theirs -> heardOfReservation(said.nodeId(), theirs.manifest());
       case Formed theirs -> heardOfCluster(theirs.manifest());
     }
+  }
+
+  /** A node that has moved is silent at its old address. A late message from there only delays a joining node. */
+  private boolean isOfACopy(Announcement said) {
+    if (said.nodeId() == self.nodeId()) return !said.address().equals(self.address());
+    Heard before = others.get(said.nodeId());
+    return before != null && !said.newerThan(before.said()) && !said.address().equals(before.said().address());
   }
 
   private void heardOfReservation(long nodeId, Manifest theirs) {
@@ -193,13 +214,13 @@ final class Formation {
     switch (standing) {
       case Reserved ours when ours.manifest().clusterId() == theirs.clusterId() -> promised(nodeId);
       case Formed ours when ours.manifest().clusterId() == theirs.clusterId() -> {} // they commit when they hear of it
-      case Unformed _, Reserved _, Formed _ -> send.add(new Release(nodeId, theirs.clusterId()));
+      case Unformed _, SingleNode _, Reserved _, Formed _ -> send.add(new Release(nodeId, theirs.clusterId()));
     }
   }
 
   private void heardOfCluster(Manifest theirs) {
     switch (standing) {
-      case Unformed _ -> {}
+      case Unformed _, SingleNode _ -> {}
       case Reserved ours when ours.manifest().clusterId() == theirs.clusterId() -> commit(ours.manifest());
       case Reserved _ -> {}
       case Formed ours -> hindrance = rival(ours.manifest());
@@ -264,6 +285,8 @@ final class Formation {
           + clusters.stream().map(Formation::hex).sorted().collect(Collectors.joining(" and "))
           + ": this node joins neither; rename one of them, or remove its nodes from join";
     else if (clusters.size() == 1) seekAdmission(members);
+    else if (otherSingleNode().isPresent())
+      hindrance = "waiting for " + otherSingleNode().orElseThrow() + " to found the cluster with its data";
     else if (terms.takesPart()) found();
     else
       hindrance = "waiting for the cluster " + terms.clusterName()
@@ -284,6 +307,26 @@ final class Formation {
     if (memberTicks % ASK_TICKS != LISTEN_TICKS + 1) return;
     Announcement one = members.get(random.nextInt(members.size()));
     send.add(new AdmissionAsked(self.nodeId(), self.address(), one.nodeId()));
+  }
+
+  private void foundAlone() {
+    refusal = refusal.or(this::otherData);
+    hindrance = "looking for other data before this single node becomes a cluster";
+    if (refusal.isEmpty() && !mayOverlookACluster() && ticks - discoveredTick > SINGLE_LISTEN_TICKS)
+      commit(Manifest.of(drawId(random), self.nodeId(), List.of(self)));
+  }
+
+  private Optional<String> otherData() {
+    String exists = "the cluster " + terms.clusterName() + " exists already";
+    if (!members().isEmpty()) return Optional.of(exists + " at " + members().getFirst().address());
+    if (misfit != null && misfit.misfit != Misfit.REPORTED) return Optional.of(exists + " (" + misfit.text + ")");
+    return otherSingleNode().map(address -> address + " has the data of a single node too");
+  }
+
+  /** One at this node's address is an earlier start of it, which had another id. */
+  private Optional<StoreAddress> otherSingleNode() {
+    return fresh().filter(said -> said.standing() instanceof SingleNode).map(Announcement::address)
+        .filter(address -> !address.equals(self.address())).findFirst();
   }
 
   private void found() {

@@ -6,6 +6,12 @@ public sealed interface FormationState {
   record Unformed() implements FormationState {}
 
   /**
+   * Has the data of a single node, so it can only be the sole founder of a new cluster. Never on disk: until it is {@link Formed}, its
+   * folder stays that of a single node.
+   */
+  record SingleNode() implements FormationState {}
+
+  /**
    * Has promised to be part of this cluster if its proposer decides so, and of no other until the proposer takes the
    * proposal back. The proposer decides only when all founders have promised.
    */

@@ -8,6 +8,7 @@ import io.vertikv.server.cluster.ClusterMessage.Proposal;
 import io.vertikv.server.cluster.ClusterMessage.Release;
 import io.vertikv.server.cluster.FormationState.Formed;
 import io.vertikv.server.cluster.FormationState.Reserved;
+import io.vertikv.server.cluster.FormationState.SingleNode;
 import io.vertikv.server.cluster.FormationState.Unformed;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertx.core.json.JsonObject;
@@ -88,6 +89,7 @@ final class MessageJson {
   private static JsonObject standing(FormationState standing) {
     return switch (standing) {
       case Unformed _ -> new JsonObject();
+      case SingleNode _ -> new JsonObject().put("single", true);
       case Reserved reserved -> new JsonObject().put("reserved", manifest(reserved.manifest()));
       case Formed formed -> new JsonObject().put("store", formed.storeId()).put("formed", manifest(formed.manifest()));
     };
@@ -97,7 +99,7 @@ final class MessageJson {
     if (json.containsKey("formed"))
       return new Formed(number(json, "store"), manifest(object(json, "formed")));
     if (json.containsKey("reserved")) return new Reserved(manifest(object(json, "reserved")));
-    return new Unformed();
+    return json.containsKey("single") ? new SingleNode() : new Unformed();
   }
 
   private static JsonObject manifest(Manifest manifest) {

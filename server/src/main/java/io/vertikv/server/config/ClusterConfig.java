@@ -49,6 +49,7 @@ public record ClusterConfig(String name, List<String> join, int founders, String
           + "without this one. Use the same list on all nodes.",
       "At their first start these nodes form the cluster together; "
           + "later nodes join it. Empty: run as a single node.",
+      "A single node that is restarted with its own address here keeps its data, and empty nodes join it.",
       "With another discovery.mode, it only says which nodes may form the cluster, by their advertise.");
   static final Setting<Integer> FOUNDERS = Setting.of("founders", SettingType.integer(0, FOUNDERS_MAX), "0",
       "Number of nodes that form the cluster. They wait for each other only at their first start.",

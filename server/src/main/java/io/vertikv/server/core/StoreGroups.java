@@ -66,7 +66,7 @@ public final class StoreGroups {
     found(FIRST_REGION, batch);
     if (!tombstones.of(FIRST_REGION) && RegionRecord.read(engine, FIRST_REGION).isEmpty())
       new RegionRecord(KeyRange.ALL, RegionEpoch.FIRST).put(FIRST_REGION, batch);
-    if (member.isAlone() && batch.isEmpty()) PlacementState.alone(engine, batch);
+    if (member.startsAlone() && batch.isEmpty()) PlacementState.alone(engine, batch);
     if (batch.isEmpty()) return;
     engine.write(batch);
     engine.flush();

@@ -19,10 +19,11 @@ import java.util.function.Supplier;
  * @param addresses where all stores are, as known now
  * @param watch tells the consumer whenever that changes
  * @param forget takes stores that have left for good: they are looked for no more
+ * @param growing the data is that of a single node, and no other store is admitted before this start is complete
  */
 public record StoreMembership(String cluster, StoreIdentity identity, SortedSet<Long> founders,
     Supplier<Map<Long, StoreAddress>> addresses, Consumer<Consumer<Map<Long, StoreAddress>>> watch,
-    Consumer<Set<Long>> forget, Clients clients, PeerAuthentication authentication) {
+    Consumer<Set<Long>> forget, Clients clients, PeerAuthentication authentication, boolean growing) {
   /**
    * Where stores serve Redis clients.
    *
@@ -37,12 +38,15 @@ public record StoreMembership(String cluster, StoreIdentity identity, SortedSet<
   /** Of a node that is a cluster by itself, with no way to others. */
   public static StoreMembership alone(String cluster) {
     return new StoreMembership(cluster, new StoreIdentity(NO_CLUSTER, ONLY_STORE, 1), new TreeSet<>(Set.of(ONLY_STORE)),
-        Map::of, listener -> {}, departed -> {}, new Clients(Map::of, at -> {}), PeerAuthentication.none());
+        Map::of, listener -> {}, departed -> {}, new Clients(Map::of, at -> {}), PeerAuthentication.none(), false);
   }
 
   public long store() { return identity.store(); }
 
   public boolean isAlone() { return identity.cluster() == NO_CLUSTER; }
+
+  /** No other store exists while this one starts, so it can and must bring everything up to date by itself. */
+  public boolean startsAlone() { return isAlone() || growing; }
 
   /** All other stores that are known at present. */
   public List<Long> otherStores() {

@@ -3,7 +3,11 @@ package io.vertikv.server.store;
 import io.vertikv.server.core.StoreGroups;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.server.node.StartRefused;
+import io.vertikv.store.engine.EngineReader;
+import io.vertikv.store.group.member.GroupRecord;
+import io.vertikv.store.region.RegionRecord;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /**
  * A store whose log or state is not what was written. It may have voted, and acknowledged entries, that it does not know of
@@ -18,7 +22,16 @@ record DamagedStore(Path data, StoreMembership member) {
 
   /** @param cause null: none */
   StartRefused refused(String what, Throwable cause) {
-    return new StartRefused(what + ". " + (member.isAlone() ? alone() : replaceable()), cause);
+    return new StartRefused(what + ". " + (member.startsAlone() ? alone() : replaceable()), cause);
+  }
+
+  /** Below cluster version 14, only the engine tells a single node from a member that has lost its file CLUSTER. Blocks. */
+  void refuseSharedGroups(EngineReader engine) {
+    if (Stream.concat(Stream.of(StoreGroups.PLACEMENT_GROUP), RegionRecord.all(engine).keySet().stream())
+        .flatMap(group -> GroupRecord.addresses(engine, group).stream())
+        .flatMap(addresses -> addresses.storeOfPeer().values().stream()).anyMatch(store -> store != member.store()))
+      throw new StartRefused("the data in " + data + " is that of a store of a cluster, but its original file CLUSTER "
+          + "is lost: restore that file, or start with an empty data folder to join as a new store");
   }
 
   private String alone() {

@@ -120,7 +120,7 @@ public final class StoreService implements Service {
     this.context = context;
     this.member = member;
     this.disk = disk;
-    version = disk.clusterVersion(member.isAlone());
+    version = disk.clusterVersion(member.startsAlone());
     wire = StoreWire.open(context, member, version, random.nextLong());
     loop = wire.home();
     core = new NodeCore(new NodePorts(member, version, disk, wire, this::openSnapshots, SecureRandom::new,
@@ -157,6 +157,7 @@ public final class StoreService implements Service {
     rolledBack.refuseMarked();
     StoreDisk disk = StoreDisk.open(context, volume, damaged);
     try {
+      if (member.growing()) damaged.refuseSharedGroups(disk.engine());
       return context.lifetime().opened(new StoreService(context, disk, member, isNew, rolledBack));
     } catch (RuntimeException failure) {
       disk.closeAfter(failure);
@@ -233,7 +234,7 @@ public final class StoreService implements Service {
     return version.supports(feature);
   }
 
-  public boolean isAlone() { return member.isAlone(); }
+  public boolean startsAlone() { return member.startsAlone(); }
 
   public Loop loop() { return loop; }
 
@@ -287,11 +288,11 @@ public final class StoreService implements Service {
     Promise<Void> running = Promise.promise();
     Vertx vertx = context.vertx();
     loop.execute(() -> {
-      if (member.isAlone()) whenAllServe(running::complete);
+      if (member.startsAlone()) whenAllServe(running::complete);
       else if (!isNew) running.complete();
       core.start();
       loop.schedule(SECOND_MILLIS, this::everySecond);
-      if (!member.isAlone() && isNew) core.awaitFirstVersion(running::complete);
+      if (!member.startsAlone() && isNew) core.awaitFirstVersion(running::complete);
     });
     garbageTimer = vertx.setPeriodic(context.config().cleaning().gcIntervalMillis(),
         id -> loop.execute(core::collectGarbage));

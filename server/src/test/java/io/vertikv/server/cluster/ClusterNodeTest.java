@@ -10,6 +10,7 @@ import io.vertikv.server.config.ConfigSources;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.config.setting.Machine;
 import io.vertikv.server.node.StartRefused;
+import io.vertikv.server.store.GenerationsFile;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -167,10 +169,36 @@ class ClusterNodeTest {
   }
 
   @Test
+  void aSingleNodeGrowsAcrossRestartsAndASecondOneStaysSingle() throws Exception {
+    List<Integer> ports = freePorts(2);
+    String join = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+    for (String name : List.of("0/log", "1/log")) Files.createDirectories(folder.resolve(name));
+    ClusterNode first = start(0, ports.getFirst(), join);
+    assertEquals(Set.of(1L), await(first.identity()).founders().keySet());
+
+    ClusterNode second = start(1, ports.get(1), join);
+    String refusal = assertThrows(ExecutionException.class, () -> await(second.identity())).getMessage();
+    assertTrue(refusal.contains("the cluster test exists already"), refusal);
+    assertFalse(ClusterNode.wanted(config(ports.get(1), ""), folder.resolve("1")));
+
+    first.close();
+    for (boolean growing : List.of(true, false)) {
+      try (ClusterNode again = ClusterNode.open(config(ports.getFirst(), ""), folder.resolve("0"), fatal::complete)) {
+        assertEquals(growing, await(again.identity()).growing());
+        await(again.grown());
+      }
+    }
+  }
+
+  @Test
   void dataThatBelongsElsewhereIsRefused() throws IOException {
     NodeConfig config = config(17001, "127.0.0.1:17001");
     Files.createDirectories(folder.resolve("single/log"));
-    assertTrue(refusal(config, "single").contains("is that of a single node"));
+    assertTrue(refusal(config(17001, "127.0.0.1:17002"), "single").contains("join does not list this node"));
+    assertTrue(refusal(config(17001, "127.0.0.1:17002", Map.of("roles", "gateway")), "single")
+        .contains("a gateway holds none"));
+    Files.createFile(folder.resolve("single").resolve(GenerationsFile.NAME));
+    assertTrue(refusal(config, "single").contains("its file CLUSTER is lost"));
     Files.createDirectories(folder.resolve("0"));
     new ClusterFile(folder.resolve("0"))
         .write(new ClusterRecord(1, 1, "other", new FormationState.Unformed(), new TreeMap<>(), false));

@@ -1,6 +1,5 @@
 package io.vertikv.server.cluster;
 
-import java.util.ArrayList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,12 +10,16 @@ import io.vertikv.server.cluster.ClusterMessage.Proposal;
 import io.vertikv.server.cluster.ClusterMessage.Release;
 import io.vertikv.server.cluster.FormationState.Formed;
 import io.vertikv.server.cluster.FormationState.Reserved;
+import io.vertikv.server.cluster.FormationState.SingleNode;
 import io.vertikv.server.cluster.FormationState.Unformed;
 import io.vertikv.store.rpc.StoreAddress;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class FormationTest {
@@ -43,6 +46,62 @@ class FormationTest {
   void anyFoundersOfWhichMostAreNeededMakeOneCluster() {
     for (long seed = 0; seed < SEEDS; seed++)
       everybodyEndsUpInOneCluster(new FormationWorld(seed, 5, 3, false), seed);
+  }
+
+  @Test
+  void aSingleNodeIsTheOnlyFounderThroughAnyFault() {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      FormationWorld world = new FormationWorld(seed, 3, seed % 3 == 0 ? 1 : 3, seed % 3 < 2).withData();
+      everybodyEndsUpInOneCluster(world, seed);
+      assertEquals(Map.of(1L, new StoreAddress("host-0", 16379)), world.founders(), "seed " + seed);
+    }
+  }
+
+  @Test
+  void aSingleNodeThatHearsOfOtherDataNeverFoundsOrJoins() {
+    Manifest other = Manifest.of(7, SECOND.nodeId(), List.of(SECOND));
+    Announcement member = announced(SECOND, new Formed(1, other));
+    Map<String, Consumer<Formation>> cases = Map.of(
+        "the cluster test exists already at a:1", single -> single.on(member),
+        "the cluster test exists already (a:1 has another secret)",
+        single -> single.heardMisfit(member, Formation.Misfit.PREVENTS_FOUNDING, "has another secret"),
+        "a:1 has the data of a single node too",
+        single -> single.on(MessageJson.read(MessageJson.write(announced(SECOND, new SingleNode())))));
+    cases.forEach((why, hear) -> {
+      Formation single = formation(FIRST, new SingleNode());
+      single.tick();
+      hear.accept(single);
+      single.on(new Proposal(Manifest.of(8, SECOND.nodeId(), List.of(FIRST, SECOND))));
+      single.on(new Admitted(FIRST.nodeId(), 4, other));
+      for (int i = 0; i < 100; i++) single.tick();
+      assertEquals(new SingleNode(), single.standing());
+      assertEquals(Optional.of(why), single.refusal());
+    });
+  }
+
+  @Test
+  void emptyFoundersWaitForASingleNodeThatTheyDoNotList() {
+    Formation first = formation(FIRST, new Unformed());
+    first.on(announced(SECOND, new Unformed()));
+    first.on(announced(new Founder(30, C), new SingleNode()));
+    assertEquals(Optional.empty(), first.tick().persist());
+    assertEquals("waiting for c:1 to found the cluster with its data", first.hindrance());
+  }
+
+  @Test
+  void twoCopiesOfAFoundersFolderAreReportedAndNotJoined() {
+    Formed formed = new Formed(1, Manifest.of(7, FIRST.nodeId(), List.of(FIRST)));
+    Announcement ofCopy = new Announcement(FIRST.nodeId(), 2, 1, C, formed, Optional.empty());
+    Formation original = formation(FIRST, formed);
+    original.on(ofCopy);
+    assertTrue(original.hindrance().startsWith("c:1 and another node run on copies"), original.hindrance());
+
+    Formation empty = formation(SECOND, new Unformed());
+    empty.on(announced(FIRST, formed));
+    empty.on(ofCopy);
+    assertEquals("", empty.hindrance(), "so far the founder may have moved");
+    empty.on(announced(FIRST, formed));
+    for (int i = 0; i < 10; i++) assertTrue(empty.tick().send().stream().allMatch(Announcement.class::isInstance));
   }
 
   /** True when that had happened before the faults ended. */

@@ -22,7 +22,7 @@ final class FormationWorld {
   /** A machine: what it has on disk survives its processes. */
   private final class Machine {
     final int number;
-    final long nodeId;
+    long nodeId;
     final StoreAddress address;
     FormationState disk = new Unformed();
     long starts;
@@ -36,6 +36,7 @@ final class FormationWorld {
     }
 
     void start() {
+      if (disk instanceof FormationState.SingleNode) nodeId = Formation.drawId(random);
       process = new Formation(terms, new Founder(nodeId, address), ++starts, disk, random);
     }
 
@@ -86,6 +87,15 @@ final class FormationWorld {
     this.terms = new FoundingRules("test", addresses, founders);
     for (int i = 0; i < nodes; i++) machines.add(new Machine(i));
   }
+
+  /** The first machine has the data of a single node. */
+  FormationWorld withData() {
+    machines.getFirst().disk = new FormationState.SingleNode();
+    return this;
+  }
+
+  /** The founders of the first machine's cluster. */
+  Map<Long, StoreAddress> founders() { return ((Formed) machines.getFirst().disk).manifest().addresses(); }
 
   void run(int steps) {
     for (int i = 0; i < steps; i++) step();

@@ -28,7 +28,7 @@ class SeniorityTest {
     StoreMembership member = new StoreMembership("c", new StoreIdentity(1, store, 1), new TreeSet<>(Set.of(1L, 2L, 3L)),
         Map::of, listener -> {}, departed -> {},
         new StoreMembership.Clients(() -> announced, at -> announced.put(store, at)),
-        StoreMembership.alone("c").authentication());
+        StoreMembership.alone("c").authentication(), false);
     ClientAddress address = new ClientAddress("host" + store, 6379, 0);
     SlotLeaders node = new SlotLeaders(member, address);
     node.openTo(address.with(5000, 100 * store));

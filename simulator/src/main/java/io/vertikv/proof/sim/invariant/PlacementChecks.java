@@ -8,6 +8,7 @@ import io.vertikv.proof.sim.ledger.RegionLedger;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.profile.PlacementProfile;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.store.group.RaftGroup;
@@ -79,7 +80,11 @@ public final class PlacementChecks {
         Membership now = cluster.ledger().reference().membership(each.region());
         Membership before = seen.put(each.region(), now);
         if (before == null || before.equals(now)) continue;
-        check(now.voters().size() + cluster.quarantines(each.region()) >= ReplicaCount.REPLICAS,
+        // The regions of a single node begin with one voter, and must not lose any on their way to three.
+        int least = cluster.has(SimFeature.GROWTH)
+            ? Math.min(before.voters().size(), ReplicaCount.REPLICAS)
+            : ReplicaCount.REPLICAS;
+        check(now.voters().size() + cluster.quarantines(each.region()) >= least,
             "region %s has only the voters %s",
             each.region(), now);
         PeerSet voters = now.voters();

@@ -69,6 +69,7 @@ public final class SimCluster implements MutatedReplica.Finder {
   private final RandomGenerator notices;
   private final RandomGenerator loops;
   private final SimPrograms programs;
+  private final SimGrowth growth;
   private final Membership founders;
   private final SortedMap<Long, Long> homes = new TreeMap<>();
   private final SortedMap<Long, StoreAddress> addresses = new TreeMap<>();
@@ -99,7 +100,7 @@ public final class SimCluster implements MutatedReplica.Finder {
     oracle = new SimOracle(time, random.of("oracle"), profile);
     SimLoop idle = new SimLoop(time, new SimClock(time, 1, 0), random.of("reference"), failure -> {});
     RandomGenerator clocks = random.of("clocks");
-    for (long id = 1; id <= profile.stores; id++) {
+    for (long id = 1; id <= (has(SimFeature.GROWTH) ? 1 : profile.stores); id++) {
       if (id <= profile.founders()) homes.put(id, id);
       double rate = 1 + mutation.clockError(profile.clockError) * (2 * clocks.nextDouble() - 1);
       add(newNode(new SimClock(time, rate, clocks.nextLong(CLOCK_ORIGIN_MAX))));
@@ -112,6 +113,7 @@ public final class SimCluster implements MutatedReplica.Finder {
     rule = has(SimFeature.PLACEMENT_RULE)
         ? Optional.of(profile.placement().rule(random.of("rule"), profile.stores, profile.front()))
         : Optional.empty();
+    growth = new SimGrowth(this);
     network.greetWith(programs::greet);
     nodes.forEach(node -> node.start(this));
     if (has(SimFeature.GATEWAY)) programs.whenUpgraded(this::addGateway);
@@ -125,6 +127,14 @@ public final class SimCluster implements MutatedReplica.Finder {
     trace.note(gateway, "is a gateway", 0, 0);
     restart(node);
   }
+
+  /** An empty store joins. */
+  void addStore(RandomGenerator clocks) {
+    add(newNode(new SimClock(time, 1, clocks.nextLong(CLOCK_ORIGIN_MAX))));
+    restart(nodes.getLast());
+  }
+
+  public SimGrowth growth() { return growth; }
 
   private SimNode newNode(SimClock clock) {
     long id = nodes.size() + 1;
@@ -384,6 +394,7 @@ public final class SimCluster implements MutatedReplica.Finder {
     network.calm();
     oracle.calm();
     programs.finish();
+    growth.found();
     for (SimNode node : nodes) {
       node.diskSpeed(1_000);
       node.diskFull(false);

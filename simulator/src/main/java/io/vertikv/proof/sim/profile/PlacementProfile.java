@@ -47,7 +47,7 @@ public final class PlacementProfile {
     losesAStore = swarm.has(SimFeature.LOST_STORE);
     // The nemesis would move replicas to a gateway or a lost store, or against a rule.
     alone = random.nextInt(3) == 0 || swarm.focused() || losesAStore || swarm.has(SimFeature.GATEWAY)
-        || swarm.has(SimFeature.PLACEMENT_RULE);
+        || swarm.has(SimFeature.PLACEMENT_RULE) || swarm.has(SimFeature.GROWTH);
     returnsIt = random.nextBoolean();
     transfer = swarm.rate(SimFeature.ORACLE_OUTAGES, 0.02);
     joins = random.nextBoolean() ? 0 : random.nextDouble() * 0.02;
@@ -57,6 +57,7 @@ public final class PlacementProfile {
     if (alone || random.nextBoolean()) schedulers.add(SchedulerName.REPLICA_REPAIR);
     if (swarm.has(SimFeature.SERVICE_CHECK)) schedulers.add(SchedulerName.EVICT_SLOW_STORE);
     if (swarm.has(SimFeature.RECOVERY)) schedulers.add(SchedulerName.BALANCE_LEADERS);
+    if (swarm.has(SimFeature.GROWTH)) schedulers.add(SchedulerName.SPLIT);
     set(random);
     regionsMax = random.nextInt(RUNS_PER_LARGE_RUN) == 0 ? MANY_REGIONS : 4 + random.nextInt(12);
   }

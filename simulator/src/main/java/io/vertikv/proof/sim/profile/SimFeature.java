@@ -19,6 +19,8 @@ public enum SimFeature {
   MERGES(Kind.CLUSTER, 70, REGIONS),
   REPLICA_MOVES(Kind.CLUSTER, 66, REGIONS),
   PLACEMENT(Kind.CLUSTER, 50, REGIONS),
+  /** A single node is restarted as the founder of a cluster, and the other stores join it. It lacks {@link #NEED_FOUNDERS}. */
+  GROWTH(Kind.CLUSTER, 12, PLACEMENT, FRONT_END),
   UPGRADE(Kind.CLUSTER, 45, PLACEMENT),
   GATEWAY(Kind.CLUSTER, 40, PLACEMENT, FRONT_END),
   PLACEMENT_RULE(Kind.CLUSTER, 35, PLACEMENT),
@@ -145,6 +147,10 @@ public enum SimFeature {
   public static final List<SimFeature> NEED_OTHERS = List.of(REPLICA_MOVES, PLACEMENT, CONSISTENCY_CHECKS, BIT_FLIPS,
       OLDER_COPIES, PARTITIONS, LEADER_TRANSFERS, FALSE_SUSPICIONS, DEMOTIONS, CUT_LINKS, LONG_DELAYS, CLOCK_STEPS);
 
+  /** What relies on three copies, or three clocks, from the first moment. */
+  public static final List<SimFeature> NEED_FOUNDERS = List.of(UPGRADE, GATEWAY, REPLICA_LOWERING, BIT_FLIPS,
+      OLDER_COPIES, CLOCK_STEPS, DRAINS, LOST_STORE);
+
   /** A run that looks for a mutation draws only faults, and histories unless it names a workload. */
   public enum Kind {
     CLUSTER,
@@ -169,7 +175,7 @@ public enum SimFeature {
 
   /** False: it cannot act beside some other features, or acts after them, so the report counts its seeds, but not its pairs. */
   public boolean combinesWithAll() {
-    return this != SINGLE_NODE && this != REPLICA_LOWERING && this != CHANGED_ROWS && this != SERVICE_CHECK
+    return this != SINGLE_NODE && this != GROWTH && this != REPLICA_LOWERING && this != CHANGED_ROWS && this != SERVICE_CHECK
         && !prerequisites.contains(SERVICE_CHECK);
   }
 

@@ -44,8 +44,10 @@ public final class Swarm {
     absent.addAll(focus.without());
     if (focused) absent.addAll(SimFeature.SICKNESSES);
     if (!Collections.disjoint(forced, SimFeature.NEED_OTHERS)) absent.add(SimFeature.SINGLE_NODE);
+    if (!Collections.disjoint(forced, SimFeature.NEED_FOUNDERS)) absent.add(SimFeature.GROWTH);
     draw(absent);
     if (has(SimFeature.SINGLE_NODE)) absent.addAll(SimFeature.NEED_OTHERS);
+    else if (has(SimFeature.GROWTH)) absent.addAll(SimFeature.NEED_FOUNDERS);
     draw(absent);
     snapshotsSurvive = focus == Focus.SNAPSHOTS
         || !focused && Collections.disjoint(forced, END_SNAPSHOTS) && isVariant(SimFeature.SNAPSHOTS);
