@@ -109,8 +109,7 @@ final class StoryTrial implements AutoCloseable {
       throws IOException, InterruptedException {
     startAll(release, standby, "--cluster", "west", "--join", addresses(standby, ChaosPorts::node));
     release.run("ctl", "--admin", standby.getFirst().admin(), "follow", addresses(primary, ChaosPorts::redis),
-        "--standby");
-    awaitFollowing(release, standby.getFirst());
+        "--standby", "--wait");
     published.addAll(standby);
     reached("a standby follows", primary.getFirst());
   }

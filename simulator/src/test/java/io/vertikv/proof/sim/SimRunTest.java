@@ -49,7 +49,7 @@ class SimRunTest {
       "knows of a newer cluster version", "moves to another loop its replica of", "has 1 loops", "has 4 loops",
       "returns empty under the name of", "is ready in place of", "has handed over its leaders",
       "has checked a streamed reply", "compares a generated command", "has compared a whole copy",
-      "has lost unrecorded changes", "lowers the replicas", "has collected all of TiKV's garbage",
+      "becomes a cluster", "has lost unrecorded changes", "lowers the replicas", "has collected all of TiKV's garbage",
       "TiKV client commits in two phases", "TiKV client commits in one phase", "TiKV client commits async",
       "TiKV client commits another client's lock", "TiKV client is refused an old snapshot",
       "etcd client owns the election", "etcd client sees a lease expire", "etcd client resumes its watches");

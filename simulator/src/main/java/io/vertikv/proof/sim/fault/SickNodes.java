@@ -41,7 +41,9 @@ public final class SickNodes {
     void beginLater() {
       cluster.time().after(random.nextLong(Sickness.SILENCE_NANOS, WELL_NANOS_MAX), () -> {
         if (gone) return;
-        current = Sickness.begin(kind, Sickness.victim(cluster, random), cluster, random);
+        // A single node that has yet to grow has no link.
+        if (kind != SimFeature.CUT_LINKS || cluster.nodes().size() > 1)
+          current = Sickness.begin(kind, Sickness.victim(cluster, random), cluster, random);
         cluster.time().after(random.nextLong(SICK_NANOS_MAX), () -> {
           end();
           beginLater();
