@@ -30,6 +30,7 @@ import io.vertikv.proof.growth.GrowthCommand;
 import io.vertikv.proof.kubernetes.KubernetesCommand;
 import io.vertikv.proof.lua.ScriptFuzzCommand;
 import io.vertikv.proof.memory.MemoryCommand;
+import io.vertikv.proof.neighbours.NeighboursCommand;
 import io.vertikv.proof.pause.PauseCommand;
 import io.vertikv.proof.programs.JobsCommand;
 import io.vertikv.proof.programs.ProgramsCommand;
@@ -86,7 +87,7 @@ public final class ProofMain {
         new PushDownCommand(), new TikvBankCommand(), new TidbCommand(),
         new EvictionCommand(), new PgbenchCommand(), new PgDumpCommand(), new SqlDiffCommand(),
         new SentinelTrialCommand(), new SickCommand(), new JobsCommand(),
-        new DistanceCommand());
+        new NeighboursCommand(), new DistanceCommand());
   }
 
   private static String alias(String trial) {

@@ -12,6 +12,7 @@ public enum FailureKind {
   LOGIN_REFUSED("NOAUTH", "WRONGPASS"),
   /** The node serves only clients on its own machine. */
   PROTECTED_MODE("DENIED"),
+  USER_CONNECTIONS("ERR max number of clients reached for this user"),
   NO_PERMISSION("NOPERM"),
   UNKNOWN_COMMAND("ERR unknown command"),
   NO_TRANSACTION("ERR no transaction"),

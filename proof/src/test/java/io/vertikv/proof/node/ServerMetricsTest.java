@@ -60,6 +60,7 @@ class ServerMetricsTest {
         files.authority().orElseThrow().toString()));
     try (Jedis one = new Jedis(node.host(), node.port(), 60_000);
         Jedis two = new Jedis(node.host(), node.port(), 60_000)) {
+      one.aclSetUser("limited", "max-connections=1");
       for (int round = 0; round < ROUNDS; round++) seenByClients += round(one, two, round);
       one.sendCommand(() -> "NOSUCH".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
     } catch (redis.clients.jedis.exceptions.JedisDataException expected) {

@@ -5,6 +5,7 @@ import io.vertikv.redis.command.Caller;
 import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.generic.SortCommands;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.resp.limit.UserBudget;
 import io.vertikv.resp.shared.SharedRecord;
 import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.store.bytes.ByteReader;
@@ -12,6 +13,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -28,8 +30,9 @@ public final class Access {
    * What holds at one moment.
    *
    * @param table null: this node has yet to learn it
+   * @param budgets of the users that have limits, by name
    */
-  public record State(UserTable table, User byDefault) {
+  public record State(UserTable table, User byDefault, Map<String, UserBudget> budgets) {
     /** Null: there is none. */
     public User user(String name) {
       return name.equals(User.DEFAULT) ? byDefault : table.users().get(name);
@@ -81,7 +84,7 @@ public final class Access {
     this.catalog = catalog;
     this.changed = changed;
     ofPassword = User.ofPassword(catalog, password);
-    state = new State(configured, ofPassword);
+    state = new State(configured, ofPassword, Map.of());
   }
 
   /**
@@ -113,8 +116,20 @@ public final class Access {
   /** @param table null: nobody is let in */
   synchronized void adopt(UserTable table) {
     UserTable holds = table != null && table.number() == 0 ? configured : table;
-    state = new State(holds, holds == null ? ofPassword : holds.users().getOrDefault(User.DEFAULT, ofPassword));
+    state = new State(holds, holds == null ? ofPassword : holds.users().getOrDefault(User.DEFAULT, ofPassword),
+        holds == null ? Map.of() : budgets(holds));
     changed.run();
+  }
+
+  private Map<String, UserBudget> budgets(UserTable table) {
+    Map<String, UserBudget> budgets = new TreeMap<>();
+    table.users().forEach((name, user) -> {
+      if (user.limits().isEmpty()) return;
+      UserBudget budget = Objects.requireNonNullElseGet(state.budgets.get(name), UserBudget::new);
+      budget.adopt(user.limits());
+      budgets.put(name, budget);
+    });
+    return budgets;
   }
 
   /** The default user of a table that does not define him. */
@@ -213,9 +228,13 @@ public final class Access {
   public User userOf(Caller caller) {
     State now = state;
     User known = now.table == null ? null : now.user(RuleText.of(new ByteReader(caller.encoded()).sized()));
-    return known != null && Arrays.equals(known.encoded(), caller.encoded())
+    return known != null && Arrays.equals(known.permissions(), caller.encoded())
         ? known
         : User.readFrom(catalog, new ByteReader(caller.encoded()));
+  }
+
+  public boolean mayChangeUsers(User user) {
+    return allows(user, Args.of(0, RuleText.bytes("ACL"), RuleText.bytes("SETUSER")));
   }
 
   /** Whether a script's user may run a command that there is. */

@@ -14,8 +14,8 @@ public final class SqlTickets {
   private static final int TOKEN_LENGTH = 32;
   private static final int PROOF_AT = PREFIX.length() + TOKEN_LENGTH + 1;
 
-  /** @param widened the node's own SQL layer works for a confined user */
-  public record Holder(String user, long since, boolean widened) {}
+  /** @param own it is of the node's own SQL layer @param widened that works for a confined user */
+  public record Holder(String user, long since, boolean own, boolean widened) {}
 
   private final Map<String, Holder> open = new ConcurrentHashMap<>();
 
@@ -33,7 +33,7 @@ public final class SqlTickets {
     return holder != null && holder.user.equals(user.name()) && holder.since == user.since() ? holder : null;
   }
 
-  private static boolean isTicket(String text) { return text.length() > PROOF_AT && text.startsWith(PREFIX); }
+  public static boolean isTicket(String text) { return text.length() > PROOF_AT && text.startsWith(PREFIX); }
 
   static boolean hasProof(User user, byte[] password) {
     String ticket = RuleText.of(password);

@@ -5,6 +5,7 @@ import io.vertikv.redis.command.Caller;
 import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.resp.limit.UserLimit;
 import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
@@ -13,6 +14,8 @@ import io.vertikv.txn.ordered.SqlRange;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
@@ -52,6 +55,7 @@ public final class User {
   private final Map<String, ScramKeys> scram = new HashMap<>();
   /** The user's own rules first. */
   private final List<Selector> selectors = new ArrayList<>();
+  private final Map<UserLimit, Long> limits = new EnumMap<>(UserLimit.class);
   private boolean enabled;
   private boolean needsNoPassword;
   /** Only kept: payloads are always checked. */
@@ -59,6 +63,7 @@ public final class User {
   private boolean unrestricted;
   private boolean usesSql;
   private byte[] encoded;
+  private byte[] permissions;
   /** Null until it is needed. */
   private volatile User widened;
 
@@ -191,11 +196,15 @@ public final class User {
     scram.keySet().retainAll(passwords);
     unrestricted = selectors.getFirst().allowsEverything();
     usesSql = selectors.stream().anyMatch(Selector::allowsSql);
-    List<String> words = words();
+    encoded = encode(words());
+    permissions = limits.isEmpty() ? encoded : encode(permissionWords());
+    return this;
+  }
+
+  private byte[] encode(List<String> words) {
     ByteWriter out = new ByteWriter().sized(RuleText.bytes(name)).varint(since).varint(words.size());
     for (String word : words) out.sized(RuleText.bytes(word));
-    encoded = out.toByteArray();
-    return this;
+    return out.toByteArray();
   }
 
   private void apply(String rule, boolean trusted) {
@@ -209,11 +218,13 @@ public final class User {
         passwords.clear();
       }
       case "clearselectors" -> selectors.subList(1, selectors.size()).clear();
+      case "resetlimits" -> limits.clear();
       case "reset" ->
-        List.of("resetpass", "resetkeys", "resetchannels", "off", "sanitize-payload", "clearselectors", "-@all")
-            .forEach(each -> apply(each, trusted));
+        List.of("resetpass", "resetkeys", "resetchannels", "off", "sanitize-payload", "clearselectors", "-@all",
+            "resetlimits").forEach(each -> apply(each, trusted));
       default -> {
         if ("><#!".indexOf(rule.charAt(0)) >= 0) password(rule.charAt(0), rule.substring(1));
+        else if (word.startsWith("max-")) LimitRules.apply(word, limits);
         else if (rule.startsWith("$")) addScramKeys(SCRAM_RULE.matcher(rule));
         else if (rule.startsWith("(") && rule.endsWith(")")) addSelector(rule.substring(1, rule.length() - 1), trusted);
         else selectors.getFirst().apply(rule, trusted);
@@ -256,6 +267,11 @@ public final class User {
 
   /** Read only. */
   public byte[] encoded() { return encoded; }
+
+  /** The same without the limits, which a script's node does not need, and an older one could not read. */
+  public byte[] permissions() { return permissions; }
+
+  public Map<UserLimit, Long> limits() { return Collections.unmodifiableMap(limits); }
 
   /** Nothing need be checked. */
   public boolean isUnrestricted() { return unrestricted; }
@@ -321,6 +337,10 @@ public final class User {
 
   /** The rules that make him. */
   private List<String> words() {
+    return Stream.concat(permissionWords().stream(), LimitRules.words(limits).stream()).toList();
+  }
+
+  private List<String> permissionWords() {
     List<String> words = flags();
     for (String hash : passwords) words.add("#" + hash);
     words.addAll(selectors.getFirst().words());
@@ -339,6 +359,7 @@ public final class User {
     ReplyFields fields = new ReplyFields().put("flags", RespReply.set(flags().stream().map(RuleText::bulk).toList()))
         .put("passwords", RespReply.array(passwords.stream().map(RuleText::bulk).toList()));
     List<RespReply> others = selectors.stream().skip(1).map(each -> each.describe(new ReplyFields()).map()).toList();
-    return selectors.getFirst().describe(fields).put("selectors", RespReply.array(others)).map();
+    ReplyFields all = selectors.getFirst().describe(fields).put("selectors", RespReply.array(others));
+    return (limits.isEmpty() ? all : all.put("limits", String.join(" ", LimitRules.words(limits)))).map();
   }
 }

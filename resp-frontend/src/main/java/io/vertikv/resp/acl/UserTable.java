@@ -55,6 +55,8 @@ public record UserTable(long number, SortedMap<String, User> users) {
 
   public boolean hasScramKeys() { return users.values().stream().anyMatch(user -> !user.scramRules().isEmpty()); }
 
+  public boolean hasLimits() { return users.values().stream().anyMatch(user -> !user.limits().isEmpty()); }
+
   /** As nodes before cluster version 20 can read it. */
   public UserTable withoutScramKeys() {
     SortedMap<String, User> plain = new TreeMap<>(users);

@@ -46,6 +46,9 @@ public final class AclCommands {
   private static final CommandError NO_FILE = new CommandError(
       "ERR This instance is not configured to use an ACL file. Name one with acl.file. "
           + "Users that ACL SETUSER has made are kept without it, on all nodes.");
+  private static final CommandError LIMITS_TOO_EARLY = new CommandError(
+      "ERR some nodes of the cluster run an older program, which knows no limits of users: "
+          + "upgrade them, or remove the limits from the command and from acl.file");
   private static final int PASSWORD_BITS = 256;
   private static final int PASSWORD_BITS_MAX = 4096;
   private static final CommandError BAD_BITS = new CommandError(
@@ -302,6 +305,8 @@ public final class AclCommands {
     UnaryOperator<UserTable> changed = table -> {
       UserTable next = table.next(change.andThen(keys::addTo));
       // Another node may have learnt of the cluster's version first.
+      if (next.hasLimits() && !session.frontEnd().supports(Feature.USER_LIMITS) && !(table.number() > 0 && table.hasLimits()))
+        throw LIMITS_TOO_EARLY;
       boolean storesKeys = session.frontEnd().supports(Feature.SQL_READ_COMMITTED)
           || (table.number() > 0 && table.hasScramKeys());
       return storesKeys ? next : next.withoutScramKeys();

@@ -8,6 +8,7 @@ import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Glob;
 import io.vertikv.resp.acl.Access;
+import io.vertikv.resp.protocol.MemoryValue;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
@@ -182,7 +183,7 @@ public final class ConfigCommands {
     if (directive.scope() != Directive.Scope.CLUSTER) return false;
     String value = directive.value(frontEnd);
     return frontEnd.supports(Feature.CLUSTER_CONFIG)
-        || !value.equalsIgnoreCase(text) && !value.equals(Long.toString(Directive.bytes(text)));
+        || !value.equalsIgnoreCase(text) && !value.equals(Long.toString(MemoryValue.bytes(text)));
   }
 
   /** The password goes to the users, where it is hashed, and where a node has it before it admits a client. */

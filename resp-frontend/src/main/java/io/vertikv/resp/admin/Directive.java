@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** One directive of CONFIG GET and SET. Any thread. */
 final class Directive {
@@ -38,8 +36,6 @@ final class Directive {
     CLUSTER
   }
 
-  private static final Pattern SIZE = Pattern.compile("(\\d{1,18})([kmg]?)(b?)", Pattern.CASE_INSENSITIVE);
-  private static final List<String> UNITS = List.of("", "k", "m", "g");
 
   private final List<String> names;
   private final Function<FrontEnd, String> value;
@@ -119,17 +115,6 @@ final class Directive {
     } catch (NumberFormatException notANumber) {
       throw new Refused("argument couldn't be parsed into an integer");
     }
-  }
-
-  /** As Redis reads memory sizes: k is 1000, kb is 1024. Negative: it is none. */
-  static long bytes(String text) {
-    Matcher parts = SIZE.matcher(text);
-    if (!parts.matches()) return -1;
-    long unit = parts.group(3).isEmpty() ? 1000 : 1024;
-    long bytes = Long.parseLong(parts.group(1));
-    for (int i = UNITS.indexOf(parts.group(2).toLowerCase(Locale.ROOT)); i > 0; i--)
-      bytes = bytes > Long.MAX_VALUE / unit ? Long.MAX_VALUE : bytes * unit;
-    return bytes;
   }
 
   static boolean isYes(String text) {

@@ -3,6 +3,7 @@ package io.vertikv.resp.admin;
 import io.vertikv.resp.evict.Eviction;
 import io.vertikv.resp.evict.EvictionPolicy;
 import io.vertikv.resp.evict.SizeLimit;
+import io.vertikv.resp.protocol.MemoryValue;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
@@ -25,7 +26,7 @@ final class EvictionDirectives {
   }
 
   private static Directive.Change limit(String text) {
-    long bytes = Directive.bytes(text);
+    long bytes = MemoryValue.bytes(text);
     if (bytes < 0) throw new Directive.Refused("argument must be a memory value");
     return frontEnd -> frontEnd.eviction().limit(old -> new SizeLimit(bytes, old.policy()));
   }

@@ -2,6 +2,7 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.redis.type.Packed;
 import io.vertikv.redis.type.set.IntSet;
+import io.vertikv.resp.protocol.MemoryValue;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -77,7 +78,7 @@ final class IgnoredDirectives {
 
   private static Directive size(String name, long firstBytes) {
     return remembered(name, Long.toString(firstBytes), text -> {
-      long bytes = Directive.bytes(text);
+      long bytes = MemoryValue.bytes(text);
       if (bytes < 0) throw new Directive.Refused("argument must be a memory value");
       return Long.toString(bytes);
     });

@@ -3,6 +3,7 @@ package io.vertikv.resp.admin;
 import io.vertikv.resp.admin.Directive.Refused;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.node.RespConfig.Subscribers;
+import io.vertikv.resp.protocol.MemoryValue;
 import io.vertikv.resp.session.FrontEnd;
 import java.util.Locale;
 
@@ -53,8 +54,8 @@ final class OutputLimit {
   }
 
   private static Subscribers limit(FrontEnd frontEnd, String[] words, int at) {
-    long hard = Directive.bytes(words[at]);
-    long soft = Directive.bytes(words[at + 1]);
+    long hard = MemoryValue.bytes(words[at]);
+    long soft = MemoryValue.bytes(words[at + 1]);
     if (hard < 0 || soft < 0 || !words[at + 2].matches("\\d{1,9}"))
       throw new Refused("Error in hard, soft or soft_seconds setting in buffer limit configuration.");
     return new Subscribers(hard, soft, Long.parseLong(words[at + 2]),

@@ -14,6 +14,8 @@ import io.vertikv.resp.acl.User;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.SqlClient;
+import io.vertikv.resp.session.Throttle;
+import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.store.version.Feature;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,7 @@ final class SqlSessionCommand implements SessionCommand {
   private static final int RANDOM_BYTES = 18;
   private static final int ARGUMENT_BYTES_MAX = 16 << 10;
   private static final Pattern WORD = Pattern.compile("[!-~]{0,128}");
+  private static final RespReply LIMITED = RespReply.simple("LIMITED");
   private static final CommandError OUT_OF_ORDER = new CommandError("ERR this step of SQL.SESSION is not due");
 
   private final RandomGenerator random;
@@ -41,16 +44,18 @@ final class SqlSessionCommand implements SessionCommand {
     if (args.totalBytes() > ARGUMENT_BYTES_MAX) throw CommandError.SYNTAX;
     if (args.is(1, "START") && args.count() == 6) return start(session, args);
     if (args.is(1, "ROLES") && args.count() == 2) return roles(session);
+    if (args.is(1, "TURN") && args.count() == 5) return turn(session, args);
     if (args.count() != 3) throw CommandError.SYNTAX;
     SqlClient client = session.login().sql();
     if (client == null) throw OUT_OF_ORDER;
     String given = RuleText.of(args, 2);
     if (args.is(1, "ACTIVE") && client.isOpen()) {
       session.client().name(word(args, 2));
-      return RespReply.OK;
+      return session.login().throttle() == null ? RespReply.OK : LIMITED;
     }
     if (args.is(1, "OPEN") && client.open(given))
-      return RespReply.simple(client.rights() + (takesTickets(session) ? " tickets" : ""));
+      return RespReply.simple(client.rights() + (session.login().throttle() == null ? "" : " limited")
+          + (takesTickets(session) ? " tickets" : ""));
     if (args.is(1, "FIRST")) return RespReply.simple(client.challenge(given, randomBytes()));
     if (args.is(1, "FINAL")) {
       ScramKeys.Proven proven = client.answer(given);
@@ -69,6 +74,23 @@ final class SqlSessionCommand implements SessionCommand {
     if (method != SqlLoginMethod.NONE && args.is(5, "SCRAM")) method = SqlLoginMethod.SCRAM;
     else if (method == SqlLoginMethod.SCRAM && !takesTickets(session)) method = SqlLoginMethod.PASSWORD;
     return RespReply.simple(method.name());
+  }
+
+  private static RespReply turn(Session session, Args args) {
+    if (session.login().sql() == null || !session.login().sql().isOpen()) throw OUT_OF_ORDER;
+    long bytesIn = bytes(args, 2);
+    long bytesOut = bytes(args, 3);
+    Throttle throttle = session.login().throttle();
+    if (throttle == null) return RespReply.OK;
+    ReplyPromise answer = session.later();
+    throttle.awaitSqlTurn(bytesIn, bytesOut, args.is(4, "LOCKING"), () -> answer.reply(LIMITED));
+    return SessionCommand.LATER;
+  }
+
+  private static long bytes(Args args, int at) {
+    long bytes = args.integer(at);
+    if (bytes < 0 || bytes > Integer.MAX_VALUE) throw CommandError.SYNTAX;
+    return bytes;
   }
 
   /** Whether all nodes that the SQL server may connect to know {@link SqlTickets}. */

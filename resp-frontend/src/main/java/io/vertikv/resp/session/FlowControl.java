@@ -14,7 +14,7 @@ import io.vertikv.resp.session.output.ReplyForecast;
  * A session's flow control: when commands are taken from the input, and when the socket is read.
  *
  * <p>Commands are taken only while there is room for what they cause. Three things stop it: too many outstanding commands, too
- * many unsent bytes of replies, and a command that holds the connection (WATCH, a paused write, an answer that comes later).
+ * many unsent bytes of replies, and a command that holds the connection (WATCH, a paused write, a user's limits, an answer that comes later).
  * While it is stopped and enough input waits, the socket is not read, so that the client is stopped by TCP; {@link #proceed} is
  * called by whatever may have ended it. Half of each bound must be free again, so that the socket is not switched at every reply;
  * but for unsent bytes: the socket says that it has taken half of them only if they were too many.
@@ -39,6 +39,8 @@ public final class FlowControl {
   private boolean countedAsSmall;
   /** Of the keys of a blocked command, or of a WATCH in flight. */
   private long waitBytes;
+  /** A command that has had to wait for its user's limits, and is the next to run; null: none. */
+  private Args delayed;
   private int holds;
   private boolean full;
   private boolean reading = true;
@@ -71,6 +73,7 @@ public final class FlowControl {
     if (decoder.pendingBytes() > limits.inputBytesMax() && frontLoop.load().inputExhausted(inputBytes)) return false;
     delivery.pace().received(frontLoop.statistics().commands, nowNanos);
     frontLoop.statistics().read(bytes.readableBytes());
+    if (session.login().throttle() != null) session.login().throttle().received(bytes.readableBytes());
     decoder.append(bytes);
     return true;
   }
@@ -81,7 +84,14 @@ public final class FlowControl {
     proceeding = true;
     try {
       while (holds == 0 && !session.isClosing() && !session.isClosed() && hasRoom()) {
-        Args args = decoder.next(session.db());
+        Args args = delayed != null ? delayed : decoder.next(session.db());
+        Throttle throttle = session.login().throttle();
+        if (delayed != null) {
+          delayed = null;
+        } else if (throttle != null && !throttle.admits(args)) {
+          delayed = args;
+          break;
+        }
         if (args != null) session.accept(args);
         else if (draining) session.closeAfterReplies();
         else break;
@@ -139,6 +149,11 @@ public final class FlowControl {
     if (holds == 0 && !session.isClosed()) proceed();
   }
 
+  /** Ends the hold of the {@link Throttle}; the caller proceeds. */
+  void endDelay() { holds--; }
+
+  boolean isDelayed() { return delayed != null; }
+
   boolean isHeld() { return holds > 0; }
 
   /** There was no room when it was last looked for. */
@@ -169,11 +184,15 @@ public final class FlowControl {
   public void count() {
     long bytes = session.isClosed()
         ? 0
-        : Math.max(0, decoder.heldBytes() - limits.inputBytesMax()) + session.state().bytes() + postponed.bytes()
+        : Math.max(0, heldBytes() - limits.inputBytesMax()) + session.state().bytes() + postponed.bytes()
             + waitBytes;
     if (bytes == inputBytes) return;
     countedAsSmall = frontLoop.load().input(inputBytes, countedAsSmall, bytes);
     inputBytes = bytes;
+  }
+
+  private long heldBytes() {
+    return delayed == null ? decoder.heldBytes() : Math.max(decoder.heldBytes(), delayed.totalBytes());
   }
 
   /** True: other clients hold so much that this one may not add to its block or transaction. */

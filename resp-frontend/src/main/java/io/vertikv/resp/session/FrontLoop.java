@@ -100,7 +100,11 @@ public final class FrontLoop {
     sweep.cancel();
     barrier.stop();
     drainEnd = loop.schedule(frontEnd.config().drainMillis(), this::cutOff);
-    for (Session session : List.copyOf(sessions.values())) session.drain();
+    for (Session session : List.copyOf(sessions.values())) {
+      // A user's limits must not delay the stop.
+      session.login().limitBy(null);
+      session.drain();
+    }
     endDrainWhenEmpty();
   }
 

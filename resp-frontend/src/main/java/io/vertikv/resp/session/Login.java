@@ -13,6 +13,7 @@ import io.vertikv.resp.acl.Denial;
 import io.vertikv.resp.acl.RuleText;
 import io.vertikv.resp.acl.SqlTickets;
 import io.vertikv.resp.acl.User;
+import io.vertikv.resp.limit.UserBudget;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.client.Subscriptions;
@@ -47,6 +48,9 @@ public final class Login {
   private boolean widened;
   private SqlClient sql;
   private long writer = WriteFence.CLIENTS;
+  private Throttle.Role role = Throttle.Role.CLIENT;
+  /** Null unless the user has limits. */
+  private Throttle throttle;
 
   public Login(Session session, Access access) {
     this.session = session;
@@ -66,7 +70,32 @@ public final class Login {
   }
 
   /** As a new connection is. */
-  public void reset() { become(seen.byDefault(), seen.byDefault().isOpen()); }
+  public void reset() {
+    become(seen.byDefault(), seen.byDefault().isOpen());
+    role = Throttle.Role.CLIENT;
+    limitBy(authenticated ? throttleFor(user, role) : null);
+  }
+
+  /** Null unless the user has limits. */
+  public Throttle throttle() { return throttle; }
+
+  private Throttle throttleFor(User next, Throttle.Role as) {
+    UserBudget budget = seen.budgets().get(next.name());
+    if (budget == null || session.isInternal() || session.isClosed()) return null;
+    return throttle != null && throttle.isFor(budget, as) ? throttle : new Throttle(session, budget, as);
+  }
+
+  /** @param next null: no limits hold */
+  void limitBy(Throttle next) {
+    if (throttle != null && throttle != next) throttle.leave();
+    throttle = next;
+  }
+
+  private void followLimits() {
+    Throttle next = authenticated ? throttleFor(user, role) : null;
+    if (next != null && next != throttle) next.join(true);
+    limitBy(next);
+  }
 
   private void become(User next, boolean proven) {
     standFor(null);
@@ -94,6 +123,7 @@ public final class Login {
       return false;
     }
     user = widened ? next.widened() : next;
+    followLimits();
     if (sql != null) sql.follow(next);
     if (session.blocking() != null) session.blocking().checkAgain();
     return true;
@@ -123,27 +153,35 @@ public final class Login {
 
   /**
    * @param name null: the default user
-   * @throws CommandError WRONGPASS; the connection stays who it was, unless it logs in blindly
+   * @throws CommandError WRONGPASS; the connection stays who it was, unless it logs in blindly. Or the user has too many connections, and this one ends
    */
   public void authenticate(byte[] name, byte[] password) {
     String named = name == null ? User.DEFAULT : RuleText.of(name);
     SqlTickets.Holder holder = access.sqlTickets().holder(seen.user(named), password);
     if (holder == null) {
-      admit(access.authenticate(seen, named, password, attempt(session.isInExec())));
+      User proven = access.authenticate(seen, named, password, attempt(session.isInExec()));
+      boolean isForSql = proven != null && proven.usesSql() && SqlTickets.isTicket(RuleText.of(password));
+      admit(proven, isForSql ? Throttle.Role.FOR_SQL : Throttle.Role.CLIENT);
     } else {
-      admit(holder.widened() ? seen.user(named).widened() : seen.user(named));
+      admit(holder.widened() ? seen.user(named).widened() : seen.user(named),
+          holder.own() ? Throttle.Role.FOR_OWN_SQL : Throttle.Role.FOR_SQL);
       widened = holder.widened();
     }
   }
 
   void authenticate(String name, Predicate<User> proof) {
-    admit(access.authenticate(seen, name, proof, attempt(false)));
+    admit(access.authenticate(seen, name, proof, attempt(false)), Throttle.Role.CLIENT);
   }
 
-  private void admit(User proven) {
+  private void admit(User proven, Throttle.Role as) {
     // What follows would run as the default user, if that is open.
     if (proven == null && session.logsInBlindly()) authenticated = false;
     if (proven == null) throw WRONG_PASSWORD;
+    Throttle next = throttleFor(proven, as);
+    // A user that can lift the limit gets in to do so. Its other commands are refused.
+    if (next != null && !next.join(false) && !access.mayChangeUsers(proven)) throw next.refuse();
+    limitBy(next);
+    role = as;
     become(proven, true);
   }
 
@@ -196,7 +234,7 @@ public final class Login {
     if (writer != WriteFence.CLIENTS) return args.by(Caller.ofStandby(writer));
     if (user.isUnrestricted()) return args;
     return command.command.runsScript()
-        ? args.by(new Caller(ClientInfo.of(session), user.encoded()))
+        ? args.by(new Caller(ClientInfo.of(session), user.permissions()))
         : user.confine(command, args);
   }
 

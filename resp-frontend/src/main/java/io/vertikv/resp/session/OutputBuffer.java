@@ -224,6 +224,7 @@ final class OutputBuffer {
     int bytes = out.readableBytes();
     lastPartBytes = bytes;
     session.frontLoop().statistics().written(bytes);
+    if (session.login().throttle() != null) session.login().throttle().sent(bytes);
     // The connection owns it from here on, and may mute this buffer within the call.
     ByteBuf part = out;
     out = null;

@@ -77,7 +77,7 @@ public final class ReplyWriter implements Subscriber {
 
   /** In order, as far as there is no gap and the client takes them. */
   void sendAnswered() {
-    while (output.hasRoom()) {
+    while (output.hasRoom() && !(waiting > 0 && holdsMessages())) {
       PendingReply first = replies.takeAnswered();
       if (first == null) break;
       if (first.keepsMessagesBack) inOrder--;
@@ -106,7 +106,7 @@ public final class ReplyWriter implements Subscriber {
   @Override
   public void hear(Message message) {
     if (session.isClosing() || overflowed) return;
-    if (inOrder == 0 && (output.hasRoom() || output.flushEarly())) {
+    if (inOrder == 0 && !holdsMessages() && (output.hasRoom() || output.flushEarly())) {
       output.write(message, session.state().protocol());
       return;
     }
@@ -144,6 +144,11 @@ public final class ReplyWriter implements Subscriber {
 
   @Override
   public boolean expectsSentinelEvents(Bytes pattern) { return session.client().expectsSentinelEvents(pattern); }
+
+  private boolean holdsMessages() {
+    Throttle throttle = session.login().throttle();
+    return throttle != null && throttle.holdsMessages() && !output.isMuted();
+  }
 
   private void hearOwn() {
     List<Message> published = own;

@@ -81,6 +81,22 @@ public final class Session implements ReplicaConnection.Link {
       return;
     }
     client.active(nowNanos, length);
+    takeCommands();
+  }
+
+  /** The wait for the user's limits is over. It is not counted as a stage of the commands. */
+  void turnCame() {
+    if (closed) return;
+    long nowNanos = loop().nanoTime();
+    client.active(nowNanos, 0);
+    delivery.pace().received(frontLoop.statistics().commands, nowNanos);
+    intake.endDelay();
+    takeCommands();
+    // A client without a socket learns from the flush that nothing is held any more.
+    delivery.output().toSend();
+  }
+
+  private void takeCommands() {
     receiving = true;
     try {
       intake.proceed();
@@ -466,7 +482,7 @@ public final class Session implements ReplicaConnection.Link {
 
   /**
    * The connection is gone. Operations under way go on, and whole commands that had come are run, as if they had been a
-   * moment earlier: the client sent them, and cannot know how far the server had come.
+   * moment earlier: the client sent them, and cannot know how far the server had come. Those that wait for their user's limits are dropped.
    */
   public void disconnected() {
     if (closed || gone) return;
@@ -476,7 +492,7 @@ public final class Session implements ReplicaConnection.Link {
     boolean ranAll = pausedArgs == null && intake.decoder().pendingBytes() == 0
         && (confirmations == null || !confirmations.hasDeferred())
         && (publishWait == null || !publishWait.isWaiting());
-    if (closing || ranAll || isBlocked()) end();
+    if (closing || ranAll || isBlocked() || intake.isDelayed()) end();
     else drain();
   }
 
@@ -486,6 +502,7 @@ public final class Session implements ReplicaConnection.Link {
     if (isPaused()) frontLoop.frontEnd().clients().blocked(-1);
     if (blocking != null) blocking.leave();
     login.standFor(null);
+    login.limitBy(null);
     frontLoop.closed(this);
     stopListening();
     delivery.end();

@@ -1,6 +1,7 @@
 package io.vertikv.resp.session;
 
 import io.vertikv.resp.replication.ReplicaConnection;
+import io.vertikv.resp.session.client.Savepoints;
 import io.vertikv.resp.session.client.Subscriptions;
 import io.vertikv.resp.session.client.Watches;
 import io.vertikv.resp.table.MultiBlock;
@@ -16,6 +17,7 @@ public final class SessionState {
   /** Null outside of BEGIN. */
   private OpenTransaction transaction;
   private boolean spoiled;
+  private boolean locks;
   /** Null: the transaction has set none. */
   private Savepoints savepoints;
   /** Null: none. */
@@ -109,8 +111,17 @@ public final class SessionState {
   void open(OpenTransaction begun) {
     transaction = begun;
     spoiled = false;
+    locks = false;
     savepoints = null;
   }
+
+  /** See {@link OpenTransaction#lockFirst}. */
+  public void lockFirst() {
+    locks = true;
+    if (transaction != null) transaction.lockFirst();
+  }
+
+  boolean mayHoldLocks() { return locks && transaction != null; }
 
   /** Of the open transaction. */
   public Savepoints savepoints() {

@@ -1,6 +1,5 @@
 package io.vertikv.resp.session;
 
-import io.vertikv.redis.command.Args;
 import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.acl.ScramExchange;
 import io.vertikv.resp.acl.ScramKeys;
@@ -34,9 +33,7 @@ public final class SqlClient {
   public static String rights(Access access, User user) {
     if (!user.usesSql()) return "none";
     if (user.isConfinedToSql()) return "confined";
-    return access.allows(user, Args.of(0, Bytes.utf8("ACL").array(), Bytes.utf8("SETUSER").array()))
-        ? "administrator"
-        : "ordinary";
+    return access.mayChangeUsers(user) ? "administrator" : "ordinary";
   }
 
   public String rights() { return rights; }
@@ -72,7 +69,7 @@ public final class SqlClient {
     User user = session.login().user();
     if (!proven || isOpen() || !user.usesSql()
         || !access.sqlTickets().add(wanted,
-            new SqlTickets.Holder(name, user.since(), session.isOfSqlLayer() && user.isConfinedToSql())))
+            new SqlTickets.Holder(name, user.since(), session.isOfSqlLayer(), session.isOfSqlLayer() && user.isConfinedToSql())))
       return false;
     token = wanted;
     rights = rights(access, user);

@@ -131,7 +131,7 @@ public final class TestServer implements AutoCloseable {
     return table(new Databases(), List.of(), new Scripts(() -> true, () -> true, System::nanoTime));
   }
 
-  private static CommandTable table(Databases databases, List<CommandSpec> more, Scripts scripts) {
+  static CommandTable table(Databases databases, List<CommandSpec> more, Scripts scripts) {
     return new CommandTable(
         Stream.of(lines(databases, more), scripts.commands()).flatMap(List::<CommandSpec>stream).toList());
   }

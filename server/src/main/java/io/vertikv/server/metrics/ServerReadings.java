@@ -1,6 +1,7 @@
 package io.vertikv.server.metrics;
 
 import io.vertikv.resp.evict.Eviction;
+import io.vertikv.resp.limit.UserBudget;
 import io.vertikv.resp.pubsub.Channels;
 import io.vertikv.resp.replication.RedisReplication.MasterLink;
 import io.vertikv.resp.session.stats.MemoryAccount;
@@ -10,6 +11,7 @@ import io.vertikv.resp.session.stats.Statistics;
 import io.vertikv.resp.tracking.TrackingFigures;
 import io.vertikv.server.lease.LeaseReadings;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Everything that one look at the metrics is written from.
@@ -20,4 +22,4 @@ import java.util.List;
 public record ServerReadings(Statistics front, StageTimes stages, Channels channels, TrackingFigures tracking,
     StoreReadings store, long lostEvents, long replyBytes, ScriptReport.Figures scripts,
     List<MemoryAccount> accounts, Eviction eviction, List<MasterLink> masters, LeaseReadings leases,
-    long leasesDropped, TikvReadings tikv) {}
+    long leasesDropped, TikvReadings tikv, Map<String, UserBudget> users) {}

@@ -124,6 +124,14 @@ public final class ClusterLogin implements SqlRoles {
     roles = null;
   }
 
+  /** Waits for the user's limits, if it has any. The bytes were exchanged with the client since the last call. */
+  public void awaitTurn(long bytesIn, long bytesOut, boolean holdsLocks) {
+    if (!listed.isLimited()) return;
+    waits.await(listed.lastTurn());
+    waits.await(listed.nextTurn(Math.clamp(bytesIn, 0, Integer.MAX_VALUE), Math.clamp(bytesOut, 0, Integer.MAX_VALUE),
+        holdsLocks));
+  }
+
   /** @throws SqlError if the user has lost the right to SQL */
   public void requireSql() {
     if (listed.rights().equals("none"))

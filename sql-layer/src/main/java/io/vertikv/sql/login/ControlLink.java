@@ -76,6 +76,7 @@ final class ControlLink {
     return switch (VertikvException.of(text).kind()) {
       case LOGIN_REFUSED -> SqlState.INVALID_PASSWORD.error(text);
       case NO_PERMISSION, PROTECTED_MODE -> SqlState.INVALID_AUTHORIZATION_SPECIFICATION.error(text);
+      case USER_CONNECTIONS -> SqlState.TOO_MANY_CONNECTIONS.error(text);
       case UNKNOWN_COMMAND -> SqlError.unsupported("SCRAM with a node of an older release");
       default -> unavailable(text);
     };

@@ -4,6 +4,7 @@ import io.vertikv.client.ClientOptions;
 import io.vertikv.client.VertikvClient;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -19,6 +20,8 @@ public final class ListedSession {
   private static final long FIRST_ANSWER_MILLIS = 3_000;
   /** Longer than a usual CLIENT PAUSE. */
   private static final long ANSWER_MILLIS = 60_000;
+  /** Where there is no other node to move to. */
+  private static final long TURN_MILLIS = 3_600_000;
 
   /** @param clearText the client may be asked for its password */
   public record Applicant(String user, String peerAddress, String localAddress, boolean isRemote, boolean clearText) {}
@@ -32,6 +35,8 @@ public final class ListedSession {
   private volatile int node;
   private volatile String rights = "ordinary";
   private volatile String token;
+  private volatile boolean limited;
+  private volatile Future<?> turn = Future.succeededFuture();
   /** Null until it is open. */
   private volatile String proof;
   /** The application's name, if a statement has run since the last tick. */
@@ -87,6 +92,7 @@ public final class ListedSession {
   Future<Boolean> open(String chosenToken, String provenBy) {
     return requireSql().compose(_ -> ask(COMMAND, "OPEN", chosenToken)).map(reply -> {
       rights = reply.split(" ", -1)[0];
+      limited = reply.contains(" limited");
       token = chosenToken;
       proof = provenBy;
       return reply.endsWith(" tickets");
@@ -112,14 +118,31 @@ public final class ListedSession {
     if (link.isLost()) {
       busy = start(preferred.get(), cluster.nodes()).compose(_ -> ask(COMMAND, "PROVE", proof))
           .compose(_ -> open(token, proof)).onFailure(this::notMoved);
-    } else if (activeAs != null) {
+    } else if (activeAs != null && turn.isComplete()) {
       String application = activeAs;
       activeAs = null;
       busy = name(application);
     }
   }
 
-  Future<String> name(String application) { return ask(COMMAND, "ACTIVE", application.replace(' ', '_')); }
+  Future<String> name(String application) {
+    return ask(COMMAND, "ACTIVE", application.replace(' ', '_')).andThen(this::hearOfLimits);
+  }
+
+  /** Without an answer the session goes on: the nodes still limit its reads and writes. */
+  private void hearOfLimits(AsyncResult<String> reply) { limited = "LIMITED".equals(reply.result()); }
+
+  boolean isLimited() { return limited; }
+
+  /** A statement that is cancelled leaves it incomplete. */
+  Future<?> lastTurn() { return turn; }
+
+  /** Reports the traffic with the client, and succeeds when the user's limits let the session go on. */
+  Future<?> nextTurn(int bytesIn, int bytesOut, boolean holdsLocks) {
+    turn = link.ask(cluster.nodes() == 1 ? TURN_MILLIS : ANSWER_MILLIS, COMMAND, "TURN", Integer.toString(bytesIn),
+        Integer.toString(bytesOut), holdsLocks ? "LOCKING" : "FREE").andThen(this::hearOfLimits).otherwiseEmpty();
+    return turn;
+  }
 
   private void notMoved(Throwable failure) {
     link.close();

@@ -30,6 +30,7 @@ final class MessageOutbox {
   private final MemoryLease unsent;
   /** How much of the buffer the socket has taken. */
   private int sent;
+  private long flushedBytes;
   private Buffer out = Buffer.buffer();
   private Future<Void> written = Future.succeededFuture();
 
@@ -58,6 +59,9 @@ final class MessageOutbox {
 
   static Buffer string(Buffer out, String text) { return out.appendString(text).appendByte((byte) 0); }
 
+  /** Since the start of the connection. */
+  long flushedBytes() { return flushedBytes; }
+
   void flush() {
     if (out.length() == 0) return;
     // The socket copies what it is given into direct memory, of which the node has little.
@@ -67,6 +71,7 @@ final class MessageOutbox {
       written = socket.write(end - sent == out.length() ? out : out.getBuffer(sent, end));
       sent = end;
     }
+    flushedBytes += sent;
     out = Buffer.buffer();
     sent = 0;
     unsent.close();

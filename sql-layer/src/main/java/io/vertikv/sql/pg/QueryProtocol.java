@@ -37,6 +37,7 @@ final class QueryProtocol {
   private final SqlSession session;
   private final StatementWatch.Watched watched;
   private final StatementMeter meter;
+  private final StatementTurns turns;
   private final ConnectionMemory memory;
   private final NamedStatements named;
   private final NamedObjects<PreparedQuery> statements;
@@ -51,6 +52,7 @@ final class QueryProtocol {
     this.session = session;
     this.watched = watched;
     this.meter = meter;
+    turns = new StatementTurns(meter.login(), session, out);
     memory = meter.context().memory();
     named = new NamedStatements(session, memory);
     statements = named.statements;
@@ -111,6 +113,7 @@ final class QueryProtocol {
 
   private void handle(PgMessage message) {
     watched.begin(session.settings().timeoutMillis());
+    turns.received(message);
     if (message.type() != 'd') memory.current().hold(OBJECT_BYTES + MESSAGE_COPIES * message.size());
     switch (message.type()) {
       case 'Q' -> query(message);
@@ -140,6 +143,7 @@ final class QueryProtocol {
       boolean last = i == all.size() - 1;
       SqlStatement statement = all.get(i);
       long parsedBytes = memory.current().held();
+      turns.before(statement);
       meter.time(statement, () -> answer(statement, last));
       memory.current().resize(parsedBytes);
     }
@@ -251,6 +255,7 @@ final class QueryProtocol {
     if (portal.result == null) {
       // The wait for the next message is not the statement's.
       in.peek();
+      turns.before(portal.prepared.statement);
       meter.time(portal.prepared.statement, () -> {
         start(portal);
         send(portal, rowsMax);
@@ -287,6 +292,7 @@ final class QueryProtocol {
       Object[] row = result.next();
       if (row == null) return true;
       out.row(row, result.columns(), formats, session.settings().style());
+      turns.pace();
     }
     return false;
   }
@@ -315,6 +321,7 @@ final class QueryProtocol {
     out.flush();
     return () -> {
       PgMessage message = in.take();
+      turns.received(message);
       return switch (message.type()) {
         case 'd' -> message.bytes(message.size());
         case 'H', 'S' -> new byte[0];
@@ -339,6 +346,7 @@ final class QueryProtocol {
   }
 
   private void copyLine(Object[] row, IntFunction<ColumnType> types, CopyFormat format) {
+    turns.pace();
     out.send('d', body -> {
       for (int i = 0; i < row.length; i++) {
         out.makeRoom(row[i]);

@@ -76,6 +76,8 @@ public final class SqlSession {
 
   public Status status() { return status; }
 
+  public boolean holdsLocks() { return locks.areHeldByTransaction(); }
+
   public SessionSettings settings() { return context.settings(); }
 
   public Description describe(SqlStatement statement, List<ColumnType> declared) {

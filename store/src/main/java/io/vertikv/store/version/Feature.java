@@ -141,6 +141,9 @@ public enum Feature {
   /** The stored configuration has masterauth only in encrypted form. */
   ENCRYPTED_PASSWORDS(21),
 
+  /** Users may have limits, and leaders count the calls of their scripts. */
+  USER_LIMITS(21),
+
   /** A cluster may be the standby of another one. */
   STANDBY(21);
 

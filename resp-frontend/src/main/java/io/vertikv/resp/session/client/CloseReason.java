@@ -12,6 +12,8 @@ public enum CloseReason {
   USER_CHANGED(Level.INFO, "its user was deleted, or has lost a channel that it subscribed to"), //
   STOPPING(Level.INFO, "the node is stopping"), //
   TOO_MANY_CLIENTS(Level.WARN, "limits.connections is reached"), //
+  USER_CONNECTIONS(Level.WARN, "its user's max-connections is reached"), //
+  THROTTLED_AND_GONE(Level.INFO, "the client has gone while its commands waited for its user's limits"), //
   INPUT_MEMORY(Level.WARN, "unfinished requests fill limits.total-input-bytes"), //
   UNREAD_REPLY(Level.WARN, "it reads nothing, and limits.total-output-buffer or memory.sockets is full"), //
   UNREAD_STREAM(Level.WARN, "it has stopped reading a streamed reply"), //

@@ -175,7 +175,7 @@ final class Dispatcher implements Dispatch {
       refuse(session, route, refusal);
       return;
     }
-    if (route.kind == Kind.LOCKING) session.state().transaction().lockFirst();
+    if (route.kind == Kind.LOCKING) session.state().lockFirst();
     session.submit(session.enqueue(new DataOperation(session, route, session.login().sign(route, args)),
         args.totalBytes() + COMMAND_BYTES));
   }

@@ -5,7 +5,7 @@ import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Key;
-import io.vertikv.resp.session.Savepoints;
+import io.vertikv.resp.session.client.Savepoints;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.client.CloseReason;
@@ -78,8 +78,8 @@ public final class TransactionHandlers {
   private static RespReply open(Session session, boolean locksFirst) {
     OpenTransaction begun = session.frontLoop().begin();
     begun.lockOnly(session.login()::mayLock);
-    if (locksFirst) begun.lockFirst();
     session.open(begun);
+    if (locksFirst) session.state().lockFirst();
     return RespReply.OK;
   }
 
@@ -136,7 +136,7 @@ public final class TransactionHandlers {
     if (open.bytes() > session.frontEnd().config().limits().blockBytesMax()) throw Errors.TRANSACTION_TOO_LARGE;
     if (open.onlyReads()) throw Errors.ONLY_READS;
     if (open.onlyRawKeys()) throw spoiling(session, Errors.ONLY_RAW_KEYS);
-    open.lockFirst();
+    session.state().lockFirst();
     session.submit(new LockOperation(session, args, session.later()));
     return SessionCommand.LATER;
   }

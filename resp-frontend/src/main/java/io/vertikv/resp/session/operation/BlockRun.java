@@ -59,6 +59,9 @@ final class BlockRun implements OperationRun {
   public void leaveUntouched() { commands.forEach(CommandRun::leaveUntouched); }
 
   @Override
+  public void countCalls() { commands.forEach(CommandRun::countCalls); }
+
+  @Override
   public boolean mayGrow() { return commands.stream().anyMatch(CommandRun::mayGrow); }
 
   @Override

@@ -45,7 +45,7 @@ import java.util.function.UnaryOperator;
  *
  * <pre>
  * outcome: nanos varint | hits varint | misses varint | expired keys varint | reply | of a tracked script: {@link ScriptReads}
- *          | of a monitored script: {@link ScriptTrail}
+ *          | of a monitored script: {@link ScriptTrail} | of a counted script: calls varint
  * </pre>
  */
 final class CommandRun implements OperationRun, ReplyMeter {
@@ -68,6 +68,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
   private int expiredKeys;
   private boolean changed;
   private boolean touches = true;
+  private boolean countsCalls;
   private long nanos;
   /** Null: it is no script, or its client does not cache. */
   private ScriptReads scriptReads;
@@ -93,6 +94,9 @@ final class CommandRun implements OperationRun, ReplyMeter {
 
   @Override
   public void leaveUntouched() { touches = false; }
+
+  @Override
+  public void countCalls() { countsCalls = trail != null; }
 
   boolean isTracked() { return scriptReads != null; }
 
@@ -222,7 +226,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
     tally.touches(touches);
     int savepoint = tx.execution().savepoint();
     try {
-      if (trail != null) trail.clear();
+      if (trail != null) trail.begin();
       if (isFencedOff(tx)) throw Errors.REPLICA;
       reply = route.handler.run(tx, args.boundTo(databases).measuredBy(this).heardBy(trail));
       replyBytes = RespEncoder.lengthUpTo(reply, replyBytesMax);
@@ -321,6 +325,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
     session.frontLoop().statistics().looked(hits, misses, expiredKeys);
     if (changed) session.frontLoop().statistics().changes++;
     session.frontLoop().executed(session, route, args, nanos, failed() ? reply : null);
+    if (trail != null && session.login().throttle() != null) session.login().throttle().called(trail.callCount());
     if (isMonitored()) trail.showCalls(session.frontLoop().monitors());
   }
 
@@ -364,6 +369,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
     ReplyCodec.write(reply, out);
     if (scriptReads != null) scriptReads.writeTo(out);
     if (isMonitored()) trail.writeCalls(out);
+    if (countsCalls) out.varint(trail.callCount());
   }
 
   @Override
@@ -383,6 +389,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
     replyBytes -= in.remaining();
     if (scriptReads != null) scriptReads = ScriptReads.readFrom(in);
     if (isMonitored()) trail.readCalls(in);
+    if (countsCalls) trail.callCount(in.varint());
     // The outcome does not say it.
     changed = route.mode != Mode.READ && !failed();
   }

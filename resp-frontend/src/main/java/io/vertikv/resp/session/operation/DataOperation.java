@@ -51,6 +51,7 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
     super(session, route, route.mode == Mode.READ && session.state().mayReadAnyReplica());
     run = new CommandRun(route, args, session.frontEnd().replyMemory());
     if (route.kind == Kind.SCRIPT && session.frontEnd().monitorsScripts()) run.monitor(ScriptTrail.CALLS_BYTES_MAX);
+    if (route.kind == Kind.SCRIPT) countCalls(run);
     if (untouched) run.leaveUntouched();
     transaction = session.state().transaction();
   }

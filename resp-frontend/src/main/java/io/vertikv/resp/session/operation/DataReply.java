@@ -41,6 +41,7 @@ public abstract class DataReply extends PendingReply implements PortableOperatio
   private long ranNanos;
   private CommitTimes gate;
   private boolean ran;
+  private boolean countsCalls;
   /** Written where it runs, read on the session's loop after the outcome has come. */
   private long replyBytes;
   private final boolean anyReplica;
@@ -99,6 +100,12 @@ public abstract class DataReply extends PendingReply implements PortableOperatio
     writeOperation(out);
   }
 
+  /** Before it is submitted: a user with limits is charged for the calls of scripts, on whichever node they run. */
+  final void countCalls(OperationRun run) {
+    countsCalls = session.login().throttle() != null && session.frontEnd().supports(Feature.USER_LIMITS);
+    if (countsCalls) run.countCalls();
+  }
+
   /** What precedes the operation itself. */
   final void writeContext(ByteWriter out) {
     if (trace != null) {
@@ -107,6 +114,7 @@ public abstract class DataReply extends PendingReply implements PortableOperatio
         trace.context().writeTo(OperationCodec.begin(OperationCodec.TRACED, out));
     }
     if (untouched && session.frontEnd().supports(Feature.EVICTION)) OperationCodec.begin(OperationCodec.UNTOUCHED, out);
+    if (countsCalls) OperationCodec.begin(OperationCodec.COUNTED, out);
   }
 
   /** In the format of {@link OperationCodec}. */

@@ -52,6 +52,7 @@ public final class ExecOperation extends DataReply {
     onData = IntStream.range(0, outcomes.length).filter(this::isOnData).mapToObj(commands::get).toList();
     run = new BlockRun(session.frontEnd().replyMemory(), session.loop(), watched, onData);
     if (session.frontEnd().monitorsScripts()) run.monitor();
+    countCalls(run);
     if (untouched) run.leaveUntouched();
     replyBytesLeft = session.frontEnd().config().limits().outputBytesMax();
   }

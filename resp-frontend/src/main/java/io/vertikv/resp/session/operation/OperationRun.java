@@ -44,6 +44,9 @@ interface OperationRun {
   /** Before it runs: CLIENT NO-TOUCH. */
   default void leaveUntouched() {}
 
+  /** Before it runs: the outcome of each script ends with the number of its calls. */
+  default void countCalls() {}
+
   /** Receives the duration of the last run, for the statistics of commands. */
   default void took(long nanos) {}
 

@@ -26,6 +26,8 @@ final class ScriptTrail implements ScriptListener {
   /** Null: no monitor wants them. */
   private ByteWriter calls;
   private long leftOut;
+  /** Of the last run, even if it was undone. */
+  private long callCount;
 
   /** Before the first run. */
   void recordCalls(int bytesMax) {
@@ -37,7 +39,16 @@ final class ScriptTrail implements ScriptListener {
 
   int callsBytes() { return calls == null ? 0 : calls.length(); }
 
-  /** A new run begins, or this one is undone. */
+  long callCount() { return callCount; }
+
+  void callCount(long count) { callCount = count; }
+
+  void begin() {
+    clear();
+    callCount = 0;
+  }
+
+  /** This run is undone. */
   void clear() {
     tasks = List.of();
     leftOut = 0;
@@ -46,6 +57,7 @@ final class ScriptTrail implements ScriptListener {
 
   @Override
   public void called(int db, Args args) {
+    callCount++;
     if (calls == null) return;
     if (leftOut > 0 || calls.length() + args.totalBytes() + VARINT_BYTES_MAX * (2L + args.count()) > callsBytesMax) {
       leftOut++;

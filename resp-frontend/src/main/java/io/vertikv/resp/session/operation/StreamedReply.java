@@ -8,6 +8,7 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.protocol.LongReply;
 import io.vertikv.resp.session.PendingReply;
 import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.Throttle;
 import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.output.ReplyMemory;
 import io.vertikv.resp.table.MultiBlock.Queued;
@@ -167,7 +168,13 @@ final class StreamedReply {
     position = page.next();
     headSent = true;
     waitsForClient = true;
-    session.delivery().writePage(bytes, this::nextPage);
+    session.delivery().writePage(bytes, this::pageWritten);
+  }
+
+  private void pageWritten() {
+    Throttle throttle = session.login().throttle();
+    if (throttle == null || position == null) nextPage();
+    else throttle.awaitPage(this::nextPage);
   }
 
   private void watch() {

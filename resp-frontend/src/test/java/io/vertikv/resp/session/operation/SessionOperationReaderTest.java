@@ -21,6 +21,7 @@ import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.change.KeyCounts;
 import io.vertikv.resp.change.RegionTask;
 import io.vertikv.resp.eval.Scripts;
+import io.vertikv.resp.limit.UserBudget;
 import io.vertikv.resp.node.DiskRoom;
 import io.vertikv.resp.node.RegionFacts;
 import io.vertikv.resp.node.RespConfig;
@@ -197,6 +198,20 @@ class SessionOperationReaderTest {
     new TaskRun(new byte[]{0}, 0, new KeyCounts(16)).writeTo(out);
     assertEquals("0108" + "0100" + "0000000000000000" + "070010", HexFormat.of().formatHex(out.toByteArray()));
     assertEquals(new KeyCounts(16), RegionTask.readFrom(new ByteReader(new byte[]{7, 0, 16})));
+  }
+
+  @Test
+  void theCallsOfALimitedUsersScriptsAreCountedThereOnceAllNodesCan() {
+    here.access().configure("file", "user default on nopass ~a +@all max-connections=9".getBytes(StandardCharsets.UTF_8));
+    loop.runAll();
+    UserBudget budget = here.access().state().budgets().get("default");
+    ask(READ_A, "MULTI", READ_A, "GET a", "EXEC");
+    assertEquals(5 + 2, budget.usage().spent().commands());
+    assertEquals("0116" + "0115", HexFormat.of().formatHex(sent.getFirst(), 0, 4));
+    unsupportedHere = Feature.USER_LIMITS;
+    assertEquals("$-1", ask(READ_A));
+    assertEquals("0115", HexFormat.of().formatHex(sent.getLast(), 0, 2));
+    assertEquals(-1, new String(sent.getLast(), StandardCharsets.ISO_8859_1).indexOf("max-connections"));
   }
 
   @Test

@@ -34,6 +34,7 @@ import io.vertikv.proof.check.online.HotCollectionWorkload;
 import io.vertikv.proof.check.online.JsonWorkload;
 import io.vertikv.proof.check.online.LargeRemovalWorkload;
 import io.vertikv.proof.check.online.LargeValueWorkload;
+import io.vertikv.proof.check.online.LimitWorkload;
 import io.vertikv.proof.check.online.LongReadWorkload;
 import io.vertikv.proof.check.online.OnlineWorkload;
 import io.vertikv.proof.check.online.SnapshotWorkload;
@@ -108,6 +109,7 @@ public final class Workloads implements SimTraffic {
     start(GENERATED_COMMANDS, GeneratedCommands::new);
     online(CHANGE_FEED, "CHANGES", _ -> new WholeCopy(this::note, reference().losses()));
     start(EVICTION, BoundedCache::new);
+    online(USERS, "EVAL", _ -> new LimitWorkload(Workloads::violation, cluster.time()::nowNanos));
     online(SimFeature.NAMED_LOCKS, "SQL.LOGIN", _ -> new NamedLockClients(cluster.time()::nowNanos));
     online(LARGE_VALUES, "RENAME|EVAL .*(RENAME|SUNIONSTORE)",
         _ -> new LargeValueWorkload(Workloads::violation, FaultProfile.LARGE_VALUE_BYTES));

@@ -1,4 +1,4 @@
-package io.vertikv.resp.session;
+package io.vertikv.resp.session.client;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.region.OpenTransaction;
@@ -36,7 +36,7 @@ public final class Savepoints {
 
   public void removeLast() { bytes -= bytesOf(all.removeLast()); }
 
-  long bytes() { return bytes; }
+  public long bytes() { return bytes; }
 
   private static long bytesOf(Named savepoint) { return OBJECT_BYTES + savepoint.name().array().length; }
 }
