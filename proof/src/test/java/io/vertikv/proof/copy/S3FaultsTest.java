@@ -70,6 +70,18 @@ class S3FaultsTest {
   private static boolean is(String method, HttpExchange request) { return request.getRequestMethod().equals(method); }
 
   @Test
+  void aBucketTakesEncryptedBackups(@TempDir Path folder) throws IOException {
+    List<Object> key = List.of("--encryption-key-file", Files.writeString(folder.resolve("key"), "ab".repeat(32)));
+    for (int i = 0; i < 2; i++) withNode("create", key.toArray()).expect(0, "1 keys");
+    withNode("create").expect(1, "has encrypted backups");
+    read("prune", "--keep", 1, key.getFirst(), key.getLast()).expect(0, "1 sets deleted");
+    assertEquals(2, s3.objects.size());
+    client.flushAll();
+    withNode("restore", key.toArray()).expect(0, "1 keys");
+    assertEquals("value", client.get("key"));
+  }
+
+  @Test
   void aBucketWithObjectLockTakesBackupsSignedForTheRightRegion() {
     withNode("create").expect(0, "1 keys");
     assertTrue(s3.authorizations.getLast().contains("/eu-test-1/s3/"), s3.authorizations::getLast);

@@ -45,6 +45,7 @@ public enum ErrorKind {
   READ_ONLY("READONLY %s"),
   NO_ROOM("MISCONF %s"),
   WRONG_TYPE("WRONGTYPE %s"),
+  BUSY_KEY("BUSYKEY %s"),
   NO_GROUP("NOGROUP %s"),
   NO_LEASE("NOLEASE %s"),
   LARGE_COMMIT("LARGECOMMIT %s"),

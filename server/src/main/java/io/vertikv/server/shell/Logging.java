@@ -11,6 +11,9 @@ import org.slf4j.LoggerFactory;
 public final class Logging {
   private Logging() {}
 
+  /** For a tool that runs a node for its own use. */
+  public static void onlyErrors() { System.getProperties().putIfAbsent(LogSetup.LEVEL_PROPERTY, "ERROR"); }
+
   static void configure(DiagnosticsConfig config) {
     System.setProperty(LogSetup.LEVEL_PROPERTY, config.logLevel().name());
     System.setProperty(LogSetup.JSON_PROPERTY, String.valueOf(config.logFormat() == LogFormat.JSON));

@@ -74,11 +74,7 @@ record ForeignKeyClause(List<String> columns, List<String> parent, List<String> 
     if (referenced.isEmpty() && target.primaryKey() == null)
       throw SqlState.UNDEFINED_OBJECT.error("there is no primary key for referenced table \"" + target.name() + "\"");
     List<Integer> theirs = referenced.isEmpty() ? target.primaryKey().columns() : numbers(target, referenced);
-    IndexDefinition index = referenced.isEmpty()
-        ? target.primaryKey()
-        : target.indexes().stream().filter(each -> each.isUnique() && each.isOn(theirs)).findFirst()
-            .orElseThrow(() -> SqlState.INVALID_FOREIGN_KEY.error(
-                "there is no unique constraint matching given keys for referenced table \"" + target.name() + "\""));
+    IndexDefinition index = referenced.isEmpty() ? target.primaryKey() : uniqueIndex(target, theirs);
     if (own.size() != theirs.size())
       throw SqlState.INVALID_FOREIGN_KEY.error("number of referencing and referenced columns for foreign key disagree");
     if (own.stream().anyMatch(number -> table.column(number).isGenerated())
@@ -94,7 +90,13 @@ record ForeignKeyClause(List<String> columns, List<String> parent, List<String> 
     return action == TableConstraint.Action.SET_NULL || action == TableConstraint.Action.SET_DEFAULT;
   }
 
-  private static List<Integer> numbers(TableDefinition table, List<String> names) {
+  static IndexDefinition uniqueIndex(TableDefinition target, List<Integer> numbers) {
+    return target.indexes().stream().filter(each -> each.isUnique() && each.isOn(numbers)).findFirst()
+        .orElseThrow(() -> SqlState.INVALID_FOREIGN_KEY.error(
+            "there is no unique constraint matching given keys for referenced table \"" + target.name() + "\""));
+  }
+
+  static List<Integer> numbers(TableDefinition table, List<String> names) {
     return names.stream().map(name -> CatalogChange.column(table, name).number()).toList();
   }
 

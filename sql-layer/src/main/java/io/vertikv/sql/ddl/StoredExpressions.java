@@ -11,8 +11,8 @@ import io.vertikv.sql.schema.Relation;
 import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
-import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.Keywords;
+import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.SqlLexer;
 import io.vertikv.sql.text.Tokens;
 import io.vertikv.sql.type.ColumnType;
@@ -86,7 +86,7 @@ final class StoredExpressions {
   }
 
   /** Empty for an expression of format 1 that has no meaning here. It must not keep its table from being mended. */
-  private static Optional<RowExpression> analyse(StatementScope scope, TableDefinition table, String text,
+  static Optional<RowExpression> analyse(StatementScope scope, TableDefinition table, String text,
       ColumnType type) {
     try {
       return Optional.of(RowExpression.of(scope, table, text, type));

@@ -221,6 +221,24 @@ public final class SqlSession {
     }
   }
 
+  /** In a snapshot of its own. */
+  <T> T read(Function<StatementScope, T> work) {
+    try {
+      return attempt(false, StoreTransaction.Isolation.SNAPSHOT, transaction -> transaction.statement(false, work));
+    } finally {
+      closeTransaction();
+    }
+  }
+
+  /** In a transaction of its own, which is repeated after a conflict. */
+  <T> T changeSchema(Function<StatementScope, T> change) {
+    return attempt(true, StoreTransaction.Isolation.ONE_STATEMENT, transaction -> {
+      T result = transaction.define(change);
+      commit();
+      return result;
+    });
+  }
+
   private CatalogUpkeep upkeep() {
     return new CatalogUpkeep(locks, catalogs.newest(this::load).stored());
   }

@@ -64,7 +64,7 @@ final class SqlTransaction {
   }
 
   /** Runs the work, and again while it asks for that. It keeps its locks meanwhile. */
-  private <T> T statement(boolean changesSchema, Function<StatementScope, T> work) {
+  <T> T statement(boolean changesSchema, Function<StatementScope, T> work) {
     long heldBytes = context.memory().current().held();
     for (StoreTransaction.Point before = store.point();; context.waits().check()) {
       try {
@@ -157,14 +157,19 @@ final class SqlTransaction {
 
   /** See {@link SchemaStatements#run}. */
   String define(SqlStatement.Definition statement, Set<Long> built) {
+    return define(scope -> SchemaStatements.run(scope, engine.statements(), statement, built));
+  }
+
+  /** @param change leaves the catalog to be stored in the scope */
+  <T> T define(Function<StatementScope, T> change) {
     finishResults();
     return statement(true, scope -> {
-      String tag = SchemaStatements.run(scope, engine.statements(), statement, built);
+      T result = change.apply(scope);
       LockedTables.changed(catalog, scope.catalog()).stream().filter(shared.stored()::has)
           .forEach(store.tables()::lockDefinition);
       scope.catalog().stored().replace(catalog.stored(), store);
       catalog = scope.catalog();
-      return tag;
+      return result;
     });
   }
 

@@ -147,6 +147,11 @@ public final class StoredCounters {
       // A leading zero says that the number before it was not given.
       String text = used ? next.toString() : (value < 0 ? "-0" : "0") + next.abs();
       waits.await(raw.put(SqlKeys.counter(counter.id), Buffer.buffer(text)));
+      revoke(counter);
+    }
+
+    /** Makes all processes give up the numbers that they have reserved. */
+    public void revoke(Counter counter) {
       giveUpBlock(counter.id);
       revokeBlocks(raw, waits, counter.id);
     }

@@ -11,6 +11,7 @@ import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.BackupWriter;
 import io.vertikv.transfer.backup.DamagedBackup;
+import io.vertikv.transfer.backup.EncryptedStorage;
 import io.vertikv.transfer.backup.ReadThrottle;
 import io.vertikv.transfer.backup.RestorePlan;
 import io.vertikv.transfer.copy.ClusterLink;
@@ -128,6 +129,7 @@ public final class BackupCommand implements Callable<Integer> {
       }
     }
     table.print(report.out());
+    if (storage instanceof EncryptedStorage encrypted) encrypted.usesOfKeys().forEach(report::say);
     report.out().flush();
   }
 

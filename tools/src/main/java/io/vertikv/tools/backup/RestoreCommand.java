@@ -1,8 +1,10 @@
 package io.vertikv.tools.backup;
 
 import io.vertikv.placement.time.Timestamps;
+import io.vertikv.server.shell.Logging;
 import io.vertikv.tools.load.ClusterOptions;
 import io.vertikv.tools.load.Reports;
+import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.Restore;
 import java.time.OffsetDateTime;
@@ -16,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code vertikv restore}, also {@code vertikv backup restore}. */
-@Command(name = "restore", sortOptions = false, header = "Restore backups into a running, empty cluster of any size.")
+@Command(name = "restore", sortOptions = false, header = "Restore backups into an empty cluster, or a part beside live data.")
 public final class RestoreCommand implements Callable<Integer> {
   @Spec
   private CommandLine.Model.CommandSpec spec;
@@ -40,15 +42,24 @@ public final class RestoreCommand implements Callable<Integer> {
   private boolean keepsSettings;
 
   @Mixin
+  private PartOptions part;
+
+  @Mixin
   private ClusterOptions options;
 
   @Override
   public Integer call() {
     return Reports.run(spec.commandLine(), report -> {
       if (moment != null && id != null) throw new IllegalArgumentException("--at and --backup exclude each other");
+      part.check();
+      if (replaces && part.choosesPart())
+        throw new IllegalArgumentException("--replace empties the whole cluster; for a part, see --overwrite");
+      if (part.choosesPart()) Logging.onlyErrors();
       long wanted = moment == null ? Long.MAX_VALUE : timestamp(moment);
       try (BackupStorage storage = where.open(report)) {
-        new Restore(storage, report, replaces, keepsSettings).run(id, wanted, () -> options.connect().allowingOom());
+        BackupMoment found = new BackupMoment(storage, id, wanted, report);
+        if (part.choosesPart()) new PartialRestore(part, found, options, report).run();
+        else new Restore(found, report, replaces, keepsSettings).run(options.connect().allowingOom());
       }
     });
   }

@@ -1,12 +1,16 @@
 package io.vertikv.tools.backup;
 
+import io.vertikv.transfer.backup.BackupKey;
+import io.vertikv.transfer.backup.BackupKeyFile;
 import io.vertikv.transfer.backup.BackupStorage;
+import io.vertikv.transfer.backup.EncryptedStorage;
 import io.vertikv.transfer.backup.FolderStorage;
 import io.vertikv.transfer.load.Report;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -35,7 +39,17 @@ final class StorageOptions {
       description = "How long a request is retried while the server is down or busy. By default ${DEFAULT-VALUE}.")
   private int retrySeconds;
 
+  @Option(names = "--encryption-key-file", paramLabel = "FILE",
+      description = "The backups are encrypted. Each line is a key, as from 'openssl rand -hex 32'; the first encrypts new backups.")
+  private Path keyFile;
+
   BackupStorage open(Report report) throws IOException {
+    if (keyFile == null) return openPlain(report);
+    List<BackupKey> keys = BackupKeyFile.read(keyFile);
+    return new EncryptedStorage(openPlain(report), keys);
+  }
+
+  private BackupStorage openPlain(Report report) throws IOException {
     if (timeoutSeconds < 1 || timeoutSeconds > TIMEOUT_SECONDS_MAX)
       throw new IllegalArgumentException("--s3-timeout must be from 1 to " + TIMEOUT_SECONDS_MAX);
     if (retrySeconds < 0) throw new IllegalArgumentException("--s3-retry-for must not be negative");

@@ -29,6 +29,17 @@ public final class Folders {
     for (Path each : everything(folder).stream().sorted(Comparator.reverseOrder()).toList()) Files.delete(each);
   }
 
+  /** For large temporary files. In a container, a file in memory counts against the limit of the node. */
+  public static Path temporaryOnDisk() {
+    Path usual = Path.of(System.getProperty("java.io.tmpdir"));
+    try {
+      return Files.getFileStore(usual).type().equals("tmpfs") ? Path.of("/var/tmp") : usual;
+    } catch (IOException missing) {
+      // The first use of the folder reports it.
+      return usual;
+    }
+  }
+
   private static List<Path> everything(Path folder) throws IOException {
     try (Stream<Path> all = Files.walk(folder)) {
       return all.toList();

@@ -1,10 +1,18 @@
 package io.vertikv.tools.load;
 
+import io.vertikv.client.ClientOptions;
+import io.vertikv.client.VertikvClient;
+import io.vertikv.client.tcp.TcpOptions;
 import io.vertikv.server.config.Variables;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.RedisServer;
 import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.RespLink;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,7 +59,7 @@ public final class ClusterOptions {
   /** Makes connections with one node, and with the next when that is down. Any thread. @throws IOException none of them answers now */
   public RespLink.Opener connect() throws IOException {
     RedisServer named = new RedisServer(host, port, user,
-        Objects.requireNonNullElse(System.getenv(Variables.CTL_PASSWORD), ""),
+        password(),
         tls ? RedisServer.tls(authorities, certificate, key) : null);
     Set<RedisServer> all = new LinkedHashSet<>(
         nodes.isEmpty() ? List.of(named) : nodes.stream().map(named::at).toList());
@@ -65,6 +73,19 @@ public final class ClusterOptions {
     List<RedisServer> known = List.copyOf(all);
     AtomicInteger current = new AtomicInteger();
     return () -> open(known, current);
+  }
+
+  private static String password() { return Objects.requireNonNullElse(System.getenv(Variables.CTL_PASSWORD), ""); }
+
+  /** The Java client, with the same nodes and login. */
+  public Future<VertikvClient> client(Vertx vertx) {
+    String address = (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
+    TcpOptions tcp = nodes.isEmpty() ? TcpOptions.of(address) : TcpOptions.of(nodes.toArray(String[]::new));
+    NetClientOptions net = tcp.net().setSsl(tls);
+    if (tls && !authorities.isEmpty()) net.setTrustOptions(new PemTrustOptions().addCertPath(authorities));
+    if (tls && !certificate.isEmpty())
+      net.setKeyCertOptions(new PemKeyCertOptions().setCertPath(certificate).setKeyPath(key));
+    return VertikvClient.connect(vertx, tcp.withNet(net), ClientOptions.defaults().withUser(user).withPassword(password()));
   }
 
   /** Those that the cluster names are only for when the given ones fail: their addresses may mean something else from here. */

@@ -1,12 +1,12 @@
 package io.vertikv.tools.load;
 
+import io.vertikv.tools.folder.Folders;
 import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.load.FileImport;
 import io.vertikv.transfer.load.InputFile;
 import io.vertikv.transfer.load.KeySelection;
 import io.vertikv.transfer.load.Report;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -76,7 +76,7 @@ public final class ImportCommand implements Callable<Integer> {
     RespLink.Opener target = cluster.connect();
     List<FileImport> imports = new ArrayList<>();
     FileImport.Loading loading = new FileImport.Loading(connections,
-        sortFolder != null ? sortFolder : temporaryFolderOnDisk());
+        sortFolder != null ? sortFolder : Folders.temporaryOnDisk());
     for (Path path : paths) imports.add(new FileImport(path, target, selection, loading, report));
     try {
       for (FileImport each : imports) each.open();
@@ -86,17 +86,6 @@ public final class ImportCommand implements Callable<Integer> {
     }
     if (!selection.takesAll() && imports.stream().noneMatch(FileImport::hasMatched))
       throw new IOException("no key matches --db, --match and --type. Nothing was imported");
-  }
-
-  /** In a container, a file in memory counts against the limit of the node. */
-  private static Path temporaryFolderOnDisk() {
-    Path usual = Path.of(System.getProperty("java.io.tmpdir"));
-    try {
-      return Files.getFileStore(usual).type().equals("tmpfs") ? Path.of("/var/tmp") : usual;
-    } catch (IOException missing) {
-      // The import warns of it when it tries to sort there.
-      return usual;
-    }
   }
 
   private void runAll(List<FileImport> imports, RespLink.Opener target, Report report) throws IOException {

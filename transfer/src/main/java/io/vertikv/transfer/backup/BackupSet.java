@@ -42,12 +42,14 @@ public record BackupSet(String id, long fromTs, boolean full, String chain, long
     return String.format(Locale.ROOT, "%s/manifest-%019d.json", id, untilTs);
   }
 
-  /** Oldest first. Files that belong to none are nobody's business here. */
+  /** Oldest first. Other files are ignored. @throws IOException also if a set needs a key that was not given */
   public static List<BackupSet> allIn(BackupStorage storage) throws IOException {
     NavigableMap<String, Long> listed = storage.list();
     Map<String, List<String>> byId = listed.keySet().stream().filter(name -> name.contains("/"))
         .collect(
             Collectors.groupingBy(name -> name.substring(0, name.indexOf('/')), TreeMap::new, Collectors.toList()));
+    if (byId.keySet().stream().anyMatch(EncryptedStorage::isFolder))
+      throw new IOException(storage + " has encrypted backups; see --encryption-key-file");
     List<BackupSet> sets = new ArrayList<>();
     byId.forEach((id, files) -> {
       Matcher parts = ID.matcher(id);

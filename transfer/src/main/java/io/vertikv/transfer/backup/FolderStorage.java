@@ -30,7 +30,8 @@ public record FolderStorage(Path root) implements BackupStorage {
     NavigableMap<String, Long> files = new TreeMap<>();
     if (!Files.exists(root)) return files;
     for (Path folder : entries(root)) {
-      if (!Files.isDirectory(folder) || !BackupSet.isId(folder.getFileName().toString())) continue;
+      String name = folder.getFileName().toString();
+      if (!Files.isDirectory(folder) || !(BackupSet.isId(name) || EncryptedStorage.isFolder(name))) continue;
       // A length of 0 for a draft that has just been renamed.
       for (Path file : entries(folder))
         files.put(folder.getFileName() + "/" + file.getFileName(), file.toFile().length());

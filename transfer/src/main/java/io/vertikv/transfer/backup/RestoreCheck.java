@@ -79,7 +79,7 @@ public final class RestoreCheck {
   }
 
   /** @throws IOException the cluster follows another server, which would write to it during and after a restore */
-  static void requireNotFollowing(ClusterLink link) throws IOException {
+  public static void requireNotFollowing(ClusterLink link) throws IOException {
     if (LeaseKeeper.find(link, LeaseKeeper.FOLLOWING).isPresent()
         || ReplyParts.text(link.call("INFO", "replication")).contains("vertikv_standby_lag_ms:"))
       throw new IOException("the cluster follows another server. Nothing was done; see ctl follow");

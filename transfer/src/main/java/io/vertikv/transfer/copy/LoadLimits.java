@@ -41,7 +41,7 @@ public record LoadLimits(long wordBytesMax, long commandBytesMax) {
   }
 
   /** Why the command cannot be sent; null: it can. */
-  String objection(WriteCommand command) {
+  public String objection(WriteCommand command) {
     for (byte[] word : command.words())
       if (word.length > wordBytesMax)
         return "an element of " + word.length + " bytes is too large (limits.bulk-length)";

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 
 /** DUMP and RESTORE: values on their way from and to a real Redis. */
 public final class DumpCommands {
-  private static final CommandError BUSY_KEY = new CommandError("BUSYKEY Target key name already exists.");
+  private static final CommandError BUSY_KEY = new CommandError(ErrorKind.BUSY_KEY, "Target key name already exists.");
   private static final CommandError BAD_TTL = new CommandError("ERR Invalid TTL value, must be >= 0");
   private static final CommandError BAD_IDLE_TIME = new CommandError("ERR Invalid IDLETIME value, must be >= 0");
   private static final CommandError BAD_FREQUENCY = new CommandError(

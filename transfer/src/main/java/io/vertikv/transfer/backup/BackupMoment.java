@@ -1,0 +1,136 @@
+package io.vertikv.transfer.backup;
+
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.transfer.copy.BulkLoader;
+import io.vertikv.transfer.copy.LeaseKeeper;
+import io.vertikv.transfer.copy.PastReader;
+import io.vertikv.transfer.copy.Replayer;
+import io.vertikv.transfer.copy.RespLink;
+import io.vertikv.transfer.load.Report;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+
+/** The files that lead to one point in time: a full backup, and the changes after it. Blocks; for one thread. */
+public final class BackupMoment {
+  private static final int CONNECTIONS = 4;
+
+  private final BackupStorage storage;
+  private final Report report;
+  private final RestorePlan plan;
+  private final long ts;
+  private final BackupManifest full;
+  private final List<BackupManifest> changes = new ArrayList<>();
+  private long keys;
+  private long commands;
+
+  /**
+   * @param id of a full backup, to take it without later changes; null: the one that leads to {@code wantedTs}
+   * @throws IOException the storage does not have the moment
+   */
+  public BackupMoment(BackupStorage storage, String id, long wantedTs, Report report) throws IOException {
+    this.storage = storage;
+    this.report = report;
+    List<BackupSet> all = BackupSet.atLeastOneIn(storage);
+    plan = id == null ? RestorePlan.to(wantedTs, all) : only(id, all);
+    if (id == null) warnOfAlternatives(all, wantedTs);
+    ts = Math.min(wantedTs, plan.untilTs());
+    full = BackupManifest.of(plan.full(), storage);
+    for (BackupSet set : plan.changes()) changes.add(BackupManifest.of(set, storage));
+  }
+
+  /** @param id may be the name of an encrypted set's folder */
+  private static RestorePlan only(String id, List<BackupSet> all) throws IOException {
+    return new RestorePlan(RestorePlan.fullOnes(all).stream()
+        .filter(set -> EncryptedStorage.isFolder(id) ? id.startsWith(set.id()) : id.equals(set.id())).findFirst()
+        .orElseThrow(() -> new IOException("there is no complete full backup " + id)), List.of());
+  }
+
+  private void warnOfAlternatives(List<BackupSet> all, long wanted) throws IOException {
+    if (BackupOrigins.byCluster(storage, all).size() > 1)
+      report
+          .warn(storage + " has backups of several clusters; this restores " + plan.full().id() + ". See backup list");
+    if (wanted != Long.MAX_VALUE) return;
+    for (BackupSet set : all)
+      if (!set.isComplete() && set.fromTs() >= plan.untilTs())
+        report.warn(set.id() + " is later, but has no manifest and is not restored");
+  }
+
+  long ts() { return ts; }
+
+  BackupManifest full() { return full; }
+
+  BackupManifest last() { return changes.isEmpty() ? full : changes.getLast(); }
+
+  /** Reads and checks all files. */
+  BackupContents contents() throws IOException {
+    BackupContents contents = new BackupContents(storage, report);
+    contents.read(plan.full(), full, _ -> true);
+    for (int i = 0; i < changes.size(); i++)
+      contents.read(plan.changes().get(i), changes.get(i), commitTs -> commitTs > full.untilTs() && commitTs <= ts);
+    return contents;
+  }
+
+  /** Reads all files if they are encrypted. @throws DamagedBackup one was changed */
+  void authenticate() throws IOException {
+    if (storage instanceof EncryptedStorage) readAll(_ -> report.progress(() -> "checking the files"));
+  }
+
+  void readAll(PastReader.Sink each) throws IOException {
+    full.read(storage, each);
+    readChanges(each);
+  }
+
+  /** The commits from the snapshot to the moment, each once. */
+  public void readChanges(PastReader.Sink each) throws IOException {
+    full.readCatchUp(storage, each);
+    long reachedTs = full.untilTs();
+    for (BackupManifest set : changes) {
+      // Sets may overlap.
+      long readTs = reachedTs;
+      set.read(storage, commit -> {
+        if (commit.ts() > readTs && commit.ts() <= ts) each.accept(commit);
+      });
+      reachedTs = set.untilTs();
+    }
+  }
+
+  /**
+   * Loads the snapshot and repeats the changes. What the cluster refuses is reported as lost.
+   *
+   * @param cluster has a lease on expired keys
+   * @param filter  gives what is sent for a command; null: nothing
+   */
+  public void writeTo(RespLink.Opener cluster, UnaryOperator<WriteCommand> filter) throws IOException {
+    try (BulkLoader loader = new BulkLoader(cluster, CONNECTIONS, BulkLoader.largeBufferBytes(), report::lost)) {
+      full.read(storage, page -> {
+        for (WriteCommand command : filtered(page, filter)) {
+          loader.add(command);
+          if (PartFile.isKey(command)) keys++;
+        }
+      });
+      loader.finish();
+    }
+    try (Replayer replayer = new Replayer(cluster, LeaseKeeper.newName("restore"), report::lost)) {
+      readChanges(commit -> {
+        List<WriteCommand> sent = filtered(commit, filter);
+        // A large commit is stored in several pages, so its timestamp alone is no checkpoint.
+        if (!sent.isEmpty()) replayer.add(sent, commit.ts() + "+" + commands);
+        commands += sent.size();
+      });
+      replayer.finish();
+    }
+  }
+
+  private List<WriteCommand> filtered(PastReader.Commit page, UnaryOperator<WriteCommand> filter) {
+    report.progress(this::progress);
+    return page.commands().stream().map(filter).filter(Objects::nonNull).toList();
+  }
+
+  String progress() { return Report.count(keys) + " keys, then " + Report.count(commands) + " commands"; }
+
+  @Override
+  public String toString() { return BackupSet.time(ts) + ", timestamp " + ts; }
+}
