@@ -89,7 +89,7 @@ class RecipesTest {
   void noRecipeIsLeftOut() throws IOException {
     assertEquals(List.of("Live migration", "Comparing the data", "Importing files", "Users", "Settings",
         "Migrating back to Redis"), Page.of(MIGRATION).sectionsWithCommands());
-    assertEquals(List.of("Nightly backups", "After a disaster"), Page.of(BACKUPS).sectionsWithCommands());
+    assertEquals(List.of("Nightly backups", "Encryption", "After a mistake", "After a disaster"), Page.of(BACKUPS).sectionsWithCommands());
     assertEquals(List.of("Forming a cluster"), Page.of(OPERATIONS).sectionsWithCommands());
     assertEquals(List.of("Users"), Page.of(SECURITY).sectionsWithCommands());
     for (String line : lines(OPERATIONS, "Forming a cluster"))
@@ -184,6 +184,20 @@ class RecipesTest {
       names.add(name());
     }
     assertEquals(List.of("", "mistake", "ada"), names);
+  }
+
+  @Test
+  void backupsAreEncryptedAndAMistakeIsUndone() throws Exception {
+    Files.writeString(folder.resolve("backup.key"), "ab".repeat(32));
+    terminal.replace("/encrypted", "encrypted");
+    terminal.replace("/backups", "encrypted --encryption-key-file backup.key");
+    terminal.run("redis-cli HSET user:1 name ada");
+    for (String line : lines(BACKUPS, "Encryption")) terminal.run(line);
+    terminal.replace("2027-01-31T02:59:50Z", Instant.now());
+    terminal.run("redis-cli SET newer 1 && redis-cli DEL user:1");
+    for (String line : lines(BACKUPS, "After a mistake")) terminal.run(line);
+    assertEquals("ada", name());
+    assertEquals("ada\n1", terminal.run("redis-cli -n 9 HGET user:1 name && redis-cli GET newer"));
   }
 
   @Test

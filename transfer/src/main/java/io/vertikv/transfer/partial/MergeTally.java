@@ -66,8 +66,8 @@ public final class MergeTally {
 
   @Override
   public String toString() {
-    return Report.count(restored) + " keys (" + (overwrites()
-        ? Report.count(overwritten) + " of them overwritten)"
-        : Report.count(kept) + " more exist and were kept)");
+    return Report.count(restored) + " keys"
+        + (overwritten == 0 ? "" : " (" + Report.count(overwritten) + " of them overwritten)")
+        + (kept == 0 ? "" : " (" + Report.count(kept) + " more exist and were kept)");
   }
 }
