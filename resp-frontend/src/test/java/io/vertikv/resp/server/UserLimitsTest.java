@@ -22,6 +22,7 @@ import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.TestPorts;
 import io.vertikv.resp.session.dispatch.FrontEnds;
 import io.vertikv.resp.session.operation.Migration;
+import io.vertikv.resp.shared.PasswordCipher;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.Feature;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +56,7 @@ class UserLimitsTest implements Loop {
     Map<String, SessionCommand> code = new HashMap<>(AdminCommands.all(facts));
     code.putAll(scripts.sessionCommands());
     code.putAll(AclCommands.all(null, new Random(0)));
-    code.putAll(new ConfigCommands(facts).handlers());
+    code.putAll(new ConfigCommands(facts, PasswordCipher.withoutSecret()).handlers());
     code.put("MIGRATE", Migration.through(null));
     Databases databases = new Databases();
     frontEnd = FrontEnds.create(RespConfig.defaults(), TestServer.table(databases, List.of(), scripts), code, databases,
