@@ -38,7 +38,7 @@ class NodeFeaturesTest {
   void jsonMetricsAndTheConsoleAreServed(Vertikv node) {
     command(node, "JSON.SET", "user", "$", "{\"age\": 36}");
     assertEquals("[36]", command(node, "JSON.GET", "user", "$.age"));
-    Map.of("/metrics", "vertikv_traces_sent_total", "/status", "version", "/console/uplot.js", "uPlot").forEach((path, text) -> {
+    Map.of("/metrics", "vertikv_traces_sent_total", "/config", "origin", "/console/uplot.js", "uPlot").forEach((path, text) -> {
       String page = new RestTemplate().getForObject("http://127.0.0.1:" + node.adminPort() + path, String.class);
       assertTrue(page.contains(text), page);
     });
@@ -47,7 +47,7 @@ class NodeFeaturesTest {
   @Test
   void sqlRunsAndTheProgramKeepsItsH2() throws IOException {
     String port = freePort();
-    try (Vertikv node = Vertikv.start(OPTIONS.with("sql.port", port).withTikv())) {
+    try (Vertikv node = Vertikv.start(OPTIONS.with("sql-port", port).withTikv())) {
       JdbcTemplate sql = new JdbcTemplate(
           new DriverManagerDataSource("jdbc:postgresql://" + node.host() + ":" + port + "/vertikv?user=default"));
       sql.execute("CREATE TABLE rooms (id serial PRIMARY KEY, guest text UNIQUE)");
