@@ -29,6 +29,7 @@ import io.vertikv.server.node.StartRefused;
 import io.vertikv.server.shell.NodeServices;
 import io.vertikv.server.store.StoreService;
 import io.vertikv.server.store.StoreVolume;
+import io.vertikv.server.support.SupportPages;
 import io.vertikv.server.tikv.TikvPorts;
 import io.vertikv.server.tracing.TraceCounts;
 import io.vertikv.server.tracing.TraceExport;
@@ -87,7 +88,7 @@ public final class NodeAssembly implements NodeServices {
     FrontEnd frontEnd = store.core().openFrontEnd(
         NodeFeatures.all(adminCommands, users.feature(), directives, scripts));
     users.serve(frontEnd.access(), store);
-    admin.guardWith(frontEnd.access()::administer);
+    admin.guardWith(frontEnd.access());
     if (cluster != null) cluster.admitThrough(store, frontEnd.access());
     scripts.limit(context.config().memory().scriptBytes(), context.config().memory().workBytes());
     scripts.clustered(store.facts().clustered() || frontEnd.config().clusterMode());
@@ -106,6 +107,7 @@ public final class NodeAssembly implements NodeServices {
     services.add(new ScriptService(context.vertx(), scripts));
     services.add(store);
     services.add(InsightService.open(context, store, frontEnd, admin));
+    SupportPages.serve(context, store, frontEnd, directives::shown, admin);
     services.add(users);
     services.add(new StoredConfigService(directives, store));
     // Between the data and the clients: when no client waits any more, no endless script may hold up the data's stop.
@@ -150,5 +152,6 @@ public final class NodeAssembly implements NodeServices {
     admin.admitAllUsers(SessionPage.PATH);
     admin.post(CommandPage.PATH, new CommandPage(context.vertx(), context.config(), access.catalog(), clients::loops));
     admin.admitAllUsers(CommandPage.PATH);
+    admin.leaveAuditToSession(CommandPage.PATH);
   }
 }

@@ -8,6 +8,7 @@ import io.vertikv.tools.bench.BenchCommand;
 import io.vertikv.tools.compare.CompareCommand;
 import io.vertikv.tools.ctl.CtlCommand;
 import io.vertikv.tools.load.ImportCommand;
+import io.vertikv.tools.support.SupportCommand;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Set;
@@ -60,6 +61,7 @@ public final class Commands implements Runnable {
     commands.addSubcommand(new SqlServerCommand());
     more.forEach(commands::addSubcommand);
     commands.addSubcommand(new CtlCommand());
+    commands.addSubcommand(new SupportCommand());
     commands.addSubcommand(new StoreCommand());
     commands.addSubcommand(new ImportCommand());
     commands.addSubcommand(new CompareCommand());

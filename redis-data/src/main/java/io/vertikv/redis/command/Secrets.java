@@ -1,8 +1,24 @@
 package io.vertikv.redis.command;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /** Which arguments nobody else is shown: names of users who log in, passwords and rules. */
 public final class Secrets {
+  public static final String REDACTED = "(redacted)";
+  private static final Pattern SECRET_NAME = Pattern.compile("(?i)pass(?!words$)|auth(?!-clients|enticated)|secret(?!-optional)|token|credential");
+  private static final Pattern SERVER_OF_URL = Pattern.compile("([a-z0-9+]+://)([\\w.-]+(?::\\d+)?)(/[^@]*)?");
+
   private Secrets() {}
+
+  /** The value of a setting for a reader who must learn no secret. Of a URL only the server stays, and only if it has no login. */
+  public static String shown(String name, String value) {
+    if (value.isEmpty()) return value;
+    if (SECRET_NAME.matcher(name).find() || value.contains("@")) return REDACTED;
+    if (!value.contains("://")) return value;
+    Matcher url = SERVER_OF_URL.matcher(value);
+    return url.matches() ? url.group(1) + url.group(2) + (url.group(3) == null ? "" : "/" + REDACTED) : REDACTED;
+  }
 
   /** The position from which on they are secret; behind the last: none is. */
   public static int from(Args args) {

@@ -76,6 +76,7 @@ public final class Access {
   private User ofPassword;
   private volatile State state;
   private volatile AuditLog audit = AuditLog.NONE;
+  private volatile Predicate<String> directives = _ -> false;
   private volatile boolean guardsOpenDefault;
   private volatile SharedRecord<UserTable> shared;
 
@@ -146,6 +147,13 @@ public final class Access {
   public DenialLog denials() { return denials; }
 
   public void auditTo(AuditLog log) { audit = log; }
+
+  public AuditLog auditLog() { return audit; }
+
+  /** Tells the audit log which words name a directive of CONFIG. Any other word may be a misplaced password. */
+  public void knowDirectives(Predicate<String> names) { directives = names; }
+
+  boolean isDirective(String word) { return directives.test(word); }
 
   public void audit(String what, String user, String client, Map<String, String> details) {
     audit.write(new AuditLog.Event(what, user, client, details));

@@ -12,6 +12,7 @@ import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.acl.AclFile;
+import io.vertikv.resp.acl.AuditLog;
 import io.vertikv.resp.acl.CommandCatalog;
 import io.vertikv.resp.acl.Denial;
 import io.vertikv.resp.acl.DenialLog;
@@ -312,9 +313,9 @@ public final class AclCommands {
       return storesKeys ? next : next.withoutScramKeys();
     };
     keys.run(() -> access.shared().change(changed, session.loop(), failure -> {
-      if (failure == null) access.audit("change", user, session.peerAddress(), told);
+      if (failure == null) access.auditLog().changed(AuditLog.Outcome.OK, user, session.peerAddress(), told);
       else if (failure.is(ErrorKind.UNKNOWN))
-        access.audit("change-of-unknown-outcome", user, session.peerAddress(), told);
+        access.auditLog().changed(AuditLog.Outcome.UNKNOWN, user, session.peerAddress(), told);
       answer.reply(failure == null ? reply.get() : RespReply.error(failure.text()));
     }));
   }

@@ -2,6 +2,7 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.command.Secrets;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.ReplyFields;
@@ -94,6 +95,7 @@ public final class ConfigCommands {
    * @param transport of the home loop; null: there are no other nodes
    */
   public SharedRecord<StoredConfig> open(FrontEnd frontEnd, Loop home, RegionGateway regions, Transport transport) {
+    frontEnd.access().knowDirectives(directives::containsKey);
     masterPassword = new StoredPassword(cipher, () -> frontEnd.supports(Feature.ENCRYPTED_PASSWORDS));
     values = new DirectiveValues(frontEnd, directives, masterPassword);
     record = new SharedRecord<>(values, home, regions, transport,
@@ -109,6 +111,14 @@ public final class ConfigCommands {
   private void prepareCipherIf(boolean needed, Runnable then) {
     if (needed) cipher.prepare(then);
     else then.run();
+  }
+
+  /** The values in force at this node, by name, without secret ones. Any thread. */
+  public Map<String, String> shown(FrontEnd frontEnd) {
+    Map<String, String> all = new TreeMap<>();
+    for (Directive each : directives.values())
+      all.put(each.name(), Secrets.shown(each.name(), each.value(frontEnd)));
+    return all;
   }
 
   /** By the names of the table. */

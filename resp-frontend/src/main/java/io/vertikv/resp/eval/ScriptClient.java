@@ -13,6 +13,7 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.EventKind;
 import io.vertikv.redis.type.Numbers;
 import io.vertikv.redis.type.WriteFence;
+import io.vertikv.resp.acl.AuditFields;
 import io.vertikv.resp.acl.User;
 import io.vertikv.resp.pubsub.ChannelKind;
 import io.vertikv.resp.pubsub.Publication;
@@ -122,7 +123,10 @@ final class ScriptClient {
       if (writeListener != null) writeListener.run();
     }
     try {
-      return code.run(this, route, user == null ? args : user.confine(route, args));
+      RespReply reply = code.run(this, route, user == null ? args : user.confine(route, args));
+      if (route.audited && !(reply instanceof RespReply.Failure))
+        script.listener().audited(AuditFields.of(frontEnd.access(), route, args, dbNumber, reply));
+      return reply;
     } finally {
       // As in Redis, MONITOR shows a call that has failed, but none that was refused.
       if (!route.is(Flag.ADMIN)) script.listener().called(dbNumber, args);

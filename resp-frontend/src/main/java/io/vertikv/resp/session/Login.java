@@ -9,6 +9,8 @@ import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteFence;
 import io.vertikv.resp.acl.Access;
+import io.vertikv.resp.acl.AuditLog;
+import io.vertikv.resp.acl.CommandAudit;
 import io.vertikv.resp.acl.Denial;
 import io.vertikv.resp.acl.RuleText;
 import io.vertikv.resp.acl.SqlTickets;
@@ -248,6 +250,17 @@ public final class Login {
     Args other = Args.of(0, Bytes.utf8(command).array(), Bytes.utf8(subcommand).array());
     CommandError refusal = refusal(access.catalog().find(other), other, false);
     if (refusal != null) throw refusal;
+  }
+
+  /** For a command that starts now. Null: the audit log records neither it nor its calls. */
+  public CommandAudit audit(BoundCommand command, boolean inBlock) {
+    if (!command.audited && command.kind != BoundCommand.Kind.SCRIPT) return null;
+    // Of the node's own commands only those on data matter, such as a flush that comes from a followed master.
+    if (access.auditLog() == AuditLog.NONE || (session.isInternal() && command.handler == null)) return null;
+    boolean uncommitted = command.handler != null && session.state().transaction() != null;
+    Access.Attempt attempt = attempt(inBlock);
+    return new CommandAudit(access, session.isInternal() ? "" : user.shownName(), attempt.client(),
+        uncommitted ? "transaction" : attempt.context());
   }
 
   private Access.Attempt attempt(boolean inBlock) {

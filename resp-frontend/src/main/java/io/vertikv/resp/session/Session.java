@@ -6,6 +6,7 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.resp.acl.CommandAudit;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.replication.ReplicaConnection;
@@ -134,6 +135,7 @@ public final class Session implements ReplicaConnection.Link {
   /** Runs a session command; LATER: its answer is to be had by {@link #takeAnswer}. */
   public RespReply run(BoundCommand route, Args args) {
     long start = frontLoop.loop().nanoTime();
+    CommandAudit audit = login.audit(route, inExec);
     RespReply reply;
     try {
       reply = frontEnd().code(route).run(this, args);
@@ -143,6 +145,8 @@ public final class Session implements ReplicaConnection.Link {
     } catch (CommandError error) {
       reply = RespReply.error(error.text());
     }
+    if (audit != null && reply == SessionCommand.LATER) deferred.observe(given -> audit.ended(route, args, given));
+    else if (audit != null) audit.ended(route, args, reply);
     RespReply failure = reply instanceof RespReply.Failure ? reply : null;
     frontLoop.executed(this, route, args, frontLoop.loop().nanoTime() - start, failure);
     return reply;

@@ -63,6 +63,8 @@ public final class BoundCommand {
   public final boolean repliesWithData;
   /** Probably reads one element of a hash, set or sorted set. */
   public final boolean onElement;
+  /** The audit log records it. */
+  public final boolean audited;
   /** Null for nearly all: they go as they are. */
   public final CommandSpec.BeforeSend departure;
 
@@ -85,6 +87,7 @@ public final class BoundCommand {
     onElement = command.is(Flag.FAST)
         && EnumSet.of(CommandSpec.Group.HASH, CommandSpec.Group.SET, CommandSpec.Group.SORTED_SET)
             .contains(command.doc().group());
+    audited = AuditedCommands.includes(this.name, command);
     departure = command.departure();
   }
 

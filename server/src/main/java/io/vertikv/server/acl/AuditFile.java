@@ -24,7 +24,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.LoggerFactory;
 
 /** The audit log as JSON lines, written by a thread of its own. Where that does not keep up, events are left out, and the next line says how many. */
@@ -37,7 +36,7 @@ final class AuditFile implements AuditLog, AutoCloseable {
   private final LoggerContext context = new LoggerContext();
   private final AsyncAppender queue = new AsyncAppender();
   private final ch.qos.logback.classic.Logger lines = context.getLogger("audit");
-  private final AtomicLong leftOut = new AtomicLong();
+  private long leftOut;
 
   /** Blocks. */
   AuditFile(Path file) throws IOException {
@@ -78,17 +77,17 @@ final class AuditFile implements AuditLog, AutoCloseable {
   }
 
   @Override
-  public void write(Event event) {
-    // Others may be about to add theirs.
-    if (queue.getRemainingCapacity() < QUEUED_MAX / 16 && !event.what().startsWith("change")) {
-      leftOut.incrementAndGet();
+  public synchronized void write(Event event) {
+    // The last places are kept for changes, which a flood of refusals must not hide.
+    if (queue.getRemainingCapacity() <= (event.what().startsWith("change") ? 0 : QUEUED_MAX / 16)) {
+      leftOut++;
       return;
     }
     JsonObject line = new JsonObject().put("time", Instant.now().toString()).put("event", event.what())
         .put("user", event.user()).put("client", event.client());
     new TreeMap<>(event.details()).forEach(line::put);
-    long missed = leftOut.getAndSet(0);
-    if (missed > 0) line.put("left-out", missed);
+    if (leftOut > 0) line.put("left-out", leftOut);
+    leftOut = 0;
     lines.info("{}", Printable.line(line.encode()));
   }
 

@@ -1,8 +1,12 @@
 package io.vertikv.server.admin;
 
 import io.vertikv.resp.acl.Access;
+import io.vertikv.resp.acl.AuditLog;
+import io.vertikv.server.config.setting.SettingValue;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +34,9 @@ public final class AdminBackend {
   private final Map<String, Responder> readers = new ConcurrentHashMap<>();
   private final Map<String, Responder> changers = new ConcurrentHashMap<>();
   private final Set<String> forAllUsers = ConcurrentHashMap.newKeySet();
+  private final Set<String> unaudited = ConcurrentHashMap.newKeySet();
+  private volatile AuditLog auditLog = AuditLog.NONE;
+  private volatile List<SettingValue<?>> settings = List.of();
   private volatile ClusterAdmin admin;
   private volatile PlacementPages placement;
   private volatile FollowPage follow;
@@ -40,7 +47,7 @@ public final class AdminBackend {
     readers.put(path, responder);
   }
 
-  /** Adds a change at exactly this path, for users who may run CONFIG SET. */
+  /** Adds a change at exactly this path, for users who may run CONFIG SET. The audit log records its requests. */
   public void post(String path, Responder responder) {
     changers.put(path, responder);
   }
@@ -49,6 +56,18 @@ public final class AdminBackend {
   public void admitAllUsers(String path) {
     forAllUsers.add(path);
   }
+
+  void settings(List<SettingValue<?>> values) { settings = values; }
+
+  /** Those that the node has started with. */
+  public List<SettingValue<?>> settings() { return settings; }
+
+  AuditLog auditLog() { return auditLog; }
+
+  /** For a page that only passes commands to a session, which writes them to the audit log. */
+  public void leaveAuditToSession(String path) { unaudited.add(path); }
+
+  boolean isAudited(String path) { return !unaudited.contains(path); }
 
   Access.Right rightFor(HttpMethod method, String path) {
     if (forAllUsers.contains(path)) return Access.Right.LOGIN;
@@ -69,6 +88,9 @@ public final class AdminBackend {
 
   public void open(ClusterAdmin admin) { this.admin = admin; }
 
+  /** This node's view of the stores and its groups. Once the store has been opened. */
+  public Future<JsonObject> status() { return admin.status(); }
+
   /** Once the store has been opened. */
   public NodeQuestions questions() { return admin.questions(); }
 
@@ -87,6 +109,12 @@ public final class AdminBackend {
 
   /** Until then only health checks and metrics are served. */
   public void guardWith(Guard guard) { this.guard = guard; }
+
+  /** The same with the node's users and its audit log. */
+  public void guardWith(Access access) {
+    auditLog = access.auditLog();
+    guardWith(access::administer);
+  }
 
   Guard guard() { return guard; }
 }

@@ -36,6 +36,7 @@ public record AdminPage(int status, String type, String body) {
   void send(RoutingContext context) {
     HttpServerResponse response = context.response();
     if (response.closed() || response.ended()) return;
+    context.put(AdminAudit.PAGE, this);
     response.setStatusCode(status).putHeader("content-type", type).end(body);
   }
 }

@@ -48,6 +48,7 @@ public final class AdminServer implements Service {
   public AdminServer(Vertx vertx, EffectiveConfig config, PrometheusMeterRegistry meters, Readiness readiness,
       AdminBackend backend, Optional<Certificates> certificates) {
     this.backend = backend;
+    backend.settings(config.values());
     this.certificates = config.node().tls().admin() ? certificates : Optional.empty();
     this.vertx = vertx;
     this.config = config;
@@ -102,6 +103,7 @@ public final class AdminServer implements Service {
       router.route().handler(AdminServer::requireCertificate);
     nodePages.mountOpen(routes);
     new ConsoleFiles(vertx, config.node().console().enabled()).mount(routes);
+    router.post().handler(new AdminAudit(backend));
     router.route().handler(new AdminGuard(backend, new BrowserCheck(config.node().console())));
     nodePages.mountGuarded(routes);
     new ClusterPages(vertx, backend).mount(routes);

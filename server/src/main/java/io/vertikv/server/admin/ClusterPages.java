@@ -87,7 +87,7 @@ record ClusterPages(Vertx vertx, AdminBackend backend) {
           .succeededFuture(
               AdminPage.text(400, "a short body of the type " + AdminPage.JSON + " is needed, with its length"));
     Context loop = vertx.getOrCreateContext();
-    return request.body().map(Buffer::toJsonObject).transform(order -> order.failed()
+    return request.body().andThen(body -> context.put(AdminAudit.BODY, body.result())).map(Buffer::toJsonObject).transform(order -> order.failed()
         ? Future.succeededFuture(AdminPage.text(400, "the body is not a JSON object"))
         : changeFollowing(follow, order.result(), loop));
   }

@@ -84,22 +84,44 @@ public final class NodeQuestions {
     silent.retainAll(others);
     Round round = new Round(others.size() + 1, then);
     for (long store : others) {
-      if (!peers.reaches.test(store)) round.miss(store, Absence.NOT_CONNECTED);
-      else if (!peers.understands.test(store)) round.miss(store, Absence.OLDER);
-      else send(store, request(JsonObject.of("topic", topic, "question", question)), round);
+      if (mayAsk(store, round)) send(store, request(topic, question), round, !silent.contains(store), PATIENCE_MILLIS);
     }
     if (!others.isEmpty()) transport.flush();
     topics.get(topic).asked(question, answer -> round.take(peers.self, answer));
+  }
+
+  /** Asks one store, which may be this one. Another store is given the time even if it was silent before. */
+  public void ask(long store, String topic, long patienceMillis, Consumer<Answers> then) {
+    Round round = new Round(1, then);
+    if (store == peers.self) {
+      topics.get(topic).asked(new JsonObject(), answer -> round.take(store, answer));
+    } else if (!peers.stores.get().contains(store)) {
+      round.miss(store, Absence.NOT_CONNECTED);
+    } else if (mayAsk(store, round)) {
+      send(store, request(topic, new JsonObject()), round, true, patienceMillis);
+      transport.flush();
+    }
+  }
+
+  /** False: the round has learnt why not. */
+  private boolean mayAsk(long store, Round round) {
+    if (!peers.reaches.test(store)) round.miss(store, Absence.NOT_CONNECTED);
+    else if (!peers.understands.test(store)) round.miss(store, Absence.OLDER);
+    else return true;
+    return false;
+  }
+
+  private static byte[] request(String topic, JsonObject question) {
+    return request(JsonObject.of("topic", topic, "question", question));
   }
 
   static byte[] request(JsonObject body) {
     return Buffer.buffer().appendByte((byte) RequestKind.ADMIN.code()).appendString(body.encode()).getBytes();
   }
 
-  private void send(long store, byte[] request, Round round) {
-    boolean awaited = !silent.contains(store);
+  private void send(long store, byte[] request, Round round, boolean awaited, long patienceMillis) {
     if (!awaited) round.miss(store, Absence.SILENT);
-    long deadlineNanos = loop.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS);
+    long deadlineNanos = loop.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMillis);
     transport.request(store, request, deadlineNanos, new Transport.ReplyTarget() {
       @Override
       public void answered(byte[] payload) {
@@ -128,7 +150,7 @@ public final class NodeQuestions {
   }
 
   /** Empty if it is no JSON object. */
-  private static JsonObject parsed(Buffer bytes) {
+  static JsonObject parsed(Buffer bytes) {
     try {
       return new JsonObject(bytes);
     } catch (DecodeException malformed) {

@@ -14,7 +14,7 @@ public record AclConfig(boolean protectedMode, String file, String auditLog) {
       "File of users in the format of Redis' aclfile. ACL LOAD applies it to all nodes, and ACL SAVE writes it.",
       "At startup it is used only if no ACL command has ever changed a user of the cluster.");
   static final Setting<String> AUDIT_LOG = Setting.of("acl.audit-log", TextFormats.FILE_OR_NOTHING, "",
-      "File for this node's logins, denials and user changes, as "
+      "File for this node's logins, denials and admin changes, as "
           + "JSON lines. Rotated at 100 MiB; ten files are kept.");
   static final List<Setting<?>> SETTINGS = List.of(PROTECTED_MODE, FILE, AUDIT_LOG);
 

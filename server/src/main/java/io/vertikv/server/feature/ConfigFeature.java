@@ -31,6 +31,9 @@ public final class ConfigFeature implements NodeFeature {
     host = node;
   }
 
+  /** See {@link ConfigCommands#shown}. */
+  public Map<String, String> shown() { return commands.shown(frontEnd); }
+
   /** Call it once, after the node's own settings are applied and before the node starts. The caller starts the record. */
   public SharedRecord<StoredConfig> open() {
     record = commands.open(frontEnd, host.loop(), host.regions(), host.isAlone() ? null : host.transport());

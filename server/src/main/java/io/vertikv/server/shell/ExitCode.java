@@ -10,7 +10,7 @@ public final class ExitCode {
   public static final int USAGE = 2;
   /** The node could not start, and will not before somebody has done something: its data is damaged or in use. */
   public static final int NOT_STARTED = 3;
-  /** An import or a restore has ended, and has left out what it names. */
+  /** An import, a restore or a support archive has ended, and has left out what it names. */
   public static final int INCOMPLETE = 4;
   /**
    * The node could not start for a reason that may pass by itself: a port is taken, the disk is full. The same start may succeed

@@ -21,6 +21,7 @@ import io.vertikv.server.node.Service;
 import io.vertikv.server.node.StartRefused;
 import io.vertikv.server.node.StopDeadline;
 import io.vertikv.server.repair.StoreReset;
+import io.vertikv.server.support.RecentLog;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -87,6 +88,7 @@ public final class NodeShell {
    */
   public static NodeShell start(EffectiveConfig config, NodeServices services, String version, PrintWriter out) {
     Logging.configure(config.node().watch());
+    RecentLog.ofThisProcess();
     NodeShell shell = open(config, Optional.empty(), new Lifetime(NodeShell::exit, NodeShell::halt));
     shell.serve(services, false);
     shell.announce(version, out);

@@ -32,6 +32,7 @@ final class GrpcConnection {
   /** What the objects of a call take beside its request. */
   private static final int CALL_BYTES = 512;
   private static final int STREAM_BYTES = 2048;
+  private static final Set<String> AUDITED = Set.of("KvDeleteRange", "RawDeleteRange", "UnsafeDestroyRange");
   private static final int ROOM_GROWTH = 4;
   private static final int REMEMBERED_ROOM_MAX = 1 << 20;
   /** Remembered room shrinks by one such part with each call that needs less. */
@@ -46,7 +47,8 @@ final class GrpcConnection {
   final PortMemory.Holding ofStreams;
   private final GrpcPort.Environment environment;
   private final HttpConnection http;
-  private final boolean certified;
+  /** Of the client's certificate; null: it has none. */
+  private final String subject;
   private final boolean local;
   private final Set<GrpcStream> streams = new HashSet<>();
   private final Set<GrpcStream> parked = new LinkedHashSet<>();
@@ -69,7 +71,7 @@ final class GrpcConnection {
     requests = environment.budget().requests.new Holding();
     responses = environment.budget().responses.new Holding();
     ofStreams = environment.budget().streams.new Holding();
-    certified = isCertified(http);
+    subject = subject(http);
     local = isLocal(http.remoteAddress().hostAddress(), http.localAddress().hostAddress());
   }
 
@@ -78,11 +80,11 @@ final class GrpcConnection {
     return remote.equals(own) || InetAddress.ofLiteral(remote.replaceFirst("%.*", "")).isLoopbackAddress();
   }
 
-  private static boolean isCertified(HttpConnection http) {
+  private static String subject(HttpConnection http) {
     try {
-      return http.isSsl() && !http.peerCertificates().isEmpty();
+      return http.isSsl() ? http.sslSession().getPeerPrincipal().getName() : null;
     } catch (SSLPeerUnverifiedException none) {
-      return false;
+      return null;
     }
   }
 
@@ -90,7 +92,7 @@ final class GrpcConnection {
 
   /** Why the client is not served at present; null: it is. */
   String refusal() {
-    return certified ? null : environment.guard().refusal(local);
+    return subject != null ? null : environment.guard().refusal(local);
   }
 
   void open(GrpcStream stream) {
@@ -221,6 +223,8 @@ final class GrpcConnection {
       } else {
         if (room > rpc.room() && result instanceof CallResult.Answered(byte[] response)) remember(response.length);
         release();
+        if (AUDITED.contains(rpc.name()))
+          environment.guard().audit(rpc.name(), subject, String.valueOf(http.remoteAddress()), result);
         environment.meter().ended(rpc, result, loop().nanoTime() - arrivedNanos);
         if (!stream.hasEnded()) stream.answer(id, field, rpc.encoding().apply(result));
       }

@@ -43,6 +43,9 @@ public final class GrpcPort {
   public interface Guard {
     /** Null: the client is served. */
     String refusal(boolean onThisMachine);
+
+    /** A deletion of a range has ended. @param subject of the client's certificate; null: it has none */
+    default void audit(String method, String subject, String client, CallResult result) {}
   }
 
   /** Hears of every call's end, on the loop. */

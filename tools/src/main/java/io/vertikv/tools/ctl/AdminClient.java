@@ -12,15 +12,17 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /** The admin port of a node. Blocks. */
-final class AdminClient {
+public final class AdminClient {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final Duration CHANGE_PATIENCE = Duration.ofSeconds(30);
   /** Enough for two changes of the leader, each of which limits its own wait. */
   private static final Duration REPORTS_PATIENCE = Duration.ofSeconds(30);
   private static final int OK = 200;
+  private static final int NOT_FOUND = 404;
   /** No placement leader is known just now. */
   private static final int UNAVAILABLE = 503;
   private static final long PAUSE_MILLIS = 200;
@@ -45,9 +47,17 @@ final class AdminClient {
   }
 
   /** @param path with its parameters */
-  JsonObject get(String path) throws InterruptedException {
+  public JsonObject get(String path) throws InterruptedException {
     return ask(request(path).GET().build());
   }
+
+  /** Empty: the node has no such page. */
+  public Optional<JsonObject> find(String path) throws InterruptedException {
+    HttpResponse<String> response = send(request(path).GET().build());
+    return response.statusCode() == NOT_FOUND ? Optional.empty() : Optional.of(read(response));
+  }
+
+  public String address() { return address; }
 
   JsonObject post(String path) throws InterruptedException {
     return ask(emptyPost(path));

@@ -3,12 +3,12 @@ package io.vertikv.tools.ctl;
 import io.vertikv.redis.reply.ErrorKind;
 
 /** The command cannot be carried out; the message says why and what to do. */
-final class CtlFailed extends RuntimeException {
+public final class CtlFailed extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final ErrorKind kind;
 
-  CtlFailed(String message) { this(message, ErrorKind.OTHER); }
+  public CtlFailed(String message) { this(message, ErrorKind.OTHER); }
 
   /** @param kind of the error that a node has answered */
   CtlFailed(String message, ErrorKind kind) {

@@ -26,8 +26,8 @@ public final class CloseLog {
   public void closed(String peer, CloseReason reason, Throwable cause) {
     LogThrottle throttle = throttles.computeIfAbsent(reason, first -> new LogThrottle(INTERVAL_NANOS));
     if (!throttle.admits(loop.nanoTime())) return;
-    log(reason, "closed the connection of " + peer + ": " + reason.text + (cause == null ? "" : ": " + cause)
-        + throttle.takeSuffix(), reason == CloseReason.DEFECT ? cause : null);
+    log(reason, "closed the connection of {}: {}{}{}", peer, reason.text, cause == null ? "" : ": " + cause,
+        throttle.takeSuffix(), reason == CloseReason.DEFECT ? cause : null);
   }
 
   /** Now and then: reports the suppressed lines that no later one has counted. */
@@ -35,18 +35,18 @@ public final class CloseLog {
     long now = loop.nanoTime();
     throttles.forEach((reason, throttle) -> {
       if (throttle.isSummaryDue(now))
-        log(reason, "closed connections: " + reason.text + throttle.takeSuffix(), null);
+        log(reason, "closed connections: {}{}", reason.text, throttle.takeSuffix());
     });
   }
 
   /** Without atLevel: a program that embeds a node may have SLF4J 1.7, which Jedis brings. */
-  private static void log(CloseReason reason, String line, Throwable stack) {
+  private static void log(CloseReason reason, String line, Object... parts) {
     switch (reason.level) {
-      case ERROR -> LOG.error(line, stack);
-      case WARN -> LOG.warn(line, stack);
-      case INFO -> LOG.info(line, stack);
-      case DEBUG -> LOG.debug(line, stack);
-      case TRACE -> LOG.trace(line, stack);
+      case ERROR -> LOG.error(line, parts);
+      case WARN -> LOG.warn(line, parts);
+      case INFO -> LOG.info(line, parts);
+      case DEBUG -> LOG.debug(line, parts);
+      case TRACE -> LOG.trace(line, parts);
     }
   }
 }

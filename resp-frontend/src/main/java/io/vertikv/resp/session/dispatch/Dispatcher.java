@@ -9,7 +9,9 @@ import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.resp.acl.CommandAudit;
 import io.vertikv.resp.cluster.ClusterClients;
 import io.vertikv.resp.evict.WriteCredit;
 import io.vertikv.resp.session.ClientRegistry;
@@ -68,7 +70,7 @@ final class Dispatcher implements Dispatch {
     if (!route.subcommands.isEmpty() && args.count() > 1) {
       route = route.subcommand(args);
       if (route == null) {
-        refuse(session, null, Errors.unknownSubcommand(args));
+        refuse(session, null, args, Errors.unknownSubcommand(args));
         return;
       }
     }
@@ -78,17 +80,17 @@ final class Dispatcher implements Dispatch {
         ? refusal(session, login, route, args)
         : Errors.arity(route.name);
     if (refusal != null) {
-      refuse(session, route, refusal);
+      refuse(session, route, args, refusal);
     } else if (frontEnd.replication().isFollowing() && !session.isInternal() && writes(session, route, args)) {
-      refuse(session, route, Errors.REPLICA);
+      refuse(session, route, args, Errors.REPLICA);
     } else if (frontEnd.roomLacking() != null && grows(session, route, args)) {
-      refuse(session, route, Errors.noRoom(frontEnd.roomLacking()));
+      refuse(session, route, args, Errors.noRoom(frontEnd.roomLacking()));
     } else if (route.departure != null && route.departure.obstacle() != null) {
-      refuse(session, route, route.departure.obstacle());
+      refuse(session, route, args, route.departure.obstacle());
     } else if (session.state().onlyListens() && !route.is(Trait.WHILE_SUBSCRIBED)) {
-      refuse(session, route, Errors.onlyListens(route.name));
+      refuse(session, route, args, Errors.onlyListens(route.name));
     } else if (session.state().monitors() && route.handler != null) {
-      refuse(session, route, Errors.ONLY_MONITORS);
+      refuse(session, route, args, Errors.ONLY_MONITORS);
     } else if (frontEnd.clients().pause() != null && mustWait(session, route, args)) {
       session.pause(args, route);
     } else if (!route.mayPublish || !publishesNow(session, route, args) || !session.defersPublishing(args)) {
@@ -128,7 +130,7 @@ final class Dispatcher implements Dispatch {
   private void startUnlessFull(Session session, BoundCommand route, Args args) {
     MultiBlock block = session.state().block();
     if (credit.isFull() && (route.kind == Kind.EXEC ? block != null && block.mayGrowKeys() : route.growsKeys))
-      refuse(session, route, Errors.OOM);
+      refuse(session, route, args, Errors.OOM);
     else start(session, route, args);
   }
 
@@ -136,7 +138,7 @@ final class Dispatcher implements Dispatch {
     MultiBlock block = session.state().block();
     boolean waits = route.kind == Kind.BLOCKING && route.command.waits().isAsked(args);
     if (waits && !frontEnd.supports(Feature.WAITING_OPERATIONS) || !frontEnd.isUnderstood(route.command, args)) {
-      refuse(session, route, Errors.UNKNOWN_TO_SOME);
+      refuse(session, route, args, Errors.UNKNOWN_TO_SOME);
     } else if (block != null && !route.is(Trait.NEVER_QUEUED)) {
       queue(session, block, route, args);
     } else if (route.handler == null) {
@@ -144,9 +146,9 @@ final class Dispatcher implements Dispatch {
     } else if (session.state().transaction() != null) {
       inTransaction(session, route, args);
     } else if (route.kind == Kind.LOCKING) {
-      refuse(session, route, Errors.NOT_OPEN);
+      refuse(session, route, args, Errors.NOT_OPEN);
     } else if (waits && !session.intake().mayKeep(BlockingOperation.bytesOf(args))) {
-      refuse(session, route, Errors.OVERLOADED);
+      refuse(session, route, args, Errors.OVERLOADED);
     } else if (waits) {
       session.enqueue(new BlockingOperation(session, route, args), args.totalBytes() + COMMAND_BYTES).begin();
     } else if (route.kind == Kind.AGGREGATE) {
@@ -172,7 +174,7 @@ final class Dispatcher implements Dispatch {
   private void inTransaction(Session session, BoundCommand route, Args args) {
     CommandError refusal = refusalInTransaction(session, route);
     if (refusal != null) {
-      refuse(session, route, refusal);
+      refuse(session, route, args, refusal);
       return;
     }
     if (route.kind == Kind.LOCKING) session.state().lockFirst();
@@ -193,11 +195,11 @@ final class Dispatcher implements Dispatch {
 
   private void queue(Session session, MultiBlock block, BoundCommand route, Args args) {
     if (route.is(Flag.NO_MULTI)) {
-      refuse(session, route, Errors.IN_BLOCK);
+      refuse(session, route, args, Errors.IN_BLOCK);
     } else if (session.intake().isInputExhausted()) {
-      refuse(session, route, Errors.OVERLOADED);
+      refuse(session, route, args, Errors.OVERLOADED);
     } else if (!block.add(route, args, frontEnd.config().limits().blockBytesMax())) {
-      refuse(session, route, Errors.BLOCK_TOO_LARGE);
+      refuse(session, route, args, Errors.BLOCK_TOO_LARGE);
     } else {
       session.reply(RespReply.QUEUED);
     }
@@ -247,12 +249,20 @@ final class Dispatcher implements Dispatch {
       session.close(CloseReason.HTTP_REQUEST);
       return;
     }
-    refuse(session, null, Errors.unknownCommand(args));
+    refuse(session, null, args, Errors.unknownCommand(args));
+  }
+
+  /** A missing permission has its own line. */
+  private static void auditRefusal(Session session, BoundCommand route, Args args, CommandError error) {
+    if (!session.login().isAuthenticated() || error.is(ErrorKind.NO_PERMISSION)) return;
+    CommandAudit audit = session.login().audit(route, session.state().block() != null);
+    if (audit != null) audit.ended(route, args, RespReply.error(error.text()));
   }
 
   /** An error before anything ran; a block that was being queued will not run. */
-  private void refuse(Session session, BoundCommand route, CommandError error) {
+  private void refuse(Session session, BoundCommand route, Args args, CommandError error) {
     if (route != null) statistics.rejected[route.index]++;
+    if (route != null && route.audited) auditRefusal(session, route, args, error);
     CommandError shown = error;
     if (route != null && route.kind == Kind.EXEC) {
       shown = Errors.execAborted(error);

@@ -78,6 +78,9 @@ final class BlockRun implements OperationRun {
     if (scripts > 0) for (CommandRun command : commands) command.monitor(ScriptTrail.CALLS_BYTES_MAX / scripts);
   }
 
+  @Override
+  public void auditScripts() { commands.forEach(CommandRun::auditScripts); }
+
   boolean isMonitored() { return commands.stream().anyMatch(CommandRun::isMonitored); }
 
   /** After the outcome has come: a watched key was, so nothing was run. */

@@ -18,6 +18,7 @@ import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Keyspace;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.WriteFence;
+import io.vertikv.resp.acl.CommandAudit;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.protocol.RespEncoder;
@@ -45,7 +46,7 @@ import java.util.function.UnaryOperator;
  *
  * <pre>
  * outcome: nanos varint | hits varint | misses varint | expired keys varint | reply | of a tracked script: {@link ScriptReads}
- *          | of a monitored script: {@link ScriptTrail} | of a counted script: calls varint
+ *          | of a monitored or audited script: {@link ScriptTrail} | of a counted script: calls varint
  * </pre>
  */
 final class CommandRun implements OperationRun, ReplyMeter {
@@ -106,6 +107,15 @@ final class CommandRun implements OperationRun, ReplyMeter {
   }
 
   boolean isMonitored() { return trail != null && trail.recordsCalls(); }
+
+  @Override
+  public void auditScripts() { if (trail != null) trail.recordAudited(); }
+
+  /** It has completed. */
+  void showTo(CommandAudit audit) {
+    if (trail != null) trail.showAudited(audit);
+    else audit.ended(route, args, reply);
+  }
 
   /** It has completed. */
   void reportReads(TrackedOperation to) {
@@ -368,7 +378,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
       out.expect((int) Math.min(replyBytes, EXPECTED_BYTES_MAX));
     ReplyCodec.write(reply, out);
     if (scriptReads != null) scriptReads.writeTo(out);
-    if (isMonitored()) trail.writeCalls(out);
+    if (trail != null) trail.writeCalls(out);
     if (countsCalls) out.varint(trail.callCount());
   }
 
@@ -388,7 +398,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
     reply = inPlace ? ReplyCodec.readInPlace(in) : ReplyCodec.read(in);
     replyBytes -= in.remaining();
     if (scriptReads != null) scriptReads = ScriptReads.readFrom(in);
-    if (isMonitored()) trail.readCalls(in);
+    if (trail != null) trail.readCalls(in);
     if (countsCalls) trail.callCount(in.varint());
     // The outcome does not say it.
     changed = route.mode != Mode.READ && !failed();

@@ -5,6 +5,7 @@ import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.resp.acl.CommandAudit;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.session.CachedReads;
 import io.vertikv.resp.session.PendingReply;
@@ -35,6 +36,8 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
   public static final int COMMAND_BYTES = 256;
 
   private final CommandRun run;
+  /** Null for nearly all. */
+  private final CommandAudit audit;
   /** Null outside of one. */
   private final OpenTransaction transaction;
   /** Nobody wants what comes of this submission; see {@link PostponedReads}. Read where it runs. */
@@ -52,6 +55,8 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
     run = new CommandRun(route, args, session.frontEnd().replyMemory());
     if (route.kind == Kind.SCRIPT && session.frontEnd().monitorsScripts()) run.monitor(ScriptTrail.CALLS_BYTES_MAX);
     if (route.kind == Kind.SCRIPT) countCalls(run);
+    audit = session.login().audit(route, false);
+    if (audit != null && route.kind == Kind.SCRIPT) auditScripts(run);
     if (untouched) run.leaveUntouched();
     transaction = session.state().transaction();
   }
@@ -243,6 +248,7 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
     // What has walked over regions was neither run nor recalled.
     replies(run.outcomeBytes());
     run.count(session);
+    if (audit != null) run.showTo(audit);
     run.reportReads(tracked);
     answer(run.reply());
   }
@@ -261,6 +267,7 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
     RespReply reply = RespReply.error(Errors.text(failure));
     if (mode() == Mode.EXCLUSIVE) session.reloadDatabases();
     run.countFailure(session, reply);
+    if (audit != null) audit.ended(route, run.args(), reply);
     answer(reply);
   }
 }

@@ -42,6 +42,7 @@ public abstract class DataReply extends PendingReply implements PortableOperatio
   private CommitTimes gate;
   private boolean ran;
   private boolean countsCalls;
+  private boolean auditsScripts;
   /** Written where it runs, read on the session's loop after the outcome has come. */
   private long replyBytes;
   private final boolean anyReplica;
@@ -106,6 +107,12 @@ public abstract class DataReply extends PendingReply implements PortableOperatio
     if (countsCalls) run.countCalls();
   }
 
+  /** Before it sets out, if it has a script and this node has an audit log. */
+  final void auditScripts(OperationRun run) {
+    auditsScripts = session.frontEnd().supports(Feature.AUDITED_SCRIPTS);
+    if (auditsScripts) run.auditScripts();
+  }
+
   /** What precedes the operation itself. */
   final void writeContext(ByteWriter out) {
     if (trace != null) {
@@ -115,6 +122,7 @@ public abstract class DataReply extends PendingReply implements PortableOperatio
     }
     if (untouched && session.frontEnd().supports(Feature.EVICTION)) OperationCodec.begin(OperationCodec.UNTOUCHED, out);
     if (countsCalls) OperationCodec.begin(OperationCodec.COUNTED, out);
+    if (auditsScripts) OperationCodec.begin(OperationCodec.AUDITED, out);
   }
 
   /** In the format of {@link OperationCodec}. */

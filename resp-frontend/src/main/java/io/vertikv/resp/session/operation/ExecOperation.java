@@ -3,6 +3,7 @@ package io.vertikv.resp.session.operation;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.resp.acl.CommandAudit;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.session.CachedReads;
 import io.vertikv.resp.session.FrontLoop;
@@ -37,6 +38,8 @@ public final class ExecOperation extends DataReply {
   private final List<Queued> onData;
   private final List<WatchedKey> watched;
   private final BlockRun run;
+  /** Null: the audit log records none of its commands on data. */
+  private CommandAudit audit;
   private final long bytes;
   private final RespReply[] outcomes;
   /** Of session commands: what the replies on data have left. */
@@ -53,6 +56,8 @@ public final class ExecOperation extends DataReply {
     run = new BlockRun(session.frontEnd().replyMemory(), session.loop(), watched, onData);
     if (session.frontEnd().monitorsScripts()) run.monitor();
     countCalls(run);
+    for (int i = 0; i < onData.size() && audit == null; i++) audit = session.login().audit(onData.get(i).route(), true);
+    if (audit != null) auditScripts(run);
     if (untouched) run.leaveUntouched();
     replyBytesLeft = session.frontEnd().config().limits().outputBytesMax();
   }
@@ -147,6 +152,7 @@ public final class ExecOperation extends DataReply {
     int at = 0;
     for (CommandRun command : run.commands()) {
       command.count(session);
+      if (audit != null) command.showTo(audit);
       command.reportReads(tracked);
       while (!isOnData(at)) at++;
       outcomes[at++] = command.reply();
@@ -196,6 +202,7 @@ public final class ExecOperation extends DataReply {
   public void failed(RegionFailure failure) {
     RespReply reply = RespReply.error(Errors.text(failure));
     if (mode() == Mode.EXCLUSIVE) session.reloadDatabases();
+    if (audit != null) for (Queued each : onData) audit.ended(each.route(), each.args(), reply);
     session.frontLoop().statistics().error(((RespReply.Failure) reply).text());
     end(reply);
   }

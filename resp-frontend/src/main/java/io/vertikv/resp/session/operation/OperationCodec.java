@@ -43,6 +43,7 @@ import java.util.function.Function;
  *       21 passed   db varint | [0 | client sized | user sized] | count varint | (gap varint | length varint)* | bytes
  *                   the client's bytes from the name to the last argument; a gap precedes its argument
  *       22 counted  an operation from its version on; inside 20. The outcome of each script ends with the number of its calls
+ *       23 audited  an operation, from its version on, whose scripts list their audited calls ({@link ScriptTrail}); inside 22
  * command: db varint | [0 | client sized | user sized] | count varint | argument sized*      with a {@link Caller}
  * watched: key | stored db varint | commit_ts u64 | flags u8: 1 existed, 2 had expired, 4 since varint follows
  * key:     db varint | name sized
@@ -69,6 +70,7 @@ final class OperationCodec {
   static final int UNTOUCHED = 20;
   static final int PASSED = 21;
   static final int COUNTED = 22;
+  static final int AUDITED = 23;
 
   /** With more arguments, RESP's own bytes could take a command past the limit of an operation. */
   static final int PASSED_ARGUMENTS_MAX = 1024;

@@ -47,6 +47,9 @@ interface OperationRun {
   /** Before it runs: the outcome of each script ends with the number of its calls. */
   default void countCalls() {}
 
+  /** Before it runs: the outcomes of its scripts list their audited calls. */
+  default void auditScripts() {}
+
   /** Receives the duration of the last run, for the statistics of commands. */
   default void took(long nanos) {}
 

@@ -2,11 +2,17 @@ package io.vertikv.resp.session.operation;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.ScriptListener;
+import io.vertikv.resp.acl.CommandAudit;
 import io.vertikv.resp.session.Monitors;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * What the last run of a script has left beside its writes and its reply. Filled where the script runs. The calls, which MONITOR shows,
@@ -14,6 +20,7 @@ import java.util.List;
  *
  * <pre>
  * calls left out varint | (db varint | count varint | argument sized*)* sized
+ * audited calls: count varint | (count varint | (name sized | value sized)*)*
  * </pre>
  */
 final class ScriptTrail implements ScriptListener {
@@ -28,6 +35,8 @@ final class ScriptTrail implements ScriptListener {
   private long leftOut;
   /** Of the last run, even if it was undone. */
   private long callCount;
+  /** Null: no audit log wants them. Equal calls count once, and a script may make only 1,000 that have arguments. */
+  private Set<Map<String, String>> audited;
 
   /** Before the first run. */
   void recordCalls(int bytesMax) {
@@ -52,6 +61,7 @@ final class ScriptTrail implements ScriptListener {
   void clear() {
     tasks = List.of();
     leftOut = 0;
+    if (audited != null) audited.clear();
     if (callsBytes() > 0) calls = new ByteWriter();
   }
 
@@ -86,10 +96,38 @@ final class ScriptTrail implements ScriptListener {
     monitors.leaveOut(leftOut);
   }
 
-  void writeCalls(ByteWriter out) { out.varint(leftOut).sized(calls.toByteArray()); }
+  /** Before the first run. */
+  void recordAudited() { audited = new LinkedHashSet<>(); }
+
+  @Override
+  public void audited(Map<String, String> fields) { if (audited != null) audited.add(fields); }
+
+  void showAudited(CommandAudit audit) { if (audited != null) audited.forEach(audit::calledByScript); }
+
+  /** Those of the two lists that are recorded. */
+  void writeCalls(ByteWriter out) {
+    if (calls != null) out.varint(leftOut).sized(calls.toByteArray());
+    if (audited == null) return;
+    out.varint(audited.size());
+    for (Map<String, String> fields : audited) {
+      out.varint(fields.size());
+      fields.forEach((name, value) -> out.sized(name.getBytes(StandardCharsets.UTF_8))
+          .sized(value.getBytes(StandardCharsets.UTF_8)));
+    }
+  }
 
   void readCalls(ByteReader in) {
-    leftOut = in.varint();
-    calls = new ByteWriter().raw(in.sized());
+    if (calls != null) {
+      leftOut = in.varint();
+      calls = new ByteWriter().raw(in.sized());
+    }
+    if (audited != null) audited = new LinkedHashSet<>(OperationCodec.all(in, ScriptTrail::readFields));
+  }
+
+  private static Map<String, String> readFields(ByteReader in) {
+    Map<String, String> fields = new TreeMap<>();
+    for (long left = in.varint(); left > 0; left--)
+      fields.put(new String(in.sized(), StandardCharsets.UTF_8), new String(in.sized(), StandardCharsets.UTF_8));
+    return fields;
   }
 }

@@ -47,9 +47,12 @@ public final class SessionOperationReader implements OperationReader {
     if (untouched) kind = OperationCodec.begin(in);
     boolean counted = kind == OperationCodec.COUNTED;
     if (counted) kind = OperationCodec.begin(in);
+    boolean audited = kind == OperationCodec.AUDITED;
+    if (audited) kind = OperationCodec.begin(in);
     OperationRun run = kind == OperationCodec.MONITORED ? monitored(read(in.u8(), in)) : read(kind, in);
     in.expectEnd();
     if (untouched) run.leaveUntouched();
+    if (audited) run.auditScripts();
     if (counted) run.countCalls();
     if (run instanceof WaitRun wait) return new ReceivedWait(frontEnd, loop, wait);
     return traced == null ? new Received<>(frontEnd, loop, run) : new ReceivedTraced(frontEnd, loop, run, traced);

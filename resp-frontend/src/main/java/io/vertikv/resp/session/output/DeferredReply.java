@@ -7,14 +7,22 @@ import java.util.function.Consumer;
 public final class DeferredReply implements ReplyPromise {
   private RespReply early;
   private Consumer<RespReply> then;
+  private Consumer<RespReply> observer = _ -> {};
   private boolean given;
 
   @Override
   public void reply(RespReply reply) {
     if (given) throw new IllegalStateException("a command was answered twice");
     given = true;
+    observer.accept(reply);
     if (then == null) early = reply;
     else then.accept(reply);
+  }
+
+  /** The observer gets the reply first. Call it at most once, and before {@link #then}. */
+  public void observe(Consumer<RespReply> observer) {
+    this.observer = observer;
+    if (given) observer.accept(early);
   }
 
   public void then(Consumer<RespReply> then) {

@@ -7,6 +7,7 @@ import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.resp.acl.AuditLog;
 import io.vertikv.resp.acl.SharedUsers;
 import io.vertikv.resp.admin.ConfigCommands;
 import io.vertikv.resp.admin.ServerCommands;
@@ -71,6 +72,8 @@ public final class SimFront {
     UsersFeature users = new UsersFeature(null, node.frontRandom(), this::writeUsers, node.users(), access -> {});
     ConfigFeature config = new ConfigFeature(new ConfigCommands());
     FrontEnd frontEnd = core.openFrontEnd(NodeFeatures.all(new Administration(), users, config, scripts));
+    // Scripts then travel both with and without the list of their audited calls.
+    if (store.id() % 2 == 1) frontEnd.access().auditTo(SimFront::checkAudited);
     frontEnd.eviction().useMemory(EVICTION_BYTES);
     frontEnd.eviction().limit(_ -> cluster.mutation().limit(cluster.sizeLimit()));
     frontEnd.traceTo(cluster.traces().of(store.id(), cluster.programs()));
@@ -87,6 +90,11 @@ public final class SimFront {
       tikv = new SimTikvServer(loop, core.routing().tikvCalls(loop, store::reaches));
       tikv.collect(cluster.tikv().lifeMillis());
     }
+  }
+
+  private static void checkAudited(AuditLog.Event event) {
+    if (event.what().equals("change") && "lua".equals(event.details().get("context")))
+      throw new IllegalStateException("no workload's script makes this call: " + event);
   }
 
   private void writeUsers(byte[] table, Runnable written) {
