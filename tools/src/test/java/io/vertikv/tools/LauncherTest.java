@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +25,7 @@ class LauncherTest {
   private static final Path SCRIPT = Path.of("../bin/vertikv");
   private static final List<String> PROGRAMS = List.of("sh", "basename", "cat", "dirname", "find", "grep", "head", "ls",
       "mkdir",
-      "readlink", "sed", "touch");
+      "mv", "rm", "readlink", "sed", "touch");
 
   @TempDir
   private Path temp;
@@ -224,6 +225,25 @@ class LauncherTest {
     environment.put("JAVA_HOME", jdk("good", "25.0.3").toString());
     assertTrue(run(temp, script, "sim").out().endsWith("/proof.jar\nio.vertikv.proof.ProofMain\nsim\n"));
     assertTrue(run(temp, script, "start").out().endsWith("/lib/*.jar\nio.vertikv.tools.Main\nstart\n"));
+  }
+
+  @Test
+  void onlyTheLastHeapDumpOutlastsAStart() throws Exception {
+    environment.put("JAVA_HOME", jdk("good", "25.0.3").toString());
+    Path script = root.resolve("bin/vertikv");
+    Path work = Files.createDirectory(root.resolve("work"));
+    Path dump = work.resolve("vertikv.hprof");
+    assertTrue(run(work, script, "start").command().contains("-XX:HeapDumpPath=" + dump));
+    environment.remove("VERTIKV_DRY_RUN");
+    Files.writeString(work.resolve("java_pid7.hprof"), "of another program");
+    for (String crash : List.of("first", "second")) {
+      Files.writeString(dump, crash);
+      Files.writeString(work.resolve("vertikv.hprof.p0"), crash);
+      assertEquals(0, run(work, script, "start").status());
+    }
+    assertEquals(0, run(work, script, "start").status());
+    assertEquals(Set.of("java_pid7.hprof", "vertikv-previous.hprof"), Set.of(work.toFile().list()));
+    assertEquals("second", Files.readString(work.resolve("vertikv-previous.hprof")));
   }
 
   private Ended run() throws IOException, InterruptedException {

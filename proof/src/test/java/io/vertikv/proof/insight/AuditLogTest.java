@@ -52,10 +52,11 @@ class AuditLogTest {
         lua flushdb ok
         toplevel flushall ok sync
         admin POST /placement/config ok replicas=1
-        admin POST /placement/barriers/remove failed key=(redacted) name='a
-        {"event":"change"}'
+        admin POST /placement/barriers/remove failed name='a
+        {"event":"change"}' key=(redacted)
         admin POST /cluster/transfer-leader failed store=9
         admin POST /follow failed leaveOut=none master=(redacted) password=(redacted)
+        admin POST /standby/promote ok force=true
         toplevel script|flush ok""", String.join("\n", changesOfApp(log)));
   }
 
@@ -101,13 +102,15 @@ class AuditLogTest {
     post(node, "/cluster/transfer-leader?store=9", "");
     post(node, "/follow", JsonObject.of("master", "redis://u:planted@127.0.0.1:" + node.port(), "password", SECRET,
         "leaveOut", "none").encode());
+    post(node, "/standby/promote", JsonObject.of("force", true).encode());
     post(node, CommandPage.PATH, JsonObject.of("commands", List.of("script flush"), "confirmed", true).encode());
   }
 
   private static void post(RunningNode node, String path, String body) throws Exception {
     try (HttpClient http = HttpClient.newHttpClient()) {
       http.send(node.login().request(node.adminPort(), path).version(HttpClient.Version.HTTP_1_1)
-          .header("content-type", "application/json").POST(HttpRequest.BodyPublishers.ofString(body)).build(),
+          .header("content-type", "application/json").header("x-vertikv-console", "1")
+          .POST(HttpRequest.BodyPublishers.ofString(body)).build(),
           HttpResponse.BodyHandlers.discarding());
     }
   }

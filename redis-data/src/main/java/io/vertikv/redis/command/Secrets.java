@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 /** Which arguments nobody else is shown: names of users who log in, passwords and rules. */
 public final class Secrets {
   public static final String REDACTED = "(redacted)";
-  private static final Pattern SECRET_NAME = Pattern.compile("(?i)pass(?!words$)|auth(?!-clients|enticated)|secret(?!-optional)|token|credential");
+  private static final Pattern SECRET_NAME = Pattern
+      .compile("(?i)pass(?!words$)|auth(?!-clients|enticated)|secret(?!-optional)|token|credential");
   private static final Pattern SERVER_OF_URL = Pattern.compile("([a-z0-9+]+://)([\\w.-]+(?::\\d+)?)(/[^@]*)?");
 
   private Secrets() {}

@@ -2,6 +2,7 @@ package io.vertikv.resp.acl;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Secrets;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.table.BoundCommand;
 import java.util.Locale;
@@ -14,7 +15,6 @@ import java.util.regex.Pattern;
 
 /** What the audit log says of a command. An argument is redacted unless it is known to be neither a secret nor data. */
 public final class AuditFields {
-  static final String ERROR = "error";
   /** CONFIG SET of every directive has fewer. */
   private static final int ARGUMENTS_MAX = 512;
   private static final int ARGUMENT_BYTES_MAX = 256;
@@ -32,9 +32,9 @@ public final class AuditFields {
     if (reply instanceof RespReply.Failure(String text)) {
       // The rest of the text may quote an argument.
       Matcher code = ERROR_CODE.matcher(text);
-      fields.put(ERROR, code.lookingAt() ? code.group() : "ERR");
+      fields.put("error", code.lookingAt() ? code.group() : "ERR");
     }
-    boolean accepted = outcome(fields) != AuditLog.Outcome.FAILED;
+    boolean accepted = outcome(reply) != AuditLog.Outcome.FAILED;
     int first = route.name.contains("|") ? 2 : 1;
     StringJoiner words = new StringJoiner(" ");
     for (int at = first; at < Math.min(args.count(), ARGUMENTS_MAX); at++) {
@@ -48,9 +48,9 @@ public final class AuditFields {
     return fields;
   }
 
-  static AuditLog.Outcome outcome(Map<String, String> fields) {
-    if (!fields.containsKey(ERROR)) return AuditLog.Outcome.OK;
-    return fields.get(ERROR).equals("UNKNOWN") ? AuditLog.Outcome.UNKNOWN : AuditLog.Outcome.FAILED;
+  static AuditLog.Outcome outcome(RespReply reply) {
+    if (!(reply instanceof RespReply.Failure failure)) return AuditLog.Outcome.OK;
+    return failure.kind().is(ErrorKind.UNKNOWN) ? AuditLog.Outcome.UNKNOWN : AuditLog.Outcome.FAILED;
   }
 
   /** A value that was refused may be a password in the wrong place. */

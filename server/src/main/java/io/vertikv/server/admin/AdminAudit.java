@@ -31,8 +31,8 @@ final class AdminAudit implements Handler<RoutingContext> {
   private static final int JSON_BYTES_MAX = 16 << 10;
   private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z.-]{0,39}");
   /** Their values are neither secrets nor keys. Of other parameters only the names are written. */
-  private static final Set<String> PLAIN = Set.of("action", "all", "db", "even", "force", "group", "id", "labels", "leader",
-      "leaveOut", "level", "logger", "master", "millis", "name", "on", "pieces", "primary", "priority", "region",
+  private static final Set<String> PLAIN = Set.of("address", "all", "even", "force", "group", "id", "labels", "leader",
+      "leaveOut", "level", "logger", "master", "millis", "name", "on", "pieces", "priority", "region",
       "replicas", "slot", "slots", "store", "stores", "ts", "user", "version");
 
   private final AdminBackend backend;

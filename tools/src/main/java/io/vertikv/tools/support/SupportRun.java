@@ -25,12 +25,12 @@ import java.util.zip.GZIPInputStream;
 /** Fills one archive. It connects only to the admin ports that the operator has named; those nodes ask the others. Blocks. */
 final class SupportRun {
   private static final int REQUESTS_MAX = 16;
-  private static final int REGIONS_PER_PAGE = 200;
+  private static final int REGIONS_PER_PAGE = 500;
   private static final String STORES = "/console/api/stores";
   /** The console's pages keep the last known state when there is no quorum. */
   private static final List<String> PAGES = List.of("/console/api/overview", STORES, "/console/api/regions",
       "/console/api/operators", "/console/api/history", "/console/api/backups", "/placement/config", "/placement/rules",
-      "/placement/barriers");
+      "/placement/barriers", "/standby");
   private static final Pattern FILE_NAME = Pattern.compile("[a-z-]{1,64}\\.[a-z]{1,8}");
 
   /** A named node that answers. @param current its release has the pages under /support */
