@@ -146,8 +146,10 @@ public enum Feature {
 
   /** The outcome of a script may list the calls that the audit log records. */
   AUDITED_SCRIPTS(21),
+
   /** A node answers the question for its files of a support archive. It is asked at any version: an older node refuses. */
   SUPPORT_FILES(21),
+
   /** A cluster may be the standby of another one. */
   STANDBY(21);
 

@@ -6,7 +6,6 @@ import io.vertikv.redis.command.CommandSpec.Group;
 import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.command.Errors;
-import io.vertikv.redis.command.Keys;
 import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.command.raw.RawRangeCommands;
 import io.vertikv.redis.reply.CommandError;
@@ -14,7 +13,6 @@ import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.ReplyCodec;
 import io.vertikv.redis.reply.ReplyMeter;
 import io.vertikv.redis.reply.RespReply;
-import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Keyspace;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.WriteFence;
@@ -52,7 +50,6 @@ import java.util.function.UnaryOperator;
 final class CommandRun implements OperationRun, ReplyMeter {
   private static final Set<ErrorKind> TOO_LONG = Set.of(ErrorKind.REPLY_TOO_LONG, ErrorKind.REPLIES_OVERLOAD,
       ErrorKind.PIECE_TOO_LONG, ErrorKind.DUMP_TOO_LONG);
-  private static final int HINTED_BYTES_MAX = 256;
   private static final int LONG_VALUE_BYTES = 4 << 10;
   private static final int EXPECTED_BYTES_MAX = 2 << 20;
 
@@ -141,26 +138,11 @@ final class CommandRun implements OperationRun, ReplyMeter {
   }
 
   @Override
-  public byte[] firstKey(Databases databases) {
-    if (!databases.usual()) return null;
-    if (route.kind == Kind.SCRIPT) return firstKeyOfScript();
-    Keys keys = route.command.keys();
-    return args.hasShortKey() && keys.fixed().first() == 1 ? keys.place(args, 1) : null;
-  }
+  public byte[] firstKey(Databases databases) { return CommandHints.firstKey(route, args, databases); }
 
-  private byte[] firstKeyOfScript() {
-    return args.count() > 3 && !args.is(2, "0") && args.length(3) <= HINTED_BYTES_MAX ? args.key(3).header() : null;
-  }
-
-  /** Among the commands of a hash or set the element follows the key; among those of a sorted set it is the last argument. */
   @Override
   public byte[] secondKey(Databases databases, UnaryOperator<byte[]> values) {
-    if (!route.onElement || args.count() < 3) return null;
-    int at = route.command.doc().group() == Group.SORTED_SET ? args.count() - 1 : 2;
-    byte[] header = args.length(at) > HINTED_BYTES_MAX ? null : firstKey(databases);
-    byte[] stored = header == null ? null : values.apply(header);
-    long generation = stored == null ? 0 : Header.elementsGeneration(stored);
-    return generation == 0 ? null : RedisKeys.element(args.key(1), generation, args.bytes(at));
+    return CommandHints.secondKey(route, args, databases, values);
   }
 
   @Override
