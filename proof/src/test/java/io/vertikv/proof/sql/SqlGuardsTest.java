@@ -213,8 +213,9 @@ class SqlGuardsTest {
   @Timeout(600)
   void aStatementCannotFillTheHeap() throws Exception {
     int port = SqlNode.freePort();
+    // As the launcher starts it. The estimates of sizes are for these headers.
     List<String> flags = Stream
-        .concat(Stream.of("-XX:-UseSerialGC", "-XX:+UseG1GC"), NodeProcess.memoryFlags(384, folder).stream()).toList();
+        .concat(Stream.of("-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:+UseCompactObjectHeaders"), NodeProcess.memoryFlags(384, folder).stream()).toList();
     try (NodeProcess node = NodeProcess.launch(Main.class, flags, folder.resolve("data"), folder.resolve("log"),
         List.of("--sql-port", Integer.toString(port)))) {
       node.awaitPort();

@@ -25,6 +25,8 @@ final class StatementWatch {
   private static final long TICK_MILLIS = 20;
   private static final double FULL_SHARE = 0.8;
   private static final double GROWTH_SHARE = 0.125;
+  /** Concurrent start, remark, cleanup, the preparing and the first mixed collection. */
+  private static final int G1_CYCLE_PAUSES = 5;
   /** A statement that has allocated less is not the cause. */
   private static final long SUSPECT_BYTES = 1 << 20;
 
@@ -42,6 +44,8 @@ final class StatementWatch {
     private long millis;
     private long heapAtLeast;
     private long allocatedAtStart;
+    /** The number of collections when the heap was found full; -1: it is not. */
+    private long fullSince = -1;
 
     private Watched(Thread thread, Waits waits, Consumer<SqlError> end) {
       this.end = end;
@@ -77,6 +81,7 @@ final class StatementWatch {
       if (phase != seenPhase) {
         seenPhase = phase;
         millis = 0;
+        fullSince = -1;
         heapAtLeast = Long.MAX_VALUE;
         allocatedAtStart = threads.getThreadAllocatedBytes(thread.threadId());
       } else millis += TICK_MILLIS;
@@ -91,11 +96,20 @@ final class StatementWatch {
     private void lookAtStatement() {
       long heap = heap();
       heapAtLeast = Math.min(heapAtLeast, heap);
+      if (heap <= heapMax * FULL_SHARE) fullSince = -1;
       if (millis >= limitMillis) stop(SqlState.QUERY_CANCELED.error("canceling statement due to statement timeout"));
       else if (heap > heapMax * FULL_SHARE && heap - heapAtLeast > heapMax * GROWTH_SHARE
           && threads.getThreadAllocatedBytes(thread.threadId()) - allocatedAtStart > SUSPECT_BYTES
-          && collectedHeap() > heapMax * FULL_SHARE)
+          && collectedHeap() > heapMax * FULL_SHARE && staysFull())
         stop(SqlState.OUT_OF_MEMORY.error("out of memory: the server's heap is nearly full"));
+    }
+
+    /** When G1 fails to evacuate young regions, it keeps their garbage as old until its next marking and mixed collection. */
+    private boolean staysFull() {
+      if (!collectors.getFirst().getName().startsWith("G1")) return true;
+      long pauses = collectors.stream().mapToLong(GarbageCollectorMXBean::getCollectionCount).sum();
+      if (fullSince < 0) fullSince = pauses;
+      return pauses - fullSince >= G1_CYCLE_PAUSES;
     }
   }
 
