@@ -101,7 +101,7 @@ public final class NodeAssembly implements NodeServices {
     context.meters().getPrometheusRegistry().register(
         new ServerMetrics(() -> new ServerReadings(frontEnd.statistics(), frontEnd.stageTimes(), frontEnd.channels(),
             frontEnd.tracking().figures(), store.readings(), frontEnd.events().lost(), frontEnd.replyMemory().bytes(),
-            frontEnd.scripts().figures(), frontEnd.memoryAccounts(), frontEnd.eviction(), replication.masters(),
+            frontEnd.scripts().figures(), frontEnd.memoryAccounts(), frontEnd.eviction(), replication.masters(), replication.standbyWatch().status(),
             store.leases(), leaseLimit.dropped(), tikv.readings(), frontEnd.access().state().budgets())));
     trace(context, member, frontEnd).ifPresent(services::add);
     services.add(new ScriptService(context.vertx(), scripts));

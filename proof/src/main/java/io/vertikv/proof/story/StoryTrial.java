@@ -151,13 +151,13 @@ final class StoryTrial implements AutoCloseable {
     return List.copyOf(all.subList(all.size() - count, all.size()));
   }
 
-  private static void startAll(StoryRelease release, List<StoryNode> nodes, String... flags)
+  static void startAll(StoryRelease release, List<StoryNode> nodes, String... flags)
       throws IOException, InterruptedException {
     for (StoryNode node : nodes) node.start(release, flags);
     for (StoryNode node : nodes) node.process().awaitPort();
   }
 
-  private static String addresses(List<StoryNode> nodes, ToIntFunction<ChaosPorts> port) {
+  static String addresses(List<StoryNode> nodes, ToIntFunction<ChaosPorts> port) {
     return nodes.stream().map(node -> StoryNode.HOST + ":" + port.applyAsInt(node.ports()))
         .collect(Collectors.joining(","));
   }

@@ -19,6 +19,7 @@ import io.vertikv.resp.session.stats.Stage;
 import io.vertikv.resp.session.stats.Statistics.CommandStatistics;
 import io.vertikv.server.metrics.StoreReadings.OfGroup;
 import io.vertikv.store.loop.Durations;
+import io.vertikv.transfer.standby.StandbyStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -308,7 +309,6 @@ public final class ServerMetrics implements MultiCollector {
       counter("vertikv_wire_refusals", "Node connections refused: unknown peers, other clusters, damaged frames.",
           now -> now.store().wire().refusals.sum()));
 
-  /** At a node that follows no Redis, all are 0. */
   private static final List<MetricFamily<?>> FOLLOWING = List.of(
       gauges("vertikv_follow_masters", "Masters that this node follows, by the state of the link.", "state",
           now -> byLabel(List.of(LinkState.values()), state -> state.name().toLowerCase(Locale.ROOT),
@@ -318,7 +318,12 @@ public final class ServerMetrics implements MultiCollector {
       gauge("vertikv_follow_silence_seconds", "The longest time since a connected master has sent anything.",
           now -> now.masters().stream().mapToLong(MasterLink::silentMillis).max().orElse(0) / 1000.0),
       gauge("vertikv_follow_losses", "Writes and keys of the masters that were left out since the full copy began.",
-          now -> now.masters().stream().mapToLong(MasterLink::losses).sum()));
+          now -> now.masters().stream().mapToLong(MasterLink::losses).sum()),
+      gauges("vertikv_standby_state", "1 for the cluster's role, as this node sees it.", "state",
+          now -> byLabel(List.of(StandbyStatus.State.values()), state -> state.name().toLowerCase(Locale.ROOT),
+              state -> state == now.standby().state() ? 1 : 0)),
+      gauge("vertikv_standby_lag_seconds", "The age of the primary's last timestamp that this standby has applied.",
+          now -> now.standby().lagMillis() / 1000.0));
 
   /** Names of leases are no labels: most are random, and each would leave a series behind. */
   private static final List<MetricFamily<?>> LEASES = List.of(
