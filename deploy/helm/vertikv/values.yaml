@@ -1,9 +1,16 @@
 # The values of the chart, with their defaults. docs/operate/kubernetes.md explains how to use them.
 
 # Number of pods. Lower it only with `helm upgrade`, which first moves the data off the pods that go.
+# 1: a single pod, with one copy of the data. It can grow to three or more, but not back.
 replicas: 3
 # The first pods form the cluster. 3: each region has three replicas. 5: five. Do not change it after the install.
 founders: 3
+
+update:
+  # How long a pod that is to stop keeps serving while another pod is unready.
+  waitSeconds: 3600
+  # true: `helm upgrade` may begin to restart pods although one is unready.
+  whileUnready: false
 
 # Pods without data, behind the service NAME-gateway. With TLS, the certificate must also name NAME-gateway and *.NAME-gateways.
 gateways:
@@ -32,7 +39,7 @@ image:
 auth:
   # false: every program that reaches the pods can read and change all data.
   enabled: true
-  # A Secret that you create. It may also have the keys cluster-secret and cluster-secret-previous.
+  # A Secret that you create. It may also have the keys password-previous, cluster-secret and cluster-secret-previous.
   existingSecret: vertikv
   # Key of the default user's password in that Secret.
   passwordKey: password
@@ -44,6 +51,16 @@ tls:
   # Whether clients must present a certificate from the same CA.
   authClients: false
 
+sql:
+  # Serves PostgreSQL's clients on port 5432.
+  enabled: false
+
+sentinel:
+  # Serves Sentinel's clients on port 26379.
+  enabled: false
+  # Key of that port's password in auth.existingSecret; KEY-previous is accepted too. Empty: it has none.
+  passwordKey: ""
+
 tikv:
   # Serves TiKV's clients: transactions on port 2379, raw keys on 2479.
   enabled: false
@@ -54,6 +71,9 @@ tikv:
 config: {}
 # Additional environment variables of the nodes, such as VERTIKV_JAVA_OPTS, as in a container's `env`.
 extraEnv: []
+# Additional volumes of the nodes, such as one for acl.file, as in a pod's `volumes` and a container's `volumeMounts`.
+extraVolumes: []
+extraVolumeMounts: []
 
 # Heap and caches are sized from the memory limit, which should be at least 1Gi.
 # Threads are sized from the CPU limit, or else from the CPU request.
@@ -84,7 +104,7 @@ service:
 networkPolicy:
   # Only the cluster's own pods may reach the three ports between nodes.
   enabled: true
-  # Peers that may reach the ports for Redis and TiKV clients, as in a NetworkPolicy's `from`. Empty: all.
+  # Peers that may reach the ports for Redis, Sentinel, SQL and TiKV clients, as in a NetworkPolicy's `from`. Empty: all.
   clients: []
   # Peers that may reach the admin port, such as Prometheus. Empty: all.
   admins: []
@@ -118,7 +138,9 @@ backup:
   existingClaim: ""
   # A Secret whose keys become environment variables: AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION, AWS_ENDPOINT_URL.
   existingSecret: ""
-  # An existing service account, for a web identity.
+  # A Secret whose key `key` encrypts the backups. Keep a copy of it outside Kubernetes.
+  encryptionKeySecret: ""
+  # An existing service account, for a web identity. Empty: that of all pods.
   serviceAccountName: ""
 
 # The Jobs for backups and scaling, and the pod of `helm test`.
@@ -140,6 +162,8 @@ priorityClassName: ""
 affinity: {}
 
 # For all pods, including those of Jobs.
+# The service account must exist. Its token is not mounted, because no pod calls the API server.
+serviceAccountName: ""
 nodeSelector: {}
 tolerations: []
 podSecurityContext:

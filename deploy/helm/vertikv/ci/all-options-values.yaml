@@ -8,7 +8,13 @@ image: {repository: registry.example/vertikv, tag: "1.0", pullPolicy: Always, pu
 auth: {existingSecret: shop-auth, passwordKey: secret}
 tls: {existingSecret: shop-tls, authClients: true}
 tikv: {enabled: true}
-config: {gc.retention: 10m, limits.pipeline-commands: 1000000, server.event-bus: false, logging.format: json}
+sql: {enabled: true}
+sentinel: {enabled: true, passwordKey: sentinel}
+update: {waitSeconds: 600, whileUnready: true}
+extraVolumes: [{name: users, secret: {secretName: shop-users}}]
+extraVolumeMounts: [{name: users, mountPath: /etc/vertikv/users, readOnly: true}]
+serviceAccountName: default
+config: {gc.retention: 10m, limits.pipeline-commands: 1000000, server.event-bus: false, logging.format: json, sentinel.replica-port: 26380}
 extraEnv: [{name: VERTIKV_GC, value: zgc}]
 resources: {limits: {cpu: 4, memory: 8Gi}}
 persistence: {size: 100Gi, storageClass: fast}
@@ -26,6 +32,7 @@ backup:
   incrementalSchedule: "30 * * * *"
   s3: s3://backups/shop
   existingSecret: shop-s3
+  encryptionKeySecret: shop-backup-key
   serviceAccountName: default
 podAnnotations: {example.com/owner: shop}
 podLabels: {team: shop}

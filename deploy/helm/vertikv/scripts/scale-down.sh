@@ -1,7 +1,5 @@
 # Removes the stores of the pods that the new number of replicas leaves out, and waits until their data has moved.
-ctl() { vertikv ctl --admin "$ADMIN" ${TLS:+--cacert $TLS/ca.crt --cert $TLS/tls.crt --key-file $TLS/tls.key} "$@"; }
-
-if ! stores=$(ctl stores); then
+if ! list_stores; then
   # An upgrade may be what repairs the cluster, so it continues if DNS shows that it deletes no pod.
   for ordinal in $(seq "$REPLICAS" $((REPLICAS + 15))); do
     if ! nslookup -type=a "$NAME-$ordinal.$POD_DOMAIN" 2>&1 | grep -q NXDOMAIN; then

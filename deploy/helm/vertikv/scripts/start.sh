@@ -6,4 +6,6 @@ fi
 if [ -n "${CPU_REQUEST:-}" ]; then
   export VERTIKV_JAVA_OPTS="-XX:ActiveProcessorCount=$((CPU_REQUEST > 2 ? CPU_REQUEST : 2)) ${VERTIKV_JAVA_OPTS:-}"
 fi
+# An image from before 1.0 would refuse this setting.
+grep -q shutdown-wait /opt/vertikv/conf/vertikv.conf || unset VERTIKV_SERVER_SHUTDOWN_WAIT
 exec vertikv start

@@ -1,5 +1,5 @@
 # Checks that the store of each pod serves. Without TLS, it also writes and reads a key that expires after a minute.
-stores=$(vertikv ctl --admin "$ADMIN" ${TLS:+--cacert $TLS/ca.crt --cert $TLS/tls.crt --key-file $TLS/tls.key} stores)
+list_stores
 echo "$stores"
 for ordinal in $(seq 0 $((REPLICAS - 1))); do
   if ! echo "$stores" | grep -q -E "^ *[0-9]+ +$NAME-$ordinal +(serving|preparing)"; then

@@ -107,13 +107,15 @@ securityContext:
 {{- define "vertikv.settings" -}}
 {{- $fixed := list "cluster" "join" "founders" "roles" "advertise" "data" "port" "admin-port" "node-port" "tls.port" "store.name"
       "store.labels" "discovery.mode" "discovery.kubernetes-service" "discovery.port" "discovery.bus-port" "server.cluster-client-offset"
-      "server.requirepass" "cluster-secret" "cluster-secret-previous" "tikv.port" "tikv.raw-port" "tikv.allow-anonymous" -}}
+      "server.requirepass" "server.requirepass-previous" "server.shutdown-wait"
+      "cluster-secret" "cluster-secret-previous" "tikv.port" "tikv.raw-port" "tikv.allow-anonymous" -}}
 {{- range keys .Values.config -}}
 {{- if has . $fixed }}{{ fail (printf "config: %s is set by the chart" .) }}{{ end -}}
 {{- end -}}
 {{- $name := include "vertikv.name" . -}}
 {{- $founders := list -}}
-{{- range until (int .Values.founders) -}}
+{{- /* Once a single pod has company, it is no longer the only founder: with an empty volume it would form a second cluster. */ -}}
+{{- range until (min .Values.founders .Values.replicas | int) -}}
 {{- $founders = append $founders (printf "%s-%d.%s:16379" $name . (include "vertikv.podDomain" $)) -}}
 {{- end -}}
 {{- $own := dict "cluster" $name "join" (join "," $founders) "discovery.mode" "kubernetes"
@@ -131,11 +133,54 @@ securityContext:
 {{- $own = merge $own (dict "tikv.port" "2379" "tikv.raw-port" "2479") -}}
 {{- if .Values.tikv.allowAnonymous }}{{ $_ := set $own "tikv.allow-anonymous" "true" }}{{ end -}}
 {{- end -}}
+{{- if (.Values.sql).enabled }}{{ $_ := set $own "sql-port" "5432" }}{{ end -}}
+{{- if (.Values.sentinel).enabled }}{{ $_ := set $own "sentinel.port" "26379" }}{{ end -}}
 {{- range $setting, $value := .Values.config -}}
 {{- /* toString would write a million as 1e+06. */ -}}
 {{- $_ := set $own $setting (kindIs "string" $value | ternary $value (toJson $value)) -}}
 {{- end -}}
 {{- toYaml $own -}}
+{{- end }}
+
+{{/* The ports for clients by name, as YAML. They follow the settings, so those under `config` count too. */}}
+{{- define "vertikv.clientPorts" -}}
+redis: 6379
+redis-cluster: 11379
+{{- $settings := include "vertikv.settings" . | fromYaml }}
+{{- range $name, $setting := dict "sql" "sql-port" "sentinel" "sentinel.port" "redis-replica" "sentinel.replica-port"
+      "tikv" "tikv.port" "tikv-raw" "tikv.raw-port" }}
+{{- with get $settings $setting | int }}
+{{ $name }}: {{ . }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- define "vertikv.servicePorts" -}}
+{{- range $name, $port := include "vertikv.clientPorts" . | fromYaml }}
+- {name: {{ $name }}, port: {{ $port }}, targetPort: {{ $name }}}
+{{- end }}
+{{- end }}
+
+{{/* Changes with the values that restart the pods with data. */}}
+{{- define "vertikv.podChecksum" -}}
+{{- $values := omit .Values "replicas" "update" "gateways" "service" "networkPolicy" "monitoring" "backup" "jobs" -}}
+{{- list $values (.Values.update).waitSeconds .Chart.AppVersion | toJson | sha256sum -}}
+{{- end }}
+
+{{/*
+Refuses to begin a rolling update while some pods are ready and others are not. An update that is under way may be corrected.
+`helm template` and rollbacks cannot look at the cluster; there, only the pods' own wait applies.
+*/}}
+{{- define "vertikv.checkUpdate" -}}
+{{- with and .Release.IsUpgrade (lookup "apps/v1" "StatefulSet" .Release.Namespace (include "vertikv.name" .)) -}}
+{{- $ready := int .status.readyReplicas -}}
+{{- $restarts := ne (dig "metadata" "annotations" "checksum/pods" "" .) (include "vertikv.podChecksum" $) -}}
+{{- $begins := eq (toString .status.currentRevision) (toString .status.updateRevision) -}}
+{{- if and $restarts $begins (gt $ready 0) (lt $ready (int .spec.replicas)) (not ($.Values.update).whileUnready) -}}
+{{- fail (printf "only %d of %d pods are ready, and this upgrade restarts the pods. Repair the others first, or set update.whileUnready=true"
+      $ready (int .spec.replicas)) -}}
+{{- end -}}
+{{- end -}}
 {{- end }}
 
 {{/*
@@ -151,11 +196,10 @@ app.kubernetes.io/component: {{ .component }}
 {{- $values := .root.Values -}}
 {{- $backup := default dict .backup -}}
 {{- $tls := ternary "" "/etc/vertikv/tls" (empty $values.tls.existingSecret) -}}
-{{- $admin := printf "%s%s:9379" (ternary "" "https://" (empty $tls)) (include "vertikv.adminHost" .root) -}}
-{{- $env := merge (dict "HOST" (include "vertikv.clientHost" .root) "ADMIN" $admin "TLS" $tls) .env -}}
+{{- $env := merge (dict "HOST" (include "vertikv.clientHost" .root) "POD_DOMAIN" (include "vertikv.podDomain" .root) "TLS" $tls) .env -}}
 {{ include "vertikv.pod" .root }}
 restartPolicy: Never
-{{- with $backup.serviceAccountName }}
+{{- with default $values.serviceAccountName $backup.serviceAccountName }}
 serviceAccountName: {{ quote . }}
 {{- end }}
 containers:
@@ -163,7 +207,8 @@ containers:
     {{- include "vertikv.container" .root | nindent 4 }}
     command: [sh, -euc]
     args:
-      - | {{- .root.Files.Get (printf "scripts/%s" .script) | trim | nindent 8 }}
+      - | {{- .root.Files.Get "scripts/common.sh" | trim | nindent 8 }}
+        {{- .root.Files.Get (printf "scripts/%s" .script) | trim | nindent 8 }}
     env:
       {{- range $name, $value := $env }}
       - name: {{ $name }}
@@ -173,6 +218,9 @@ containers:
       - name: VERTIKV_CTL_PASSWORD
         valueFrom:
           secretKeyRef: {name: {{ quote $values.auth.existingSecret }}, key: {{ quote $values.auth.passwordKey }}}
+      - name: PREVIOUS_PASSWORD
+        valueFrom:
+          secretKeyRef: {name: {{ quote $values.auth.existingSecret }}, key: password-previous, optional: true}
       {{- end }}
     {{- with $backup.existingSecret }}
     envFrom:
@@ -181,12 +229,21 @@ containers:
     resources: {{- toYaml $values.jobs.resources | nindent 6 }}
     volumeMounts:
       {{- include "vertikv.volumeMounts" .root | nindent 6 }}
+      {{- if $backup.encryptionKeySecret }}
+      - name: backup-key
+        mountPath: /etc/vertikv/backup
+        readOnly: true
+      {{- end }}
       {{- if $backup.existingClaim }}
       - name: backups
         mountPath: /backups
       {{- end }}
 volumes:
   {{- include "vertikv.volumes" .root | nindent 2 }}
+  {{- with $backup.encryptionKeySecret }}
+  - name: backup-key
+    secret: {secretName: {{ quote . }}, defaultMode: 0440}
+  {{- end }}
   {{- with $backup.existingClaim }}
   - name: backups
     persistentVolumeClaim: {claimName: {{ quote . }}}

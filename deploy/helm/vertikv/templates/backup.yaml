@@ -6,6 +6,7 @@
 {{- range $kind, $schedule := dict "full" $backup.schedule "incremental" $backup.incrementalSchedule }}
 {{- if $schedule }}
 {{- $env := dict "KIND" $kind "STORAGE" (default "/backups" $backup.s3) "KEEP" (int $backup.keep) }}
+{{- if $backup.encryptionKeySecret }}{{ $_ := set $env "KEY_FILE" "/etc/vertikv/backup/key" }}{{ end }}
 {{- $pod := dict "root" $ "component" "backup" "script" "backup.sh" "env" $env "backup" $backup }}
 ---
 apiVersion: batch/v1

@@ -17,7 +17,10 @@ spec:
       from:
         - podSelector:
             matchLabels: {{- include "vertikv.releaseLabels" . | nindent 14 }}
-    - ports: [{port: 6379}, {port: 11379}{{ if (.Values.tikv).enabled }}, {port: 2379}, {port: 2479}{{ end }}]
+    - ports:
+        {{- range include "vertikv.clientPorts" . | fromYaml }}
+        - port: {{ . }}
+        {{- end }}
       {{- with .Values.networkPolicy.clients }}
       from: {{- toYaml . | nindent 8 }}
       {{- end }}

@@ -1,6 +1,5 @@
 {{- /* It runs before every upgrade and rollback: a template cannot see the present number of pods in a rollback, or under `helm template`. */}}
-{{- $env := dict "NAME" (include "vertikv.name" .) "POD_DOMAIN" (include "vertikv.podDomain" .)
-      "REPLICAS" (int .Values.replicas) "REMOVE_SECONDS" (int .Values.jobs.removeSeconds) }}
+{{- $env := dict "NAME" (include "vertikv.name" .) "REPLICAS" (int .Values.replicas) "REMOVE_SECONDS" (int .Values.jobs.removeSeconds) }}
 {{- $pod := dict "root" . "component" "scale-down" "script" "scale-down.sh" "env" $env }}
 apiVersion: batch/v1
 kind: Job

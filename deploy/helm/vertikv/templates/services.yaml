@@ -11,12 +11,7 @@ spec:
   type: {{ .Values.service.type }}
   selector: {{- include "vertikv.nodeLabels" . | nindent 4 }}
   ports:
-    - {name: redis, port: 6379, targetPort: redis}
-    - {name: redis-cluster, port: 11379, targetPort: redis-cluster}
-    {{- if (.Values.tikv).enabled }}
-    - {name: tikv, port: 2379, targetPort: tikv}
-    - {name: tikv-raw, port: 2479, targetPort: tikv-raw}
-    {{- end }}
+    {{- include "vertikv.servicePorts" . | trim | nindent 4 }}
 ---
 # A service of its own, so that a load balancer for clients does not expose the admin port.
 apiVersion: v1
@@ -26,6 +21,8 @@ metadata:
   namespace: {{ quote .Release.Namespace }}
   labels: {{- include "vertikv.labels" . | nindent 4 }}
 spec:
+  # Without a quorum no pod is ready, and the console says why.
+  publishNotReadyAddresses: true
   selector: {{- include "vertikv.nodeLabels" . | nindent 4 }}
   ports:
     - {name: admin, port: 9379, targetPort: admin}
@@ -48,6 +45,8 @@ spec:
     - {name: node, port: 16379, targetPort: node}
     - {name: discovery, port: 17379, targetPort: discovery}
     - {name: bus, port: 18379, targetPort: bus}
+    # Cluster, Sentinel and TiKV clients connect to the pods by these names.
+    {{- include "vertikv.servicePorts" . | trim | nindent 4 }}
 {{- if gt (int .Values.gateways.replicas) 0 }}
 ---
 apiVersion: v1
@@ -63,12 +62,7 @@ spec:
   type: {{ .Values.service.type }}
   selector: {{- include "vertikv.gatewayLabels" . | nindent 4 }}
   ports:
-    - {name: redis, port: 6379, targetPort: redis}
-    - {name: redis-cluster, port: 11379, targetPort: redis-cluster}
-    {{- if (.Values.tikv).enabled }}
-    - {name: tikv, port: 2379, targetPort: tikv}
-    - {name: tikv-raw, port: 2479, targetPort: tikv-raw}
-    {{- end }}
+    {{- include "vertikv.servicePorts" . | trim | nindent 4 }}
 ---
 # Gives the gateways the DNS names by which other nodes reach them.
 apiVersion: v1

@@ -1,12 +1,21 @@
-{{- if lt (int .Values.replicas) (int .Values.founders) }}
-{{- fail "replicas must be at least founders, which is the number of replicas of each region" }}
+{{- if and (ne (int .Values.replicas) 1) (lt (int .Values.replicas) (int .Values.founders)) }}
+{{- fail "replicas must be at least founders, which is the number of replicas of each region, or 1" }}
 {{- end }}
+{{- range .Values.extraVolumes }}
+{{- if has .name (list "data" "tmp" "tls") }}{{ fail (printf "extraVolumes: the name %s is used by the chart" .name) }}{{ end }}
+{{- end }}
+{{- if and (.Values.sentinel).passwordKey (not (include "vertikv.clientPorts" . | fromYaml).sentinel) }}
+{{- fail "sentinel.passwordKey needs sentinel.enabled" }}
+{{- end }}
+{{- include "vertikv.checkUpdate" . }}
 {{- $scheme := ternary "HTTPS" "HTTP" (eq (get (include "vertikv.settings" . | fromYaml) "tls.admin") "true") }}
 {{- range $gateway := ternary (list false true) (list false) (gt (int .Values.gateways.replicas) 0) }}
 {{- with $ }}
 {{- $labels := ternary "vertikv.gatewayLabels" "vertikv.nodeLabels" $gateway }}
 {{- $service := printf "%s-%s" (include "vertikv.name" .) (ternary "gateways" "headless" $gateway) }}
 {{- $resources := ternary .Values.gateways.resources .Values.resources $gateway }}
+{{- /* With --reuse-values, a release of an older chart lacks the newer defaults. */}}
+{{- $waitSeconds := ternary 0 (dig "waitSeconds" 3600 (default dict .Values.update) | int) $gateway }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -14,14 +23,19 @@ metadata:
   name: {{ include "vertikv.name" . }}{{ if $gateway }}-gateway{{ end }}
   namespace: {{ quote .Release.Namespace }}
   labels: {{- include "vertikv.labels" . | nindent 4 }}
+  {{- if not $gateway }}
+  annotations:
+    checksum/pods: {{ include "vertikv.podChecksum" . | quote }}
+  {{- end }}
 spec:
   replicas: {{ ternary .Values.gateways.replicas .Values.replicas $gateway | int }}
   serviceName: {{ $service }}
-  # No pod is ready until a majority runs, so they must start together. Updates still go one by one.
+  # No pod is ready until a majority runs, so they must start together. Updates still go one by one, but the controller
+  # may then delete a pod while one with a lower number is unready. So the deleted pod waits for that one: server.shutdown-wait.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {{- include $labels . | nindent 6 }}
-  # Nothing here depends on `replicas` or on the chart's version, so changing those restarts no pod.
+  # Nothing here depends on `replicas` above 1 or on the chart's version, so changing those restarts no pod.
   template:
     metadata:
       labels: {{- merge (include $labels . | fromYaml) .Values.podLabels | toYaml | nindent 8 }}
@@ -30,7 +44,10 @@ spec:
       {{- end }}
     spec:
       {{- include "vertikv.pod" . | nindent 6 }}
-      terminationGracePeriodSeconds: 90
+      terminationGracePeriodSeconds: {{ add $waitSeconds 90 }}
+      {{- with .Values.serviceAccountName }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
       {{- with .Values.priorityClassName }}
       priorityClassName: {{ quote . }}
       {{- end }}
@@ -72,11 +89,24 @@ spec:
             - name: VERTIKV_{{ $setting | upper | replace "." "_" | replace "-" "_" }}
               value: {{ $value | replace "$" "$$" | quote }}
             {{- end }}
-            {{- if .Values.auth.enabled }}
+            - name: VERTIKV_SERVER_SHUTDOWN_WAIT
+              value: "{{ $waitSeconds }}s"
             {{- $secret := quote .Values.auth.existingSecret }}
+            {{- with (.Values.sentinel).passwordKey }}
+            - name: VERTIKV_SENTINEL_PASSWORD
+              valueFrom:
+                secretKeyRef: {name: {{ $secret }}, key: {{ quote . }}}
+            - name: VERTIKV_SENTINEL_PASSWORD_PREVIOUS
+              valueFrom:
+                secretKeyRef: {name: {{ $secret }}, key: "{{ . }}-previous", optional: true}
+            {{- end }}
+            {{- if .Values.auth.enabled }}
             - name: VERTIKV_SERVER_REQUIREPASS
               valueFrom:
                 secretKeyRef: {name: {{ $secret }}, key: {{ quote .Values.auth.passwordKey }}}
+            - name: VERTIKV_SERVER_REQUIREPASS_PREVIOUS
+              valueFrom:
+                secretKeyRef: {name: {{ $secret }}, key: password-previous, optional: true}
             - name: VERTIKV_CLUSTER_SECRET
               valueFrom:
                 secretKeyRef: {name: {{ $secret }}, key: cluster-secret, optional: true}
@@ -101,27 +131,26 @@ spec:
             {{- toYaml . | nindent 12 }}
             {{- end }}
           ports:
-            - {name: redis, containerPort: 6379}
-            - {name: redis-cluster, containerPort: 11379}
+            {{- range $name, $port := include "vertikv.clientPorts" . | fromYaml }}
+            - {name: {{ $name }}, containerPort: {{ $port }}}
+            {{- end }}
             - {name: admin, containerPort: 9379}
             - {name: node, containerPort: 16379}
             - {name: discovery, containerPort: 17379}
             - {name: bus, containerPort: 18379}
-            {{- if (.Values.tikv).enabled }}
-            - {name: tikv, containerPort: 2379}
-            - {name: tikv-raw, containerPort: 2479}
-            {{- end }}
           startupProbe:
             httpGet: {path: /healthz, port: admin, scheme: {{ $scheme }}}
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 150
+            terminationGracePeriodSeconds: 90
           # Not /readyz: a restart does not help a node that has no quorum or is catching up.
           livenessProbe:
             httpGet: {path: /healthz, port: admin, scheme: {{ $scheme }}}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+            terminationGracePeriodSeconds: 90
           readinessProbe:
             httpGet: {path: /readyz, port: admin, scheme: {{ $scheme }}}
             periodSeconds: 2
@@ -132,7 +161,13 @@ spec:
             - name: data
               mountPath: /var/lib/vertikv
             {{- include "vertikv.volumeMounts" . | nindent 12 }}
+            {{- with .Values.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
       volumes: {{- include "vertikv.volumes" . | nindent 8 }}
+        {{- with .Values.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
   {{- if $gateway }}
         - name: data
           emptyDir: {}

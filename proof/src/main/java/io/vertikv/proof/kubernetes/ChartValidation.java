@@ -14,6 +14,8 @@ final class ChartValidation {
   private static final Map<String, String> MISTAKES = Map.of("podManagementPolicy:", "podManagmentPolicy:",
       "allowPrivilegeEscalation: false", "allowPrivilegeEscalation: true");
 
+  private static final String RELEASED = "e0cb18f5";
+
   private ChartValidation() {}
 
   /** Returns a line for the report. */
@@ -32,7 +34,18 @@ final class ChartValidation {
       if (bench.attempt(Workbench.words(APPLY)).status() == 0)
         throw new TrialFailed("the validation accepts " + mistake.getValue());
     }
-    return report;
+    upgradeFromReleased(bench, plan);
+    return report + "; the chart of " + RELEASED + " upgrades";
+  }
+
+  /** The API server refuses a change of an immutable field. There are no nodes yet, so no pod runs. */
+  private static void upgradeFromReleased(Workbench bench, KubernetesPlan plan) throws IOException, InterruptedException {
+    bench.run("git -C", plan.project().toString(), "archive", "--prefix=vertikv/",
+        "--output=" + bench.file("released.tgz"), RELEASED + ":" + KubernetesPlan.CHART);
+    bench.run("helm install earlier released.tgz --set gateways.replicas=1,config.sql-port=5432");
+    for (String values : List.of("--reuse-values", "--reset-then-reuse-values"))
+      bench.run("helm upgrade earlier --no-hooks " + values, plan.chart().toString());
+    bench.run("helm uninstall earlier --cascade foreground --wait");
   }
 
   private static long validate(Workbench bench, String rendered) throws IOException, InterruptedException {

@@ -32,6 +32,7 @@ final class HelmRelease {
   /** With a client certificate. Null: no TLS. */
   private final SSLContext tls;
   private final HttpClient http;
+  private volatile String password = PASSWORD;
 
   /** Creates the Secrets and the claim that the chart expects. */
   HelmRelease(Workbench bench, KubernetesPlan plan, PodNetwork network) throws IOException, InterruptedException {
@@ -56,15 +57,17 @@ final class HelmRelease {
     return client(plan.tls() ? RedisServer.tls(path("ca.crt"), "", "") : null);
   }
 
-  void install() throws IOException, InterruptedException {
+  void install(int pods) throws IOException, InterruptedException {
     // Five nodes may share two processors, where the optimizing compiler costs more than it gains.
     Files.writeString(bench.file("values.yaml"), """
+        sql: {enabled: true}
+        sentinel: {enabled: true}
         topology: {zones: DoNotSchedule}
         extraEnv: [{name: VERTIKV_JAVA_OPTS, value: "-XX:TieredStopAtLevel=1"}]
         backup: {enabled: true, existingClaim: %s, incrementalSchedule: "@hourly", keep: 1}
         tls: {existingSecret: "%s", authClients: true}
         """.formatted(BACKUP_CLAIM, plan.tls() ? "vertikv-tls" : ""));
-    bench.run("helm install --values values.yaml" + WAIT, NAME, plan.chart().toString());
+    bench.run("helm install --values values.yaml --set replicas=" + pods + WAIT, NAME, plan.chart().toString());
   }
 
   /** @param change NAME=VALUE */
@@ -81,11 +84,25 @@ final class HelmRelease {
     return Workbench.words("helm upgrade --reuse-values --set " + change + options, NAME, plan.chart().toString());
   }
 
+  /** The first step of a change: the clients keep the old password. */
+  void addPassword(String next) throws IOException, InterruptedException {
+    patchSecret(JsonObject.of("stringData", JsonObject.of("password", next, "password-previous", password)));
+  }
+
+  void dropPreviousPassword(String next) throws IOException, InterruptedException {
+    password = next;
+    patchSecret(JsonObject.of("data", new JsonObject().putNull("password-previous")));
+  }
+
+  private void patchSecret(JsonObject patch) throws IOException, InterruptedException {
+    bench.run("kubectl patch secret vertikv --type merge --patch", patch.encode());
+  }
+
   void rollBack() throws IOException, InterruptedException { bench.run("helm rollback " + NAME + WAIT); }
 
   /** The endpoints of the client service. Any thread. */
   List<RedisServer> readyPods() {
-    return network.endpoints(NAME).stream().map(address -> new RedisServer(address, 6379, "", PASSWORD, tls)).toList();
+    return network.endpoints(NAME).stream().map(address -> new RedisServer(address, 6379, "", password, tls)).toList();
   }
 
   /** The stores that are not removed. */
@@ -94,12 +111,12 @@ final class HelmRelease {
         .filter(store -> !store.getString("state").equals("removed")).toList();
   }
 
-  /** Asks through the admin service, and asks again while there is no placement leader. */
+  /** Asks a ready pod, and asks again while there is no placement leader. */
   JsonObject placement(String method, String page) throws IOException, InterruptedException {
-    String login = Base64.getEncoder().encodeToString(("default:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
+    String login = Base64.getEncoder().encodeToString(("default:" + password).getBytes(StandardCharsets.UTF_8));
     JsonObject answer = new JsonObject();
     bench.await("placement answers " + page, () -> {
-      List<String> pods = network.endpoints(NAME + "-admin");
+      List<String> pods = network.endpoints(NAME);
       if (pods.isEmpty()) return false;
       URI uri = URI.create((plan.tls() ? "https://" : "http://") + pods.getFirst() + ":9379/placement/" + page);
       HttpResponse<String> response = http.send(HttpRequest.newBuilder(uri).timeout(Duration.ofMinutes(1))

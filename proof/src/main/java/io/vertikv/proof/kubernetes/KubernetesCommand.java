@@ -36,14 +36,17 @@ public final class KubernetesCommand extends TrialCommand {
       Map.entry("bwrap", "Debian: bubblewrap"),
       Map.entry("busybox", "Debian: busybox-static"),
       Map.entry("dnsmasq", "Debian: dnsmasq-base"),
+      Map.entry("git", "Debian: git"),
       Map.entry("ip", "Debian: iproute2"),
       Map.entry("openssl", "Debian: openssl"),
       Map.entry("setpriv", "Debian: util-linux"),
       Map.entry("unshare", "Debian: util-linux")));
 
   @Option(names = "--only", paramLabel = "STEP", split = ",",
-      description = "Some of: image, validate, install, test, upgrade, wipe, addresses, scale, backup, outage. Default: all.")
-  private List<String> only = KubernetesPlan.STEPS;
+      description = "Some of: image, validate, install, single, test, upgrade, unready, password, "
+          + "wipe, addresses, scale, backup, outage. "
+          + "Default: all but single, which installs one pod and grows it to three.")
+  private List<String> only = KubernetesPlan.STEPS.stream().filter(step -> !step.equals("single")).toList();
 
   @Option(names = "--tls", description = "Install the chart with TLS and client certificates.")
   private boolean tls;

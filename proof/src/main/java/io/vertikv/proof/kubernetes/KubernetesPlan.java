@@ -12,7 +12,8 @@ import java.util.Optional;
 record KubernetesPlan(Path project, Path folder, Path distribution, Optional<Path> crds, boolean tls,
     List<String> steps) {
   static final String CHART = "deploy/helm/vertikv";
-  static final List<String> STEPS = List.of("image", "validate", "install", "test", "upgrade", "wipe", "addresses",
+  static final List<String> STEPS = List.of("image", "validate", "install", "single", "test", "upgrade",
+      "unready", "password", "wipe", "addresses",
       "scale", "backup", "outage");
 
   /** The reverse of {@link #arguments}. */

@@ -55,9 +55,12 @@ public final class KubernetesTrial {
     PlayedPod.Host host = new PlayedPod.Host(bench, api, image, network, release.probeClient());
     ServiceWriters writers = new ServiceWriters(bench, release::readyPods);
     ReleaseSteps steps = new ReleaseSteps(host, PlayedNodes.start(host), release, writers);
-    run("install", withoutFailures(writers, steps::install));
+    if (plan.steps().contains("single")) run("single", withFailures(writers, steps::growFromOne));
+    else run("install", withoutFailures(writers, steps::install));
     runIfChosen("test", withoutFailures(writers, steps::test));
     runIfChosen("upgrade", withoutFailures(writers, steps::upgrade));
+    runIfChosen("unready", withFailures(writers, steps::updateWhileUnready));
+    runIfChosen("password", withoutFailures(writers, steps::changePassword));
     runIfChosen("wipe", withFailures(writers, steps::wipe));
     runIfChosen("addresses", withFailures(writers, steps::swapAddresses));
     runIfChosen("scale", withoutFailures(writers, steps::scale));

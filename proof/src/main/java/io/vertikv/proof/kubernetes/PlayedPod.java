@@ -56,6 +56,8 @@ final class PlayedPod {
 
   boolean isReady() { return ready && !deleted && !crashed; }
 
+  boolean isDeleted() { return deleted; }
+
   boolean hasEnded() { return ended; }
 
   /** The API server has been asked to delete the pod. */

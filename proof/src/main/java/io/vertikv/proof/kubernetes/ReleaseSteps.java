@@ -2,8 +2,12 @@ package io.vertikv.proof.kubernetes;
 
 import static io.vertikv.proof.kubernetes.Workbench.require;
 
+import io.vertikv.transfer.copy.RedisServer;
+import io.vertikv.transfer.copy.ReplyParts;
+import io.vertikv.transfer.copy.RespLink;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,6 +19,7 @@ import java.util.stream.IntStream;
 final class ReleaseSteps {
   private static final int PODS = 3;
   private static final int REGIONS = 8;
+  private static final Duration LONGER_THAN_A_STOP = Duration.ofSeconds(25);
 
   private final Workbench bench;
   private final PlayedPod.Host host;
@@ -33,9 +38,28 @@ final class ReleaseSteps {
   }
 
   String install() throws IOException, InterruptedException {
-    release.install();
+    release.install(PODS);
     awaitHealthy(PODS);
     writers.start();
+    return split();
+  }
+
+  /** In place of {@link #install}. */
+  String growFromOne() throws IOException, InterruptedException {
+    release.install(1);
+    awaitHealthy(1);
+    writers.start();
+    writers.awaitProgress();
+    release.upgrade("replicas=" + PODS);
+    awaitHealthy(PODS);
+    bench.await("all regions have three replicas", () -> KubeApi.objects(release.placement("GET", "regions"), "regions")
+        .stream().allMatch(region -> region.getJsonArray("peers").size() == PODS));
+    require(release.attemptUpgrade("replicas=1").status() != 0, "three pods were scaled down to one");
+    awaitHealthy(PODS);
+    return "1 pod has grown to " + split() + "; the way back is refused";
+  }
+
+  private String split() throws IOException, InterruptedException {
     bench.await("the regions are split",
         () -> release.placement("POST", "regions/split?even=" + REGIONS).getBoolean("done"));
     Set<String> zones = release.stores().stream().map(store -> store.getJsonObject("labels").getString("zone", "none"))
@@ -57,6 +81,46 @@ final class ReleaseSteps {
     require(storeIds().equals(before), "the stores " + before + " have become " + storeIds());
     require(release.stores().stream().noneMatch(store -> store.getBoolean("draining")), "a store is left drained");
     return "all pods replaced, no store left drained";
+  }
+
+  /** The controller deletes the last pod although the first is missing. */
+  String updateWhileUnready() throws IOException, InterruptedException {
+    PlayedPod last = pod(2);
+    nodes.hold(name(0));
+    crash(List.of(pod(0)));
+    bench.run("kubectl wait --for jsonpath={.status.readyReplicas}=2 statefulset/" + HelmRelease.NAME);
+    Workbench.Ended refused = release.attemptUpgrade("image.tag=refused");
+    require(refused.output().contains("only 2 of 3 pods are ready"), "the upgrade has begun: " + refused.output());
+    bench.run("kubectl rollout restart statefulset/" + HelmRelease.NAME);
+    bench.await("the last pod is deleted", last::isDeleted);
+    for (long beganNanos = System.nanoTime(); System.nanoTime() - beganNanos < LONGER_THAN_A_STOP.toNanos();)
+      writers.awaitProgress();
+    require(!last.hasEnded(), "a second pod has stopped");
+    nodes.release(name(0));
+    bench.run("kubectl rollout status statefulset/" + HelmRelease.NAME);
+    awaitHealthy(PODS);
+    return "with a pod missing, helm refuses, and a restart by kubectl waits for that pod";
+  }
+
+  /** The password is also the cluster secret here, and so the key of the stored masterauth. */
+  String changePassword() throws IOException, InterruptedException {
+    try (RespLink link = release.readyPods().getFirst().open()) {
+      link.call("CONFIG", "STORE", "masterauth", "of the master");
+    }
+    release.addPassword("next");
+    release.upgrade("podAnnotations.passwords=both");
+    awaitHealthy(PODS);
+    release.dropPreviousPassword("next");
+    release.upgrade("podAnnotations.passwords=new");
+    awaitHealthy(PODS);
+    for (RedisServer pod : release.readyPods()) {
+      try (RespLink link = pod.open()) {
+        link.call("CONFIG", "STORED");
+        require(ReplyParts.text(ReplyParts.items(link.call("CONFIG", "GET", "masterauth")).getLast())
+            .equals("of the master"), "a pod has lost masterauth");
+      }
+    }
+    return "changed in two rolling updates; all pods still have masterauth";
   }
 
   /** If the new pod were ready before it has the data, the eviction would take the second of three replicas. */
@@ -151,6 +215,8 @@ final class ReleaseSteps {
     crash(lost);
     require(release.attemptUpgrade("replicas=3").status() != 0, "the chart was scaled down without a quorum");
     require(nodes.running(name(3)).isPresent(), "a refused upgrade has deleted a pod");
+    bench.await("only the admin service leads to the unready pod", () -> release.readyPods().isEmpty()
+        && host.network().endpoints(HelmRelease.NAME + "-admin").contains(pod(3).address()));
     Workbench.Ended repair = release.attemptUpgrade("replicas=4");
     require(repair.status() == 0, "an upgrade that deletes no pod was refused: " + repair.output());
     lost.forEach(pod -> nodes.release(pod.name()));

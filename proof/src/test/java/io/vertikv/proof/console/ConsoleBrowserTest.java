@@ -122,6 +122,37 @@ class ConsoleBrowserTest {
   }
 
   @Test
+  void documentsAndFiltersAreShown() throws Exception {
+    send("JSON.SET", "doc", "$", "{\"id\":9007199254740993,\"text\":\"a\\n" + IMAGE + "\"}");
+    send("JSON.SET", "large", "$", "{\"part\":\"the part\",\"rest\":\"" + "x".repeat(2 << 20) + "\"}");
+    send("BF.RESERVE", "seen", "0.01", "4321");
+    send("CF.ADD", "kept", "a");
+    logIn("default", PASSWORD);
+    browser.click("Keys");
+    show("doc", "\"id\": 9007199254740993,\n  \"text\": \"a\\n" + IMAGE);
+    show("seen", "Capacity\t4321");
+    show("kept", "Number of items inserted\t1");
+    show("large", "too long to show");
+    browser.run("document.querySelector('[name=path]').focus()");
+    enter("$.part", "\"the part\"");
+  }
+
+  @Test
+  void placementRulesAreShownWithTheirState() throws Exception {
+    send("PLACEMENT", "SET RULE name on-flash all true on disk=ssd replicas 1 force true".split(" ", -1));
+    logIn("default", PASSWORD);
+    show("Placement", "on-flash");
+    browser.awaitText("disk=ssd");
+    browser.awaitText("unsatisfiable");
+    send("PLACEMENT", "SET RULE name on-flash all true replicas 1 force true".split(" ", -1));
+    browser.await("return document.querySelector('[aria-label=Rules] .badge').innerText === 'met'");
+  }
+
+  private void send(String command, String... arguments) {
+    redis.sendCommand(() -> command.getBytes(StandardCharsets.UTF_8), arguments);
+  }
+
+  @Test
   void theKeyboardIsEnoughAndASecondEnterConfirmsNothing() throws Exception {
     logIn("default", PASSWORD);
     browser.type("9");

@@ -60,9 +60,50 @@ class ChartTest {
     assertEquals(5, node.cluster().founderCount());
     assertEquals(gateway, node.cluster().gateway());
     assertTrue(node.tls().admin());
+    assertEquals(gateway ? 0 : 600_000, node.server().shutdownWaitMillis());
     assertEquals(List.of(2379, 2479), node.tikv().openPorts());
     assertEquals("1000000", environment.get("VERTIKV_LIMITS_PIPELINE_COMMANDS"));
   }
+
+  @ParameterizedTest
+  @CsvSource({"sql.enabled=true, 5432", "config.sql-port=5433, 5433", "sentinel.enabled=true, 26379",
+      "config.sentinel\\.replica-port=26380, 26380", "tikv.enabled=true, 2379", "tikv.enabled=true, 2479"})
+  void aPortForClientsIsInThePodsTheServicesAndTheNetworkPolicy(String value, int port) throws Exception {
+    String rendered = render("--set=gateways.replicas=1,tikv.allowAnonymous=true," + value);
+    assertEquals(2, count(rendered, "containerPort: " + port + "}"));
+    assertEquals(3, count(rendered, "port: " + port + ", targetPort"));
+    assertEquals(1, count(rendered, "- port: " + port));
+  }
+
+  @Test
+  void thePodsGetTheirVolumesAndServiceAccount() throws Exception {
+    String rendered = render(ALL_OPTIONS, "--set=serviceAccountName=shop");
+    assertEquals(2, count(rendered, "secretName: shop-users"));
+    assertEquals(2, count(rendered, "mountPath: /etc/vertikv/users"));
+    assertEquals(4, count(rendered, "serviceAccountName: \"shop\""));
+    assertEquals(2, count(rendered, "serviceAccountName: \"default\""));
+  }
+
+  @Test
+  void theAdminServiceLeadsToUnreadyPodsAndTheClientServiceDoesNot() throws Exception {
+    String services = render("--show-only=templates/services.yaml");
+    for (String service : services.split("---\n", -1))
+      assertEquals(service.contains("port: 9379"), service.contains("publishNotReadyAddresses: true"), service);
+  }
+
+  @Test
+  void aSinglePodIsTheOnlyFounder() throws Exception {
+    assertEquals(1, count(render(NODES, "--set=replicas=1"), "\"vertikv-0.vertikv-headless.default.svc.cluster.local:16379\""));
+  }
+
+  @Test
+  void theValuesOfAnOlderChartStillMakePodsWaitForEachOther() throws Exception {
+    String rendered = render("--set=update=null,sql=null,sentinel=null,extraVolumes=null,serviceAccountName=null");
+    assertEquals(1, count(rendered, "value: \"3600s\""));
+    assertEquals(1, count(rendered, "terminationGracePeriodSeconds: 3690"));
+  }
+
+  private static long count(String text, String part) { return text.lines().filter(line -> line.contains(part)).count(); }
 
   @Test
   void scalingChangesNoPod() throws Exception {
@@ -90,6 +131,8 @@ class ChartTest {
       config.gc.retention=1m              | config
       config.server\\.requirepass=secret  | server.requirepass is set by the chart
       tikv.enabled=true                   | tikv.allowAnonymous
+      sentinel.passwordKey=key            | needs sentinel.enabled
+      extraVolumes[0].name=data           | used by the chart
       backup.enabled=true                 | set either s3 or existingClaim
       backup.s3=/backups                  | s3
       """)

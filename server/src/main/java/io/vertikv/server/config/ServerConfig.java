@@ -13,7 +13,7 @@ import java.util.OptionalInt;
 public record ServerConfig(String requirepass, String requirepassPrevious, int databases, int eventLoops, TransportChoice transport, int backlog,
     long idleMillis, long drainMillis, String advertise, ClusterMode clusterMode, boolean eventBus,
     long keepAliveMillis, String keyspaceEvents, long busyReplyMillis, OptionalInt clusterClientOffset,
-    long shutdownDelayMillis, List<String> sentinelMasters) {
+    long shutdownDelayMillis, long shutdownWaitMillis, List<String> sentinelMasters) {
   static final Setting<String> REQUIREPASS = Setting.of("server.requirepass", TextFormats.PASSWORD, "",
       "Password that clients must give with AUTH or HELLO. Empty: none.",
       "As a flag it is visible in the process list; prefer the environment or the file.").asSecret().withShortFlag();
@@ -43,6 +43,9 @@ public record ServerConfig(String requirepass, String requirepassPrevious, int d
       "How long a stopping node may take to hand over its leaders, and then to answer the commands that it has accepted.");
   static final Setting<Long> SHUTDOWN_DELAY = Setting.of("server.shutdown-delay", SettingType.time(0, 600_000), "0",
       "How long a node that was told to stop keeps serving while /readyz fails, so that load balancers can take it out.");
+  static final Setting<Long> SHUTDOWN_WAIT = Setting.of("server.shutdown-wait", SettingType.time(0, 86_400_000), "0",
+      "How long a node that was told to stop stays in service while another store is unready. 0: it does not wait.",
+      "The wait ends after ten seconds if the node is unready itself, or if all ready stores were told to stop.");
   static final Setting<String> ADVERTISE = Setting.of("server.advertise", TextFormats.HOST_AND_PORT_OR_NOTHING, "",
       "host:port at which cluster-aware clients reach this node. "
           + "CLUSTER SLOTS and similar commands report it for port, or for",
@@ -84,7 +87,8 @@ public record ServerConfig(String requirepass, String requirepassPrevious, int d
       "0: they wait until the script ends. Use the same value on all nodes.");
   static final List<Setting<?>> SETTINGS = List.of(REQUIREPASS, REQUIREPASS_PREVIOUS,
       DATABASES, EVENT_LOOPS, TRANSPORT, BACKLOG,
-      TIMEOUT, KEEP_ALIVE, DRAIN, SHUTDOWN_DELAY, ADVERTISE, CLUSTER_CLIENT_OFFSET, CLUSTER_MODE, SENTINEL_MASTERS,
+      TIMEOUT, KEEP_ALIVE, DRAIN, SHUTDOWN_DELAY, SHUTDOWN_WAIT,
+      ADVERTISE, CLUSTER_CLIENT_OFFSET, CLUSTER_MODE, SENTINEL_MASTERS,
       EVENT_BUS,
       KEYSPACE_EVENTS,
       BUSY_REPLY);
@@ -102,7 +106,7 @@ public record ServerConfig(String requirepass, String requirepassPrevious, int d
         values.get(BACKLOG), values.get(TIMEOUT), values.get(DRAIN), values.get(ADVERTISE),
         values.get(CLUSTER_MODE), values.get(EVENT_BUS), values.get(KEEP_ALIVE), values.get(KEYSPACE_EVENTS),
         values.get(BUSY_REPLY), offset(values.get(CLUSTER_CLIENT_OFFSET)), values.get(SHUTDOWN_DELAY),
-        values.get(SENTINEL_MASTERS));
+        values.get(SHUTDOWN_WAIT), values.get(SENTINEL_MASTERS));
   }
 
   /** Empty: auto. */

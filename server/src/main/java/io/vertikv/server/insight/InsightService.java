@@ -6,12 +6,15 @@ import io.vertikv.server.admin.AdminBackend;
 import io.vertikv.server.admin.NodeQuestions;
 import io.vertikv.server.admin.PlacementPages;
 import io.vertikv.server.node.NodeContext;
+import io.vertikv.server.node.Readiness;
 import io.vertikv.server.node.Service;
 import io.vertikv.server.store.StoreService;
 import io.vertikv.store.loop.Loop;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Takes the cluster's pulse at intervals and keeps what it learns. It runs on the home loop. */
 public final class InsightService implements Service {
@@ -20,6 +23,7 @@ public final class InsightService implements Service {
   private final OwnPulse own;
   private final PlacementCopy placement;
   private final StoreCanaries canaries;
+  private final StopTurn turn;
   private final LoadHistory history = new LoadHistory();
   private ClusterPulse pulse = ClusterPulse.NONE;
   private Loop.Cancellable timer;
@@ -36,6 +40,9 @@ public final class InsightService implements Service {
     Gauge.builder("vertikv.canary.wait.seconds", canaries::scrapeWaitSeconds)
         .description("For how long a canary write to a region that this store leads has not been committed.")
         .register(context.meters());
+    turn = new StopTurn(store.core().store().ports().member().store(),
+        () -> context.readiness().now().values().stream().allMatch(Readiness.Check::passes));
+    questions.serve(StopTurn.TOPIC, (_, answer) -> answer.accept(turn.answer()));
     ClientPages.serve(questions, loop, frontEnd);
   }
 
@@ -69,6 +76,27 @@ public final class InsightService implements Service {
     pulse = pulse.next(answers, loop.nanoTime());
     if (!first)
       history.add(loop.wallMillis(), pulse.rates(), pulse.clients(), answers.missing().size(), pulse.hotKeys());
+  }
+
+  @Override
+  public Future<?> turnToStop() {
+    Promise<Void> come = Promise.promise();
+    loop.execute(() -> awaitTurn(come));
+    return come.future();
+  }
+
+  private void awaitTurn(Promise<Void> come) {
+    if (stopped) return;
+    placement.stores(told -> questions.askAll(StopTurn.TOPIC, new JsonObject(), round -> {
+      if (turn.hasCome(round, told.value() == null ? Set.of() : withoutData(told.value()))) come.complete();
+      else loop.schedule(StopTurn.ROUND_MILLIS, () -> awaitTurn(come));
+    }));
+  }
+
+  private static Set<Long> withoutData(JsonObject page) {
+    return NodeQuestions.objects(page, "stores").stream()
+        .filter(store -> store.getBoolean("gateway", false) || store.getString("state").equals("removed"))
+        .map(store -> store.getLong("store")).collect(Collectors.toSet());
   }
 
   @Override

@@ -20,7 +20,7 @@ final class OperatorsPage {
     boolean collecting = told.value() != null && told.value().getBoolean("collecting");
     long askedAt = sight.wallMillis() - told.ageMillis();
     return JsonObject.of("placement", told.age(), "collecting",
-        collecting,
+        collecting, "rules", told.value() == null ? null : told.value().getJsonArray("rules"),
         "running", operators(sight.activity("running"), askedAt), "recent",
         operators(sight.activity("history").reversed(), askedAt), "schedulers",
         new JsonArray(sight.activity("schedulers").stream().map(each -> scheduler(each, collecting)).toList()));

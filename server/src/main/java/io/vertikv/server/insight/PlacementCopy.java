@@ -35,7 +35,7 @@ final class PlacementCopy {
   /** @param complete the rows cover all keys */
   record Regions(List<RegionRow> rows, boolean complete) {}
 
-  /** @param activity the pages operators, schedulers and config in one object */
+  /** @param activity the pages operators, schedulers, config and rules in one object */
   record Readings(LastKnown.Reading<JsonObject> stores, LastKnown.Reading<Regions> regions,
       LastKnown.Reading<JsonObject> activity) {}
 
@@ -44,20 +44,27 @@ final class PlacementCopy {
   private final LastKnown<JsonObject> stores;
   private final LastKnown<Regions> regions;
   private final LastKnown<JsonObject> activity;
+  private final LastKnown<JsonObject> rules;
 
   PlacementCopy(Loop loop, Leader leader) {
     this.loop = loop;
     this.leader = leader;
     stores = new LastKnown<>(loop, (found, failed) -> look("stores", Map.of(), found, failed));
     regions = new LastKnown<>(loop, (found, failed) -> fetchRegions("", new LinkedHashMap<>(), found, failed));
+    rules = new LastKnown<>(loop, (found, failed) -> look("rules", Map.of(), found, failed));
     activity = new LastKnown<>(loop, (found, failed) -> fetchActivity(0, new JsonObject(), found, failed));
   }
 
   private void fetchActivity(int page, JsonObject sum, Consumer<JsonObject> found, Consumer<String> failed) {
-    if (page == ACTIVITY_PAGES.size()) found.accept(sum);
+    if (page == ACTIVITY_PAGES.size()) addRules(sum, found);
     else
       look(ACTIVITY_PAGES.get(page), Map.of("limit", Integer.toString(OPERATORS_MAX)),
           more -> fetchActivity(page + 1, sum.mergeIn(more), found, failed), failed);
+  }
+
+  /** The leader visits all regions for this page. One of an early release lacks it, and the rest is still shown. */
+  private void addRules(JsonObject sum, Consumer<JsonObject> found) {
+    rules.get(FRESH_MILLIS * slowdown(), told -> found.accept(told.value() == null ? sum : sum.mergeIn(told.value())));
   }
 
   private void look(String page, Map<String, String> parameters, Consumer<JsonObject> found, Consumer<String> failed) {

@@ -28,6 +28,11 @@ public interface Service {
   /** Completes when the service does its work. A failure keeps the node from starting. */
   Future<?> start();
 
+  /** With server.shutdown-wait, while the node is still ready: completes when the cluster can do without it. */
+  default Future<?> turnToStop() {
+    return Future.succeededFuture();
+  }
+
   /** Before the first service of a serving node stops: passes this node's duties to other nodes, while it still serves. */
   default Future<?> handOver() {
     return Future.succeededFuture();

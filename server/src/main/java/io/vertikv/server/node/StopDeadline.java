@@ -33,7 +33,7 @@ public final class StopDeadline {
     } catch (ExecutionException failed) {
       log.warn("stopping {} failed", what, failed.getCause());
     } catch (TimeoutException late) {
-      log.warn("stopping {} took longer than the drain deadline; continuing without it", what);
+      log.warn("stopping {} took longer than its deadline; continuing without it", what);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       log.warn("interrupted while stopping {}", what);

@@ -162,6 +162,7 @@ public final class NodeShell {
 
   /** Turns unready, hands over, drains and stops; returns when everything is closed. A second call waits for the first. */
   public void stop() {
+    if (state.get() == State.SERVING && !lifetime.hasFailed()) awaitTurn();
     State before = state.getAndSet(State.STOPPING);
     if (before == State.STOPPING) {
       ended.join();
@@ -169,6 +170,14 @@ public final class NodeShell {
     }
     if (before == State.SERVING && !lifetime.hasFailed()) handOver();
     close();
+  }
+
+  private void awaitTurn() {
+    long waitMillis = config.node().server().shutdownWaitMillis();
+    if (waitMillis == 0) return;
+    Future<?> turn = Future.all(started.stream().map(Service::turnToStop).toList());
+    StopDeadline.in(Duration.ofMillis(waitMillis)).await("in turn with other nodes (server.shutdown-wait)",
+        Future.any(turn, Future.fromCompletionStage(ended)));
   }
 
   /** The delay lets load balancers notice that the node is unready, before it refuses connections. */

@@ -3,13 +3,12 @@ import { html, useEffect, useRef, useState } from './preact.js';
 import { quoted, replies } from './api.js';
 import { plural } from './format.js';
 import { Card, Empty, Notice } from './parts.js';
-import { Value } from './value.js';
+import { TYPE_NAMES, typeLabel, Value } from './value.js';
 
 const PAGE_KEYS = 100;
 const SCANS_MAX = 30;
 const SCAN_COUNT_MAX = 1000;
 const KEYS_MAX = 2000;
-const TYPES = ['string', 'hash', 'list', 'set', 'zset', 'stream'];
 
 /** A pattern that few keys match gives empty pages, so it goes on for a while, with larger steps. */
 async function scan({ db, pattern, type }, cursor, isWanted) {
@@ -43,7 +42,7 @@ function Filter({ initial, onSearch }) {
     <form class="search" onSubmit=${submit}>
       <input class="mono grow" aria-label="Key or pattern" data-main-field placeholder="A key, or a pattern like user:*" ...${field('pattern')} />
       <select aria-label="Type" ...${field('type')}>
-        <option value="">All types</option>${TYPES.map(type => html`<option value=${type}>${type}</option>`)}</select>
+        <option value="">All types</option>${TYPE_NAMES.map(type => html`<option value=${type}>${typeLabel(type)}</option>`)}</select>
       <label>Database<input type="number" min="0" required ...${field('db')} /></label>
       <button type="submit" class="primary">Search</button>
     </form>`;
@@ -69,7 +68,7 @@ function KeyList({ found, selected, onSelect, onMore }) {
         ${more ? 'Only a part of the keys has been searched.' : html`Try another pattern, or SET one in the <a href="#/commands">command line</a>.`}<//>`}
       <ul class="key-list" onKeyDown=${moveFocus}>${found.keys.map(({ name, type }, index) => html`
         <li key=${name}><button aria-current=${String(name === selected)} tabindex=${index === 0 || name === selected ? 0 : -1}
-          onClick=${() => onSelect(name)}><span class="mono">${name}</span><span class="type ${type}">${type}</span></button></li>`)}
+          onClick=${() => onSelect(name)}><span class="mono">${name}</span><span class="type ${type}">${typeLabel(type)}</span></button></li>`)}
       </ul>
     <//>`;
 }

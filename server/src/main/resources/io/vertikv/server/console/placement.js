@@ -1,12 +1,12 @@
-// What placement does and why, and pausing its schedulers.
+// Placement's rules, what it does and why, and pausing its schedulers.
 import { html } from './preact.js';
 import { changePlacement, sentence, usePoll } from './api.js';
 import { ask } from './dialog.js';
 import { clock, count, millis } from './format.js';
-import { Badge, Card, ChangeButton, Empty, Gaps, Loaded, Notice, Table } from './parts.js';
+import { advice, Badge, Card, ChangeButton, Empty, Gaps, Loaded, Notice, Table } from './parts.js';
 
 const TONES = { running: 'info', succeeded: 'ok', cancelled: 'plain', 'region-changed': 'plain' };
-
+const RULE_TONES = { met: 'ok', splitting: 'info', pending: 'info', unsatisfiable: 'critical' };
 
 function pause({ scheduler, runs, purpose }) {
   const verb = runs ? 'Pause' : 'Resume';
@@ -44,10 +44,33 @@ const OPERATOR_COLUMNS = [
     ${each.status === 'running' ? `${each.done} of ${each.steps} steps` : each.status}<//>` },
 ];
 
+const RULE_COLUMNS = [
+  { title: 'Rule and keys', class: 'wide', cell: each => html`<strong>${each.rule}</strong><div class="hint">${each.keys}</div>` },
+  { title: 'Priority', class: 'number', cell: each => each.priority },
+  { title: 'Replicas', class: 'number', cell: each => each.replicas },
+  { title: 'On stores', cell: each => each.on || 'any' },
+  { title: 'Leader', cell: each => each.leader || 'any' },
+  { title: 'Regions', class: 'number', cell: each => count(each.regions) },
+  { title: 'Placed', class: 'number', cell: each => count(each.placed) },
+  { title: 'Led', class: 'number', cell: each => count(each.led) },
+  { title: 'State', class: 'wide', cell: each => html`<${Badge} tone=${RULE_TONES[each.state]}>${each.state}<//>
+    ${each.problem && html`<div class="hint">${sentence(each.problem)}</div>`}` },
+];
+
+function Rules({ rules }) {
+  if (!rules) return html`<${Card} title="Rules" hint="not known: the placement leader has not told them" />`;
+  if (rules.length === 0) return html`<${Card} title="Rules" hint=${advice('none; add one with `vertikv ctl rules set`')} />`;
+  return html`
+    <${Card} title="Rules" hint="where they overlap, the highest priority counts">
+      <${Table} label="Rules" columns=${RULE_COLUMNS} rows=${rules} rowKey=${each => each.rule} />
+    <//>`;
+}
+
 export function Placement({ session }) {
   return html`<${Loaded} poll=${usePoll('api/operators')}>${page => html`
     <${Gaps} of=${page} />
     ${page.collecting && html`<${Notice} tone="info">Placement has a new leader, which waits for the regions' reports before it plans.<//>`}
+    <${Rules} rules=${page.rules} />
     <${Card} title="Schedulers" hint="they decide what to split and move">
       <${Table} label="Schedulers" columns=${schedulerColumns(session)} rows=${page.schedulers} rowKey=${each => each.scheduler} />
     <//>

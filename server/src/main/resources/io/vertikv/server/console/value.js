@@ -7,12 +7,40 @@ import { Card, Empty, Notice, Table } from './parts.js';
 
 const PAGE_ROWS = 100;
 const PAGE_BYTES = 64 * 1024;
+// Half of what the replies to one request may take.
+const JSON_BYTES_MAX = 512 * 1024;
 
 const pairs = flat => flat.filter((_, index) => index % 2 === 0).map((first, index) => [first, flat[2 * index + 1]]);
 const scanned = (cursor, rows) => ({ rows, next: cursor === '0' ? null : cursor });
 const ranged = (at, step, length, rows) => ({ rows, next: at + step < length ? at + step : null });
 
-/** For each type: the command for its length, the command for the page at a position, and how to read that page's reply. */
+const word = reply => reply?.status ?? reply?.integer ?? reply ?? 'none';
+
+/** A filter cannot list its items, so its figures are shown. */
+const filter = (label, info) => ({ label, titles: ['Property', 'Value'],
+  load: async (db, key) => ({ rows: pairs(checked((await replies(db, [`${info} ${key}`]))[0]).map(word)) }) });
+
+/** The node indents the text, because parsing it here would round long numbers. The position is a path. */
+async function loadJson(db, key, at) {
+  const place = `${key} ${quoted(at || '.')}`;
+  try {
+    const [size] = (await replies(db, [`JSON.DEBUG MEMORY ${place}`])).map(checked);
+    const length = [size].flat().reduce((sum, each) => sum + Number(each.integer), 0);
+    if (length > JSON_BYTES_MAX) return { length, note: 'This is too long to show at once. Enter the path of a part.' };
+    const layout = length > PAGE_BYTES ? '' : 'INDENT "  " NEWLINE "\\n" SPACE " "';
+    const [text] = (await replies(db, [`JSON.GET ${key} ${layout} ${quoted(at || '.')}`])).map(checked);
+    if (text === null) return { type: 'none' };
+    return { length, rows: [[text.replace(/\\([\\n])/g, (_, escaped) => (escaped === 'n' ? '\n' : escaped))]] };
+  } catch (failure) {
+    // Unlike an error of the whole card, this keeps the field in which the path can be changed.
+    return { note: failure.message };
+  }
+}
+
+/**
+ * For each type: the command for its length, the command for the page at a position, and how to read that page's reply.
+ * A type without pages has a function that loads it.
+ */
 const TYPES = {
   string: { length: 'STRLEN', page: (key, at) => `GETRANGE ${key} ${at} ${at + PAGE_BYTES - 1}`,
     read: (text, at, length) => ranged(at, PAGE_BYTES, length, [[text]]) },
@@ -28,7 +56,13 @@ const TYPES = {
   stream: { length: 'XLEN', unit: 'record', titles: ['Id', 'Fields'], page: (key, at) => `XRANGE ${key} ${at ? `(${at}` : '-'} + COUNT ${PAGE_ROWS}`,
     read: entries => ({ rows: entries.map(([id, flat]) => [id, pairs(flat).map(pair => pair.join(': ')).join('\n')]),
       next: entries.length === PAGE_ROWS ? entries.at(-1)[0] : null }) },
+  'ReJSON-RL': { label: 'JSON', hasPaths: true, load: loadJson },
+  'MBbloom--': filter('Bloom filter', 'BF.INFO'),
+  MBbloomCF: filter('cuckoo filter', 'CF.INFO'),
 };
+
+export const TYPE_NAMES = Object.keys(TYPES);
+export const typeLabel = type => TYPES[type]?.label ?? type;
 
 function checked(reply) {
   if (reply?.error) throw new Error(reply.error);
@@ -38,10 +72,12 @@ function checked(reply) {
 async function load(db, key, at) {
   const [kind, ttl] = await replies(db, [`TYPE ${key}`, `PTTL ${key}`]);
   const type = checked(kind).status;
-  if (!TYPES[type]) return { type };
+  const head = { type, ttlMillis: Number(ttl.integer) };
+  if (!TYPES[type]) return { ...head, note: 'Use the command line to read a value of this type.' };
+  if (TYPES[type].load) return { ...head, ...await TYPES[type].load(db, key, at) };
   const [size, page] = (await replies(db, [`${TYPES[type].length} ${key}`, TYPES[type].page(key, at)])).map(checked);
   const length = Number(size.integer);
-  return { type, length, ttlMillis: Number(ttl.integer), ...TYPES[type].read(page, at, length) };
+  return { ...head, length, ...TYPES[type].read(page, at, length) };
 }
 
 function remove(db, name, onDeleted) {
@@ -58,7 +94,20 @@ function remove(db, name, onDeleted) {
   });
 }
 
+function PathField({ onPath }) {
+  function submit(event) {
+    event.preventDefault();
+    onPath(event.target.elements.path.value.trim());
+  }
+  return html`
+    <form class="search path" onSubmit=${submit}>
+      <input class="mono grow" name="path" aria-label="JSON path" placeholder="A path, like $.items[0:100]" />
+      <button type="submit">Show</button>
+    </form>`;
+}
+
 function Content({ value }) {
+  if (value.note) return html`<${Notice} tone="info">${value.note}<//>`;
   const { titles } = TYPES[value.type];
   if (!titles) return html`<pre class="value">${value.rows[0][0]}</pre>`;
   const columns = titles.map((title, index) => ({ title, class: index === titles.length - 1 ? 'wide mono' : 'name mono', cell: row => row[index] }));
@@ -67,7 +116,8 @@ function Content({ value }) {
 
 function facts({ type, length, ttlMillis }) {
   const expiry = ttlMillis >= 0 ? `expires in ${duration(ttlMillis)}` : ttlMillis === -1 && 'does not expire';
-  return [type, TYPES[type].unit ? plural(length, TYPES[type].unit) : bytes(length), expiry].filter(Boolean).join(' · ');
+  const size = length !== undefined && (TYPES[type].unit ? plural(length, TYPES[type].unit) : bytes(length));
+  return [typeLabel(type), size, expiry].filter(Boolean).join(' · ');
 }
 
 export function Value({ db, name, onDeleted }) {
@@ -80,7 +130,7 @@ export function Value({ db, name, onDeleted }) {
       .then(state => current && setState(state));
     return () => { current = false; };
   }, [trail]);
-  const exists = value && TYPES[value.type];
+  const exists = value && value.type !== 'none';
   const tools = html`
     ${trail.length > 1 && html`<button class="small" onClick=${() => setTrail(trail.slice(0, -1))}>Previous</button>`}
     ${value?.next != null && html`<button class="small" onClick=${() => value.next === trail.at(-1) || setTrail([...trail, value.next])}>Next</button>`}
@@ -89,6 +139,7 @@ export function Value({ db, name, onDeleted }) {
   return html`
     <${Card} title=${html`<span class="mono key-name">${name}</span>`} hint=${exists && facts(value)} tools=${tools}>
       ${error && html`<${Notice} tone="critical">${error.message}<//>`}
+      ${TYPES[value?.type]?.hasPaths && html`<${PathField} onPath=${path => setTrail([path || 0])} />`}
       ${value && (exists ? html`<${Content} value=${value} />` : html`<${Empty} icon="keys" title="There is no such key" />`)}
     <//>`;
 }

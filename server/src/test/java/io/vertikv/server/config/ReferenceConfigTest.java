@@ -57,7 +57,7 @@ class ReferenceConfigTest {
         config.storage());
     assertEquals(
         new ServerConfig("", "", 16, 2, TransportChoice.AUTO, 1024, 0, 10_000, "", ClusterMode.AUTO, false, 300_000,
-            "", 5_000, OptionalInt.empty(), 0, List.of("mymaster")),
+            "", 5_000, OptionalInt.empty(), 0, 0, List.of("mymaster")),
         config.server());
     assertEquals(
         new LimitsConfig(10_000, 16 << 20, 4 << 20, 64 << 10, 16 << 10, 10, 10_000, 64 << 20, 256 << 20, 67 << 20,

@@ -81,6 +81,7 @@ final class MadeCluster {
         JsonObject.of("stores", new JsonArray(stores), "placementLeader", 1, "warnings", warnings).copy();
       case "operators" -> JsonObject.of("running", new JsonArray(), "history", history).copy();
       case "schedulers" -> JsonObject.of("collecting", false, "schedulers", schedulers).copy();
+      case "rules" -> JsonObject.of("rules", new JsonArray());
       case "config" -> JsonObject.of("settings", JsonArray.of(JsonObject.of("setting", "replicas", "value", 3)));
       default -> JsonObject.of("gaps", 0, "regions", new JsonArray(regions.stream()
           .filter(region -> olderLeader || region.getString("start").compareTo(parameters.get("from")) >= 0)

@@ -48,7 +48,7 @@ class PlacementCopyTest {
   void manyRegionsAreFetchedSeldomHoweverOftenTheyAreShown() {
     MadeCluster cluster = new MadeCluster(10_000);
     for (int polls = 0; polls < 5; polls++) cluster.sight();
-    assertEquals(5 * 4 + 10_000 / PlacementCopy.REGIONS_PER_PAGE, cluster.questions);
+    assertEquals(5 * 4 + 1 + 10_000 / PlacementCopy.REGIONS_PER_PAGE, cluster.questions);
   }
 
   @Test
