@@ -21,10 +21,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node's audit log after changes on the Redis port, the admin port and the console. */
+@Tag("slow")
 class AuditLogTest {
   private static final String SECRET = "planted";
 
@@ -36,6 +38,7 @@ class AuditLogTest {
       sendRequests(node);
     }
     assertFalse(Files.readString(log).contains(SECRET), Files.readString(log));
+    // The commands of a pipeline may end in any order.
     assertEquals("""
         toplevel config|set ok masterauth (redacted) timeout 900
         toplevel config|set failed (redacted) (redacted) timeout (redacted)
@@ -57,7 +60,8 @@ class AuditLogTest {
         admin POST /cluster/transfer-leader failed store=9
         admin POST /follow failed leaveOut=none master=(redacted) password=(redacted)
         admin POST /standby/promote ok force=true
-        toplevel script|flush ok""", String.join("\n", changesOfApp(log)));
+        toplevel script|flush ok""".lines().sorted().toList(),
+        changesOfApp(log).stream().flatMap(String::lines).sorted().toList());
   }
 
   /** As one pipeline, whose last command changes the user while the flush is under way. */

@@ -67,7 +67,9 @@ class SupportClusterTest {
       plantInSql(sqlPort);
       ctl("split", "--raw", MARKER);
       ctl("rules", "set", "pinned", "--prefix", MARKER, "--replicas", "3");
-      assertTrue(Files.readString(cluster.node(0).output()).contains(MARKER));
+      StringBuilder logs = new StringBuilder();
+      for (ChaosNode node : cluster.nodes()) logs.append(Files.readString(node.output()));
+      assertTrue(logs.toString().contains("a script says: " + MARKER));
       hasAllNodes();
       refusesWhatItMust();
       namesLostNodes();
