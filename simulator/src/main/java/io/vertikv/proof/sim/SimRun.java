@@ -7,6 +7,7 @@ import io.vertikv.proof.sim.fault.OlderCopies;
 import io.vertikv.proof.sim.fault.PlacementFaults;
 import io.vertikv.proof.sim.fault.ReplicaLowering;
 import io.vertikv.proof.sim.fault.SickNodes;
+import io.vertikv.proof.sim.fault.SimGrowth;
 import io.vertikv.proof.sim.fault.SimNemesis;
 import io.vertikv.proof.sim.invariant.Check;
 import io.vertikv.proof.sim.invariant.Checks;
@@ -66,6 +67,7 @@ public final class SimRun {
   private final SimNemesis nemesis;
   private final MachineFaults accidents;
   private final SickNodes sick;
+  private final SimGrowth growth;
   private final PlacementFaults placement;
   private final ReplicaLowering lowering;
   private final OlderCopies olderCopies;
@@ -89,6 +91,7 @@ public final class SimRun {
     nemesis = new SimNemesis(cluster, random.of("nemesis"));
     accidents = new MachineFaults(cluster, random.of("accidents"));
     sick = new SickNodes(cluster);
+    growth = new SimGrowth(cluster);
     placement = new PlacementFaults(cluster, random.of("placement trouble"));
     lowering = new ReplicaLowering(cluster, random.of("lowering"));
     checks.add(_ -> lowering.check());
@@ -117,6 +120,7 @@ public final class SimRun {
     String violation = "";
     try {
       while (time.steps() < plan.steps()) step();
+      growth.found();
       nemesis.leave();
       accidents.leave();
       olderCopies.leave();

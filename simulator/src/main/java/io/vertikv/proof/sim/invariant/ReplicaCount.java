@@ -28,7 +28,7 @@ public record ReplicaCount(SimCluster cluster) {
   public static final int REPLICAS = 3;
 
   public boolean restored() {
-    if (!cluster.growth().isComplete()) return false;
+    if (cluster.nodes().size() < cluster.profile().stores) return false;
     if (!cluster.profile().placement().repairs()) return true;
     Set<Long> staying = staying();
     return lackingPlacement(staying).isEmpty()

@@ -69,7 +69,6 @@ public final class SimCluster implements MutatedReplica.Finder {
   private final RandomGenerator notices;
   private final RandomGenerator loops;
   private final SimPrograms programs;
-  private final SimGrowth growth;
   private final Membership founders;
   private final SortedMap<Long, Long> homes = new TreeMap<>();
   private final SortedMap<Long, StoreAddress> addresses = new TreeMap<>();
@@ -80,6 +79,7 @@ public final class SimCluster implements MutatedReplica.Finder {
   private long gateway;
   private final Optional<PlacementRule> rule;
   private boolean calm;
+  private boolean grown;
   private final Map<Long, Integer> quarantines = new HashMap<>();
 
   public SimCluster(SimRandom random, SimScheduler time, SimTrace trace, Mutation mutation, FaultProfile profile) {
@@ -113,7 +113,6 @@ public final class SimCluster implements MutatedReplica.Finder {
     rule = has(SimFeature.PLACEMENT_RULE)
         ? Optional.of(profile.placement().rule(random.of("rule"), profile.stores, profile.front()))
         : Optional.empty();
-    growth = new SimGrowth(this);
     network.greetWith(programs::greet);
     nodes.forEach(node -> node.start(this));
     if (has(SimFeature.GATEWAY)) programs.whenUpgraded(this::addGateway);
@@ -129,12 +128,18 @@ public final class SimCluster implements MutatedReplica.Finder {
   }
 
   /** An empty store joins. */
-  void addStore(RandomGenerator clocks) {
+  public void addStore(RandomGenerator clocks) {
     add(newNode(new SimClock(time, 1, clocks.nextLong(CLOCK_ORIGIN_MAX))));
     restart(nodes.getLast());
   }
 
-  public SimGrowth growth() { return growth; }
+  public boolean isSingle() { return has(SimFeature.SINGLE_NODE) || (has(SimFeature.GROWTH) && !grown); }
+
+  /** The single node's next start is that of a founder. */
+  public void becomeCluster() {
+    trace.note(1, "becomes a cluster", 0, 0);
+    grown = true;
+  }
 
   private SimNode newNode(SimClock clock) {
     long id = nodes.size() + 1;
@@ -394,7 +399,6 @@ public final class SimCluster implements MutatedReplica.Finder {
     network.calm();
     oracle.calm();
     programs.finish();
-    growth.found();
     for (SimNode node : nodes) {
       node.diskSpeed(1_000);
       node.diskFull(false);

@@ -112,11 +112,11 @@ public final class SimStore {
   }
 
   private StoreMembership membership() {
-    if (cluster.growth().isSingle()) return StoreMembership.alone("simulated");
+    if (cluster.isSingle()) return StoreMembership.alone("simulated");
     return new StoreMembership("simulated", new StoreIdentity(1, id(), node.incarnation()),
         new TreeSet<>(cluster.homes().values()),
         cluster::addresses, listener -> {}, departed -> {}, new StoreMembership.Clients(Map::of, at -> {}),
-        PeerAuthentication.none(), cluster.growth().isPreparing());
+        PeerAuthentication.none(), cluster.has(SimFeature.GROWTH) && cluster.nodes().size() == 1);
   }
 
   private CoreConfig config() {

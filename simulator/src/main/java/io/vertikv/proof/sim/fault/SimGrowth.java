@@ -1,7 +1,10 @@
-package io.vertikv.proof.sim.node;
+package io.vertikv.proof.sim.fault;
 
 import io.vertikv.placement.cluster.GrowthSettings;
 import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.proof.sim.node.SimNode;
+import io.vertikv.proof.sim.node.SimPlacement;
 import io.vertikv.proof.sim.profile.SimFeature;
 import java.util.random.RandomGenerator;
 
@@ -17,40 +20,29 @@ public final class SimGrowth {
   private final SimCluster cluster;
   private final RandomGenerator random;
   private final long singleSteps;
-  private boolean single;
 
-  SimGrowth(SimCluster cluster) {
+  public SimGrowth(SimCluster cluster) {
     this.cluster = cluster;
     random = cluster.profile().swarm().generator(SimFeature.GROWTH);
     singleSteps = random.nextInt(SINGLE_STEPS_MAX);
-    single = cluster.has(SimFeature.SINGLE_NODE) || cluster.has(SimFeature.GROWTH);
     if (cluster.has(SimFeature.GROWTH)) later();
   }
 
-  boolean isSingle() { return single; }
-
-  boolean isPreparing() { return cluster.has(SimFeature.GROWTH) && cluster.nodes().size() == 1; }
-
-  /** Whether all stores of the run exist. */
-  public boolean isComplete() { return cluster.nodes().size() >= cluster.profile().stores; }
-
   /** Restarts the single node as a founder, if that is still to come in this run. */
-  void found() {
-    if (!single || !cluster.has(SimFeature.GROWTH)) return;
+  public void found() {
+    if (!cluster.isSingle() || !cluster.has(SimFeature.GROWTH)) return;
     SimNode node = cluster.node(1);
     if (node.up()) cluster.crash(node, cluster.has(SimFeature.POWER_CUTS) && random.nextBoolean());
-    single = false;
-    cluster.trace().note(node.id(), "becomes a cluster", 0, 0);
-    if (!cluster.isCalm()) cluster.restart(node);
+    cluster.becomeCluster();
+    cluster.restart(node);
   }
 
   private void later() {
     cluster.time().after(random.nextLong(LOOK_MILLIS_MAX * SimScheduler.MILLI), () -> {
-      SimStore founder = cluster.store(1);
-      if (single && cluster.time().steps() >= singleSteps) found();
-      else if (!isPreparing()) join();
-      else if (!single && founder != null) prepare(founder.placement());
-      if (!isComplete()) later();
+      if (cluster.nodes().size() > 1) join();
+      else if (!cluster.isSingle() && cluster.node(1).up()) prepare(cluster.store(1).placement());
+      else if (cluster.time().steps() >= singleSteps) found();
+      if (cluster.nodes().size() < cluster.profile().stores) later();
     });
   }
 
