@@ -307,8 +307,7 @@ public final class FaultProfile {
 
   /** The first stores; others stand by until replicas are moved to them. */
   public int founders() {
-    if (has(SimFeature.GROWTH)) return 1;
-    return has(REGIONS) ? Math.min(3, stores) : stores;
+    return has(SimFeature.GROWTH) ? 1 : has(REGIONS) ? Math.min(3, stores) : stores;
   }
 
   public double split() { return split; }
