@@ -8,7 +8,7 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
-/** An embedded node, with Lettuce and VertiKV's client connected to it. Spring closes all of them. */
+/** An embedded node, with Lettuce and VertiKV's client connected to it. */
 @SpringBootApplication
 public class VisitsApplication {
   public static void main(String[] arguments) { SpringApplication.run(VisitsApplication.class, arguments); }
@@ -22,7 +22,8 @@ public class VisitsApplication {
   @Bean
   Vertx vertx() { return Vertx.vertx(); }
 
-  @Bean
+  /** Vert.x closes it. Spring would not wait for its close, and Vert.x logs an error if the two overlap. */
+  @Bean(destroyMethod = "")
   VertikvClient client(Vertx vertx, Vertikv node) {
     return VertikvClient.connect(vertx, node.host() + ":" + node.port()).await();
   }
