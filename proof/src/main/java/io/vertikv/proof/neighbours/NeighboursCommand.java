@@ -52,7 +52,7 @@ public final class NeighboursCommand extends TrialCommand {
   private int rounds;
 
   @Option(names = "--limits", paramLabel = "RULE", split = ",",
-      defaultValue = "max-commands-per-second=1000,max-bytes-in-per-second=1mb,max-bytes-out-per-second=1mb",
+      defaultValue = "max-commands-per-second=1000,max-bytes-in-per-second=4mb,max-bytes-out-per-second=4mb",
       description = "Of the limited user. Default: ${DEFAULT-VALUE}.")
   private List<String> limits;
 

@@ -16,7 +16,7 @@ final class UserFlood implements AutoCloseable {
 
   /** Half of the commands are SETs, and half are GETs. */
   enum Kind {
-    SMALL("small commands", 500, 16), LARGE("values of 256 KiB", 2, 256 << 10);
+    SMALL("small commands", 500, 16), LARGE("values of 128 KiB", 4, 128 << 10);
 
     final String title;
     private final int pairs;
