@@ -70,7 +70,7 @@ final class AdminAudit implements Handler<RoutingContext> {
   private static AuditLog.Outcome outcome(AdminPage page) {
     if (page == null || page.status() >= 500) return AuditLog.Outcome.UNKNOWN;
     if (page.status() >= 400) {
-      ErrorKind kind = ErrorKind.of(page.body().strip());
+      ErrorKind kind = page.error();
       if (kind == ErrorKind.STILL_STOPPING) return AuditLog.Outcome.PENDING;
       return kind.is(ErrorKind.UNKNOWN) ? AuditLog.Outcome.UNKNOWN : AuditLog.Outcome.FAILED;
     }

@@ -1,5 +1,7 @@
 package io.vertikv.server.admin;
 
+import io.vertikv.redis.reply.ErrorKind;
+import io.vertikv.redis.reply.RespReply;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
@@ -9,10 +11,18 @@ import io.vertx.ext.web.RoutingContext;
  * One reply of the admin port.
  *
  * @param type the media type of the body
+ * @param error the kind of the command's error that it passes on, or OTHER
  */
-public record AdminPage(int status, String type, String body) {
+public record AdminPage(int status, String type, String body, ErrorKind error) {
   static final String JSON = "application/json";
   static final AdminPage NOT_STARTED = text(503, "the store has not started");
+
+  public AdminPage(int status, String type, String body) { this(status, type, body, ErrorKind.OTHER); }
+
+  static AdminPage refused(RespReply.Failure failure) {
+    AdminPage page = text(409, failure.text());
+    return new AdminPage(page.status, page.type, page.body, failure.kind());
+  }
 
   /** @param text without its last line feed */
   public static AdminPage text(int status, String text) {

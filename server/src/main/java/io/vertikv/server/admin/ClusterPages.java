@@ -87,7 +87,8 @@ record ClusterPages(Vertx vertx, AdminBackend backend) {
           .succeededFuture(
               AdminPage.text(400, "a short body of the type " + AdminPage.JSON + " is needed, with its length"));
     Context loop = vertx.getOrCreateContext();
-    return request.body().andThen(body -> context.put(AdminAudit.BODY, body.result())).map(Buffer::toJsonObject).transform(order -> order.failed()
+    Future<Buffer> body = request.body().andThen(read -> context.put(AdminAudit.BODY, read.result()));
+    return body.map(Buffer::toJsonObject).transform(order -> order.failed()
         ? Future.succeededFuture(AdminPage.text(400, "the body is not a JSON object"))
         : changeFollowing(follow, order.result(), loop));
   }
@@ -96,8 +97,8 @@ record ClusterPages(Vertx vertx, AdminBackend backend) {
     Promise<AdminPage> done = Promise.promise();
     follow.change(order, reply -> loop.runOnContext(_ -> done
         .complete(
-            reply instanceof RespReply.Failure(String text)
-                ? AdminPage.text(409, text)
+            reply instanceof RespReply.Failure failure
+                ? AdminPage.refused(failure)
                 : AdminPage.json(follow.status()))));
     return done.future();
   }

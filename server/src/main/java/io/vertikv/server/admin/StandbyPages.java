@@ -83,7 +83,7 @@ public final class StandbyPages {
       page.complete(AdminPage.json(work.call()));
       return RespReply.OK;
     }, reply -> {
-      if (reply instanceof RespReply.Failure(String text)) page.complete(AdminPage.text(409, text));
+      if (reply instanceof RespReply.Failure failure) page.complete(AdminPage.refused(failure));
     });
     return page.future();
   }

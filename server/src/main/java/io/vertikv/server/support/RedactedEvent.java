@@ -36,8 +36,9 @@ final class RedactedEvent {
   static String text(ILoggingEvent event) {
     String logger = event.getLoggerName().substring(event.getLoggerName().lastIndexOf('.') + 1);
     String message = LOGGERS_WITHOUT_DATA.contains(logger) ? event.getFormattedMessage() : message(event);
-    StringBuilder text = new StringBuilder(Printable.line(Instant.ofEpochMilli(event.getTimeStamp()) + " " + event.getLevel() + " " + logger + " "
-        + message.substring(0, Math.min(message.length(), MESSAGE_CHARS_MAX)))).append('\n');
+    String line = Instant.ofEpochMilli(event.getTimeStamp()) + " " + event.getLevel() + " " + logger + " "
+        + message.substring(0, Math.min(message.length(), MESSAGE_CHARS_MAX));
+    StringBuilder text = new StringBuilder(Printable.line(line)).append('\n');
     IThrowableProxy cause = event.getThrowableProxy();
     for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++, cause = cause.getCause()) {
       text.append(depth == 0 ? "\t" : "\tCaused by: ").append(cause.getClassName()).append(": ")
