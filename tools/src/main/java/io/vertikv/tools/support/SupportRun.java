@@ -30,7 +30,7 @@ final class SupportRun {
   /** The console's pages keep the last known state when there is no quorum. */
   private static final List<String> PAGES = List.of("/console/api/overview", STORES, "/console/api/regions",
       "/console/api/operators", "/console/api/history", "/console/api/backups", "/placement/config", "/placement/rules",
-      "/placement/barriers", "/standby");
+      "/placement/barriers");
   private static final Pattern FILE_NAME = Pattern.compile("[a-z-]{1,64}\\.[a-z]{1,8}");
 
   /** A named node that answers. @param current its release has the pages under /support */
