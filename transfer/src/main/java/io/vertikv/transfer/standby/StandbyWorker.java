@@ -105,7 +105,7 @@ final class StandbyWorker {
         default -> failure.toString();
       });
       if (!why.equals(problem))
-        LOG.atWarn().setCause(failure instanceof IOException ? null : failure).log("the standby is interrupted: {}", why);
+        LOG.warn("the standby is interrupted: {}", why, failure instanceof IOException ? null : failure);
       problem = why;
       other.close();
       ClusterLink.pause(role.phase() == Phase.COPYING ? COPY_RETRY_MILLIS : RETRY_MILLIS);
