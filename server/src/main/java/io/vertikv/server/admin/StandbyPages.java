@@ -37,10 +37,12 @@ public final class StandbyPages {
   public static void serve(AdminBackend admin, ReplicationService replication, FrontEnd frontEnd) {
     StandbyPages pages = new StandbyPages(replication, frontEnd);
     StandbyOrders orders = replication.standbyOrders();
-    admin.get("/standby", request -> pages.inOrder(() -> {
-      JsonObject status = json(replication.standbyWatch().read());
-      return request.parameter("followed").isEmpty() ? status : status.put("followed", orders.isFollowedByPeer());
-    }));
+    admin.get("/standby", request -> {
+      JsonObject status = json(replication.standbyWatch().status());
+      return request.parameter("followed").isEmpty()
+          ? Future.succeededFuture(AdminPage.json(status))
+          : pages.inOrder(() -> status.put("followed", orders.isFollowedByPeer()));
+    });
     admin.post("/standby/follow", pages.changing(body -> {
       replication.followAsStandby(FollowPage.order(body, Set.of()));
       return "this cluster is a standby";

@@ -61,7 +61,7 @@ final class StandbyControl {
   private static boolean isIn(JsonObject status, String state) { return status.getString("state").equals(state); }
 
   static JsonObject awaitCaughtUp(CtlCommand ctl, AdminClient client) throws InterruptedException {
-    return await(ctl, client, "/standby", said -> isIn(said, "following") && said.getLong("lagMillis") < NEAR_MILLIS,
+    return await(ctl, client, "/standby", said -> isIn(said, "following") && said.getLong("appliedTs") != 0 && said.getLong("lagMillis") < NEAR_MILLIS,
         "the standby has not caught up");
   }
 

@@ -58,14 +58,6 @@ public final class StandbyWatch {
   /** As of the last look. Does not block. */
   public StandbyStatus status() { return started ? status(node.knownRole(), seen) : StandbyStatus.PRIMARY; }
 
-  /** As of now. Blocks. */
-  public StandbyStatus read() throws IOException {
-    try (ClusterLink own = node.link()) {
-      ClusterRole role = node.role(own);
-      return role.phase() == Phase.PRIMARY ? StandbyStatus.PRIMARY : status(role, see(own, role));
-    }
-  }
-
   private StandbyStatus status(ClusterRole role, Seen last) {
     if (role.phase() == Phase.PRIMARY) return StandbyStatus.PRIMARY;
     String problem = last.failure.isEmpty() && last.pulse.writer() == role.writer() ? last.pulse.problem() : last.failure;
