@@ -53,7 +53,8 @@ class TableRestoreTest {
 
   @Test
   void aDroppedTableComesBackAsItWasAtAMoment() throws IOException, SQLException {
-    try (SqlNode node = new SqlNode(); ClusterLink link = new ClusterLink(new RedisServer("127.0.0.1", node.node().port(), "", "", null))) {
+    try (SqlNode node = new SqlNode();
+        ClusterLink link = new ClusterLink(new RedisServer("127.0.0.1", node.node().port(), "", "", null))) {
       Connection sql = node.connect();
       run(sql, SHOP);
       tool(node, "create", "--incremental").expect(0, "");

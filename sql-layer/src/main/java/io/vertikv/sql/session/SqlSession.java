@@ -148,7 +148,7 @@ public final class SqlSession {
   }
 
   /** Does the work in the present transaction, or begins one. The first work of a transaction must confirm its catalog. */
-  private <T> T attempt(boolean repeats, StoreTransaction.Isolation wanted, Function<SqlTransaction, T> work) {
+  <T> T attempt(boolean repeats, StoreTransaction.Isolation wanted, Function<SqlTransaction, T> work) {
     try {
       locks.confirm();
       return current != null ? work.apply(current) : begin(repeats, wanted, work);
@@ -219,24 +219,6 @@ public final class SqlSession {
       IndexBuild.run(upkeep(), needed.tableId(), needed.shape(), ids, needed.duplicate());
       return null;
     }
-  }
-
-  /** In a snapshot of its own. */
-  <T> T read(Function<StatementScope, T> work) {
-    try {
-      return attempt(false, StoreTransaction.Isolation.SNAPSHOT, transaction -> transaction.statement(false, work));
-    } finally {
-      closeTransaction();
-    }
-  }
-
-  /** In a transaction of its own, which is repeated after a conflict. */
-  <T> T changeSchema(Function<StatementScope, T> change) {
-    return attempt(true, StoreTransaction.Isolation.ONE_STATEMENT, transaction -> {
-      T result = transaction.define(change);
-      commit();
-      return result;
-    });
   }
 
   private CatalogUpkeep upkeep() {
@@ -397,7 +379,7 @@ public final class SqlSession {
     locks.close();
   }
 
-  private void closeTransaction() {
+  void closeTransaction() {
     if (current != null) current.close();
     current = null;
     settings().fixModes(false);

@@ -11,9 +11,11 @@ import io.vertikv.sql.runtime.SqlContext;
 import io.vertikv.sql.runtime.SqlNotices;
 import io.vertikv.sql.runtime.SqlRole;
 import io.vertikv.sql.runtime.SqlRoles;
+import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.ProcessTransactions;
+import io.vertikv.sql.store.StoreTransaction;
 import io.vertikv.sql.store.StoredCounters;
 import io.vertikv.sql.store.Waits;
 import io.vertikv.sql.text.Keywords;
@@ -69,11 +71,11 @@ public final class TableTransfer implements AutoCloseable {
     timer = vertx.setPeriodic(KEEP_ALIVE_MILLIS, _ -> target.keepAlive());
   }
 
-  public boolean targetHas(QualifiedName name) { return target.read(scope -> name.in(scope.catalog()) != null); }
+  public boolean targetHas(QualifiedName name) { return read(target, scope -> name.in(scope.catalog()) != null); }
 
   /** The id in the keys of the rows, which are all that the source needs beside its catalog and counters; empty: no such table. */
   public OptionalLong rowsId(QualifiedName name) {
-    return source.read(scope -> name.in(scope.catalog()) instanceof TableDefinition table
+    return read(source, scope -> name.in(scope.catalog()) instanceof TableDefinition table
         ? OptionalLong.of(table.layout().rows().id())
         : OptionalLong.empty());
   }
@@ -88,13 +90,30 @@ public final class TableTransfer implements AutoCloseable {
   public long copy(QualifiedName from, QualifiedName to, boolean replaces, Consumer<String> lost, LongConsumer progress) {
     AtomicLong rows = new AtomicLong();
     RunningWork.run(memory, () -> {}, () -> {
-      TableImport.Imported imported = source.read(old -> target.changeSchema(
+      TableImport.Imported imported = read(source, old -> changeSchema(
           scope -> new TableImport(old, (TableDefinition) from.in(old.catalog()), scope, to, replaces).run(progress)));
       rows.set(imported.rows());
       imported.leftOut().forEach(lost);
       for (TableImport.UncheckedKey key : imported.unchecked()) validate(key, lost);
     });
     return rows.get();
+  }
+
+  private static <T> T read(SqlSession session, Function<StatementScope, T> work) {
+    try {
+      return session.attempt(false, StoreTransaction.Isolation.SNAPSHOT, snapshot -> snapshot.statement(false, work));
+    } finally {
+      session.closeTransaction();
+    }
+  }
+
+  /** It is repeated after a conflict. */
+  private <T> T changeSchema(Function<StatementScope, T> change) {
+    return target.attempt(true, StoreTransaction.Isolation.ONE_STATEMENT, transaction -> {
+      T result = transaction.define(change);
+      target.sync();
+      return result;
+    });
   }
 
   private void validate(TableImport.UncheckedKey key, Consumer<String> lost) {
