@@ -27,6 +27,7 @@ class SimRunTest {
   /** Pairs that the first seeds have not combined are looked for up to here. */
   private static final int PAIR_SEEDS_MAX = 3_000;
   private static final int QUICK_SEEDS = 20;
+  private static final int FENCE_SEEDS = 20;
   private static final int WRITE_SKEW_SEEDS_MAX = 60;
   /** No build waits for longer than this, whatever the machine. */
   private static final int SECONDS_MAX = 1_500;
@@ -73,6 +74,10 @@ class SimRunTest {
       mustHold(more);
       totals.add(more.totals());
     }
+    SeedSearch fenced = search(
+        LongStream.rangeClosed(1, FENCE_SEEDS).mapToObj(seed -> SimPlan.of(seed, SimFeature.WRITE_FENCE, SimFeature.REGIONS)));
+    mustHold(fenced);
+    totals.add(fenced.totals());
     System.out.println(totals.text());
     assertEquals(List.of(), totals.pairs().empty());
     assertEquals(List.of(), SimulatedCommandsTest.OF_OTHER_WORKLOADS.stream()

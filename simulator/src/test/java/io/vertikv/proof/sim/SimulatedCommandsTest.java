@@ -19,8 +19,8 @@ class SimulatedCommandsTest {
   /** Sent by other workloads than that of generated commands. {@code SimRunTest} checks that they succeed in its seeds. */
   static final List<String> OF_OTHER_WORKLOADS = names(
       """
-          ACL AUTH BEGIN CHANGES COMMIT CONFIG DBSIZE FCALL FLUSHDB FUNCTION HELLO PSUBSCRIBE PUBLISH RAW.LOCK RELEASE RETENTION
-          ROLLBACK SAVEPOINT SNAPSHOT SPUBLISH SSUBSCRIBE SUBSCRIBE SWAPDB WAITAOF WATCH""");
+          ACL AUTH BEGIN CHANGES COMMIT CONFIG DBSIZE FCALL FLUSHDB FUNCTION HELLO PSUBSCRIBE PUBLISH RAW.LOCK RELEASE REPLAY RETENTION
+          ROLLBACK SAVEPOINT SNAPSHOT SPUBLISH SSUBSCRIBE STANDBY SUBSCRIBE SWAPDB WAITAOF WATCH""");
   private static final Map<String, List<String>> NOT_SIMULATED = Map.of(
       "they report or change the process, its sockets or its files, which a simulated store lacks", names("""
           ASKING BGSAVE CLUSTER COMMAND DEBUG INFO LASTSAVE LATENCY LOLWUT MEMORY MODULE PLACEMENT RAW.LEADS ROLE SAVE
@@ -28,7 +28,7 @@ class SimulatedCommandsTest {
       "they need a connection to a Redis", names("MIGRATE PSYNC REPLCONF REPLICAOF SLAVEOF SYNC"),
       "it would delete the keys of all workloads; FLUSHDB takes the same path", names("FLUSHALL"),
       "they bypass the transactions of TiKV's workload", names("TIKV.DEL TIKV.DELRANGE TIKV.ROW TIKV.SCAN TIKV.SET"),
-      "only the copy of WholeCopy gets them, which has no faults", names("REPLAY RESTORE-PART"),
+      "only the copy of WholeCopy gets it, which has no faults", names("RESTORE-PART"),
       "no workload has a check for them yet", names("""
           ALLOW-LONG-ARGUMENTS ALLOW-OOM EVALSHA EVALSHA_RO FCALL_RO LOCK MONITOR PUBSUB PUNSUBSCRIBE QUIT RESET
           RESTORE-KEYS SCRIPT SQL.LOGIN SQL.SESSION SQL.USERS SUNSUBSCRIBE UNSUBSCRIBE"""));

@@ -535,6 +535,8 @@ public enum Mutation {
   ETCD_COMPARISONS_IGNORED(SimFeature.ETCD),
   /** Range gives the newest key when it is asked for the oldest. */
   ETCD_NEWEST_CANDIDATE_WINS(SimFeature.ETCD),
+  /** MSET does not look at the write fence. */
+  FENCE_NOT_CHECKED(SimFeature.WRITE_FENCE, SimFeature.REGIONS),
   /** A restart forgets up to where requests were forgotten. */
   FLOORS_FORGOTTEN(Focus.FORGETTING);
 
@@ -621,6 +623,7 @@ public enum Mutation {
   public CommandSpec command(CommandSpec command) {
     return switch (this) {
       case LIBRARIES_KEPT -> FrontSabotage.answeringAsBefore(command);
+      case FENCE_NOT_CHECKED -> command.name().equals("MSET") ? command.with(CommandSpec.Trait.CHECKS_WRITER) : command;
       case SCRIPT_RUN_TWICE -> FrontSabotage.runningTwice(command);
       case OWN_WRITES_NOT_STAGED -> FrontSabotage.forgettingOwnWrites(command);
       case DELIVERIES_NOT_PENDING -> FrontSabotage.withoutPendingEntries(command);

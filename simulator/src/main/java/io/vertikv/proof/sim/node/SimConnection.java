@@ -23,6 +23,9 @@ public final class SimConnection implements Connection {
 
     /** Nothing comes any more. */
     void broken();
+
+    /** It has the rights of a task of the node itself. */
+    default boolean isInternal() { return false; }
   }
 
   private static final int PIECES_MAX = 3;
@@ -108,6 +111,9 @@ public final class SimConnection implements Connection {
 
   @Override
   public void reading(boolean on) {}
+
+  @Override
+  public boolean isInternal() { return peer.isInternal(); }
 
   @Override
   public boolean takesStreams() { return true; }

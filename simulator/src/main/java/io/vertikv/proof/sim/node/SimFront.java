@@ -12,6 +12,7 @@ import io.vertikv.resp.acl.SharedUsers;
 import io.vertikv.resp.admin.ConfigCommands;
 import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.admin.copy.CopyCommands;
+import io.vertikv.resp.admin.copy.StandbyCommands;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.evict.Eviction;
 import io.vertikv.resp.node.RegionFacts;
@@ -148,7 +149,7 @@ public final class SimFront {
   }
 
   /** The server commands that need no facts of a process. */
-  private static final class Administration implements NodeFeature {
+  private final class Administration implements NodeFeature {
     @Override
     public List<CommandSpec> commands(Databases databases) {
       Set<String> handled = sessionCommands().keySet().stream().map(name -> name.split("\\|", -1)[0])
@@ -162,6 +163,9 @@ public final class SimFront {
     @Override
     public Map<String, SessionCommand> sessionCommands() {
       Map<String, SessionCommand> all = new HashMap<>(CopyCommands.code());
+      if (cluster.has(SimFeature.WRITE_FENCE)) all.putAll(StandbyCommands.code(() -> {
+        throw new IllegalStateException("no workload sends STANDBY NODES");
+      }));
       // As with sync = interval, so that the other stores are asked to sync.
       all.put("WAITAOF", (session, args) -> ReplicaWait.of(session,
           new ReplicaWait.Requirement(ReplicaWait.Where.DISKS, 1 + args.integer(2), 0, RespReply::integer),

@@ -82,6 +82,8 @@ public enum SimFeature {
   TIKV(Kind.WORKLOAD, 20, FRONT_END),
   /** Clients of etcd's keys, leases and watches. */
   ETCD(Kind.WORKLOAD, 20, FRONT_END),
+  /** The fence of a standby. It would stop all other workloads, so it runs alone, and only when it is asked for. */
+  WRITE_FENCE(Kind.WORKLOAD, 0, FRONT_END),
 
   CRASHES(Kind.FAULT, 55),
   POWER_CUTS(Kind.FAULT, 80, CRASHES),
@@ -175,7 +177,7 @@ public enum SimFeature {
 
   /** False: it cannot act beside some other features, or acts after them, so the report counts its seeds, but not its pairs. */
   public boolean combinesWithAll() {
-    return this != SINGLE_NODE && this != GROWTH && this != REPLICA_LOWERING && this != CHANGED_ROWS && this != SERVICE_CHECK
+    return this != WRITE_FENCE && this != SINGLE_NODE && this != GROWTH && this != REPLICA_LOWERING && this != CHANGED_ROWS && this != SERVICE_CHECK
         && !prerequisites.contains(SERVICE_CHECK);
   }
 

@@ -60,6 +60,7 @@ public final class Swarm {
       boolean writes = each.kind() == SimFeature.Kind.HISTORY || each.kind() == SimFeature.Kind.WORKLOAD
           || each == SimFeature.SERVICE_CHECK;
       if (cacheIsAlone && writes && each != SimFeature.EVICTION) absent.add(each);
+      if (has(SimFeature.WRITE_FENCE) && (writes || each == SimFeature.UPGRADE)) absent.add(each);
     }
     draw(absent);
   }

@@ -40,6 +40,9 @@ final class ClientConnection implements SimConnection.Peer {
   }
 
   @Override
+  public boolean isInternal() { return cluster.has(SimFeature.WRITE_FENCE); }
+
+  @Override
   public void ended() { if (client.uses(era)) client.ended(); }
 
   @Override

@@ -55,7 +55,9 @@ final class OnlineClients extends ClientGroup {
 
     private void begin() {
       if (idle()) return;
-      if (connection != null && !workload.isInTransaction(number) && random.nextInt(QUESTIONS_PER_NODE) == 0) hangUp();
+      if (connection != null && !workload.isInTransaction(number)
+          && (workload.needsNewConnections() || random.nextInt(QUESTIONS_PER_NODE) == 0))
+        hangUp();
       if (connection != null || connect()) asked = workload.next(number, node, random);
       if (asked == null) {
         later();
@@ -87,8 +89,11 @@ final class OnlineClients extends ClientGroup {
     public void heard(WireReply reply) {
       SimViolation.check(asked != null, "a client was answered what it had not asked: %s", reply);
       List<String> begin = asked.command().subList(0, Math.min(2, asked.command().size()));
-      if (!(reply instanceof WireReply.Failure) && acts.matcher(String.join(" ", begin)).lookingAt())
+      if (!(reply instanceof WireReply.Failure) && acts.matcher(String.join(" ", begin)).lookingAt()) {
         cluster.acts(feature);
+        // No other workload shows the progress of such a run.
+        if (feature == SimFeature.WRITE_FENCE) acknowledged++;
+      }
       RequestOutcome.tell(end(), reply);
     }
 

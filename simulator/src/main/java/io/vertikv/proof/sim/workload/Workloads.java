@@ -42,6 +42,7 @@ import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
 import io.vertikv.proof.check.range.RangeWorkload;
 import io.vertikv.proof.sim.etcd.EtcdTraffic;
+import io.vertikv.proof.sim.fence.FenceWorkload;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.ledger.ReferenceStore;
 import io.vertikv.proof.sim.node.SimCluster;
@@ -72,7 +73,8 @@ public final class Workloads implements SimTraffic {
 
   public Workloads(SimCluster cluster) {
     this.cluster = cluster;
-    if (!cluster.profile().swarm().cacheIsAlone()) start(FRONT_END, RespClients::new);
+    if (cluster.has(SimFeature.WRITE_FENCE)) online(SimFeature.WRITE_FENCE, "STANDBY SET", _ -> new FenceWorkload());
+    else if (!cluster.profile().swarm().cacheIsAlone()) start(FRONT_END, RespClients::new);
     start(DIRECT_REQUESTS, SimClients::new);
     start(PIPELINES, Pipelines::new);
     start(QUEUES, Queues::new);
