@@ -533,3 +533,39 @@ tests:
       - expr: *fired
         eval_time: 45m
         exp_samples: []
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_standby_state{vertikv_cluster="sick",state="interrupted"}', values: 1+0x5}
+      - {series: 'vertikv_standby_state{vertikv_cluster="well",state="interrupted"}', values: 0 0 1 1}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="VertikvStandbyInterrupted",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_standby_lag_seconds{vertikv_cluster="sick"}', values: 90+60x9}
+      - {series: 'vertikv_standby_lag_seconds{vertikv_cluster="well"}', values: 90 90 1+0x7}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 6m
+        exp_samples: [{labels: '{alertname="VertikvStandbyLags",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_standby_state{vertikv_cluster="sick",state="copying"}', values: 1+0x365}
+      - {series: 'vertikv_standby_state{vertikv_cluster="well",state="copying"}', values: 0+0x60 1+0x305}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 361m
+        exp_samples: [{labels: '{alertname="VertikvStandbyCopySlow",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_standby_state{vertikv_cluster="sick",state="yielded"}', values: 1+0x5}
+      - {series: 'vertikv_standby_state{vertikv_cluster="well",state="yielded"}', values: 0 0 1 1}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="VertikvStandbySwitchoverStuck",vertikv_cluster="sick"}', value: 1}]

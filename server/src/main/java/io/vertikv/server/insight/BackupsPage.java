@@ -6,6 +6,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The page "backups": the last backup, the retention leases, and replication from and to Redis, of all nodes. */
@@ -15,7 +17,13 @@ final class BackupsPage {
   static JsonObject of(ClusterPulse pulse) {
     return JsonObject.of("lastBackupAt", pulse.lastBackupAt() == 0 ? null : pulse.lastBackupAt(), "leases",
         new JsonArray(leases(pulse)), "following", new JsonArray(ofAll(pulse, "following").toList()), "replicas",
-        new JsonArray(ofAll(pulse, "replicas").toList()), "missing", pulse.answers().missingJson());
+        new JsonArray(ofAll(pulse, "replicas").toList()), "missing", pulse.answers().missingJson(), "standby", standby(pulse).orElse(null));
+  }
+
+  /** As the node sees it that knows the latest position; empty at a primary. */
+  static Optional<JsonObject> standby(ClusterPulse pulse) {
+    return pulse.answering().values().stream().map(node -> node.json().getJsonObject("standby")).filter(Objects::nonNull)
+        .max(Comparator.comparingLong(role -> role.getLong("appliedTs")));
   }
 
   /** Each lease once, as of the store where it is nearest to its limit. */

@@ -64,6 +64,7 @@ final class Diagnosis {
       diagnosis.checkCertificate(store, node.number("certificateExpiresAt"));
       node.objects("following").forEach(master -> diagnosis.checkFollowing(store, master));
     });
+    BackupsPage.standby(sight.pulse()).ifPresent(diagnosis::checkStandby);
     diagnosis.checkCopies();
     diagnosis.checkGateways();
     diagnosis.checkPlacement();
@@ -253,6 +254,13 @@ final class Diagnosis {
       add("follow-losses", WARNING, "backups", List.of(store),
           link + " has skipped keys or writes: " + master.getLong("losses") + ".",
           "Run `vertikv ctl follow` at that node before you switch clients over.");
+  }
+
+  private void checkStandby(JsonObject role) {
+    if (role.getString("problem").isEmpty()) return;
+    add("standby-interrupted", role.getString("state").equals("yielded") ? CRITICAL : WARNING, "backups", List.of(),
+        "This cluster takes no writes, and does not follow " + role.getString("primary") + " (" + role.getString("problem") + ").",
+        "Check that cluster, the network and the password. The standby keeps trying.");
   }
 
   private void checkPlacement() {

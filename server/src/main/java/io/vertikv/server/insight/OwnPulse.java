@@ -9,6 +9,7 @@ import io.vertikv.resp.session.stats.KeySampler;
 import io.vertikv.resp.session.stats.Statistics;
 import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.server.admin.FollowPage;
+import io.vertikv.server.admin.StandbyPages;
 import io.vertikv.server.console.EscapedText;
 import io.vertikv.server.core.StoreStorage;
 import io.vertikv.server.lease.LeaseReadings;
@@ -18,6 +19,7 @@ import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.store.StoreService;
 import io.vertikv.store.loop.Durations;
 import io.vertikv.store.rpc.net.TlsFiles;
+import io.vertikv.transfer.replication.ReplicationService;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -133,6 +135,8 @@ final class OwnPulse {
         .toList();
     condition.put("lastBackupAt", Timestamps.millis(leases.lastBackupTs())).put("leases", new JsonArray(largest))
         .put("following", FollowPage.masters(replication)).put("replicas", new JsonArray(replicas));
+    if (replication instanceof ReplicationService service && service.primary().isPresent())
+      condition.put("standby", StandbyPages.json(service.standbyWatch().status()));
   }
 
   /** The counters, conditions and hot keys as of now, and the rest as of the last {@link #look}. */

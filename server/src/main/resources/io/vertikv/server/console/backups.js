@@ -4,7 +4,7 @@ import { usePoll } from './api.js';
 import { bytes, duration, millis, moment } from './format.js';
 import { Badge, Card, Empty, Gaps, Loaded, Meter, Table } from './parts.js';
 
-const TONES = { connected: 'ok', failed: 'critical' };
+const TONES = { connected: 'ok', following: 'ok', interrupted: 'warning', yielded: 'warning', failed: 'critical' };
 const named = (name, problem) => html`<span class="mono">${name}</span>${problem && html`<div class="alarm">${problem}</div>`}`;
 
 const LEASES = [
@@ -13,6 +13,14 @@ const LEASES = [
   { title: 'Disk', cell: lease => html`
     <div class="metered"><${Meter} share=${lease.bytes / lease.bytesMax} />${bytes(lease.bytes)} of ${bytes(lease.bytesMax)}</div>` },
   { title: 'At store', class: 'number', cell: lease => lease.store },
+];
+
+const STANDBY = [
+  { title: 'Primary', class: 'wide', cell: role => named(role.primary.replaceAll(',', ', '), role.problem) },
+  { title: 'State', cell: role => html`<${Badge} tone=${TONES[role.state] ?? 'info'}>${role.state}<//>` },
+  { title: 'Lag', class: 'number', cell: role => (role.state === 'copying'
+    ? `${bytes(role.copiedBytes)} copied` : (role.lagMillis < 60000 ? millis : duration)(role.lagMillis)) },
+  { title: 'At store', class: 'number', cell: role => role.store },
 ];
 
 const MASTERS = [
@@ -39,6 +47,8 @@ const Section = ({ title, hint, columns, rows, children }) => html`
 export function Backups() {
   return html`<${Loaded} poll=${usePoll('api/backups')}>${page => html`
     <${Gaps} of=${page} />
+    ${page.standby && html`
+      <${Section} title="Standby" hint="this cluster follows another one, and refuses writes" columns=${STANDBY} rows=${[page.standby]} />`}
     <${Card} title="Last backup">${page.lastBackupAt
       ? html`<${Empty} icon="ok" title="${duration(page.now - page.lastBackupAt)} ago">${moment(page.lastBackupAt)}<//>`
       : html`<${Empty} icon="backups" title="No backup is on record">

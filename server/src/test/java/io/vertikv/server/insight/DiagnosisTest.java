@@ -58,6 +58,8 @@ class DiagnosisTest {
           warning lease-large        | {"leases": [{"name": "a", "bytes": 6, "bytesMax": 10}]}
           critical follow-failed     | {"following": [{"master": "r:1", "state": "failed", "problem": "x", "losses": 0}]}
           warning follow-interrupted | {"following": [{"master": "r:1", "state": "connecting", "problem": "", "losses": 0}]}
+          warning standby-interrupted  | {"standby": {"primary": "a:1", "state": "interrupted", "problem": "x", "appliedTs": 1}}
+          critical standby-interrupted | {"standby": {"primary": "a:1", "state": "yielded", "problem": "x", "appliedTs": 0}}
           warning follow-losses      | {"following": [{"master": "r:1", "state": "connected", "problem": "", "losses": 3}]}
           """)
   void aFaultOfANodeIsOneFinding(String finding, String pulse) {
