@@ -36,11 +36,15 @@ import org.junit.jupiter.api.io.TempDir;
 class StandbyTest {
   private static final String LIBRARY = "#!lua name=lib\nredis.register_function{function_name='f', "
       + "callback=function() return %d end, flags={'no-writes'}}";
+  private static final String FOLLOWER = "follower";
   private static final String MEBIBYTE = "v".repeat(1 << 20);
 
-  private static ToolRun follow(BackedUpNode standby, BackedUpNode primary, Object... options) {
+  private static ToolRun follow(BackedUpNode standby, BackedUpNode primary, Object... options) throws IOException {
+    // The rules of docs/operate/standby.md.
+    if (!primary.run("ACL USERS").contains(FOLLOWER))
+      primary.run("ACL SETUSER " + FOLLOWER + " on nopass +@admin +@connection +@transaction +acl|whoami ~*");
     return standby.ctl(Stream.concat(Stream.of("follow", primary.server(), "--standby", "--wait", "--seconds", 60,
-        "--master-user", BackedUpNode.OPERATOR), Stream.of(options)).toArray());
+        "--master-user", FOLLOWER), Stream.of(options)).toArray());
   }
 
   private static void catchUp(BackedUpNode standby, BackedUpNode primary) throws IOException {
@@ -50,6 +54,8 @@ class StandbyTest {
 
   private static void assertSame(BackedUpNode standby, BackedUpNode primary) throws IOException {
     catchUp(standby, primary);
+    // Users arrive outside of the order of commits.
+    MoveTrial.await(() -> standby.run("ACL LIST").equals(primary.run("ACL LIST")));
     assertEquals(List.of(), ExactComparison.of(primary.server(), standby.server()).differences());
   }
 
@@ -111,6 +117,8 @@ class StandbyTest {
           "RAW.SET a 1", "RAW.DELRANGE a b", "TIKV.DELRANGE a b", "ACL SETUSER x", "EVAL redis.call('del','a','b') 0",
           "REPLAY x a b 0 2 DEL a"))
         assertHas(refusal(a, write), "READONLY");
+      assertHas(refusal(a, "MIGRATE 127.0.0.1 " + b.running().port() + " a 1 5000 AUTH2 " + BackedUpNode.OPERATOR + " x"), "READONLY");
+      assertEquals("0", b.run("SELECT 1", "EXISTS a"));
       assertHas(refusal(a, "MULTI", "GET a", "SET b 2", "EXEC"), "EXECABORT", "READONLY");
       for (String own : List.of("STANDBY WRITER 1", "STANDBY SET a 0 b", "STANDBY SETUSERS x", "REPLICAOF NO ONE"))
         assertHas(refusal(a, own), "vertikv ctl");
@@ -135,6 +143,9 @@ class StandbyTest {
       b.ctl("switchover", "--address", a.server()).expect(1, "cancelled", "--address");
       b.ctl("promote").expect(1, "--yes");
       b.ctl("promote", "--yes").expect(1, "both would take writes");
+      a.run("ACL SETUSER " + FOLLOWER + " off");
+      b.ctl("promote", "--yes").expect(1, "both would take writes");
+      a.run("ACL SETUSER " + FOLLOWER + " on");
       b.backUp(backups, "--incremental").expect(0);
       b.restore(backups, "--replace").expect(1, "follows another server");
       a.run("ACL SETUSER narrow on nopass ~* +@all -acl");

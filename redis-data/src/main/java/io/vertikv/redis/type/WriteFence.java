@@ -33,6 +33,13 @@ public record WriteFence(long writer, Bytes record) {
 
   public static boolean admits(Tx tx, long writer) { return writerOf(tx.region().settings()) == writer; }
 
+  /**
+   * For a reply that rests on the fence and on no key. A coordinator's settings may be old, which it learns only when it asks a region.
+   */
+  public static void confirm(Tx tx) {
+    if (tx.region().leader().isEmpty()) tx.get(DatabaseNumbers.place());
+  }
+
   /** True while another server's writes are repeated here. They rely on every key, so expiry and eviction must remove none. */
   public static boolean stopsRemovals(Tx tx) {
     return tx.region().leases().keep(RetentionLease.Kind.EXPIRED) || !admits(tx, CLIENTS);

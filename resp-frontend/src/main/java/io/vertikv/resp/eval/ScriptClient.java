@@ -112,7 +112,10 @@ final class ScriptClient {
     if (code == null) throw NOT_ALLOWED;
     if (user != null) frontEnd.access().checkCall(user, script.caller(), args, tx.nowMillis());
     if (readOnly && route.mayWrite()) throw READ_ONLY;
-    if (route.fenced && !WriteFence.admits(tx, WriteFence.CLIENTS)) throw Errors.REPLICA;
+    if (route.fenced && !WriteFence.admits(tx, WriteFence.CLIENTS)) {
+      WriteFence.confirm(tx);
+      throw Errors.REPLICA;
+    }
     if (!frontEnd.isUnderstood(command, args)) throw Errors.UNKNOWN_TO_SOME;
     // What a script has written stays when it fails, and MISCONF promises that nothing was done.
     String lacking = wrote || !route.is(Flag.DENYOOM) ? null : frontEnd.roomLacking();

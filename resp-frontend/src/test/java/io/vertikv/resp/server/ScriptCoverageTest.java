@@ -39,14 +39,14 @@ class ScriptCoverageTest {
       "MSETEX", "DELEX", "XGROUP|HELP", "XINFO|HELP");
   /**
    * The server ends; nothing was slow: see {@code AdminCommandsTest}. No script runs. There is no file of users: see {@code UsersTest}. Every server has an id of its
-   * own: see {@code ClusterHandlersTest}. Copies need a whole node: see proof's {@code ReplicationTest} and {@code CopyToolsTest}.
+   * own: see {@code ClusterHandlersTest}. Copies need a whole node: see proof's {@code ReplicationTest}, {@code StandbyTest} and {@code CopyToolsTest}.
    */
   private static final Set<String> NEVER_ANSWERED = Set.of("SHUTDOWN", "LATENCY|GRAPH",
       "CLUSTER|REPLICAS", "CLUSTER|SLAVES", "CLUSTER|COUNT-FAILURE-REPORTS", "SCRIPT|KILL", "FUNCTION|KILL", "ACL|LOAD",
       "ACL|SAVE", "SAVE", "BGSAVE", "PSYNC", "SYNC", "REPLICAOF", "SLAVEOF", "RETENTION|CREATE", "RETENTION|RENEW",
       "RETENTION|DROP", "CHANGES",
       "SNAPSHOT|CURSORS", "SNAPSHOT|SCAN", "SNAPSHOT|DATABASES", "SNAPSHOT|SCAN-KEPT", "PLACEMENT|GET",
-      "PLACEMENT|SET");
+      "PLACEMENT|SET", "STANDBY|SET", "STANDBY|SETUSERS", "STANDBY|WRITER", "STANDBY|YIELD");
   /** All their arguments are taken as they are; what could be wrong is said by other errors than of the syntax. */
   private static final Set<Argument.Type> FREE = EnumSet.of(Argument.Type.KEY, Argument.Type.STRING,
       Argument.Type.PATTERN);

@@ -62,17 +62,25 @@ final class PeerCluster implements RespLink.Opener {
     RedisServer any = new RedisServer("", 0, as.user(), as.password(), now.tls() ? node.tls().run() : null);
     List<String> all = Stream.concat(split(now.addresses()).stream(), split(now.learnedAddresses()).stream()).distinct().toList();
     String why = "no address is given";
+    Refusal refused = null;
     for (int i = 0; i < all.size(); i++) {
       if (Thread.currentThread().isInterrupted()) throw ClusterLink.interrupted();
       int at = Math.floorMod(turn.getAndIncrement(), all.size());
       try {
         return open(any.at(all.get(at)), now.peer());
       } catch (IOException failure) {
+        if (failure instanceof Refusal refusal && !refusal.isPassing()) refused = refusal;
         // The operator's first address says more than one that only works inside the other data centre.
         if (i == 0 || at == 0) why = (failure instanceof Refusal ? all.get(at) + " says: " : "") + failure.getMessage();
       }
     }
-    throw new IOException(why);
+    throw new IOException(why, refused);
+  }
+
+  /** True if the failure shows a running node, such as one that refuses the login. */
+  static boolean hasAnswered(Throwable failure) {
+    if (failure instanceof Refusal refusal) return !refusal.isPassing();
+    return failure != null && hasAnswered(failure.getCause());
   }
 
   /** An address may come to belong to another cluster, such as a primary that was set up anew. */

@@ -204,8 +204,8 @@ public final class StandbyOrders {
       ClusterRole.read(other);
       return true;
     } catch (IOException failure) {
-      LOG.info("the other cluster does not answer: {}", failure.getMessage());
-      return false;
+      LOG.info("the other cluster does not tell its role: {}", failure.getMessage());
+      return PeerCluster.hasAnswered(failure);
     }
   }
 

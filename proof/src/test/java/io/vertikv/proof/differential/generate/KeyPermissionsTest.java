@@ -49,7 +49,7 @@ class KeyPermissionsTest {
   /** Commands that are not drawn, because their words name another server or would disturb this one. */
   private static final List<String> SAMPLES = List.of("MIGRATE 127.0.0.1 PORT s1 0 5000 REPLACE",
       "MIGRATE 127.0.0.1 PORT  0 5000 COPY REPLACE KEYS s1 h1", "RESTORE-PART s1 NEW 0 PAYLOAD", "RESTORE-KEYS BATCH",
-      "REPLAY n",
+      "REPLAY n", "STANDBY CHECKPOINT n",
       "REPLAY n  1 0 4 COPY s1 s2 REPLACE", "REPLAY n  1 0 2 DEL h1 1 3 SET s1 x", "DEBUG OBJECT s1", "DEBUG JMAP",
       "CLIENT KILL ID 99999999", "CLIENT PAUSE 0", "CONFIG SET slowlog-max-len 10", "CLIENT TRACKING ON BCAST",
       "CLIENT REPLY ON", "REPLCONF capa eof", "WAIT 0 1", "WAITAOF 0 0 1", "ACL SETUSER u3", "SWAPDB 14 15",
@@ -78,13 +78,13 @@ class KeyPermissionsTest {
 
   /** They send all data. Only a whole node can run them, so they have to be refused as soon as one key may not be read. */
   private static final List<String> SENDING_ALL = List.of("SYNC", "PSYNC ? -1", "CHANGES 1", "SNAPSHOT SCAN 1 0",
-      "SNAPSHOT SCAN-KEPT 1 0 lease");
+      "SNAPSHOT SCAN-KEPT 1 0 lease", "STANDBY YIELD a b c");
   /** They cannot succeed in this server, and return no data. */
   private static final Set<String> WITHOUT_DATA = Set.of("ACL|LOAD", "ACL|SAVE", "CONFIG|REWRITE", "SHUTDOWN",
       "FUNCTION|KILL", "SCRIPT|KILL", "OBJECT|FREQ", "LATENCY|GRAPH", "RETENTION|CREATE", "RETENTION|RENEW",
       "RETENTION|DROP",
       "RETENTION|LIST", "SNAPSHOT|CURSORS", "CLUSTER|REPLICAS", "CLUSTER|SLAVES", "CLUSTER|COUNT-FAILURE-REPORTS",
-      "CONFIG|STORE", "PLACEMENT|GET", "PLACEMENT|SET", "SNAPSHOT|DATABASES");
+      "CONFIG|STORE", "PLACEMENT|GET", "PLACEMENT|SET", "SNAPSHOT|DATABASES", "STANDBY|SET", "STANDBY|SETUSERS", "STANDBY|WRITER");
   /** As in Redis, the permission for the command is all that counts. These copy or replace all data, and need a whole node. */
   private static final Set<String> FOR_OPERATORS = Set.of("SAVE", "BGSAVE", "REPLICAOF", "SLAVEOF");
   /** The same for these, which remove all keys. */

@@ -100,6 +100,7 @@ public final class StandbyCommands {
   /** It may be sent twice. */
   private static RespReply set(Tx tx, Args args) {
     if (args.writer() == WriteFence.CLIENTS) throw INTERNAL;
+    WriteFence.confirm(tx);
     WriteFence now = WriteFence.of(tx.region().settings());
     WriteFence next = new WriteFence(args.integer(3), Bytes.of(args.bytes(4)));
     if (now.equals(next)) return RespReply.OK;

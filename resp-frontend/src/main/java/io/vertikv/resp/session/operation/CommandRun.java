@@ -219,7 +219,10 @@ final class CommandRun implements OperationRun, ReplyMeter {
     int savepoint = tx.execution().savepoint();
     try {
       if (trail != null) trail.begin();
-      if (isFencedOff(tx)) throw Errors.REPLICA;
+      if (isFencedOff(tx)) {
+        if (route.scope == Scope.KEYSPACE) WriteFence.confirm(tx);
+        throw Errors.REPLICA;
+      }
       reply = route.handler.run(tx, args.boundTo(databases).measuredBy(this).heardBy(trail));
       replyBytes = RespEncoder.lengthUpTo(reply, replyBytesMax);
       if (replyBytes > replyBytesMax) throw ReplyMemory.tooLong(replyBytesMax);

@@ -12,6 +12,7 @@ import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Numbers;
+import io.vertikv.redis.type.WriteFence;
 import io.vertikv.resp.node.RespDialer;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.Session;
@@ -160,8 +161,10 @@ public final class Migration {
       run(deletes, Mode.WRITE, deleted -> transaction.commit(failure -> end(failure == null ? reply : kept(failure))));
   }
 
-  private static RespReply kept(RegionFailure failure) {
-    return RespReply.error("ERR the target has the keys, and they may be here still: " + Errors.text(failure));
+  private static RespReply kept(RegionFailure failure) { return kept(Errors.text(failure)); }
+
+  private static RespReply kept(String why) {
+    return RespReply.error("ERR the target has the keys, and they may be here still: " + why);
   }
 
   /** Null: all say OK. */
@@ -194,6 +197,8 @@ public final class Migration {
     BlockRun block = new BlockRun(frontEnd.replyMemory(), session.loop(), List.of(),
         commands.stream().map(args -> new Queued(frontEnd.routes().find(args), args)).toList());
     transaction.submit(new RegionOperation() {
+      private boolean fencedOff;
+
       @Override
       public Mode mode() { return mode; }
 
@@ -202,12 +207,14 @@ public final class Migration {
 
       @Override
       public void run(Tx tx) {
+        // Already when it dumps, or the target would get keys that cannot be deleted here.
+        fencedOff = mode != Mode.READ && !WriteFence.admits(tx, WriteFence.CLIENTS);
         block.run(tx, frontEnd.databases(), frontEnd.events(), frontEnd.config().limits().travellingReplyBytesMax());
       }
 
       @Override
       public void completed() { 
-        if (block.wasFencedOff()) abandon(RespReply.error(Errors.REPLICA.text()));
+        if (fencedOff) abandon(link == null ? RespReply.error(Errors.REPLICA.text()) : kept(Errors.REPLICA.text()));
         else then.accept(block.commands().stream().map(CommandRun::reply).toList());
       }
 
