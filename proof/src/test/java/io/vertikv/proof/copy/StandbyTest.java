@@ -14,13 +14,19 @@ import io.vertikv.transfer.copy.BackupMarks;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.RespLink;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -61,6 +67,15 @@ class StandbyTest {
 
   private static String refusal(BackedUpNode node, String... lines) {
     return assertThrows(Refusal.class, () -> node.run(lines)).getMessage();
+  }
+
+  private static JsonObject backupsPage(BackedUpNode node) throws IOException {
+    URLConnection page = URI.create("http://127.0.0.1:" + node.running().adminPort() + "/console/api/backups").toURL().openConnection();
+    byte[] login = (BackedUpNode.OPERATOR + ":any").getBytes(StandardCharsets.UTF_8);
+    page.setRequestProperty("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
+    try (InputStream body = page.getInputStream()) {
+      return new JsonObject(new String(body.readAllBytes(), StandardCharsets.UTF_8));
+    }
   }
 
   private static BusyWriter mixedWrites(BackedUpNode node, long seed) {
@@ -124,6 +139,8 @@ class StandbyTest {
         assertHas(refusal(a, own), "vertikv ctl");
       assertEquals("[1, 1, 1]", a.run("EVAL return(redis.call('mget','a','b','c')) 0"));
       assertHas(a.run("INFO replication"), "role:slave", "vertikv_standby_lag_ms:");
+      MoveTrial.await(() -> backupsPage(a).getValue("standby") instanceof JsonObject role
+          && role.getString("state").equals("following"));
       assertSame(a, b);
     }
   }

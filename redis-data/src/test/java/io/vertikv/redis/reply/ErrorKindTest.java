@@ -40,7 +40,8 @@ class ErrorKindTest {
           STILL_STOPPING | TRYAGAIN the last writes of the master are still being applied
           TRY_AGAIN | TRYAGAIN Multiple keys request during rehashing of slot
           BUSY | BUSY Redis is busy running a script.
-          OTHER | BUSYKEY Target key name already exists.
+          BUSY_KEY | BUSYKEY Target key name already exists.
+          OTHER | BUSYGROUP Consumer Group name already exists
           UNKNOWN | UNKNOWN The outcome is not known
           LOADING | LOADING Redis is loading the dataset in memory
           LOCK_TIMEOUT | LOCKTIMEOUT Another transaction has locked the data
