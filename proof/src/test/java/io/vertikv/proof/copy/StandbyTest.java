@@ -130,7 +130,7 @@ class StandbyTest {
       catchUp(a, b);
       for (String write : List.of("SET a 2", "MSET a 2 b 2 c 2", "DEL a b", "FLUSHALL", "FLUSHDB", "SWAPDB 0 1", "FUNCTION FLUSH",
           "RAW.SET a 1", "RAW.DELRANGE a b", "TIKV.DELRANGE a b", "ACL SETUSER x", "EVAL redis.call('del','a','b') 0",
-          "REPLAY x a b 0 2 DEL a"))
+          "REPLAY x a b 0 2 DEL a", "REPLAY standby a b"))
         assertHas(refusal(a, write), "READONLY");
       assertHas(refusal(a, "MIGRATE 127.0.0.1 " + b.running().port() + " a 1 5000 AUTH2 " + BackedUpNode.OPERATOR + " x"), "READONLY");
       assertEquals("0", b.run("SELECT 1", "EXISTS a"));

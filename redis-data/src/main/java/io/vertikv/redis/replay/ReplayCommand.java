@@ -42,6 +42,8 @@ import java.util.function.IntUnaryOperator;
 public final class ReplayCommand implements Keys {
   public static final ReplayCommand KEYS = new ReplayCommand();
 
+  /** The checkpoint that says how much of its primary's feed a standby has. */
+  public static final String STANDBY_POSITION = "standby";
   private static final CommandTable TABLE = new CommandTable(DataCommands.TABLE);
   private static final CommandError MOVED = new CommandError(ErrorKind.CHECKPOINT,
       "it matches neither of the two values: another client replays under this name");
@@ -123,7 +125,7 @@ public final class ReplayCommand implements Keys {
     List<Args> commands = commands(args).orElseThrow(() -> CommandError.SYNTAX);
     // A checkpoint alone is no data: a backup of a standby moves some.
     boolean ofStandby = args.writer() != WriteFence.CLIENTS;
-    if ((ofStandby || !commands.isEmpty()) && !WriteFence.admits(tx, args.writer())) throw Errors.REPLICA;
+    if ((ofStandby || !commands.isEmpty() || args.text(1).equals(STANDBY_POSITION)) && !WriteFence.admits(tx, args.writer())) throw Errors.REPLICA;
     if (Arrays.equals(checkpoint, args.bytes(3)))
       return record == null ? RespReply.EMPTY_ARRAY : ReplyCodec.read(record);
     if (!Arrays.equals(checkpoint, args.bytes(2))) throw MOVED;

@@ -1,5 +1,6 @@
 package io.vertikv.transfer.standby;
 
+import io.vertikv.redis.replay.ReplayCommand;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.ReplyParts;
 import java.io.IOException;
@@ -12,7 +13,7 @@ import java.net.ProtocolException;
  * @param commands applied of the next commit
  */
 record FeedPosition(long ts, long commands) {
-  static final String NAME = "standby";
+  static final String NAME = ReplayCommand.STANDBY_POSITION;
 
   static FeedPosition at(long ts) { return new FeedPosition(ts, 0); }
 
