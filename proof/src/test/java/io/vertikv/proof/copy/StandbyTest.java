@@ -20,6 +20,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -178,8 +179,9 @@ class StandbyTest {
   }
 
   @Test
-  void largeCommitsArriveWhole() throws IOException {
-    try (BackedUpNode a = new BackedUpNode(); BackedUpNode b = new BackedUpNode(Shape.PRODUCTION, Map.of("memory.work", "24MiB"))) {
+  void largeCommitsArriveWholeAndRoutineCommandsAreNotAudited(@TempDir Path logs) throws IOException {
+    try (BackedUpNode a = new BackedUpNode(Shape.PRODUCTION, Map.of("acl.audit-log", logs + "/a"));
+        BackedUpNode b = new BackedUpNode(Shape.PRODUCTION, Map.of("memory.work", "24MiB", "acl.audit-log", logs + "/b"))) {
       follow(b, a).expect(0);
       try (BusyWriter _ = new BusyWriter(b.server(), 1, link -> {
         if (ReplyParts.integer(link.call("EXISTS", "k0", "k1", "k2", "k3", "k4", "k5")) % 6 != 0)
@@ -193,6 +195,11 @@ class StandbyTest {
       assertSame(b, a);
       b.ctl("switchover").expect(0);
     }
+    String audited = Files.readString(logs.resolve("a")) + Files.readString(logs.resolve("b"));
+    assertHas(audited, "POST /standby/follow", "POST /standby/switchover", "standby|yield");
+    for (String routine : List.of("changes", "replay", "retention|renew", "standby|checkpoint", "standby|get",
+        "standby|nodes", "standby|users", "standby|writer"))
+      assertFalse(audited.contains('"' + routine + '"'), routine);
   }
 
   @Test

@@ -20,6 +20,8 @@ final class StandbyWorker {
   private static final long PAUSE_MILLIS_MIN = 5;
   private static final long PAUSE_MILLIS_MAX = 100;
   private static final long RETRY_MILLIS = 250;
+  /** Each attempt logs in at the primary, so a lasting failure would fill its audit log. */
+  private static final long FOLLOW_RETRY_MILLIS_MAX = 5_000;
   /** Each attempt reads all data. */
   private static final long COPY_RETRY_MILLIS = 10_000;
   private static final long USERS_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -41,6 +43,7 @@ final class StandbyWorker {
   private FeedFollower feed;
   private long pauseMillis = PAUSE_MILLIS_MIN;
   private long usersNanos = System.nanoTime() - USERS_NANOS;
+  private long workedNanos = System.nanoTime();
   private long switchover;
   private long switchDeadlineNanos;
 
@@ -92,6 +95,7 @@ final class StandbyWorker {
       }
       if (!problem.isEmpty()) LOG.info("the standby goes on");
       problem = "";
+      workedNanos = System.nanoTime();
     } catch (IOException | RuntimeException failure) {
       if (thread.isInterrupted()) return;
       if (failure instanceof Refusal refusal && (refusal.is(ErrorKind.ROLE_CHANGED) || refusal.is(ErrorKind.READ_ONLY))) {
@@ -108,8 +112,15 @@ final class StandbyWorker {
         LOG.warn("the standby is interrupted: {}", why, failure instanceof IOException ? null : failure);
       problem = why;
       other.close();
-      ClusterLink.pause(role.phase() == Phase.COPYING ? COPY_RETRY_MILLIS : RETRY_MILLIS);
+      ClusterLink.pause(retryMillis());
     }
+  }
+
+  /** A tenth of the interruption so far, which adds little to a failover. During a switchover, clients wait. */
+  private long retryMillis() {
+    if (role.phase() != Phase.FOLLOWING) return role.phase() == Phase.COPYING ? COPY_RETRY_MILLIS : RETRY_MILLIS;
+    long interruptedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - workedNanos);
+    return Math.clamp(interruptedMillis / 10, RETRY_MILLIS, FOLLOW_RETRY_MILLIS_MAX);
   }
 
   private void become(ClusterRole next) throws IOException { role = role.replaceBy(next, node); }
