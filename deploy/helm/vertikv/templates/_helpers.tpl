@@ -146,9 +146,11 @@ securityContext:
 {{- define "vertikv.clientPorts" -}}
 redis: 6379
 redis-cluster: 11379
-{{- $settings := include "vertikv.settings" . | fromYaml }}
-{{- range $name, $setting := dict "sql" "sql-port" "sentinel" "sentinel.port" "redis-replica" "sentinel.replica-port"
-      "tikv" "tikv.port" "tikv-raw" "tikv.raw-port" }}
+{{- /* sentinel.port and sentinel-port give the same environment variable. */}}
+{{- $settings := dict }}
+{{- range $setting, $value := include "vertikv.settings" . | fromYaml }}{{ $_ := set $settings (replace "." "-" $setting) $value }}{{ end }}
+{{- range $name, $setting := dict "sql" "sql-port" "sentinel" "sentinel-port" "redis-replica" "sentinel-replica-port"
+      "tikv" "tikv-port" "tikv-raw" "tikv-raw-port" }}
 {{- with get $settings $setting | int }}
 {{ $name }}: {{ . }}
 {{- end }}

@@ -67,6 +67,7 @@ class ChartTest {
 
   @ParameterizedTest
   @CsvSource({"sql.enabled=true, 5432", "config.sql-port=5433, 5433", "sentinel.enabled=true, 26379",
+      "config.sql\\.port=5434, 5434", "config.sentinel-port=26381, 26381",
       "config.sentinel\\.replica-port=26380, 26380", "tikv.enabled=true, 2379", "tikv.enabled=true, 2479"})
   void aPortForClientsIsInThePodsTheServicesAndTheNetworkPolicy(String value, int port) throws Exception {
     String rendered = render("--set=gateways.replicas=1,tikv.allowAnonymous=true," + value);
