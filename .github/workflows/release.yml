@@ -36,6 +36,9 @@ jobs:
           tar -xzf target/release/vertikv-*-linux-x86_64.tar.gz -C "$RUNNER_TEMP" --strip-components=1
           VERTIKV_DRY_RUN=1 "$RUNNER_TEMP/bin/vertikv" version | xargs -d '\n' qemu-x86_64 -cpu Nehalem
 
+      - name: Try the shaded jars in a Spring Boot program
+        run: mvn -B -ntp -Pshaded,spring -pl shaded/spring-boot -am -DskipTests integration-test
+
       - uses: actions/upload-artifact@v7
         with:
           name: release
