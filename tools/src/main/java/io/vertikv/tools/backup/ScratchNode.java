@@ -31,10 +31,11 @@ import java.util.UUID;
  */
 final class ScratchNode implements Closeable {
   private static final String HOST = "127.0.0.1";
-  /** The limits are the highest, since those of the cluster that was backed up are not known. */
   private static final Map<String, String> SETTINGS = Map.of("bind", HOST, "port", "0", "admin-port", "0", "node-port",
-      "0", "sync", "never", "console.enabled", "false", "server.databases", "16384", "limits.multibulk-count",
-      "16777216", "gc.snapshot-age-max", "7d", "memory.block-cache", "64MiB");
+      "0", "sync", "never", "console.enabled", "false", "gc.snapshot-age-max", "7d", "memory.block-cache", "64MiB");
+  /** The highest, since those of the cluster that was backed up are not known. */
+  private static final Map<String, String> LIMITS = Map.of("server.databases", "16384", "limits.multibulk-count",
+      "16777216", "limits.bulk-length", "64MiB", "limits.pipeline-bytes", "1GiB");
 
   private final String password = UUID.randomUUID().toString();
   private final Thread onSignal = new Thread(this::discard, "scratch node");
@@ -57,6 +58,7 @@ final class ScratchNode implements Closeable {
 
   private synchronized void start() {
     Map<String, String> flags = new HashMap<>(SETTINGS);
+    flags.putAll(LIMITS);
     flags.putAll(Map.of("data", folder.resolve("data").toString(), "server.requirepass", password));
     shell = NodeShell.embed(ConfigReader.read(new ConfigSources(flags, Map.of(), Optional.empty()), Machine.measured()),
         new NodeAssembly(), Optional.empty(),
