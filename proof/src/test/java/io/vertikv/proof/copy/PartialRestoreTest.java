@@ -3,6 +3,9 @@ package io.vertikv.proof.copy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.redis.rdb.KeyPart;
+import io.vertikv.redis.rdb.RdbPayload;
+import io.vertikv.redis.rdb.RdbValue;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.backup.BackupManifest;
@@ -13,7 +16,12 @@ import io.vertikv.transfer.backup.PartFile;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.PastReader;
 import io.vertikv.transfer.copy.ReplyParts;
+import io.vertikv.transfer.load.Report;
+import io.vertikv.transfer.partial.KeyMerge;
+import io.vertikv.transfer.partial.MergeTally;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -131,6 +139,23 @@ class PartialRestoreTest {
       node.restore(folder, "--raw-prefix", "r\\x3a", "--keep-existing").expect(0, ": 2 keys (1 more");
       assertEquals("[new, old, old, nil]", node.run("RAW.MGET r:1 r:2 r:3 s"));
       assertTrue(Long.parseLong(node.run("RAW.PTTL r:3")) > 0);
+    }
+  }
+
+  @Test
+  void aLargeValueWhoseDraftIsEvictedIsLeftOutAndReplacesNothing() throws IOException {
+    StringWriter said = new StringWriter();
+    Report report = new Report(new PrintWriter(said), new PrintWriter(said));
+    try (BackedUpNode node = new BackedUpNode();
+        KeyMerge merge = new KeyMerge(node.server(), new MergeTally(MergeTally.IfExists.OVERWRITE, report))) {
+      node.run("SADD s live");
+      for (byte i = 0; i < 2; i++)
+        merge.add(new KeyPart(0, new byte[] {'s'}, i == 0 ? KeyPart.NEW : i, 0,
+            RdbPayload.encode(new RdbValue.SetOf(List.of(new byte[] {i})))));
+      node.call(0, "DEL", ReplyParts.bytes(ReplyParts.items(node.call(0, "KEYS", "vertikv-restore*")).getFirst()));
+      merge.finish();
+      assertEquals("[s] [live]", node.run("KEYS *") + " " + node.run("SMEMBERS s"));
+      assertTrue(said.toString().contains("evicted or deleted"), said::toString);
     }
   }
 

@@ -46,13 +46,19 @@ final class KeyInParts {
 
   void add(KeyPart part) throws IOException {
     if (skipped) return;
-    WriteCommand command = new KeyPart(db, draft, part.offset(), System.currentTimeMillis() + DRAFT_TTL.toMillis(),
-        part.payload()).toCommand();
+    long expireAtMillis = part.isFirst() ? System.currentTimeMillis() + DRAFT_TTL.toMillis() : 0;
+    WriteCommand command = new KeyPart(db, draft, part.offset(), expireAtMillis, part.payload()).toCommand();
     String objection = limits.objection(command);
     RespReply reply = objection == null
         ? link.pipeline(List.of(command)).getFirst()
         : RespReply.error(ErrorKind.ERR.text(objection));
     if (reply instanceof RespReply.Failure(String text)) giveUp(new Refusal(text));
+    else if (!prolongDraft()) giveUp(new Refusal(ErrorKind.ERR, "it was evicted or deleted while it was built"));
+  }
+
+  /** False: earlier parts are gone. A later part of a hash or a set then creates the draft anew, but without a TTL. */
+  private boolean prolongDraft() throws IOException {
+    return ReplyParts.integer(link.call(WriteCommand.of(db, "PEXPIRE", draft, DRAFT_TTL.toMillis(), "XX"))) == 1;
   }
 
   private void giveUp(Refusal refusal) throws IOException {
