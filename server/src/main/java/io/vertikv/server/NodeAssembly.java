@@ -84,7 +84,8 @@ public final class NodeAssembly implements NodeServices {
     TikvPorts tikv = new TikvPorts(context);
     AdminFeature adminCommands = new AdminFeature(store.facts(), new NetDialer(context.vertx()), replication,
         () -> tikv.withAccount(store.memoryAccounts()));
-    ConfigFeature directives = new ConfigFeature(new ConfigCommands(store.facts(), StoredConfigService.cipher(context)));
+    ConfigFeature directives = new ConfigFeature(
+        new ConfigCommands(store.facts(), StoredConfigService.cipher(context)));
     FrontEnd frontEnd = store.core().openFrontEnd(
         NodeFeatures.all(adminCommands, users.feature(), directives, scripts));
     users.serve(frontEnd.access(), store);
@@ -101,7 +102,8 @@ public final class NodeAssembly implements NodeServices {
     context.meters().getPrometheusRegistry().register(
         new ServerMetrics(() -> new ServerReadings(frontEnd.statistics(), frontEnd.stageTimes(), frontEnd.channels(),
             frontEnd.tracking().figures(), store.readings(), frontEnd.events().lost(), frontEnd.replyMemory().bytes(),
-            frontEnd.scripts().figures(), frontEnd.memoryAccounts(), frontEnd.eviction(), replication.masters(), replication.standbyWatch().status(),
+            frontEnd.scripts().figures(), frontEnd.memoryAccounts(), frontEnd.eviction(), replication.masters(),
+            replication.standbyWatch().status(),
             store.leases(), leaseLimit.dropped(), tikv.readings(), frontEnd.access().state().budgets())));
     trace(context, member, frontEnd).ifPresent(services::add);
     services.add(new ScriptService(context.vertx(), scripts));

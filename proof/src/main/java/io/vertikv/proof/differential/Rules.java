@@ -67,8 +67,10 @@ public final class Rules {
         "long, and of the server's own commands: the scripts compare them",
         "COMMAND",
         "COMMAND|DOCS", "COMMAND|INFO");
-    rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT, "only nodes send them", "STANDBY|CHECKPOINT", "STANDBY|GET",
-        "STANDBY|HELP", "STANDBY|NODES", "STANDBY|SET", "STANDBY|SETUSERS", "STANDBY|USERS", "STANDBY|WRITER", "STANDBY|YIELD");
+    rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT, "only nodes send them", "STANDBY|CHECKPOINT",
+        "STANDBY|GET",
+        "STANDBY|HELP", "STANDBY|NODES", "STANDBY|SET", "STANDBY|SETUSERS", "STANDBY|USERS", "STANDBY|WRITER",
+        "STANDBY|YIELD");
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT, "replies are counted", "CLIENT|REPLY");
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT,
         "they answer once for each channel: the scripts compare them", "SUBSCRIBE",

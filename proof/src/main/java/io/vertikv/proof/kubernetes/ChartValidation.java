@@ -39,7 +39,8 @@ final class ChartValidation {
   }
 
   /** The API server refuses a change of an immutable field. There are no nodes yet, so no pod runs. */
-  private static void upgradeFromReleased(Workbench bench, KubernetesPlan plan) throws IOException, InterruptedException {
+  private static void upgradeFromReleased(Workbench bench, KubernetesPlan plan)
+      throws IOException, InterruptedException {
     bench.run("git -C", plan.project().toString(), "archive", "--prefix=vertikv/",
         "--output=" + bench.file("released.tgz"), RELEASED + ":" + KubernetesPlan.CHART);
     bench.run("helm install earlier released.tgz --set gateways.replicas=1,config.sql-port=5432");

@@ -48,7 +48,8 @@ public final class NeighboursCommand extends TrialCommand {
 
   private static final Case ALONE = new Case(null, UNLIMITED);
 
-  @Option(names = "--rounds", paramLabel = "N", defaultValue = "6", description = "Of 10 s each. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--rounds", paramLabel = "N", defaultValue = "6",
+      description = "Of 10 s each. Default: ${DEFAULT-VALUE}.")
   private int rounds;
 
   @Option(names = "--limits", paramLabel = "RULE", split = ",",
@@ -127,7 +128,8 @@ public final class NeighboursCommand extends TrialCommand {
   }
 
   private static void ask(RespWire wire, String... command) throws IOException {
-    if (wire.ask(command) instanceof WireReply.Failure(String message)) throw new TrialFailed(command[0] + ": " + message);
+    if (wire.ask(command) instanceof WireReply.Failure(String message))
+      throw new TrialFailed(command[0] + ": " + message);
   }
 
   private static double p99(DoubleStream.Builder millis) {
@@ -137,7 +139,8 @@ public final class NeighboursCommand extends TrialCommand {
 
   private static Sample median(List<Sample> all) {
     return new Sample(Median.of(all.stream().mapToDouble(Sample::getMillis)),
-        Median.of(all.stream().mapToDouble(Sample::setMillis)), Median.of(all.stream().mapToDouble(Sample::floodPerSecond)));
+        Median.of(all.stream().mapToDouble(Sample::setMillis)),
+        Median.of(all.stream().mapToDouble(Sample::floodPerSecond)));
   }
 
   private static boolean report(Map<Case, List<Sample>> samples, PrintWriter out) {
@@ -153,7 +156,9 @@ public final class NeighboursCommand extends TrialCommand {
           beside.floodPerSecond, beside.getMillis, get, beside.setMillis, set);
       if (each.getKey().user.equals(LIMITED)) held &= Math.max(get, set) <= FACTOR_MAX && beside.floodPerSecond > 0;
     }
-    out.println(held ? "no limited flood has doubled the p99" : "a limited flood has more than doubled the p99, or got no reply");
+    out.println(held
+        ? "no limited flood has doubled the p99"
+        : "a limited flood has more than doubled the p99, or got no reply");
     return held;
   }
 }

@@ -64,7 +64,8 @@ public final class StandbyTrialCommand extends TrialCommand {
     for (int i = 1; i <= NODES; i++) nodes.add(new StoryNode(release.folder().resolve(site + "-" + i)));
     all.addAll(nodes);
     StoryTrial.startAll(release, nodes, "--join", StoryTrial.addresses(nodes, ChaosPorts::node));
-    Shape.PRODUCTION.establish(nodes.stream().map(node -> node.ports().redis()).toList(), nodes.getFirst().ports().admin());
+    Shape.PRODUCTION.establish(nodes.stream().map(node -> node.ports().redis()).toList(),
+        nodes.getFirst().ports().admin());
     return nodes;
   }
 
@@ -127,6 +128,7 @@ public final class StandbyTrialCommand extends TrialCommand {
   private void reached(String step, StoryNode ofPrimary, StoryNode ofStandby) throws IOException, InterruptedException {
     bank.awaitProgressAt(ofStandby);
     bank.requireAllAt(ofPrimary);
-    release.out().println("== " + step + ": " + bank + ", lag " + page(ofStandby, "/standby").getLong("lagMillis") + " ms");
+    release.out()
+        .println("== " + step + ": " + bank + ", lag " + page(ofStandby, "/standby").getLong("lagMillis") + " ms");
   }
 }

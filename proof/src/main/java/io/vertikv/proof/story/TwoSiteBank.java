@@ -55,7 +55,9 @@ final class TwoSiteBank implements AutoCloseable {
 
   private static RedisServer server(StoryNode node) { return MoveTrial.local(Credentials.APP, node.ports().redis()); }
 
-  private static List<String> keys(String prefix, int count) { return IntStream.range(0, count).mapToObj(i -> prefix + i).toList(); }
+  private static List<String> keys(String prefix, int count) {
+    return IntStream.range(0, count).mapToObj(i -> prefix + i).toList();
+  }
 
   void open() throws IOException {
     try (ClusterLink link = new ClusterLink(server(nodes.getFirst()))) {
@@ -108,7 +110,8 @@ final class TwoSiteBank implements AutoCloseable {
     List<RespReply> values = ReplyParts.items(link.call("MGET", keys("account:", ACCOUNTS), keys("teller:", TELLERS)));
     if (values.stream().anyMatch(RespReply.Nil.class::isInstance)) throw new TrialFailed("an account is missing");
     long[] sums = new long[2];
-    for (int i = 0; i < values.size(); i++) sums[i < ACCOUNTS ? 0 : 1] += Long.parseLong(ReplyParts.text(values.get(i)));
+    for (int i = 0; i < values.size(); i++)
+      sums[i < ACCOUNTS ? 0 : 1] += Long.parseLong(ReplyParts.text(values.get(i)));
     Audit audit = new Audit(sums[0], sums[1]);
     if (audit.sum != ACCOUNTS * BALANCE || audit.transfers > possible.get())
       throw new TrialFailed(audit + " after at most " + possible + " transfers");
@@ -138,7 +141,8 @@ final class TwoSiteBank implements AutoCloseable {
   void requireAllAt(StoryNode primary) throws IOException {
     long least = acknowledged.get();
     Audit audit = auditAt(primary);
-    if (audit.transfers < least) throw new TrialFailed(primary + " has " + audit + ", but " + least + " were acknowledged");
+    if (audit.transfers < least)
+      throw new TrialFailed(primary + " has " + audit + ", but " + least + " were acknowledged");
   }
 
   @Override

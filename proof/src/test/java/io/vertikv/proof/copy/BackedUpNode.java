@@ -45,7 +45,8 @@ final class BackedUpNode implements AutoCloseable {
 
   ToolRun ctl(Object... words) {
     return ToolRun.of(new CtlCommand(),
-        Stream.concat(Stream.of("--admin", node.host() + ":" + node.adminPort(), "--user", OPERATOR), Stream.of(words)).toArray());
+        Stream.concat(Stream.of("--admin", node.host() + ":" + node.adminPort(), "--user", OPERATOR), Stream.of(words))
+            .toArray());
   }
 
   RedisServer server() { return new RedisServer(node.host(), node.port(), OPERATOR, "", null); }

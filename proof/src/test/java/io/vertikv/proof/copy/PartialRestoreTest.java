@@ -60,7 +60,8 @@ class PartialRestoreTest {
     try (BackedUpNode node = new BackedUpNode()) {
       node.run("SET user:1 first EX 9000", "JSON.SET user:2 $ {\"a\":[1.50]}", "BF.ADD user:3 x", "XADD user:4 1-1 a b",
           "XGROUP CREATE user:4 g 0", "XREADGROUP GROUP g c STREAMS user:4 >", "SET order:1 old", "SET order:2 old",
-          "SETRANGE user:5 3000000 end", "EXPIRE user:5 9000", "BF.RESERVE user:6 0.001 1000000", "ACL SETUSER gone on");
+          "SETRANGE user:5 3000000 end", "EXPIRE user:5 9000", "BF.RESERVE user:6 0.001 1000000",
+          "ACL SETUSER gone on");
       node.call(0, "RPUSH", "user:7", Collections.nCopies(3_000, "v".repeat(1_000)));
       node.backUp(folder, "--incremental", key).expect(0);
       node.run("APPEND user:1 +second", "HSET user:8 a 1", "HEXPIRE user:8 9000 FIELDS 1 a", "BF.ADD user:6 y");
@@ -124,7 +125,8 @@ class PartialRestoreTest {
   @Test
   void existingKeysAreOverwrittenOnlyOnRequest() throws IOException {
     try (BackedUpNode node = new BackedUpNode()) {
-      node.run("MSET a old b old", "SETRANGE large 3000000 x", "RAW.MSET r:1 old r:2 old s old", "RAW.SET r:3 old EX 9000");
+      node.run("MSET a old b old", "SETRANGE large 3000000 x", "RAW.MSET r:1 old r:2 old s old",
+          "RAW.SET r:3 old EX 9000");
       node.backUp(folder).expect(0);
       node.run("MSET a new large new later new", "DEL b", "RAW.DEL r:2 r:3 s", "RAW.SET r:1 new");
       node.restore(folder, "--db", 0, "--replace").expect(2, "whole cluster");
@@ -150,8 +152,8 @@ class PartialRestoreTest {
         KeyMerge merge = new KeyMerge(node.server(), new MergeTally(MergeTally.IfExists.OVERWRITE, report))) {
       node.run("SADD s live");
       for (byte i = 0; i < 2; i++)
-        merge.add(new KeyPart(0, new byte[] {'s'}, i == 0 ? KeyPart.NEW : i, 0,
-            RdbPayload.encode(new RdbValue.SetOf(List.of(new byte[] {i})))));
+        merge.add(new KeyPart(0, new byte[]{'s'}, i == 0 ? KeyPart.NEW : i, 0,
+            RdbPayload.encode(new RdbValue.SetOf(List.of(new byte[]{i})))));
       node.call(0, "DEL", ReplyParts.bytes(ReplyParts.items(node.call(0, "KEYS", "vertikv-restore*")).getFirst()));
       merge.finish();
       assertEquals("[s] [live]", node.run("KEYS *") + " " + node.run("SMEMBERS s"));
@@ -173,10 +175,12 @@ class PartialRestoreTest {
           "0 SET w:expired 1 PXAT 1", "0 SET w:extended 1 PXAT 1", "0 PERSIST w:extended");
       node.call(5, "SET", "old:w:expired", "live");
       List<String> before = node.contents();
-      node.restore(folder, "--db", 0, "--match", "w:*", "--to-db", 5, "--add-prefix", "old:", "--overwrite").expect(0, ": 4 keys");
+      node.restore(folder, "--db", 0, "--match", "w:*", "--to-db", 5, "--add-prefix", "old:", "--overwrite").expect(0,
+          ": 4 keys");
       assertEquals("2+", ReplyParts.text(node.call(5, "GET", "old:w:copied")));
       assertEquals(RespReply.integer(2), node.call(5, "SCARD", "old:w:union"));
-      assertEquals(RespReply.integer(4), node.call(5, "DEL", "old:w:copied", "old:w:union", "old:w:swapped", "old:w:extended"));
+      assertEquals(RespReply.integer(4),
+          node.call(5, "DEL", "old:w:copied", "old:w:union", "old:w:swapped", "old:w:extended"));
       assertEquals(before, node.contents());
     }
   }

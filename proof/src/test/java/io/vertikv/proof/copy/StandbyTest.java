@@ -71,7 +71,8 @@ class StandbyTest {
   }
 
   private static JsonObject backupsPage(BackedUpNode node) throws IOException {
-    URLConnection page = URI.create("http://127.0.0.1:" + node.running().adminPort() + "/console/api/backups").toURL().openConnection();
+    URLConnection page = URI.create("http://127.0.0.1:" + node.running().adminPort() + "/console/api/backups").toURL()
+        .openConnection();
     byte[] login = (BackedUpNode.OPERATOR + ":any").getBytes(StandardCharsets.UTF_8);
     page.setRequestProperty("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
     try (InputStream body = page.getInputStream()) {
@@ -113,8 +114,12 @@ class StandbyTest {
 
   @Test
   void theFenceStopsWritesThatAreUnderWay() throws IOException {
-    try (BackedUpNode a = new BackedUpNode(); BackedUpNode b = new BackedUpNode(); RespLink open = a.server().open();
-        RespLink blocked = a.server().open(); RespLink overRegions = a.server().open(); RespLink early = b.server().open()) {
+    try (BackedUpNode a = new BackedUpNode();
+        BackedUpNode b = new BackedUpNode();
+        RespLink open = a.server().open();
+        RespLink blocked = a.server().open();
+        RespLink overRegions = a.server().open();
+        RespLink early = b.server().open()) {
       follow(b, a).expect(0);
       open.call("BEGIN");
       open.call("RAW.SET", "open", 1);
@@ -129,11 +134,14 @@ class StandbyTest {
       for (RespLink waiting : List.of(blocked, overRegions)) assertTrue(waiting.in().reply().is(ErrorKind.READ_ONLY));
       b.run("MSET a 1 b 1 c 1");
       catchUp(a, b);
-      for (String write : List.of("SET a 2", "MSET a 2 b 2 c 2", "DEL a b", "FLUSHALL", "FLUSHDB", "SWAPDB 0 1", "FUNCTION FLUSH",
+      for (String write : List.of("SET a 2", "MSET a 2 b 2 c 2", "DEL a b", "FLUSHALL", "FLUSHDB", "SWAPDB 0 1",
+          "FUNCTION FLUSH",
           "RAW.SET a 1", "RAW.DELRANGE a b", "TIKV.DELRANGE a b", "ACL SETUSER x", "EVAL redis.call('del','a','b') 0",
           "REPLAY x a b 0 2 DEL a", "REPLAY standby a b"))
         assertHas(refusal(a, write), "READONLY");
-      assertHas(refusal(a, "MIGRATE 127.0.0.1 " + b.running().port() + " a 1 5000 AUTH2 " + BackedUpNode.OPERATOR + " x"), "READONLY");
+      assertHas(
+          refusal(a, "MIGRATE 127.0.0.1 " + b.running().port() + " a 1 5000 AUTH2 " + BackedUpNode.OPERATOR + " x"),
+          "READONLY");
       assertEquals("0", b.run("SELECT 1", "EXISTS a"));
       assertHas(refusal(a, "MULTI", "GET a", "SET b 2", "EXEC"), "EXECABORT", "READONLY");
       for (String own : List.of("STANDBY WRITER 1", "STANDBY SET a 0 b", "STANDBY SETUSERS x", "REPLICAOF NO ONE"))
@@ -167,7 +175,9 @@ class StandbyTest {
       b.backUp(backups, "--incremental").expect(0);
       b.restore(backups, "--replace").expect(1, "follows another server");
       a.run("ACL SETUSER narrow on nopass ~* +@all -acl");
-      ToolRun.of(new CtlCommand(), "--admin", "127.0.0.1:" + a.running().adminPort(), "--user", "narrow", "promote", "--yes")
+      ToolRun
+          .of(new CtlCommand(), "--admin", "127.0.0.1:" + a.running().adminPort(), "--user", "narrow", "promote",
+              "--yes")
           .expect(1, "+acl|setuser");
       assertSame(b, a);
 
@@ -181,7 +191,8 @@ class StandbyTest {
   @Test
   void largeCommitsArriveWholeAndRoutineCommandsAreNotAudited(@TempDir Path logs) throws IOException {
     try (BackedUpNode a = new BackedUpNode(Shape.PRODUCTION, Map.of("acl.audit-log", logs + "/a"));
-        BackedUpNode b = new BackedUpNode(Shape.PRODUCTION, Map.of("memory.work", "24MiB", "acl.audit-log", logs + "/b"))) {
+        BackedUpNode b = new BackedUpNode(Shape.PRODUCTION,
+            Map.of("memory.work", "24MiB", "acl.audit-log", logs + "/b"))) {
       follow(b, a).expect(0);
       try (BusyWriter _ = new BusyWriter(b.server(), 1, link -> {
         if (ReplyParts.integer(link.call("EXISTS", "k0", "k1", "k2", "k3", "k4", "k5")) % 6 != 0)
@@ -207,8 +218,10 @@ class StandbyTest {
     int portOfA = ChaosPorts.free(1).getFirst().admin();
     int portOfB = ChaosPorts.free(1).getFirst().admin();
     try (BackedUpNode a = new BackedUpNode(Shape.PRODUCTION, Map.of("sql-port", "" + portOfA));
-        BackedUpNode b = new BackedUpNode(Shape.PRODUCTION, Map.of("sql-port", "" + portOfB, "sql-read-committed", "true"))) {
-      sql(portOfA, "create table t (id serial primary key, s text); create table gone as select 1 n; insert into t (s) values ('a')");
+        BackedUpNode b = new BackedUpNode(Shape.PRODUCTION,
+            Map.of("sql-port", "" + portOfB, "sql-read-committed", "true"))) {
+      sql(portOfA,
+          "create table t (id serial primary key, s text); create table gone as select 1 n; insert into t (s) values ('a')");
       assertEquals("1", sql(portOfB, "select 1"));
       follow(b, a).expect(0);
       sql(portOfA, "drop table gone; create index on t (s); insert into t (s) values ('b')");
@@ -225,13 +238,16 @@ class StandbyTest {
 
   private static void assertRefusesWrites(int port) throws SQLException {
     sql(port, "begin; select * from t; commit");
-    for (String write : List.of("insert into t (s) values ('x')", "insert into t values (-1)", "update t set s = 'x'", "truncate t", "create table u (n int)"))
+    for (String write : List.of("insert into t (s) values ('x')", "insert into t values (-1)", "update t set s = 'x'",
+        "truncate t", "create table u (n int)"))
       assertEquals("25006", assertThrows(SQLException.class, () -> sql(port, write)).getSQLState(), write);
   }
 
   /** The first value, if there is one. */
   private static String sql(int port, String text) throws SQLException {
-    try (Connection connection = DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/vertikv", BackedUpNode.OPERATOR, "any");
+    try (
+        Connection connection = DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/vertikv",
+            BackedUpNode.OPERATOR, "any");
         Statement statement = connection.createStatement()) {
       if (!statement.execute(text)) return "";
       ResultSet rows = statement.getResultSet();

@@ -33,7 +33,8 @@ class AuditLogTest {
   @Test
   void everyChangeHasItsUserAndOutcomeAndNoSecret(@TempDir Path folder) throws Exception {
     Path log = folder.resolve("audit.jsonl");
-    try (RunningNode node = RunningNode.start(Shape.PRODUCTION.withRegions(2), Map.of("acl.audit-log", log.toString()))) {
+    try (RunningNode node = RunningNode.start(Shape.PRODUCTION.withRegions(2),
+        Map.of("acl.audit-log", log.toString()))) {
       sendCommands(node);
       sendRequests(node);
     }
@@ -124,6 +125,7 @@ class AuditLogTest {
         .filter(line -> line.containsKey("outcome") && line.getString("user").equals("app")
             && line.getString("client").contains("127.0.0.1:"))
         .map(line -> Stream.of("context", "command", "outcome", "arguments").map(line::getString)
-            .filter(Objects::nonNull).collect(Collectors.joining(" "))).toList();
+            .filter(Objects::nonNull).collect(Collectors.joining(" ")))
+        .toList();
   }
 }

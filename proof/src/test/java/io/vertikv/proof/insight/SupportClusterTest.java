@@ -111,7 +111,8 @@ class SupportClusterTest {
       String its = "store-" + store + "/";
       Map.of("threads.txt", "\"log-writer\"", "metrics.txt", "code=\"redacted-", "settings.txt", "sync = never",
           "config.txt", "masterauth (redacted)", "log.txt", "connected with store", "slowlog.txt", " us SET",
-          "status.json", "commitIndex", "process.json", "(commit ").forEach((name, text) -> assertTrue(files.get(its + name).contains(text), name));
+          "status.json", "commitIndex", "process.json", "(commit ")
+          .forEach((name, text) -> assertTrue(files.get(its + name).contains(text), name));
     }
     for (String text : List.of("-Dany=(redacted)", "a script says: (redacted)", "\"pinned\"", "3 of 3 nodes"))
       assertTrue(files.values().stream().anyMatch(file -> file.contains(text)), text);
@@ -129,7 +130,8 @@ class SupportClusterTest {
     cluster.node(2).pause();
     assertEquals(ExitCode.INCOMPLETE, support("ops", ++archives));
     Map<String, String> files = checkedFiles();
-    for (long lost : stores.subList(1, 3)) assertTrue(files.get("summary.txt").contains("missing: store " + lost + " ("));
+    for (long lost : stores.subList(1, 3))
+      assertTrue(files.get("summary.txt").contains("missing: store " + lost + " ("));
     assertTrue(files.containsKey("store-" + stores.getFirst() + "/threads.txt"), files.get("summary.txt"));
   }
 

@@ -94,7 +94,8 @@ class ChartTest {
 
   @Test
   void aSinglePodIsTheOnlyFounder() throws Exception {
-    assertEquals(1, count(render(NODES, "--set=replicas=1"), "\"vertikv-0.vertikv-headless.default.svc.cluster.local:16379\""));
+    assertEquals(1,
+        count(render(NODES, "--set=replicas=1"), "\"vertikv-0.vertikv-headless.default.svc.cluster.local:16379\""));
   }
 
   @Test
@@ -104,7 +105,9 @@ class ChartTest {
     assertEquals(1, count(rendered, "terminationGracePeriodSeconds: 3690"));
   }
 
-  private static long count(String text, String part) { return text.lines().filter(line -> line.contains(part)).count(); }
+  private static long count(String text, String part) {
+    return text.lines().filter(line -> line.contains(part)).count();
+  }
 
   @Test
   void scalingChangesNoPod() throws Exception {

@@ -27,7 +27,8 @@ class LinksTest {
     Page index = Page.of("docs/README.md");
     List<String> listed = index.links().stream().map(link -> "docs/" + link).toList();
     assertEquals(List.of(index.name()),
-        Page.all().stream().map(Page::name).filter(name -> name.startsWith("docs/") && !listed.contains(name)).toList());
+        Page.all().stream().map(Page::name).filter(name -> name.startsWith("docs/") && !listed.contains(name))
+            .toList());
   }
 
   @Test

@@ -89,7 +89,8 @@ class RecipesTest {
   void noRecipeIsLeftOut() throws IOException {
     assertEquals(List.of("Live migration", "Comparing the data", "Importing files", "Users", "Settings",
         "Migrating back to Redis"), Page.of(MIGRATION).sectionsWithCommands());
-    assertEquals(List.of("Nightly backups", "Encryption", "After a mistake", "After a disaster"), Page.of(BACKUPS).sectionsWithCommands());
+    assertEquals(List.of("Nightly backups", "Encryption", "After a mistake", "After a disaster"),
+        Page.of(BACKUPS).sectionsWithCommands());
     assertEquals(List.of("Forming a cluster", "Growing a single node"), Page.of(OPERATIONS).sectionsWithCommands());
     assertEquals(lines(OPERATIONS, "Forming a cluster"), lines(OPERATIONS, "Growing a single node"));
     assertEquals(List.of("Users"), Page.of(SECURITY).sectionsWithCommands());

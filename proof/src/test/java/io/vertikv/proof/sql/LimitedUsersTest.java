@@ -32,7 +32,9 @@ class LimitedUsersTest {
     node.close();
   }
 
-  private void limit(String rule) { operator.aclSetUser("ann", "on", ">secret", "~*", "+@all", "-acl", "resetlimits", rule); }
+  private void limit(String rule) {
+    operator.aclSetUser("ann", "on", ">secret", "~*", "+@all", "-acl", "resetlimits", rule);
+  }
 
   private static void assertTakesHalfASecond(int times, Runnable work) {
     long start = System.nanoTime();
@@ -46,8 +48,10 @@ class LimitedUsersTest {
     Connection ann = node.connect(ANN);
     SqlNode.run(ann, "create table t (id int primary key)", "insert into t values (1)", "select repeat('x', 1)");
     assertEquals("53300", assertThrows(SQLException.class, () -> node.connect(ANN)).getSQLState());
-    VertikvClient bus = VertikvClient.create(node.node().vertx(), ClientOptions.defaults().withUser("ann").withPassword("secret"));
-    assertEquals(FailureKind.USER_CONNECTIONS, assertThrows(VertikvException.class, () -> bus.command("PING").await()).kind());
+    VertikvClient bus = VertikvClient.create(node.node().vertx(),
+        ClientOptions.defaults().withUser("ann").withPassword("secret"));
+    assertEquals(FailureKind.USER_CONNECTIONS,
+        assertThrows(VertikvException.class, () -> bus.command("PING").await()).kind());
 
     limit("max-bytes-out-per-second=300k");
     assertTakesHalfASecond(2, () -> assertEquals(100_000, SqlNode.ask(ann, "select repeat('x', 100000)").length()));

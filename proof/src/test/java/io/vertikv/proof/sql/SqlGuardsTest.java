@@ -215,7 +215,9 @@ class SqlGuardsTest {
     int port = SqlNode.freePort();
     // As the launcher starts it. The estimates of sizes are for these headers.
     List<String> flags = Stream
-        .concat(Stream.of("-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:+UseCompactObjectHeaders"), NodeProcess.memoryFlags(384, folder).stream()).toList();
+        .concat(Stream.of("-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:+UseCompactObjectHeaders"),
+            NodeProcess.memoryFlags(384, folder).stream())
+        .toList();
     try (NodeProcess node = NodeProcess.launch(Main.class, flags, folder.resolve("data"), folder.resolve("log"),
         List.of("--sql-port", Integer.toString(port)))) {
       node.awaitPort();

@@ -26,9 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 class TableRestoreTest {
   private static final String[] SHOP = {"create table customers (id int primary key)",
       "insert into customers values (1), (2)", """
-      create table orders (id serial primary key, gone int, customer int references customers, code text unique,
-      price numeric check (price > 0), twice numeric generated always as (price * 2) stored,
-      n bigint generated always as identity, previous int references orders)""",
+          create table orders (id serial primary key, gone int, customer int references customers, code text unique,
+          price numeric check (price > 0), twice numeric generated always as (price * 2) stored,
+          n bigint generated always as identity, previous int references orders)""",
       "create index by_price on orders (price desc)", "comment on index by_price is 'c'",
       "comment on column orders.code is 'd'", "grant select on orders to public",
       "insert into orders (customer, code, price) select 1, g, g * 1.50 from generate_series(1, 3000) g"};
@@ -62,7 +62,8 @@ class TableRestoreTest {
           "alter table orders add column late text default 'x'", "update orders set previous = 2 where id = 1");
       String image = image(sql);
       long before = link.now();
-      run(sql, "truncate orders", "drop table orders", "insert into customers values (3)", "create table newer as select 1 n");
+      run(sql, "truncate orders", "drop table orders", "insert into customers values (3)",
+          "create table newer as select 1 n");
       tool(node, "create", "--incremental").expect(0, "");
 
       tool(node, "restore", "--table", "orders").expect(1, "has no table public.orders");

@@ -108,10 +108,14 @@ public final class Args {
   public Caller caller() { return caller; }
 
   /** False if it has no caller, or that is a standby. */
-  public boolean isRestricted() { return caller != null && caller.writer() == WriteFence.CLIENTS; }
+  public boolean isRestricted() {
+    return caller != null && caller.writer() == WriteFence.CLIENTS;
+  }
 
   /** The token that the {@link WriteFence} must have for this command to write. */
-  public long writer() { return caller == null ? WriteFence.CLIENTS : caller.writer(); }
+  public long writer() {
+    return caller == null ? WriteFence.CLIENTS : caller.writer();
+  }
 
   /** The same arguments, for one run of a script. */
   public Args heardBy(ScriptListener listener) {

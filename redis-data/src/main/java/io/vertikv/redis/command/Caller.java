@@ -17,7 +17,9 @@ public record Caller(String client, byte[] encoded) {
   private static final String STANDBY = "standby";
 
   /** For the commands by which a standby applies its primary's commits. */
-  public static Caller ofStandby(long writer) { return new Caller(STANDBY, new ByteWriter().u64(writer).toByteArray()); }
+  public static Caller ofStandby(long writer) {
+    return new Caller(STANDBY, new ByteWriter().u64(writer).toByteArray());
+  }
 
   long writer() { return client.equals(STANDBY) ? new ByteReader(encoded).u64() : WriteFence.CLIENTS; }
 }

@@ -49,7 +49,9 @@ public final class RdbPayload {
   }
 
   /** By a payload's first byte. */
-  public static boolean isModulePiece(byte first) { return first == RdbDecoder.MODULE_PIECE; }
+  public static boolean isModulePiece(byte first) {
+    return first == RdbDecoder.MODULE_PIECE;
+  }
 
   /** By a payload's first byte. */
   public static boolean isString(byte first) { return first == RdbDecoder.STRING; }

@@ -125,7 +125,9 @@ public final class ReplayCommand implements Keys {
     List<Args> commands = commands(args).orElseThrow(() -> CommandError.SYNTAX);
     // A checkpoint alone is no data: a backup of a standby moves some.
     boolean ofStandby = args.writer() != WriteFence.CLIENTS;
-    if ((ofStandby || !commands.isEmpty() || args.text(1).equals(STANDBY_POSITION)) && !WriteFence.admits(tx, args.writer())) throw Errors.REPLICA;
+    if ((ofStandby || !commands.isEmpty() || args.text(1).equals(STANDBY_POSITION))
+        && !WriteFence.admits(tx, args.writer()))
+      throw Errors.REPLICA;
     if (Arrays.equals(checkpoint, args.bytes(3)))
       return record == null ? RespReply.EMPTY_ARRAY : ReplyCodec.read(record);
     if (!Arrays.equals(checkpoint, args.bytes(2))) throw MOVED;
@@ -150,7 +152,8 @@ public final class ReplayCommand implements Keys {
       try {
         if (!(runOne(tx, commands.get(i)) instanceof RespReply.Failure(String text))) continue;
         if (allOrNone && missed == null)
-          throw new CommandError(ErrorKind.INCOMPLETE, Errors.shown(commands.get(i), 0, SHOWN_BYTES_MAX) + " has failed: " + text);
+          throw new CommandError(ErrorKind.INCOMPLETE,
+              Errors.shown(commands.get(i), 0, SHOWN_BYTES_MAX) + " has failed: " + text);
         failures.add(RespReply.array(RespReply.integer(i), RespReply.bulk(text)));
       } catch (NotInMemory cold) {
         missed = cold;

@@ -91,14 +91,16 @@ public final class DatabaseNumbers {
   public static void settleLibraries(Tx tx, Bytes digest) {
     SharedSettings before = tx.region().settings();
     DatabaseNumbers now = before.number() == 0 ? ofRecord(tx) : of(before);
-    tx.region().settle(before.changedTo(Bytes.of(new DatabaseNumbers(now.stored, now.since, digest, now.fence).encode(SETTLED))));
+    tx.region().settle(
+        before.changedTo(Bytes.of(new DatabaseNumbers(now.stored, now.since, digest, now.fence).encode(SETTLED))));
   }
 
   /** All regions agree on who may write. */
   public static void settleFence(Tx tx, WriteFence fence) {
     SharedSettings before = tx.region().settings();
     DatabaseNumbers now = before.number() == 0 ? ofRecord(tx) : of(before);
-    tx.region().settle(before.changedTo(Bytes.of(new DatabaseNumbers(now.stored, now.since, now.libraries, fence).encode(SETTLED))));
+    tx.region().settle(
+        before.changedTo(Bytes.of(new DatabaseNumbers(now.stored, now.since, now.libraries, fence).encode(SETTLED))));
   }
 
   /** All regions agree on what the record says. */
@@ -161,6 +163,7 @@ public final class DatabaseNumbers {
       stored[i] = (int) reader.varint();
       if (version != OF_RECORD) since[i] = reader.varint();
     }
-    return new DatabaseNumbers(stored, since, version == WITH_LIBRARIES ? Bytes.of(reader.sized()) : Bytes.EMPTY, fence);
+    return new DatabaseNumbers(stored, since, version == WITH_LIBRARIES ? Bytes.of(reader.sized()) : Bytes.EMPTY,
+        fence);
   }
 }

@@ -28,7 +28,9 @@ public interface KeyUnits extends UnitLayout {
   }
 
   /** False if what was allowed to write under the one may be forbidden under the other. */
-  default boolean haveSameWriter(SharedSettings before, SharedSettings after) { return true; }
+  default boolean haveSameWriter(SharedSettings before, SharedSettings after) {
+    return true;
+  }
 
   /** In quotes, cut when it is long; what is not printable as {@code \x00}. */
   static String printable(byte[] bytes) {

@@ -151,7 +151,9 @@ public final class Access {
   public AuditLog auditLog() { return audit; }
 
   /** Tells the audit log which words name a directive of CONFIG. Any other word may be a misplaced password. */
-  public void knowDirectives(Predicate<String> names) { directives = names; }
+  public void knowDirectives(Predicate<String> names) {
+    directives = names;
+  }
 
   boolean isDirective(String word) { return directives.test(word); }
 

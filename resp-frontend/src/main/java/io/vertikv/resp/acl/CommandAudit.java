@@ -29,7 +29,9 @@ public record CommandAudit(Access access, String user, String client, String con
   }
 
   /** @param fields from {@link AuditFields} */
-  public void calledByScript(Map<String, String> fields) { write(AuditLog.Outcome.OK, fields, "lua"); }
+  public void calledByScript(Map<String, String> fields) {
+    write(AuditLog.Outcome.OK, fields, "lua");
+  }
 
   private void write(AuditLog.Outcome outcome, Map<String, String> fields, String where) {
     Map<String, String> details = new HashMap<>(fields);

@@ -269,7 +269,9 @@ public final class User {
   public byte[] encoded() { return encoded; }
 
   /** The same without the limits, which a script's node does not need, and an older one could not read. */
-  public byte[] permissions() { return permissions; }
+  public byte[] permissions() {
+    return permissions;
+  }
 
   public Map<UserLimit, Long> limits() { return Collections.unmodifiableMap(limits); }
 

@@ -306,7 +306,8 @@ public final class AclCommands {
     UnaryOperator<UserTable> changed = table -> {
       UserTable next = table.next(change.andThen(keys::addTo));
       // Another node may have learnt of the cluster's version first.
-      if (next.hasLimits() && !session.frontEnd().supports(Feature.USER_LIMITS) && !(table.number() > 0 && table.hasLimits()))
+      if (next.hasLimits() && !session.frontEnd().supports(Feature.USER_LIMITS)
+          && !(table.number() > 0 && table.hasLimits()))
         throw LIMITS_TOO_EARLY;
       boolean storesKeys = session.frontEnd().supports(Feature.SQL_READ_COMMITTED)
           || (table.number() > 0 && table.hasScramKeys());

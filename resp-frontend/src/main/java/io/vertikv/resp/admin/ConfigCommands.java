@@ -72,7 +72,9 @@ public final class ConfigCommands {
   private SharedRecord<StoredConfig> record;
 
   /** Without the directives that describe a process. */
-  public ConfigCommands() { this(PasswordCipher.withoutSecret()); }
+  public ConfigCommands() {
+    this(PasswordCipher.withoutSecret());
+  }
 
   private ConfigCommands(PasswordCipher cipher) {
     this.cipher = cipher;
@@ -105,7 +107,9 @@ public final class ConfigCommands {
   }
 
   /** On the home loop, after the record's first reading and then once a second. See {@link PasswordRenewal}. */
-  public void renewPassword(Runnable tried) { renewal.check(values.current(), tried); }
+  public void renewPassword(Runnable tried) {
+    renewal.check(values.current(), tried);
+  }
 
   /** A node that stores no password derives no keys. */
   private void prepareCipherIf(boolean needed, Runnable then) {

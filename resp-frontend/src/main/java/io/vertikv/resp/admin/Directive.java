@@ -36,7 +36,6 @@ final class Directive {
     CLUSTER
   }
 
-
   private final List<String> names;
   private final Function<FrontEnd, String> value;
   private final Function<FrontEnd, String> storable;

@@ -95,7 +95,8 @@ final class InfoServer {
     lines.put("role", masters.isEmpty() && !findings.port().forReplicaClients() ? "master" : "slave");
     if (!masters.isEmpty()) masters(masters, lines);
     else if (findings.port().forReplicaClients()) senior(findings.facts().cluster(), lines);
-    findings.frontEnd().replication().primary().ifPresent(link -> lines.put("vertikv_standby_lag_ms", link.silentMillis()));
+    findings.frontEnd().replication().primary()
+        .ifPresent(link -> lines.put("vertikv_standby_lag_ms", link.silentMillis()));
     lines.put("connected_slaves", raft.followers() + replicas.size());
     for (int i = 0; i < replicas.size(); i++) lines.put("slave" + i, replica(replicas.get(i)));
     if (!replicas.isEmpty())

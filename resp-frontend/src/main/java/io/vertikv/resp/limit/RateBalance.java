@@ -29,5 +29,7 @@ final class RateBalance {
   long debtNanos() { return (long) debtNanos; }
 
   /** The most that is charged on a guess, so that a wrong one delays the user only briefly. */
-  static long advanceMax(long perSecond) { return Math.ceilDiv(perSecond, ADVANCES_PER_SECOND); }
+  static long advanceMax(long perSecond) {
+    return Math.ceilDiv(perSecond, ADVANCES_PER_SECOND);
+  }
 }

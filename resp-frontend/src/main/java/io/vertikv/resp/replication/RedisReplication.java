@@ -50,13 +50,19 @@ public interface RedisReplication {
   default List<MasterLink> masters() { return List.of(); }
 
   /** The cluster whose standby this one is; its offsets are timestamps, and its silence is the lag. */
-  default Optional<MasterLink> primary() { return Optional.empty(); }
+  default Optional<MasterLink> primary() {
+    return Optional.empty();
+  }
 
   /** What INFO and ROLE name as masters. */
-  default List<MasterLink> sources() { return primary().map(List::of).orElseGet(this::masters); }
+  default List<MasterLink> sources() {
+    return primary().map(List::of).orElseGet(this::masters);
+  }
 
   /** STANDBY YIELD. @param done hears the reply, once writes have stopped */
-  default void yieldTo(String addresses, MasterLogin login, boolean tls, Consumer<RespReply> done) { throw NOT_HERE; }
+  default void yieldTo(String addresses, MasterLogin login, boolean tls, Consumer<RespReply> done) {
+    throw NOT_HERE;
+  }
 
   default List<Replica> replicas() { return List.of(); }
 

@@ -69,7 +69,8 @@ public final class SqlClient {
     User user = session.login().user();
     if (!proven || isOpen() || !user.usesSql()
         || !access.sqlTickets().add(wanted,
-            new SqlTickets.Holder(name, user.since(), session.isOfSqlLayer(), session.isOfSqlLayer() && user.isConfinedToSql())))
+            new SqlTickets.Holder(name, user.since(), session.isOfSqlLayer(),
+                session.isOfSqlLayer() && user.isConfinedToSql())))
       return false;
     token = wanted;
     rights = rights(access, user);

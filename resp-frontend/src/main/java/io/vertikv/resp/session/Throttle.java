@@ -91,7 +91,8 @@ public final class Throttle {
     long bytes = Math.max(0, unpaidBytes - (args == null ? 0 : session.intake().decoder().pendingBytes()));
     unpaidBytes -= bytes;
     if (args == null)
-      return bytes == 0 || takeOrHold(new UserCost(0, bytes, 0), UserCost.NONE, hasJoined() ? urgency() : Urgency.IMMEDIATE);
+      return bytes == 0
+          || takeOrHold(new UserCost(0, bytes, 0), UserCost.NONE, hasJoined() ? urgency() : Urgency.IMMEDIATE);
     BoundCommand route = session.frontEnd().routes().find(args);
     // Every connection begins as the default user, whose limits must not keep the others from logging in.
     if (!hasJoined() && route != null && route.is(Flag.NO_AUTH)) return true;
@@ -181,7 +182,9 @@ public final class Throttle {
   }
 
   /** True: messages wait, as those of a subscriber that reads slowly. */
-  boolean holdsMessages() { return holdsMessages && !session.state().mayHoldLocks(); }
+  boolean holdsMessages() {
+    return holdsMessages && !session.state().mayHoldLocks();
+  }
 
   private void settle(UserCost cost) {
     budget.settle(cost, advanced, session.loop());

@@ -64,7 +64,9 @@ public final class PasswordCipher {
   }
 
   /** False if what it encrypts can be decrypted without any secret. */
-  public boolean protects() { return !secrets.contains(NO_SECRET); }
+  public boolean protects() {
+    return !secrets.contains(NO_SECRET);
+  }
 
   /** @param then runs on any thread, once the other methods no longer block */
   public void prepare(Runnable then) {

@@ -15,7 +15,9 @@ public interface RecordContent<T> {
   RequestKind requestKind();
 
   /** True if a standby takes it from its primary, and so refuses changes by clients. */
-  default boolean followsPrimary() { return false; }
+  default boolean followsPrimary() {
+    return false;
+  }
 
   /** The content before the first change, with the number 0. */
   T empty();

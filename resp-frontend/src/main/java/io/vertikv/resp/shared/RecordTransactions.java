@@ -79,7 +79,8 @@ final class RecordTransactions<T> {
       T before = newest(tx);
       if (content.followsPrimary() && !WriteFence.admits(tx, writer)) throw Errors.REPLICA;
       T next = change.apply(before);
-      if (content.number(next) != content.number(before)) tx.put(content.key(), Header.of(ValueType.STRING, Encoding.PLAIN, 0, content.encode(next)).bytes());
+      if (content.number(next) != content.number(before))
+        tx.put(content.key(), Header.of(ValueType.STRING, Encoding.PLAIN, 0, content.encode(next)).bytes());
       return next;
     }
 

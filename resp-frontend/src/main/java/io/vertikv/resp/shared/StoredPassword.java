@@ -32,14 +32,16 @@ public final class StoredPassword {
   /** By the names of the directives. A password that cannot be decrypted is left out. */
   public SortedMap<String, String> readable(StoredConfig config) {
     SortedMap<String, String> values = new TreeMap<>(config.values());
-    Optional.ofNullable(values.remove(ENCRYPTED)).flatMap(cipher::decrypt).ifPresent(clear -> values.put(DIRECTIVE, clear));
+    Optional.ofNullable(values.remove(ENCRYPTED)).flatMap(cipher::decrypt)
+        .ifPresent(clear -> values.put(DIRECTIVE, clear));
     return values;
   }
 
   /** For CONFIG STORED. */
   public SortedMap<String, String> shown(StoredConfig config) {
     SortedMap<String, String> values = readable(config);
-    if (isIn(config)) values.put(DIRECTIVE, values.containsKey(DIRECTIVE) ? "(redacted)" : "(encrypted with another secret)");
+    if (isIn(config))
+      values.put(DIRECTIVE, values.containsKey(DIRECTIVE) ? "(redacted)" : "(encrypted with another secret)");
     return values;
   }
 
@@ -69,8 +71,9 @@ public final class StoredPassword {
   public Optional<String> warning(StoredConfig config) {
     if (!config.values().containsKey(ENCRYPTED)) return Optional.empty();
     if (!readable(config).containsKey(DIRECTIVE))
-      return Optional.of("the stored masterauth is not used, because it is encrypted with another secret. Store it again, "
-          + "or restart with the old secret or password as cluster-secret-previous");
+      return Optional
+          .of("the stored masterauth is not used, because it is encrypted with another secret. Store it again, "
+              + "or restart with the old secret or password as cluster-secret-previous");
     return cipher.protects()
         ? Optional.empty()
         : Optional.of("the stored masterauth can be recovered from the data folder until a cluster-secret is required");

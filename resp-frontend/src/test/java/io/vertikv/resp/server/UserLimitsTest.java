@@ -71,7 +71,8 @@ class UserLimitsTest implements Loop {
   }
 
   private final class Peer implements InProcessConnection.Owner {
-    final InProcessConnection connection = new InProcessConnection(InProcessConnection.Kind.CONSOLE, null, true, 1 << 24, this);
+    final InProcessConnection connection = new InProcessConnection(InProcessConnection.Kind.CONSOLE, null, true,
+        1 << 24, this);
     final Session session = connection.open(loops.get(opened++ % loops.size()));
 
     void send(int times, String command) {

@@ -65,7 +65,9 @@ public final class AdminBackend {
   AuditLog auditLog() { return auditLog; }
 
   /** For a page that only passes commands to a session, which writes them to the audit log. */
-  public void leaveAuditToSession(String path) { unaudited.add(path); }
+  public void leaveAuditToSession(String path) {
+    unaudited.add(path);
+  }
 
   boolean isAudited(String path) { return !unaudited.contains(path); }
 
@@ -89,7 +91,9 @@ public final class AdminBackend {
   public void open(ClusterAdmin admin) { this.admin = admin; }
 
   /** This node's view of the stores and its groups. Once the store has been opened. */
-  public Future<JsonObject> status() { return admin.status(); }
+  public Future<JsonObject> status() {
+    return admin.status();
+  }
 
   /** Once the store has been opened. */
   public NodeQuestions questions() { return admin.questions(); }

@@ -51,7 +51,8 @@ public final class FollowPage {
   /** The status, and at a node that does not follow what the cluster has on record as missing. Blocks. */
   JsonObject report() {
     JsonObject status = status();
-    if (replication.primary().isPresent()) return status.put("standby", StandbyPages.json(replication.standbyWatch().status()));
+    if (replication.primary().isPresent())
+      return status.put("standby", StandbyPages.json(replication.standbyWatch().status()));
     if (!status.getJsonArray("masters").isEmpty() || !understood.getAsBoolean()) return status;
     try {
       return status.put("missing", replication.missing());

@@ -65,7 +65,8 @@ public final class StandbyPages {
     return request -> {
       // A standby takes its data and its users from another cluster.
       for (List<String> needed : List.of(List.of("STANDBY", "YIELD"), List.of("ACL", "SETUSER")))
-        if (!frontEnd.access().allows(request.user(), Args.of(0, Bytes.utf8(needed.getFirst()).array(), Bytes.utf8(needed.getLast()).array())))
+        if (!frontEnd.access().allows(request.user(),
+            Args.of(0, Bytes.utf8(needed.getFirst()).array(), Bytes.utf8(needed.getLast()).array())))
           return Future.succeededFuture(AdminPage.text(403, "the user needs +standby +acl|setuser ~*"));
       try {
         JsonObject body = new JsonObject(request.body());

@@ -31,7 +31,8 @@ record ClusterRecord(long nodeId, long incarnation, String clusterName, Formatio
    * is older.
    */
   ClusterRecord startedAgain(long wallMillis) {
-    return new ClusterRecord(nodeId, Math.max(incarnation + 1, wallMillis), clusterName, standing, addresses, legacy, growing);
+    return new ClusterRecord(nodeId, Math.max(incarnation + 1, wallMillis), clusterName, standing, addresses, legacy,
+        growing);
   }
 
   ClusterRecord with(FormationState next) {

@@ -66,7 +66,8 @@ final class ControlPlane {
       Listener listener) {
     String version = BuildInfoProvider.getBuildInfo().getVersion();
     if (!version.startsWith(HAZELCAST_SERIES))
-      LOG.warn("this program has Hazelcast {}, which the nodes of the distribution refuse: set hazelcast.version to {}0",
+      LOG.warn(
+          "this program has Hazelcast {}, which the nodes of the distribution refuse: set hazelcast.version to {}0",
           version, HAZELCAST_SERIES);
     HazelcastClusterManager hazelcast;
     try {

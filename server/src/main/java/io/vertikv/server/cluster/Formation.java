@@ -123,7 +123,9 @@ final class Formation {
   }
 
   /** Why this single node must not become a cluster, for people. Once present it stays, and the node founds nothing. */
-  Optional<String> refusal() { return refusal; }
+  Optional<String> refusal() {
+    return refusal;
+  }
 
   /** @param why a sentence without its subject */
   void heardMisfit(Announcement said, Misfit kind, String why) {

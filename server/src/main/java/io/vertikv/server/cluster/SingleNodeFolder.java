@@ -21,7 +21,8 @@ final class SingleNodeFolder {
     if (DATA.stream().noneMatch(name -> Files.exists(data.resolve(name)))) return false;
     if (Files.exists(data.resolve(GENERATIONS)))
       throw new StartRefused("the data in " + data + " is that of a store of a cluster, but its file "
-          + ClusterFile.NAME + " is lost: restore that file, or start with an empty data folder to join as a new store");
+          + ClusterFile.NAME
+          + " is lost: restore that file, or start with an empty data folder to join as a new store");
     if (record.isPresent())
       throw new StartRefused("the folder " + data + " has the data of a single node, and the file " + ClusterFile.NAME
           + " of an empty one: if the data was copied there on purpose, delete that file");
@@ -31,7 +32,8 @@ final class SingleNodeFolder {
   static void checkFounder(Path data, FoundingRules rules, StoreAddress own) {
     String what = "the data in " + data + " is that of a single node";
     if (!rules.takesPart())
-      throw new StartRefused(what + ", and a gateway holds none: set roles = all, or choose another folder with --data");
+      throw new StartRefused(
+          what + ", and a gateway holds none: set roles = all, or choose another folder with --data");
     if (!rules.admits(own))
       throw new StartRefused(what + ", and join does not list this node (" + own + "). To grow it into a new cluster, "
           + "add its address to join. To join an existing cluster, choose an empty folder with --data");

@@ -65,7 +65,8 @@ public final class ConfigReader {
 
   private void takeIfMissing(Setting<?> setting, Supplier<Optional<OtelVariables.Given>> source) {
     if (written.containsKey(setting.path())) return;
-    source.get().ifPresent(given -> take(setting.path(), given.text(), SettingOrigin.Source.ENVIRONMENT, given.variable()));
+    source.get()
+        .ifPresent(given -> take(setting.path(), given.text(), SettingOrigin.Source.ENVIRONMENT, given.variable()));
   }
 
   private void takeFlags(Map<String, String> flags) {

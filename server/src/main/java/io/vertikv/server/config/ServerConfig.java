@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /** How Redis clients are served. */
-public record ServerConfig(String requirepass, String requirepassPrevious, int databases, int eventLoops, TransportChoice transport, int backlog,
+public record ServerConfig(String requirepass, String requirepassPrevious, int databases, int eventLoops,
+    TransportChoice transport, int backlog,
     long idleMillis, long drainMillis, String advertise, ClusterMode clusterMode, boolean eventBus,
     long keepAliveMillis, String keyspaceEvents, long busyReplyMillis, OptionalInt clusterClientOffset,
     long shutdownDelayMillis, long shutdownWaitMillis, List<String> sentinelMasters) {

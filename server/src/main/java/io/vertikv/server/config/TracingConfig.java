@@ -21,7 +21,8 @@ public record TracingConfig(String endpoint, int oneIn, List<String> headers, Ot
   static final Setting<String> ENDPOINT = Setting.of("tracing.endpoint", TextFormats.URL_OR_NOTHING, "",
       "URL of a collector that takes OTLP over HTTP, such as http://collector:4318. Empty: tracing is off.",
       "Without a path, " + OtelVariables.TRACES_PATH + " is added.");
-  static final Setting<Integer> ONE_IN = Setting.of("tracing.one-in", SettingType.integer(1, OtelVariables.ONE_IN_MAX), "100",
+  static final Setting<Integer> ONE_IN = Setting.of("tracing.one-in", SettingType.integer(1, OtelVariables.ONE_IN_MAX),
+      "100",
       "One in so many commands on data is traced, chosen at random. 1: all.");
   static final Setting<List<String>> HEADERS = Setting
       .of("tracing.headers", SettingType.list(TextFormats.HEADER, 16), "",
@@ -44,7 +45,8 @@ public record TracingConfig(String endpoint, int oneIn, List<String> headers, Ot
   /** The URL to which traces are posted. */
   public String url() {
     URI given = URI.create(endpoint);
-    boolean whole = given.getPath().length() > 1 || endpoint.equals(variables.byName().get(OtelVariables.TRACES_ENDPOINT));
+    boolean whole = given.getPath().length() > 1
+        || endpoint.equals(variables.byName().get(OtelVariables.TRACES_ENDPOINT));
     return whole ? endpoint : given.resolve(OtelVariables.TRACES_PATH).toString();
   }
 

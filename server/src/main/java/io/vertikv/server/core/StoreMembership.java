@@ -46,7 +46,9 @@ public record StoreMembership(String cluster, StoreIdentity identity, SortedSet<
   public boolean isAlone() { return identity.cluster() == NO_CLUSTER; }
 
   /** No other store exists while this one starts, so it can and must bring everything up to date by itself. */
-  public boolean startsAlone() { return isAlone() || growing; }
+  public boolean startsAlone() {
+    return isAlone() || growing;
+  }
 
   /** All other stores that are known at present. */
   public List<Long> otherStores() {

@@ -58,7 +58,9 @@ public final class ConfigFeature implements NodeFeature {
   }
 
   /** See {@link ConfigCommands#renewPassword}. */
-  public void renewPassword(Runnable tried) { commands.renewPassword(tried); }
+  public void renewPassword(Runnable tried) {
+    commands.renewPassword(tried);
+  }
 
   @Override
   public void connected(long store) {

@@ -17,12 +17,14 @@ final class BackupsPage {
   static JsonObject of(ClusterPulse pulse) {
     return JsonObject.of("lastBackupAt", pulse.lastBackupAt() == 0 ? null : pulse.lastBackupAt(), "leases",
         new JsonArray(leases(pulse)), "following", new JsonArray(ofAll(pulse, "following").toList()), "replicas",
-        new JsonArray(ofAll(pulse, "replicas").toList()), "missing", pulse.answers().missingJson(), "standby", standby(pulse).orElse(null));
+        new JsonArray(ofAll(pulse, "replicas").toList()), "missing", pulse.answers().missingJson(), "standby",
+        standby(pulse).orElse(null));
   }
 
   /** As the node sees it that knows the latest position; empty at a primary. */
   static Optional<JsonObject> standby(ClusterPulse pulse) {
-    return pulse.answering().values().stream().map(node -> node.json().getJsonObject("standby")).filter(Objects::nonNull)
+    return pulse.answering().values().stream().map(node -> node.json().getJsonObject("standby"))
+        .filter(Objects::nonNull)
         .max(Comparator.comparingLong(role -> role.getLong("appliedTs")));
   }
 

@@ -259,7 +259,8 @@ final class Diagnosis {
   private void checkStandby(JsonObject role) {
     if (role.getString("problem").isEmpty()) return;
     add("standby-interrupted", role.getString("state").equals("yielded") ? CRITICAL : WARNING, "backups", List.of(),
-        "This cluster takes no writes, and does not follow " + role.getString("primary") + " (" + role.getString("problem") + ").",
+        "This cluster takes no writes, and does not follow " + role.getString("primary") + " ("
+            + role.getString("problem") + ").",
         "Check that cluster, the network and the password. The standby keeps trying.");
   }
 

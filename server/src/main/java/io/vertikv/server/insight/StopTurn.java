@@ -52,7 +52,8 @@ final class StopTurn {
     staying.removeAll(withoutData);
     unready.removeAll(withoutData);
     if (unready.isEmpty() || withoutData.contains(self)) return true;
-    if (!unready.equals(logged)) LOG.warn("server.shutdown-wait: this node serves until the stores {} are ready", unready);
+    if (!unready.equals(logged))
+      LOG.warn("server.shutdown-wait: this node serves until the stores {} are ready", unready);
     logged = unready;
     uselessRounds = staying.isEmpty() || !ready.getAsBoolean() ? uselessRounds + 1 : 0;
     return uselessRounds >= USELESS_ROUNDS;

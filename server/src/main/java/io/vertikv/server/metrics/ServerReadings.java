@@ -22,5 +22,6 @@ import java.util.Map;
  */
 public record ServerReadings(Statistics front, StageTimes stages, Channels channels, TrackingFigures tracking,
     StoreReadings store, long lostEvents, long replyBytes, ScriptReport.Figures scripts,
-    List<MemoryAccount> accounts, Eviction eviction, List<MasterLink> masters, StandbyStatus standby, LeaseReadings leases,
+    List<MemoryAccount> accounts, Eviction eviction, List<MasterLink> masters, StandbyStatus standby,
+    LeaseReadings leases,
     long leasesDropped, TikvReadings tikv, Map<String, UserBudget> users) {}

@@ -25,5 +25,7 @@ public final class ProductVersion {
   }
 
   /** The number and the commit, which tells builds of one version apart. */
-  public static String withCommit() { return number() + " (commit " + commit() + ")"; }
+  public static String withCommit() {
+    return number() + " (commit " + commit() + ")";
+  }
 }

@@ -12,7 +12,9 @@ public final class Logging {
   private Logging() {}
 
   /** For a tool that runs a node for its own use. */
-  public static void onlyErrors() { System.getProperties().putIfAbsent(LogSetup.LEVEL_PROPERTY, "ERROR"); }
+  public static void onlyErrors() {
+    System.getProperties().putIfAbsent(LogSetup.LEVEL_PROPERTY, "ERROR");
+  }
 
   static void configure(DiagnosticsConfig config) {
     System.setProperty(LogSetup.LEVEL_PROPERTY, config.logLevel().name());

@@ -25,7 +25,8 @@ final class JvmReport {
   /** Without the environment and the program's arguments, which may hold passwords. */
   static JsonObject process() {
     RuntimeMXBean runtime = ManagementFactory.getRuntimeMXBean();
-    JsonObject all = JsonObject.of("version", ProductVersion.withCommit(), "time", Instant.now().toString(), "uptimeMillis",
+    JsonObject all = JsonObject.of("version", ProductVersion.withCommit(), "time", Instant.now().toString(),
+        "uptimeMillis",
         runtime.getUptime(), "pid", runtime.getPid(), "processors", Runtime.getRuntime().availableProcessors(),
         "heapBytesMax", Runtime.getRuntime().maxMemory());
     for (String name : List.of("java.vendor", "java.runtime.version", "os.name", "os.version", "os.arch"))

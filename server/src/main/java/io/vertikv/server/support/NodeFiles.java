@@ -35,7 +35,9 @@ final class NodeFiles {
   NodeFiles(Vertx vertx) { this.vertx = vertx; }
 
   /** @param text may block */
-  void add(String name, Callable<String> text) { addLater(name, () -> vertx.executeBlocking(text, false)); }
+  void add(String name, Callable<String> text) {
+    addLater(name, () -> vertx.executeBlocking(text, false));
+  }
 
   void addLater(String name, Supplier<Future<String>> text) { sources.put(name, text); }
 

@@ -74,7 +74,8 @@ public final class SupportPages {
 
   private static AdminPage stores(StoreMembership member) {
     JsonArray all = new JsonArray();
-    member.addresses().get().forEach((id, address) -> all.add(JsonObject.of("store", id, "address", address.toString())));
+    member.addresses().get()
+        .forEach((id, address) -> all.add(JsonObject.of("store", id, "address", address.toString())));
     return AdminPage.json(JsonObject.of("cluster", member.cluster(), "clusterId",
         Long.toHexString(member.identity().cluster()), "store", member.store(), "stores", all));
   }

@@ -32,7 +32,8 @@ public record TikvGuard(Access access, boolean allowAnonymous) implements GrpcPo
       case CallResult.Refused _, CallResult.NeedsRoom _ -> AuditLog.Outcome.FAILED;
       case CallResult.Undetermined _ -> AuditLog.Outcome.UNKNOWN;
     };
-    access.auditLog().changed(outcome, subject == null ? "" : subject, client, Map.of("context", "tikv", "command", method));
+    access.auditLog().changed(outcome, subject == null ? "" : subject, client,
+        Map.of("context", "tikv", "command", method));
   }
 
   /** Why no client could be served; null: some could, or that is not known yet. */

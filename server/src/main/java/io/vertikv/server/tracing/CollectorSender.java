@@ -34,7 +34,8 @@ final class CollectorSender implements ComponentLoader, HttpSenderProvider, Http
 
   @Override
   public <T> Iterable<T> load(Class<T> type) {
-    return type == HttpSenderProvider.class ? List.of(type.cast(this))
+    return type == HttpSenderProvider.class
+        ? List.of(type.cast(this))
         : ComponentLoader.forClassLoader(type.getClassLoader()).load(type);
   }
 

@@ -46,7 +46,8 @@ record FinishedSpan(Resource getResource, SpanContext getSpanContext, SpanContex
     String traceId = TraceId.fromLongs(ids.traceHigh(), ids.traceLow());
     boolean root = trace.parentSpan() == 0;
     SpanContext command = context(traceId, ids.span());
-    SpanContext parent = root ? SpanContext.getInvalid()
+    SpanContext parent = root
+        ? SpanContext.getInvalid()
         : SpanContext.createFromRemoteParent(traceId, SpanId.fromLong(trace.parentSpan()), TraceFlags.getSampled(),
             TraceState.getDefault());
     String name = root ? trace.name().toUpperCase(Locale.ROOT).replace('|', ' ') : trace.name();

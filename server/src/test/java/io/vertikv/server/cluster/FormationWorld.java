@@ -95,7 +95,9 @@ final class FormationWorld {
   }
 
   /** The founders of the first machine's cluster. */
-  Map<Long, StoreAddress> founders() { return ((Formed) machines.getFirst().disk).manifest().addresses(); }
+  Map<Long, StoreAddress> founders() {
+    return ((Formed) machines.getFirst().disk).manifest().addresses();
+  }
 
   void run(int steps) {
     for (int i = 0; i < steps; i++) step();

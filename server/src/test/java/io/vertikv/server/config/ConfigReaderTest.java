@@ -247,7 +247,8 @@ class ConfigReaderTest {
     assertEquals(List.of("OTEL_PROPAGATORS has no effect"), config.notes());
     assertFalse((config.text() + config.node()).contains("sesame"));
     assertEquals("tracing to 'http://d' of one in 7",
-        read(Map.of("tracing.endpoint", "http://d", "tracing.one-in", "7"), variables, null).node().tracing().toString());
+        read(Map.of("tracing.endpoint", "http://d", "tracing.one-in", "7"), variables, null).node().tracing()
+            .toString());
     assertFalse(read(Map.of("tracing.endpoint", ""), variables, null).node().tracing().isOn());
     assertEquals("http://e",
         read(Map.of(), Map.of("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "http://e"), null).node().tracing().url());
@@ -258,7 +259,8 @@ class ConfigReaderTest {
     Map.of("OTEL_SDK_DISABLED", "TRUE", "OTEL_TRACES_EXPORTER", "none", "OTEL_TRACES_SAMPLER", "always_off",
         "OTEL_EXPORTER_OTLP_PROTOCOL", "grpc", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "http://user:sesame@c")
         .forEach((variable, text) -> {
-          EffectiveConfig config = read(Map.of(), Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", "http://c", variable, text), null);
+          EffectiveConfig config = read(Map.of(), Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", "http://c", variable, text),
+              null);
           assertFalse(config.node().tracing().isOn(), variable);
           assertTrue(config.notes().getFirst().contains(variable), variable);
           assertFalse(config.text().contains("sesame"));

@@ -98,7 +98,8 @@ class TraceExportTest {
   @Test
   void variablesChooseHeadersCompressionAndTheResource() throws Exception {
     start(1, Map.of("OTEL_EXPORTER_OTLP_HEADERS", "authorization=Bearer%20abc,X-Team=all",
-        "OTEL_EXPORTER_OTLP_COMPRESSION", "gzip", "OTEL_SERVICE_NAME", "sessions", "OTEL_RESOURCE_ATTRIBUTES", "zone=north"));
+        "OTEL_EXPORTER_OTLP_COMPRESSION", "gzip", "OTEL_SERVICE_NAME", "sessions", "OTEL_RESOURCE_ATTRIBUTES",
+        "zone=north"));
     HttpExchange request = requests.take();
     assertEquals(List.of("Bearer abc"), request.getRequestHeaders().get("authorization"));
     assertEquals(List.of("a+b%"), request.getRequestHeaders().get("x-team"));
@@ -115,10 +116,12 @@ class TraceExportTest {
   }
 
   private Optional<TraceExport> open(Map<String, String> variables) {
-    Map<String, String> all = new HashMap<>(Map.of("OTEL_BSP_SCHEDULE_DELAY", "10", "OTEL_EXPORTER_OTLP_TIMEOUT", "60000"));
+    Map<String, String> all = new HashMap<>(
+        Map.of("OTEL_BSP_SCHEDULE_DELAY", "10", "OTEL_EXPORTER_OTLP_TIMEOUT", "60000"));
     all.putAll(variables);
     String endpoint = "http://127.0.0.1:" + collector.getAddress().getPort();
-    return TraceExport.open(new TracingConfig(endpoint, 1, List.of("x-team=a+b%"), OtelVariables.in(all)), "shop", 1, counts);
+    return TraceExport.open(new TracingConfig(endpoint, 1, List.of("x-team=a+b%"), OtelVariables.in(all)), "shop", 1,
+        counts);
   }
 
   /** Each trace has one span. */

@@ -75,7 +75,8 @@ class SimRunTest {
       totals.add(more.totals());
     }
     SeedSearch fenced = search(
-        LongStream.rangeClosed(1, FENCE_SEEDS).mapToObj(seed -> SimPlan.of(seed, SimFeature.WRITE_FENCE, SimFeature.REGIONS)));
+        LongStream.rangeClosed(1, FENCE_SEEDS)
+            .mapToObj(seed -> SimPlan.of(seed, SimFeature.WRITE_FENCE, SimFeature.REGIONS)));
     mustHold(fenced);
     totals.add(fenced.totals());
     System.out.println(totals.text());

@@ -28,7 +28,8 @@ final class ImportedReferences {
   }
 
   /** A key of the table itself; null if it is left out. */
-  TableConstraint.ForeignKey from(long keyOid, TableConstraint.ForeignKey old, QualifiedName parent, List<String> columns) {
+  TableConstraint.ForeignKey from(long keyOid, TableConstraint.ForeignKey old, QualifiedName parent,
+      List<String> columns) {
     try {
       return link(change.table(oid), keyOid, old, parent, columns);
     } catch (SqlError unfit) {
@@ -64,7 +65,8 @@ final class ImportedReferences {
       TableConstraint.ForeignKey key = referrer.key();
       if (child.oid() == oid) continue;
       try {
-        change.put(child.with(link(child, key.oid(), key, QualifiedName.of(replaced), replaced.namesOf(key.parentColumns()))));
+        change.put(
+            child.with(link(child, key.oid(), key, QualifiedName.of(replaced), replaced.namesOf(key.parentColumns()))));
       } catch (SqlError why) {
         throw unfit("the foreign key " + key.name() + " of " + QualifiedName.of(child), why.getMessage());
       }

@@ -65,7 +65,8 @@ public final class TableImport {
 
   /** Leaves the catalog to be stored in the target's scope. @param progress hears the number of rows so far */
   public Imported run(LongConsumer progress) {
-    TableDefinition bare = new TableDefinition(oid, name.schema(), name.name(), original.columns(), List.of(), List.of(),
+    TableDefinition bare = new TableDefinition(oid, name.schema(), name.name(), original.columns(), List.of(),
+        List.of(),
         TableLayout.empty(0)).withColumns(original.columns(), original.layout().missing());
     if (replaced == null) create(bare, original.oid());
     else change.put(bare);
@@ -171,7 +172,9 @@ public final class TableImport {
   private String expression(String text, ColumnType type) {
     RowExpression old = text == null ? null : StoredExpressions.analyse(source, original, text, type).orElse(null);
     if (old == null) return text;
-    String here = old.relations().isEmpty() ? text : old.text(StoredExpressions.columnNames(original), this::named, false);
+    String here = old.relations().isEmpty()
+        ? text
+        : old.text(StoredExpressions.columnNames(original), this::named, false);
     RowExpression _ = RowExpression.of(change.scope(), table(), here, type);
     return here;
   }
@@ -237,7 +240,8 @@ public final class TableImport {
         .map(column -> column.withGeneration(ColumnDefinition.Generation.NONE, 0)).toList();
     AtomicLong count = new AtomicLong();
     return TableLoad.fill(change.scope(),
-        new TableDefinition(oid, name.schema(), name.name(), plain, table().indexes(), List.of(), table().layout()), () -> {
+        new TableDefinition(oid, name.schema(), name.name(), plain, table().indexes(), List.of(), table().layout()),
+        () -> {
           progress.accept(count.getAndIncrement());
           StoredRow row = rows.get();
           return row == null ? null : row.values();

@@ -130,7 +130,9 @@ public final class ListedSession {
   }
 
   /** Without an answer the session goes on: the nodes still limit its reads and writes. */
-  private void hearOfLimits(AsyncResult<String> reply) { limited = "LIMITED".equals(reply.result()); }
+  private void hearOfLimits(AsyncResult<String> reply) {
+    limited = "LIMITED".equals(reply.result());
+  }
 
   boolean isLimited() { return limited; }
 

@@ -62,9 +62,11 @@ public final class TableTransfer implements AutoCloseable {
       Waits waits = new Waits(vertx);
       SessionSettings settings = new SessionSettings(Map.of(), Map.of("session_authorization", ROLE.name()));
       SqlNotices notices = new SqlNotices(settings, (_, notice) -> warnings.accept(notice.getMessage()));
-      SqlContext context = new SqlContext(ROLE.name(), 0, settings, new StoredCounters(random).through(raw, waits), waits,
+      SqlContext context = new SqlContext(ROLE.name(), 0, settings, new StoredCounters(random).through(raw, waits),
+          waits,
           memory, new LinkedHashMap<>(), clock, random, new OnlyRole(ROLE, List.of(ROLE)), notices);
-      return new SqlSession(context, raw, new CatalogCache(), new ProcessTransactions(true, shared, nanos), notices::warning);
+      return new SqlSession(context, raw, new CatalogCache(), new ProcessTransactions(true, shared, nanos),
+          notices::warning);
     };
     source = open.apply(from);
     target = open.apply(to);
@@ -87,7 +89,8 @@ public final class TableTransfer implements AutoCloseable {
    * @param lost     hears of foreign keys that are left out, or stay NOT VALID
    * @param progress hears the number of rows so far
    */
-  public long copy(QualifiedName from, QualifiedName to, boolean replaces, Consumer<String> lost, LongConsumer progress) {
+  public long copy(QualifiedName from, QualifiedName to, boolean replaces, Consumer<String> lost,
+      LongConsumer progress) {
     AtomicLong rows = new AtomicLong();
     RunningWork.run(memory, () -> {}, () -> {
       TableImport.Imported imported = read(source, old -> changeSchema(
@@ -119,7 +122,8 @@ public final class TableTransfer implements AutoCloseable {
   private void validate(TableImport.UncheckedKey key, Consumer<String> lost) {
     String statement = "ALTER TABLE " + key.table() + " VALIDATE CONSTRAINT " + Keywords.quotedIfNeeded(key.name());
     try {
-      target.run(new SqlStatement.Definition(SqlLexer.tokens(statement)), BoundParameters.of(List.of(), List.of()), true);
+      target.run(new SqlStatement.Definition(SqlLexer.tokens(statement)), BoundParameters.of(List.of(), List.of()),
+          true);
     } catch (SqlError failure) {
       target.fail();
       lost.accept(statement + ", so the key is NOT VALID: " + failure.getMessage().replace("\n", ". "));

@@ -99,7 +99,9 @@ public final class SessionLocks {
   int count() { return spare.size() + ofTransaction.size() + ofSession.size(); }
 
   /** Those of the session are left out: a program may hold them for as long as it runs. */
-  public boolean areHeldByTransaction() { return !spare.isEmpty() || !ofTransaction.isEmpty(); }
+  public boolean areHeldByTransaction() {
+    return !spare.isEmpty() || !ofTransaction.isEmpty();
+  }
 
   /** Rises whenever locks are granted. */
   long grants() { return grants; }

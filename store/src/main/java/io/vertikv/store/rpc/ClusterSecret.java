@@ -58,7 +58,9 @@ public final class ClusterSecret {
   }
 
   /** 32 bytes that no proof uses: a cluster's name has no space, so the salt differs. As slow as {@link #of}. */
-  public static byte[] storageKey(String secret) { return derive("stored passwords", secret).getEncoded(); }
+  public static byte[] storageKey(String secret) {
+    return derive("stored passwords", secret).getEncoded();
+  }
 
   private static SecretKeySpec derive(String cluster, String secret) {
     byte[] salt = ("vertikv-" + cluster).getBytes(StandardCharsets.UTF_8);

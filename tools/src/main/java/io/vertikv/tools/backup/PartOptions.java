@@ -73,7 +73,8 @@ final class PartOptions {
     refuse("".equals(addedPrefix), "--add-prefix is empty");
     refuse(overwrites && "".equals(rawPrefix), "--overwrite with an empty --raw-prefix would replace all raw keys");
     refuse(rawPrefix != null && SqlRange.contains(bytes(rawPrefix)), "--raw-prefix names keys of SQL; see --table");
-    refuse(scratchFolder != null && !Files.isDirectory(scratchFolder), "--scratch-folder " + scratchFolder + " is no folder");
+    refuse(scratchFolder != null && !Files.isDirectory(scratchFolder),
+        "--scratch-folder " + scratchFolder + " is no folder");
   }
 
   private static void refuse(boolean wrong, String why) {

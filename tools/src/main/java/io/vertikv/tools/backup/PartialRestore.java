@@ -95,7 +95,8 @@ record PartialRestore(PartOptions part, BackupMoment moment, ClusterOptions opti
     QualifiedName to = part.toTable == null ? from : QualifiedName.parse(part.toTable, from.schema());
     Vertx vertx = Vertx.vertx();
     try (TableTransfer transfer = new TableTransfer(vertx, scratch.client(vertx).await().raw(),
-        options.client(vertx).await().raw(), InstantSource.system(), System::nanoTime, new SecureRandom(), report::warn)) {
+        options.client(vertx).await().raw(), InstantSource.system(), System::nanoTime, new SecureRandom(),
+        report::warn)) {
       if (!part.overwrites && transfer.targetHas(to))
         throw new IOException(to + " exists. Nothing was done; see --to-table and --overwrite");
       replay.rawKeys(SQL_SCHEMA);
@@ -104,7 +105,8 @@ record PartialRestore(PartOptions part, BackupMoment moment, ClusterOptions opti
           rows -> report.progress(() -> Report.count(rows) + " rows"))) + " rows";
     } catch (SqlError | VertikvException failure) {
       boolean unknown = failure instanceof SqlError error && error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN;
-      throw new IOException(to + (unknown ? " may or may not be restored: " : " was not restored: ") + failure.getMessage(), failure);
+      throw new IOException(
+          to + (unknown ? " may or may not be restored: " : " was not restored: ") + failure.getMessage(), failure);
     } finally {
       vertx.close().await();
     }

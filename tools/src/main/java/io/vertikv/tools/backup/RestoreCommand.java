@@ -18,7 +18,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code vertikv restore}, also {@code vertikv backup restore}. */
-@Command(name = "restore", sortOptions = false, header = "Restore backups into an empty cluster, or a part beside live data.")
+@Command(name = "restore", sortOptions = false,
+    header = "Restore backups into an empty cluster, or a part beside live data.")
 public final class RestoreCommand implements Callable<Integer> {
   @Spec
   private CommandLine.Model.CommandSpec spec;

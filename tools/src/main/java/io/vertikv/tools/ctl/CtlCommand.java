@@ -18,7 +18,8 @@ import picocli.CommandLine.Parameters;
         MergeCommand.class, CheckCommand.class,
         OperatorsCommand.class,
         SchedulersCommand.class, PlacementConfigCommand.class, RulesCommand.class, BarriersCommand.class,
-        TimestampCommand.class, FollowCommand.class, StandbyControl.Switchover.class, StandbyControl.Promote.class, LogLevelCommand.class, UnsafeRecoverCommand.class})
+        TimestampCommand.class, FollowCommand.class, StandbyControl.Switchover.class, StandbyControl.Promote.class,
+        LogLevelCommand.class, UnsafeRecoverCommand.class})
 public final class CtlCommand implements Callable<Integer> {
   private static final long PAUSE_MILLIS = 300;
   /** How long a store that was just started may take to become known to the others. */

@@ -37,8 +37,9 @@ final class FollowCommand extends CtlSubcommand {
   @Option(names = "--cluster", description = "Follow all masters of the Redis Cluster that the master belongs to.")
   private boolean cluster;
 
-  @Option(names = "--standby", description = "Make the whole cluster a read-only standby of a VertiKV, with all data and users. "
-      + "Several addresses may be given, with commas.")
+  @Option(names = "--standby",
+      description = "Make the whole cluster a read-only standby of a VertiKV, with all data and users. "
+          + "Several addresses may be given, with commas.")
   private boolean standby;
 
   @Option(names = "--leave-out", split = ",", paramLabel = "KIND", converter = ExtraDataWords.class,

@@ -17,7 +17,8 @@ final class StandbyControl {
 
   private StandbyControl() {}
 
-  @Command(name = "switchover", description = "Make this standby the primary, and its primary a standby. Nothing is lost.")
+  @Command(name = "switchover",
+      description = "Make this standby the primary, and its primary a standby. Nothing is lost.")
   static final class Switchover extends CtlSubcommand {
     @Option(names = "--address", paramLabel = "HOST:PORT,...", defaultValue = "",
         description = "Where the primary reaches this cluster's Redis ports; by default at their advertised addresses.")
@@ -27,8 +28,10 @@ final class StandbyControl {
     public Integer call() throws InterruptedException {
       return ctl.run(client -> {
         client.order("/standby/switchover", new JsonObject().put("address", address), ctl.seconds());
-        JsonObject status = await(ctl, client, "/standby", said -> !isIn(said, "switching"), "the switchover is not decided");
-        if (!isIn(status, "primary")) throw new CtlFailed("the switchover is cancelled: " + status.getString("cancelled"));
+        JsonObject status = await(ctl, client, "/standby", said -> !isIn(said, "switching"),
+            "the switchover is not decided");
+        if (!isIn(status, "primary"))
+          throw new CtlFailed("the switchover is cancelled: " + status.getString("cancelled"));
         show(status, (_, out) -> out.println("this cluster is the primary"));
         ctl.out().flush();
         await(ctl, client, "/standby?followed", said -> said.getBoolean("followed"), "the old primary does not follow");
@@ -50,7 +53,8 @@ final class StandbyControl {
       return ctl.run(client -> {
         if (!yes) {
           show(client.get("/standby"), StandbyControl::print);
-          throw new CtlFailed("the primary's later commits would be lost, and it would not be stopped. To go on, add --yes");
+          throw new CtlFailed(
+              "the primary's later commits would be lost, and it would not be stopped. To go on, add --yes");
         }
         show(client.order("/standby/promote", new JsonObject().put("force", force), ctl.seconds()),
             (said, out) -> out.println(said.getString("outcome")));
@@ -61,12 +65,14 @@ final class StandbyControl {
   private static boolean isIn(JsonObject status, String state) { return status.getString("state").equals(state); }
 
   static JsonObject awaitCaughtUp(CtlCommand ctl, AdminClient client) throws InterruptedException {
-    return await(ctl, client, "/standby", said -> isIn(said, "following") && said.getLong("appliedTs") != 0 && said.getLong("lagMillis") < NEAR_MILLIS,
+    return await(ctl, client, "/standby",
+        said -> isIn(said, "following") && said.getLong("appliedTs") != 0 && said.getLong("lagMillis") < NEAR_MILLIS,
         "the standby has not caught up");
   }
 
   /** The clusters go on by themselves, also through a failover, so a failed question is repeated. */
-  private static JsonObject await(CtlCommand ctl, AdminClient client, String path, Predicate<JsonObject> done, String otherwise)
+  private static JsonObject await(CtlCommand ctl, AdminClient client, String path, Predicate<JsonObject> done,
+      String otherwise)
       throws InterruptedException {
     long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(ctl.seconds());
     while (true) {
@@ -79,7 +85,8 @@ final class StandbyControl {
         problem = failure.getMessage();
       }
       if (System.nanoTime() - deadlineNanos > 0)
-        throw new CtlFailed(otherwise + " after " + ctl.seconds() + " s; see ctl follow" + (problem.isEmpty() ? "" : ": " + problem));
+        throw new CtlFailed(
+            otherwise + " after " + ctl.seconds() + " s; see ctl follow" + (problem.isEmpty() ? "" : ": " + problem));
       Thread.sleep(LOOK_MILLIS);
     }
   }

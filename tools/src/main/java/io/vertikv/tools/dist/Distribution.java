@@ -113,7 +113,8 @@ public final class Distribution {
   private static String run(Path folder, String... command) throws IOException, InterruptedException {
     // macOS' tar otherwise adds files for extended attributes.
     BuildProcess.Ended ended = BuildProcess.run(folder, Map.of("COPYFILE_DISABLE", "1"), List.of(command));
-    if (ended.status() != 0) throw new IOException(command[0] + " ended with " + ended.status() + ": " + ended.output());
+    if (ended.status() != 0)
+      throw new IOException(command[0] + " ended with " + ended.status() + ": " + ended.output());
     return ended.output();
   }
 }

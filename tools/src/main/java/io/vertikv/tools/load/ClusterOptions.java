@@ -85,7 +85,8 @@ public final class ClusterOptions {
     if (tls && !authorities.isEmpty()) net.setTrustOptions(new PemTrustOptions().addCertPath(authorities));
     if (tls && !certificate.isEmpty())
       net.setKeyCertOptions(new PemKeyCertOptions().setCertPath(certificate).setKeyPath(key));
-    return VertikvClient.connect(vertx, tcp.withNet(net), ClientOptions.defaults().withUser(user).withPassword(password()));
+    return VertikvClient.connect(vertx, tcp.withNet(net),
+        ClientOptions.defaults().withUser(user).withPassword(password()));
   }
 
   /** Those that the cluster names are only for when the given ones fail: their addresses may mean something else from here. */

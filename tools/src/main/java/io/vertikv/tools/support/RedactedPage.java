@@ -9,10 +9,12 @@ import java.util.Set;
 final class RedactedPage {
   private static final Set<String> PLAIN = Set.of("address", "adminAddress", "barrier", "clientAddress", "cluster",
       "health", "id", "keySpaces", "kind", "labelLevels", "leader", "meaning", "name", "on", "page", "role", "rule",
-      "scheduler", "setting", "severity", "slots", "state", "status", "summary", "time", "until", "version", "purpose", "reason");
+      "scheduler", "setting", "severity", "slots", "state", "status", "summary", "time", "until", "version", "purpose",
+      "reason");
   /** The text of other findings may quote an error, a rule's range or a key. */
   private static final Set<String> PLAIN_FINDINGS = Set.of("backup-old", "certificate", "clock-offset", "commands-fail",
-      "disk-full", "disk-low", "disk-slow", "disk-stalled", "engine-errors", "far-from-placement", "gateway-unreachable",
+      "disk-full", "disk-low", "disk-slow", "disk-stalled", "engine-errors", "far-from-placement",
+      "gateway-unreachable",
       "hot-key", "lease-large", "link-down", "loop-busy", "loop-stalled", "mixed-versions", "no-backup", "no-quorum",
       "no-timestamps", "placement-unavailable", "regions-degraded", "regions-leaderless", "regions-pending",
       "replicas-broken", "replicas-missing", "scheduler-paused", "single-store", "slow", "slow-script", "store-drained",

@@ -42,10 +42,13 @@ final class SupportArchive implements AutoCloseable {
   synchronized void miss(String what, String why) { missing.add(Printable.line("missing: " + what + ": " + why)); }
 
   /** A line for each part that the archive lacks. */
-  synchronized List<String> missing() { return List.copyOf(missing); }
+  synchronized List<String> missing() {
+    return List.copyOf(missing);
+  }
 
   synchronized void finish(String heading) throws IOException {
-    add("summary.txt", heading + "\n" + (missing.isEmpty() ? "Nothing is missing." : String.join("\n", missing)) + "\n");
+    add("summary.txt",
+        heading + "\n" + (missing.isEmpty() ? "Nothing is missing." : String.join("\n", missing)) + "\n");
     zip.close();
     Files.move(draft, target);
   }

@@ -20,7 +20,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv support}. */
-@Command(name = "support", sortOptions = false, header = "Write one archive with the state of all nodes, for a bug report.",
+@Command(name = "support", sortOptions = false,
+    header = "Write one archive with the state of all nodes, for a bug report.",
     description = "It has status, settings, metrics, thread dumps and recent logs, and no secrets, keys or values. "
         + "It needs no quorum. Exit code 4: the archive is written, but lacks the listed parts.")
 public final class SupportCommand implements Callable<Integer> {
@@ -51,7 +52,8 @@ public final class SupportCommand implements Callable<Integer> {
     if (admins.stream().anyMatch(each -> each.contains("@")))
       throw refused("--admin takes no login: use --user and " + Variables.CTL_PASSWORD);
     if (Files.exists(file)) throw refused(file + " exists: name a new file with --output");
-    if (file.toString().matches(".*\\.(tar|gz|tgz)")) throw refused("the archive is a ZIP file: end --output with .zip");
+    if (file.toString().matches(".*\\.(tar|gz|tgz)"))
+      throw refused("the archive is a ZIP file: end --output with .zip");
     PrintWriter err = spec.commandLine().getErr();
     try (SupportArchive archive = new SupportArchive(file)) {
       String collected = new SupportRun(archive).collect(admins.stream().distinct().map(login::client).toList());

@@ -77,7 +77,8 @@ final class SupportRun {
     }
     String its = said.getString("cluster") + " (" + said.getString("clusterId") + ")";
     if (cluster != null && !cluster.equals(its))
-      throw new CtlFailed("--admin names nodes of two clusters, " + cluster + " and " + its + ": write an archive for each");
+      throw new CtlFailed(
+          "--admin names nodes of two clusters, " + cluster + " and " + its + ": write an archive for each");
     cluster = its;
     contacts.add(new Contact(client, said.getLong("store"), support.isPresent()));
     stores.putIfAbsent(said.getLong("store"), client.address());

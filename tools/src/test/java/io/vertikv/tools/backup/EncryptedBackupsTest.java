@@ -65,7 +65,8 @@ class EncryptedBackupsTest {
     if (keys != null) arguments.add("--encryption-key-file=" + keyFile(keys));
     StringWriter said = new StringWriter();
     PrintWriter to = new PrintWriter(said, true);
-    assertEquals(code, new CommandLine(new BackupCommand()).setOut(to).setErr(to).execute(arguments.toArray(String[]::new)),
+    assertEquals(code,
+        new CommandLine(new BackupCommand()).setOut(to).setErr(to).execute(arguments.toArray(String[]::new)),
         said::toString);
     assertTrue(said.toString().contains(words), said::toString);
     return said.toString();
@@ -77,7 +78,8 @@ class EncryptedBackupsTest {
   @Test
   void aStoredFileOpens() throws IOException {
     String id = "0000000000000000001-full-aaaaaaaa-bbbbbbbb";
-    new FolderStorage(folder).put(id + "-key-a3bbc6fcc1efc2b9/part", HexFormat.of().parseHex("01000102030405060708090a0bb6dcde1a86794abdf8ecd97e6140c20f9b2e96bd"));
+    new FolderStorage(folder).put(id + "-key-a3bbc6fcc1efc2b9/part",
+        HexFormat.of().parseHex("01000102030405060708090a0bb6dcde1a86794abdf8ecd97e6140c20f9b2e96bd"));
     assertEquals("text", new String(storage(OLD).get(id + "/part"), StandardCharsets.UTF_8));
   }
 

@@ -203,7 +203,8 @@ public final class BackupWriter {
   private long readChanges(ClusterLink link, long afterTs, long untilTs, PastReader.Sink each) throws IOException {
     return PastReader.changes(link, afterTs, untilTs, commit -> {
       each.accept(commit);
-      throttle.pass(commit.commands().stream().flatMap(command -> command.words().stream()).mapToLong(word -> word.length).sum());
+      throttle.pass(
+          commit.commands().stream().flatMap(command -> command.words().stream()).mapToLong(word -> word.length).sum());
     });
   }
 

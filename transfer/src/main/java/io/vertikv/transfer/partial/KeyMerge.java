@@ -106,7 +106,8 @@ public final class KeyMerge implements Closeable {
 
   private void flush() throws IOException {
     List<RespReply> times = link.pipeline(batch.stream()
-        .map(each -> WriteCommand.of(each.db(), each.db() == WriteCommand.NO_DATABASE ? "RAW.PTTL" : "PTTL", keyOf(each)))
+        .map(each -> WriteCommand.of(each.db(), each.db() == WriteCommand.NO_DATABASE ? "RAW.PTTL" : "PTTL",
+            keyOf(each)))
         .toList());
     List<Write> open = new ArrayList<>();
     for (int i = 0; i < batch.size(); i++) {

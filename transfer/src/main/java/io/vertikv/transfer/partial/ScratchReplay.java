@@ -49,7 +49,8 @@ public record ScratchReplay(BackupMoment moment, RespLink.Opener scratch, Report
     } catch (Refusal refusal) {
       throw new IOException("the scratch node: " + refusal.getMessage() + ". Nothing was done", refusal);
     }
-    if (report.losses() > 0) throw new IOException("the scratch node has refused a part of the backup. Nothing was done");
+    if (report.losses() > 0)
+      throw new IOException("the scratch node has refused a part of the backup. Nothing was done");
   }
 
   /** Gives all that was replayed, as the pages of a snapshot. */

@@ -135,7 +135,8 @@ public final class ReplicationService implements RedisReplication {
     node = new Host(loops, data.resolve(FOLDER), store, config.leaveOut());
     dialect = config.rdbDialect();
     saver = new RdbSaver(node, config.rdbFile());
-    StandbyNode standby = new StandbyNode(store, node.cluster(), () -> loops.get().getFirst(), node.scratch(), this::tls);
+    StandbyNode standby = new StandbyNode(store, node.cluster(), () -> loops.get().getFirst(), node.scratch(),
+        this::tls);
     standbyWatch = new StandbyWatch(standby, applied);
     standbyOrders = new StandbyOrders(standby);
   }
@@ -194,7 +195,8 @@ public final class ReplicationService implements RedisReplication {
   }
 
   private void refuseAtStandby() throws Refusal {
-    if (primary().isPresent()) throw new Refusal("ERR this cluster is a standby; use vertikv ctl switchover or ctl promote");
+    if (primary().isPresent())
+      throw new Refusal("ERR this cluster is a standby; use vertikv ctl switchover or ctl promote");
   }
 
   // ---- as a replica
@@ -260,7 +262,9 @@ public final class ReplicationService implements RedisReplication {
   }
 
   private MasterLogin loginOf(FollowOrder order) {
-    return order.user().isEmpty() && order.password().isEmpty() ? login : new MasterLogin(order.user(), order.password());
+    return order.user().isEmpty() && order.password().isEmpty()
+        ? login
+        : new MasterLogin(order.user(), order.password());
   }
 
   private SSLContext tls() throws IOException {

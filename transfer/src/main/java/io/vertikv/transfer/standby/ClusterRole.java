@@ -70,32 +70,50 @@ final class ClusterRole {
   long owner() { return fields.getLong("owner", 0L); }
 
   /** True while the data is no state that the primary ever had. */
-  boolean isPartial() { return fields.getBoolean("partial", false); }
+  boolean isPartial() {
+    return fields.getBoolean("partial", false);
+  }
 
   /** The id of the other cluster. A primary keeps it, and the addresses, from its time as a standby. */
-  String peer() { return fields.getString("peer", ""); }
+  String peer() {
+    return fields.getString("peer", "");
+  }
 
   /** Of the other cluster, as the operator has given them, with commas. */
-  String addresses() { return fields.getString("addresses", ""); }
+  String addresses() {
+    return fields.getString("addresses", "");
+  }
 
   /** Those that the other cluster has named itself. */
-  String learnedAddresses() { return fields.getString("learned", ""); }
+  String learnedAddresses() {
+    return fields.getString("learned", "");
+  }
 
   /** Where the other cluster reaches this one; empty: at the advertised addresses. */
-  String ownAddresses() { return fields.getString("own", ""); }
+  String ownAddresses() {
+    return fields.getString("own", "");
+  }
 
   boolean tls() { return fields.getBoolean("tls", false); }
 
   /** The id of the last switchover; 0: none, or a promotion came after it. */
-  long switchover() { return fields.getLong("switchover", 0L); }
+  long switchover() {
+    return fields.getLong("switchover", 0L);
+  }
 
   /** This cluster's timestamp at which it took over, with exactly the data of the other one; 0: it has not. */
-  long handoverTs() { return fields.getLong("handover", 0L); }
+  long handoverTs() {
+    return fields.getLong("handover", 0L);
+  }
 
   /** Why the last switchover was cancelled; empty: it was not. */
-  String cancelled() { return fields.getString("cancelled", ""); }
+  String cancelled() {
+    return fields.getString("cancelled", "");
+  }
 
-  private ClusterRole with(String name, Object value) { return new ClusterRole(fields.copy().put(name, value).encode()); }
+  private ClusterRole with(String name, Object value) {
+    return new ClusterRole(fields.copy().put(name, value).encode());
+  }
 
   private ClusterRole in(Phase phase) { return with("phase", phase.name()); }
 
@@ -112,7 +130,9 @@ final class ClusterRole {
   }
 
   /** The writes of the earlier owner fail from here on. */
-  ClusterRole ownedBy(long store) { return with("owner", store).with("writer", newToken()); }
+  ClusterRole ownedBy(long store) {
+    return with("owner", store).with("writer", newToken());
+  }
 
   ClusterRole withPeer(String id, String addresses, boolean tls) {
     return with("peer", id).with("addresses", addresses).with("tls", tls);

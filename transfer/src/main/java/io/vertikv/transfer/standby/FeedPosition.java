@@ -20,13 +20,16 @@ record FeedPosition(long ts, long commands) {
   static FeedPosition read(ClusterLink own) throws IOException {
     String text = ReplyParts.text(own.call("STANDBY", "CHECKPOINT", NAME));
     if (text.isEmpty()) return at(0);
-    if (!text.matches("\\d{1,19}\\+\\d{1,18}")) throw new ProtocolException("the checkpoint " + NAME + " cannot be read");
+    if (!text.matches("\\d{1,19}\\+\\d{1,18}"))
+      throw new ProtocolException("the checkpoint " + NAME + " cannot be read");
     int plus = text.indexOf('+');
     return new FeedPosition(Long.parseLong(text.substring(0, plus)), Long.parseLong(text.substring(plus + 1)));
   }
 
   /** Whatever it was before. */
-  void store(ClusterLink own) throws IOException { own.call("REPLAY", NAME, own.checkpoint(NAME), this); }
+  void store(ClusterLink own) throws IOException {
+    own.call("REPLAY", NAME, own.checkpoint(NAME), this);
+  }
 
   @Override
   public String toString() { return ts + "+" + commands; }

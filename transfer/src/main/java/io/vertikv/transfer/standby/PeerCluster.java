@@ -60,7 +60,8 @@ final class PeerCluster implements RespLink.Opener {
     ClusterRole now = role.get();
     MasterLogin as = login.get();
     RedisServer any = new RedisServer("", 0, as.user(), as.password(), now.tls() ? node.tls().run() : null);
-    List<String> all = Stream.concat(split(now.addresses()).stream(), split(now.learnedAddresses()).stream()).distinct().toList();
+    List<String> all = Stream.concat(split(now.addresses()).stream(), split(now.learnedAddresses()).stream()).distinct()
+        .toList();
     String why = "no address is given";
     Refusal refused = null;
     for (int i = 0; i < all.size(); i++) {
@@ -87,7 +88,8 @@ final class PeerCluster implements RespLink.Opener {
   private static RespLink open(RedisServer server, String id) throws IOException {
     RespLink link = server.open(CONNECT_MILLIS, SILENCE_MILLIS);
     try {
-      if (id.isEmpty() || id.equals(ReplyParts.text(link.call("STANDBY", "CHECKPOINT", BackupMarks.CLUSTER)))) return link;
+      if (id.isEmpty() || id.equals(ReplyParts.text(link.call("STANDBY", "CHECKPOINT", BackupMarks.CLUSTER))))
+        return link;
       throw new IOException(server + " belongs to another cluster than before");
     } catch (IOException failure) {
       link.close();

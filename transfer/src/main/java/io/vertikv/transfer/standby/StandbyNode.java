@@ -40,5 +40,7 @@ public record StandbyNode(long store, RespLink.Opener cluster, Supplier<FrontLoo
   }
 
   /** The newest that this node has heard of. */
-  ClusterRole knownRole() { return ClusterRole.of(frontEnd().databases().settings()); }
+  ClusterRole knownRole() {
+    return ClusterRole.of(frontEnd().databases().settings());
+  }
 }

@@ -53,7 +53,8 @@ public final class StandbyOrders {
       ClusterRole role = node.role(own);
       ClusterRole its = roleOfPrimary(primary, addresses);
       String id = BackupMarks.clusterId(primary);
-      if (id.equals(BackupMarks.clusterId(own))) throw new Refusal(ErrorKind.LOOP, addresses + " belongs to this cluster");
+      if (id.equals(BackupMarks.clusterId(own)))
+        throw new Refusal(ErrorKind.LOOP, addresses + " belongs to this cluster");
       boolean goesOn = role.phase() != Phase.PRIMARY && role.peer().equals(id) && !force;
       if (!goesOn && its.phase() != Phase.PRIMARY) throw new IOException(addresses + " is a standby itself");
       if (LeaseKeeper.find(own, LeaseKeeper.FOLLOWING).isPresent())
@@ -61,7 +62,8 @@ public final class StandbyOrders {
       requireFit(own, primary);
       if (!goesOn && !force) requireEmpty(own, primary);
       store(login, own);
-      role.replaceBy((goesOn ? role.ownedBy(node.store()) : ClusterRole.copying(node.store())).withPeer(id, addresses, tls), node);
+      role.replaceBy(
+          (goesOn ? role.ownedBy(node.store()) : ClusterRole.copying(node.store())).withPeer(id, addresses, tls), node);
     }
   }
 
@@ -82,7 +84,8 @@ public final class StandbyOrders {
         throw new IOException("the following cluster must not have a lower " + limit + " than the followed one");
     primary.call("STANDBY", "USERS");
     byte[] user = ReplyParts.bytes(primary.call("ACL", "WHOAMI"));
-    for (String needed : List.of("CHANGES 1", "SNAPSHOT SCAN-KEPT 1 0 x", "RETENTION CREATE x 1 CHANGES", "BEGIN", "ROLLBACK")) {
+    for (String needed : List.of("CHANGES 1", "SNAPSHOT SCAN-KEPT 1 0 x", "RETENTION CREATE x 1 CHANGES", "BEGIN",
+        "ROLLBACK")) {
       String verdict = ReplyParts.text(primary.call("ACL", "DRYRUN", user, List.of(needed.split(" ", -1))));
       if (!verdict.equals("OK")) throw new IOException(verdict);
     }
@@ -95,7 +98,8 @@ public final class StandbyOrders {
     if (!ReplyParts.items(own.call("FUNCTION", "LIST")).isEmpty()) found.add("functions");
     if (!userNames(primary).containsAll(userNames(own))) found.add("users of its own");
     if (!found.isEmpty())
-      throw new IOException("this cluster has " + String.join(", ", found) + ". Nothing was changed; --force erases them");
+      throw new IOException(
+          "this cluster has " + String.join(", ", found) + ". Nothing was changed; --force erases them");
   }
 
   private static Set<String> userNames(ClusterLink cluster) throws IOException {
@@ -123,7 +127,8 @@ public final class StandbyOrders {
       } catch (IOException failure) {
         throw new IOException(failure.getMessage() + ". If the primary is lost, use ctl promote", failure);
       }
-      role.replaceBy(role.switching(PeerCluster.split(ownAddresses).isEmpty() ? role.ownAddresses() : ownAddresses), node);
+      role.replaceBy(role.switching(PeerCluster.split(ownAddresses).isEmpty() ? role.ownAddresses() : ownAddresses),
+          node);
     }
   }
 
@@ -166,7 +171,8 @@ public final class StandbyOrders {
         last = failure;
       }
     }
-    throw new IOException("it cannot log in at the standby; see --address and its masterauth: " + last.getMessage(), last);
+    throw new IOException("it cannot log in at the standby; see --address and its masterauth: " + last.getMessage(),
+        last);
   }
 
   /**
@@ -181,18 +187,21 @@ public final class StandbyOrders {
       if (before.phase() == Phase.PRIMARY) return "it was no standby";
       boolean answers = answers(before);
       if (answers && !force)
-        throw new IOException("the other cluster answers, so both would take writes. Use ctl switchover, or --force to separate them");
+        throw new IOException(
+            "the other cluster answers, so both would take writes. Use ctl switchover, or --force to separate them");
       ClusterRole role = node.role(own);
       if (role.isPartial() && !force)
-        throw new IOException((role.phase() == Phase.COPYING ? "the first copy is incomplete" : "a large commit is applied only in part")
-            + ". Try again, or accept that with --force");
+        throw new IOException(
+            (role.phase() == Phase.COPYING ? "the first copy is incomplete" : "a large commit is applied only in part")
+                + ". Try again, or accept that with --force");
       if (!force) awaitClock(own, FeedPosition.read(own).ts());
       role.replaceBy(role.primary(), node);
       String state = role.phase() == Phase.YIELDED
           ? "it has all of its own commits"
           : role.isPartial()
               ? "its data is incomplete"
-              : "it has the old primary's commits up to " + Instant.ofEpochMilli(Timestamps.millis(FeedPosition.read(own).ts()));
+              : "it has the old primary's commits up to "
+                  + Instant.ofEpochMilli(Timestamps.millis(FeedPosition.read(own).ts()));
       LOG.warn("this cluster is promoted to a primary; {}", state);
       if (answers) release(role, own);
       return state;
@@ -223,7 +232,8 @@ public final class StandbyOrders {
       if (!space.keepsVersions() || !own.hasRows(space)) continue;
       for (long aheadMillis; (aheadMillis = Timestamps.millis(ts) - Timestamps.millis(own.now())) >= 0;) {
         if (aheadMillis > CLOCK_WAIT_MILLIS_MAX)
-          throw new IOException("the primary's clock is " + aheadMillis + " ms ahead, so readers would miss " + space.title());
+          throw new IOException(
+              "the primary's clock is " + aheadMillis + " ms ahead, so readers would miss " + space.title());
         ClusterLink.pause(aheadMillis + 1);
       }
     }

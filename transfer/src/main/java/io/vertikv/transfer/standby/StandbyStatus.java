@@ -25,7 +25,10 @@ public record StandbyStatus(State state, String peer, long store, long appliedTs
   public Optional<MasterLink> asMaster() {
     if (state == State.PRIMARY) return Optional.empty();
     RedisServer first = new RedisServer("", 0, "", "", null).at(PeerCluster.split(peer).getFirst());
-    LinkState link = state == State.COPYING ? LinkState.SYNC : problem.isEmpty() ? LinkState.CONNECTED : LinkState.CONNECTING;
-    return Optional.of(new MasterLink(first.host(), first.port(), link, appliedTs, appliedTs, lagMillis, 0, "", problem));
+    LinkState link = state == State.COPYING
+        ? LinkState.SYNC
+        : problem.isEmpty() ? LinkState.CONNECTED : LinkState.CONNECTING;
+    return Optional
+        .of(new MasterLink(first.host(), first.port(), link, appliedTs, appliedTs, lagMillis, 0, "", problem));
   }
 }

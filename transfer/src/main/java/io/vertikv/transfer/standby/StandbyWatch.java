@@ -56,12 +56,18 @@ public final class StandbyWatch {
   public void stop() { thread.interrupt(); }
 
   /** As of the last look. Does not block. */
-  public StandbyStatus status() { return started ? status(node.knownRole(), seen) : StandbyStatus.PRIMARY; }
+  public StandbyStatus status() {
+    return started ? status(node.knownRole(), seen) : StandbyStatus.PRIMARY;
+  }
 
   private StandbyStatus status(ClusterRole role, Seen last) {
     if (role.phase() == Phase.PRIMARY) return StandbyStatus.PRIMARY;
-    String problem = last.failure.isEmpty() && last.pulse.writer() == role.writer() ? last.pulse.problem() : last.failure;
-    State state = role.phase() == Phase.FOLLOWING && !problem.isEmpty() ? State.INTERRUPTED : State.valueOf(role.phase().name());
+    String problem = last.failure.isEmpty() && last.pulse.writer() == role.writer()
+        ? last.pulse.problem()
+        : last.failure;
+    State state = role.phase() == Phase.FOLLOWING && !problem.isEmpty()
+        ? State.INTERRUPTED
+        : State.valueOf(role.phase().name());
     long lagMillis = last.appliedTs == 0 ? 0 : Math.max(0, node.wallMillis() - Timestamps.millis(last.appliedTs));
     return new StandbyStatus(state, role.addresses(), role.owner(), last.appliedTs, lagMillis, last.pulse.copiedBytes(),
         problem, role.cancelled());
@@ -69,7 +75,8 @@ public final class StandbyWatch {
 
   private static Seen see(ClusterLink own, ClusterRole role) throws IOException {
     boolean follows = role.phase() == Phase.FOLLOWING || role.phase() == Phase.SWITCHING;
-    return new Seen(follows ? FeedPosition.read(own).ts() : 0, StandbyPulse.parse(ReplyParts.text(own.call("STANDBY", "CHECKPOINT", StandbyPulse.NAME))), "");
+    return new Seen(follows ? FeedPosition.read(own).ts() : 0,
+        StandbyPulse.parse(ReplyParts.text(own.call("STANDBY", "CHECKPOINT", StandbyPulse.NAME))), "");
   }
 
   private void run() {
@@ -80,7 +87,8 @@ public final class StandbyWatch {
           look(own);
         } catch (IOException | RuntimeException failure) {
           LOG.debug("the cluster's role is not known", failure);
-          seen = new Seen(seen.appliedTs, seen.pulse, StandbyPulse.shortened("this cluster says: " + failure.getMessage()));
+          seen = new Seen(seen.appliedTs, seen.pulse,
+              StandbyPulse.shortened("this cluster says: " + failure.getMessage()));
         }
       }
     } catch (IOException stopped) {

@@ -60,7 +60,9 @@ final class StandbyWorker {
   void start() { thread.start(); }
 
   /** It needs no waiting for: the fence refuses its writes once another worker has begun. */
-  void stop() { thread.interrupt(); }
+  void stop() {
+    thread.interrupt();
+  }
 
   boolean serves(ClusterRole stored) { return stored.writer() == token && thread.isAlive(); }
 
@@ -98,7 +100,8 @@ final class StandbyWorker {
       workedNanos = System.nanoTime();
     } catch (IOException | RuntimeException failure) {
       if (thread.isInterrupted()) return;
-      if (failure instanceof Refusal refusal && (refusal.is(ErrorKind.ROLE_CHANGED) || refusal.is(ErrorKind.READ_ONLY))) {
+      if (failure instanceof Refusal refusal
+          && (refusal.is(ErrorKind.ROLE_CHANGED) || refusal.is(ErrorKind.READ_ONLY))) {
         // The watch brings the new role.
         ClusterLink.pause(RETRY_MILLIS);
         return;
@@ -198,7 +201,8 @@ final class StandbyWorker {
     MasterLogin login = node.frontEnd().replication().login();
     String addresses = role.ownAddresses().isEmpty() ? PeerCluster.nodesOf(own, role.tls()) : role.ownAddresses();
     try {
-      other.call("STANDBY", "YIELD", addresses, login.user(), login.password(), role.tls() ? List.of("TLS") : List.of());
+      other.call("STANDBY", "YIELD", addresses, login.user(), login.password(),
+          role.tls() ? List.of("TLS") : List.of());
       return true;
     } catch (Refusal refusal) {
       if (refusal.isPassing()) throw refusal;

@@ -84,7 +84,8 @@ class KeyPermissionsTest {
       "FUNCTION|KILL", "SCRIPT|KILL", "OBJECT|FREQ", "LATENCY|GRAPH", "RETENTION|CREATE", "RETENTION|RENEW",
       "RETENTION|DROP",
       "RETENTION|LIST", "SNAPSHOT|CURSORS", "CLUSTER|REPLICAS", "CLUSTER|SLAVES", "CLUSTER|COUNT-FAILURE-REPORTS",
-      "CONFIG|STORE", "PLACEMENT|GET", "PLACEMENT|SET", "SNAPSHOT|DATABASES", "STANDBY|SET", "STANDBY|SETUSERS", "STANDBY|WRITER");
+      "CONFIG|STORE", "PLACEMENT|GET", "PLACEMENT|SET", "SNAPSHOT|DATABASES", "STANDBY|SET", "STANDBY|SETUSERS",
+      "STANDBY|WRITER");
   /** As in Redis, the permission for the command is all that counts. These copy or replace all data, and need a whole node. */
   private static final Set<String> FOR_OPERATORS = Set.of("SAVE", "BGSAVE", "REPLICAOF", "SLAVEOF");
   /** The same for these, which remove all keys. */

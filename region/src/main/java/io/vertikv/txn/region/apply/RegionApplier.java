@@ -117,10 +117,12 @@ public final class RegionApplier implements RegionWrite.Visitor {
     publish();
   }
 
-  private record Kept(RetentionLeases leases, long commitTs, long changesFloor, long lastChangeTs, long forgotten, SharedSettings settings) {}
+  private record Kept(RetentionLeases leases, long commitTs, long changesFloor, long lastChangeTs, long forgotten,
+      SharedSettings settings) {}
 
   private void publish() {
-    kept = new Kept(state.leases, state.commitTs, state.changesFloor, state.lastChangeTs, garbage.forgotten(), state.settings);
+    kept = new Kept(state.leases, state.commitTs, state.changesFloor, state.lastChangeTs, garbage.forgotten(),
+        state.settings);
   }
 
   /** Of the apply thread; the loop may look at it only while nothing is being applied. */

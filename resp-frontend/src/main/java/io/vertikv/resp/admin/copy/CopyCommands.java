@@ -114,7 +114,8 @@ public final class CopyCommands {
           .syntax("key <NEW | offset> unix-time-milliseconds serialized-value").doc(SERVER, SINCE,
               "O(N) with N elements",
               "Creates a key from the first part of a value, or adds the next part."),
-      CommandSpec.write("REPLAY", -2, ReplayCommand.KEYS, ReplayCommand::run).checking(Subject.REPLAYED_COMMANDS).with(CommandSpec.Trait.CHECKS_WRITER)
+      CommandSpec.write("REPLAY", -2, ReplayCommand.KEYS, ReplayCommand::run).checking(Subject.REPLAYED_COMMANDS)
+          .with(CommandSpec.Trait.CHECKS_WRITER)
           .denyOom()
           .with(Flag.ADMIN, Flag.NOSCRIPT, Flag.SKIP_SLOWLOG)
           .syntax("name [from to [argument...]]").doc(SERVER, SINCE, "Depends on the commands.",

@@ -58,7 +58,9 @@ public final class StandbyCommands {
   };
 
   static final CommandSpec COMMAND = CommandSpec.session("STANDBY", -2).containing(List.of(
-      row(CommandSpec.read("CHECKPOINT", 3, CHECKPOINT_KEY, (tx, args) -> RespReply.bulk(ReplayCommand.checkpoint(tx, args.bytes(2))))
+      row(CommandSpec
+          .read("CHECKPOINT", 3, CHECKPOINT_KEY,
+              (tx, args) -> RespReply.bulk(ReplayCommand.checkpoint(tx, args.bytes(2))))
           .without(Flag.READONLY).syntax("name"), "Returns a checkpoint of REPLAY, also where writes are refused."),
       row(CommandSpec.read("GET", 2, Keys.NONE, StandbyCommands::get).without(Flag.READONLY),
           "Returns the number and the content of the settings that hold the cluster's role."),
@@ -69,10 +71,12 @@ public final class StandbyCommands {
           "For the node itself: changes the cluster's role, if its record is the given one."),
       row(CommandSpec.session("SETUSERS", 3).syntax("table"), "For the node itself: takes over the primary's users."),
       row(CommandSpec.session("USERS", 2), "Returns the stored table of users."),
-      row(CommandSpec.session("WRITER", 3).syntax("writer"), "For the node itself: lets the connection write to a standby."),
+      row(CommandSpec.session("WRITER", 3).syntax("writer"),
+          "For the node itself: lets the connection write to a standby."),
       row(CommandSpec.session("YIELD", -5).checking(Subject.ALL_KEYS).syntax("addresses user password [TLS]"),
           "Stops writes, if the standby at these addresses has begun a switchover.")))
-      .doc(SERVER, "VertiKV", "Depends on subcommand.", "A container for the commands between a standby and its primary.");
+      .doc(SERVER, "VertiKV", "Depends on subcommand.",
+          "A container for the commands between a standby and its primary.");
 
   private StandbyCommands() {}
 
@@ -111,7 +115,8 @@ public final class StandbyCommands {
   }
 
   private static RespReply nodes(ClusterMap cluster, boolean tls) {
-    return RespReply.array(cluster.nodes().stream().map(node -> RespReply.bulk(node.host() + ":" + node.port(tls))).toList());
+    return RespReply
+        .array(cluster.nodes().stream().map(node -> RespReply.bulk(node.host() + ":" + node.port(tls))).toList());
   }
 
   private static RespReply writer(Session session, Args args) {

@@ -213,7 +213,7 @@ public final class Migration {
       }
 
       @Override
-      public void completed() { 
+      public void completed() {
         if (fencedOff) abandon(link == null ? RespReply.error(Errors.REPLICA.text()) : kept(Errors.REPLICA.text()));
         else then.accept(block.commands().stream().map(CommandRun::reply).toList());
       }

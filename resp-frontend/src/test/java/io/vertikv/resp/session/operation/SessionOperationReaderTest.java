@@ -202,7 +202,8 @@ class SessionOperationReaderTest {
 
   @Test
   void theCallsOfALimitedUsersScriptsAreCountedThereOnceAllNodesCan() {
-    here.access().configure("file", "user default on nopass ~a +@all max-connections=9".getBytes(StandardCharsets.UTF_8));
+    here.access().configure("file",
+        "user default on nopass ~a +@all max-connections=9".getBytes(StandardCharsets.UTF_8));
     loop.runAll();
     UserBudget budget = here.access().state().budgets().get("default");
     ask(READ_A, "MULTI", READ_A, "GET a", "EXEC");

@@ -38,7 +38,8 @@ public record OtelVariables(Map<String, String> byName) {
   /** The variable that turns tracing off, whatever the endpoint. */
   public Optional<String> turnedOffBy() {
     if (word("OTEL_SDK_DISABLED", "").equals("true")) return Optional.of("OTEL_SDK_DISABLED");
-    if (!word("OTEL_TRACES_EXPORTER", "otlp").matches("(.*, *)?otlp( *,.*)?")) return Optional.of("OTEL_TRACES_EXPORTER");
+    if (!word("OTEL_TRACES_EXPORTER", "otlp").matches("(.*, *)?otlp( *,.*)?"))
+      return Optional.of("OTEL_TRACES_EXPORTER");
     return ratio() == 0 ? Optional.of(SAMPLER) : Optional.empty();
   }
 
@@ -76,7 +77,8 @@ public record OtelVariables(Map<String, String> byName) {
     double ratio = ratio();
     if (ratio > 0 && ratio <= 1)
       return Optional.of(new Given(String.valueOf(Math.min(Math.round(1 / ratio), ONE_IN_MAX)), SAMPLER));
-    notes.accept(SAMPLER + " has no effect: it must be always_on, always_off, or traceidratio with " + RATIO + " from 0 to 1");
+    notes.accept(
+        SAMPLER + " has no effect: it must be always_on, always_off, or traceidratio with " + RATIO + " from 0 to 1");
     return Optional.empty();
   }
 

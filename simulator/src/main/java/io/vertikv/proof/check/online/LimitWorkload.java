@@ -50,14 +50,16 @@ public final class LimitWorkload extends CheckingWorkload {
 
   private Step checkWait(int node) {
     long waited = nanos.getAsLong() - spentNanos;
-    if (waited < WAIT_NANOS_MIN) violation.accept("node " + node + " served a user over its limit after " + waited + " ns");
+    if (waited < WAIT_NANOS_MIN)
+      violation.accept("node " + node + " served a user over its limit after " + waited + " ns");
     waits++;
     return Step.LOG_IN;
   }
 
   private Question ask(Function<WireReply, Step> then, String... command) {
     return new Question(List.of(command), reply -> {
-      if (reply instanceof WireReply.Failure(String message)) violation.accept(command[0] + " was answered: " + message);
+      if (reply instanceof WireReply.Failure(String message))
+        violation.accept(command[0] + " was answered: " + message);
       step = then.apply(reply);
     }, _ -> disconnected(0));
   }

@@ -32,7 +32,9 @@ public interface OnlineWorkload {
   }
 
   /** True if a transaction may leave state in its connection, so that none is used again. */
-  default boolean needsNewConnections() { return false; }
+  default boolean needsNewConnections() {
+    return false;
+  }
 
   /** The client's connection was lost between two questions. */
   default void disconnected(int client) {}

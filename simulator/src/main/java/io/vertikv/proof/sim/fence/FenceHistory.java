@@ -31,7 +31,11 @@ final class FenceHistory {
   void acknowledge() { acknowledged++; }
 
   /** All that may have been admitted from that fence until now. */
-  List<Long> writersSince(int fence) { return List.copyOf(writers.subList(fence, writers.size())); }
+  List<Long> writersSince(int fence) {
+    return List.copyOf(writers.subList(fence, writers.size()));
+  }
 
-  long recentWriter(RandomGenerator random) { return writers.get(Math.max(0, writers.size() - 1 - random.nextInt(RECENT))); }
+  long recentWriter(RandomGenerator random) {
+    return writers.get(Math.max(0, writers.size() - 1 - random.nextInt(RECENT)));
+  }
 }

@@ -49,7 +49,8 @@ public final class FenceWorkload implements OnlineWorkload {
   }
 
   private Question change(RandomGenerator random) {
-    if (!switcherHasToken) return new Question(List.of("STANDBY", "WRITER", "-1"), _ -> switcherHasToken = true, _ -> {});
+    if (!switcherHasToken)
+      return new Question(List.of("STANDBY", "WRITER", "-1"), _ -> switcherHasToken = true, _ -> {});
     switcherHasToken = false;
     return new Question(fences.change(random), reply -> {
       SimViolation.check(!(reply instanceof WireReply.Failure), "STANDBY SET was answered %s", reply);

@@ -55,7 +55,8 @@ public final class KnownUnits {
   /** Between two runs: switches to other settings. False: a key that it has used may lie elsewhere under them, or its writes may be forbidden. */
   public boolean adopt(SharedSettings current) {
     KeyRange ordered = units.ordered();
-    if (!all().stream().allMatch(unit -> ordered.contains(unit.start)) && !units.haveSameLayout(settings, current)) return false;
+    if (!all().stream().allMatch(unit -> ordered.contains(unit.start)) && !units.haveSameLayout(settings, current))
+      return false;
     if (wrote.getAsBoolean() && !units.haveSameWriter(settings, current)) return false;
     settings = current;
     return true;
