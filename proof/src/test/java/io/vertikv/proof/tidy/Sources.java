@@ -52,8 +52,8 @@ final class Sources {
   static Sources ofTheManual() throws IOException {
     Path root = root();
     Map<Path, List<String>> files = new TreeMap<>();
-    try (Stream<Path> all = Stream.concat(Files.walk(root, 2), Files.walk(root.resolve("docs")))) {
-      for (Path file : all.filter(Files::isRegularFile).map(root::relativize).toList()) {
+    try (Stream<Path> top = Files.walk(root, 2); Stream<Path> docs = Files.walk(root.resolve("docs"))) {
+      for (Path file : Stream.concat(top, docs).filter(Files::isRegularFile).map(root::relativize).toList()) {
         if (file.toString().endsWith(".md") || file.startsWith("deploy"))
           files.put(file, Files.readAllLines(root.resolve(file)));
       }

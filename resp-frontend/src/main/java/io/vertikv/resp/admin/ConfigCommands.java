@@ -30,8 +30,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -64,7 +64,7 @@ public final class ConfigCommands {
       "    Print this help.");
 
   /** By each of their names. */
-  private final SortedMap<String, Directive> directives = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+  private final NavigableMap<String, Directive> directives = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
   private final PasswordCipher cipher;
   private StoredPassword masterPassword;
   private PasswordRenewal renewal;

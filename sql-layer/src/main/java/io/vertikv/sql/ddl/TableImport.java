@@ -149,8 +149,8 @@ public final class TableImport {
   private boolean isBehind(SequenceDefinition present, SequenceDefinition old) {
     StoredCounters.CounterState then = source.context().counters().state(old.counter());
     StoredCounters.CounterState now = change.scope().context().counters().state(present.counter());
-    int order = Long.compare(now.lastValue(), then.lastValue()) * Long.signum(old.counter().step());
-    return order < 0 || (order == 0 && then.called() && !now.called());
+    if (now.lastValue() == then.lastValue()) return then.called() && !now.called();
+    return old.counter().step() > 0 ? now.lastValue() < then.lastValue() : now.lastValue() > then.lastValue();
   }
 
   private void dropOtherSequences() {

@@ -110,7 +110,8 @@ public final class StandbyOrders {
 
   /** Any node may come to need it. */
   private static void store(MasterLogin login, ClusterLink own) throws IOException {
-    own.call("CONFIG", "STORE", "masteruser", login.user(), "masterauth", login.password());
+    if (login.user().isEmpty() && login.password().isEmpty()) own.call("CONFIG", "UNSET", "masteruser", "masterauth");
+    else own.call("CONFIG", "STORE", "masteruser", login.user(), "masterauth", login.password());
   }
 
   /** Begins a switchover, unless one is under way. @param ownAddresses empty: as last time, or the advertised ones */
