@@ -36,6 +36,8 @@ final class CommitWriter implements Closeable {
   /** A transaction is in memory several times over. */
   private static final long WHOLE_BYTES_MAX = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 32);
   private static final int BATCH_COMMANDS_MAX = 4_096;
+  /** Where every commit is slow, as on a busy disk, smaller batches would only add to the lag. */
+  private static final int SLOW_BATCH_COMMANDS = 512;
   /** Readers of a batch's keys wait for it. */
   private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
@@ -44,7 +46,7 @@ final class CommitWriter implements Closeable {
   private LoadLimits limits;
   /** Null: it must be read. */
   private FeedPosition position;
-  private int batchCommands = BATCH_COMMANDS_MAX / 8;
+  private int batchCommands = SLOW_BATCH_COMMANDS;
 
   CommitWriter(RespLink.Opener cluster, PartialMark mark) {
     own = new ClusterLink(LoadLimits.lifted(cluster), StandbyNode.PATIENCE);
@@ -138,19 +140,23 @@ final class CommitWriter implements Closeable {
     List<WriteCommand> requests = requests(commands, position().toString(), next.toString());
     position = null;
     long beganNanos = System.nanoTime();
-    boolean quick = false;
     try {
       List<RespReply> replies = own.once(requests);
       for (RespReply reply : replies) Refusal.unless(reply);
       for (RespReply inBlock : ReplyParts.items(replies.getLast())) Refusal.unless(inBlock);
       position = next;
-      quick = System.nanoTime() - beganNanos < SLOW_NANOS;
     } finally {
       // A block that has failed may not have selected its database.
       if (position == null) own.close();
-      if (quick) batchCommands = Math.min(BATCH_COMMANDS_MAX, 2 * batchCommands);
-      else if (!commands.isEmpty()) batchCommands = Math.max(1, Math.min(batchCommands, commands.size()) / 2);
+      if (!commands.isEmpty())
+        batchCommands = nextBatch(batchCommands, commands.size(), position != null, System.nanoTime() - beganNanos);
     }
+  }
+
+  /** The commands of the next batch, after one of {@code sent} commands. */
+  static int nextBatch(int limit, int sent, boolean committed, long nanos) {
+    if (!committed) return Math.max(1, Math.min(limit, sent) / 2);
+    return Math.min(2 * limit, nanos < SLOW_NANOS ? BATCH_COMMANDS_MAX : Math.max(SLOW_BATCH_COMMANDS, limit / 2));
   }
 
   /** One REPLAY, or a block of them around the commands that REPLAY does not take. */

@@ -26,7 +26,7 @@ final class StandbyWorker {
   private static final long COPY_RETRY_MILLIS = 10_000;
   private static final long USERS_NANOS = TimeUnit.SECONDS.toNanos(1);
   /** The primary is asked to yield when a round of catching up takes less. */
-  private static final long NEAR_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long NEAR_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final long SWITCH_SECONDS_MAX = 60;
 
   private final StandbyNode node;
