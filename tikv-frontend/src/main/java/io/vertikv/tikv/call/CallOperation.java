@@ -116,7 +116,7 @@ public sealed class CallOperation implements PortableOperation {
   private void requirePrimary(Tx tx) {
     if (WriteFence.admits(tx, WriteFence.CLIENTS) || KeySpaces.ETCD.contains(bounds.start())) return;
     String reason = "this cluster is a standby, and takes no writes";
-    throw call.isBounded() ? new CallEnded(RegionMessages.busy(reason)) : CallEnded.refused(reason);
+    throw call.decidesLocks() ? new CallEnded(RegionMessages.busy(reason)) : CallEnded.refused(reason);
   }
 
   @Override

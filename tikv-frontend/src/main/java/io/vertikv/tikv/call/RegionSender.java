@@ -161,7 +161,7 @@ public final class RegionSender {
 
   /** A client takes any answer to its repeated commit for the outcome, so such a call gets a region error. */
   private static CallResult refusal(AddressedCall call, String reason) {
-    return call.method().decoder().apply(call.request()).isBounded()
+    return call.method().decoder().apply(call.request()).decidesLocks()
         ? RegionMessages.busy(reason)
         : new CallResult.Refused(reason);
   }

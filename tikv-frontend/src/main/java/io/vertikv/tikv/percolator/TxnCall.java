@@ -21,5 +21,8 @@ public record TxnCall(Mode mode, List<byte[]> keys, BiFunction<Tx, KeyRange, Pro
   public void rows(Consumer<byte[]> each) { for (byte[] key : keys) TxnKey.rows(key, each); }
 
   @Override
+  public boolean decidesLocks() { return mode == Mode.WRITE && !keys.isEmpty(); }
+
+  @Override
   public ProtoWriter run(Tx tx, KeyRange bounds) { return body.apply(tx, bounds); }
 }
