@@ -15,9 +15,10 @@ final class WriteCoverage {
       table.all().stream().filter(line -> writes(line.command())).map(CommandLine::name).toList());
   private final Set<String> missing = new TreeSet<>(writes);
 
-  /** A lock needs a writer's permission, and changes nothing. */
+  /** A lock needs a writer's permission, and changes nothing. STANDBY SET changes the cluster's role, which no copy gets. */
   private static boolean writes(CommandSpec command) {
-    return command.is(CommandSpec.Flag.WRITE) && !command.is(CommandSpec.Trait.LOCKS_KEYS);
+    return command.is(CommandSpec.Flag.WRITE) && !command.is(CommandSpec.Trait.LOCKS_KEYS)
+        && !(command.is(CommandSpec.Trait.CHANGES_SETTINGS) && command.is(CommandSpec.Trait.CHECKS_WRITER));
   }
 
   CommandLines table() { return table; }

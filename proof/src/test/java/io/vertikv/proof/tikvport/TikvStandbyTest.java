@@ -25,7 +25,8 @@ class TikvStandbyTest {
   private static final int PREWRITE_ERRORS = 2;
 
   private static void ctl(RunningNode node, String words) {
-    assertEquals(0, new CommandLine(new CtlCommand()).execute((words + " --admin 127.0.0.1:" + node.adminPort()).split(" ", -1)));
+    assertEquals(0,
+        new CommandLine(new CtlCommand()).execute((words + " --admin 127.0.0.1:" + node.adminPort()).split(" ", -1)));
   }
 
   private static long timestamp(GrpcWire wire) {
@@ -38,7 +39,8 @@ class TikvStandbyTest {
   }
 
   private static ProtoWriter prewrite(GrpcWire wire, String key, long startTs) {
-    return context(wire).message(2, new ProtoWriter().text(2, key).text(3, "v")).text(3, key).number(4, startTs).number(5, 60_000);
+    return context(wire).message(2, new ProtoWriter().text(2, key).text(3, "v")).text(3, key).number(4, startTs)
+        .number(5, 60_000);
   }
 
   private static ProtoMessage commit(GrpcWire wire, long startTs) {
@@ -58,7 +60,8 @@ class TikvStandbyTest {
       assertEquals(0, old.call("tikvpb.Tikv/KvPrewrite", prewrite(old, "k", startTs)).length());
       ctl(b, "switchover");
       assertTrue(commit(old, startTs).message(1).text(1).contains("standby"));
-      assertTrue(old.call("tikvpb.Tikv/KvPrewrite", prewrite(old, "late", timestamp(old))).text(PREWRITE_ERRORS).contains("standby"));
+      assertTrue(old.call("tikvpb.Tikv/KvPrewrite", prewrite(old, "late", timestamp(old))).text(PREWRITE_ERRORS)
+          .contains("standby"));
       commit(next, startTs);
       ctl(a, "switchover");
       assertEquals("v", old.call("tikvpb.Tikv/KvGet", context(old).text(2, "k").number(3, timestamp(old))).text(3));

@@ -23,7 +23,9 @@ public interface RegionCall {
   }
 
   /** True if the outcome of a prepared transaction depends on it. Where it cannot write, its client is told to try again. */
-  default boolean decidesLocks() { return isBounded(); }
+  default boolean decidesLocks() {
+    return isBounded();
+  }
 
   /** True if it must not take the workers that read the disk for other clients. */
   default boolean mayRunLong() {

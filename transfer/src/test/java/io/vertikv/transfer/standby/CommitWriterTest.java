@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 class CommitWriterTest {
   private static int settled(int first, boolean committed, long millis) {
     int limit = first;
-    for (int i = 0; i < 20; i++) limit = CommitWriter.nextBatch(limit, limit, committed, TimeUnit.MILLISECONDS.toNanos(millis));
+    for (int i = 0; i < 20; i++)
+      limit = CommitWriter.nextBatch(limit, limit, committed, TimeUnit.MILLISECONDS.toNanos(millis));
     return limit;
   }
 
