@@ -80,7 +80,7 @@ public final class BalanceRegions implements Scheduler {
     private Proposal move(RegionEntry region, Scored from) {
       Targets targets = new Targets(view, tally, SchedulerName.BALANCE_REGIONS);
       Demand demand = demandOf(region, from.store());
-      if (demand == null) return count(Reason.REGION_UNHEALTHY);
+      if (demand == null || view.lacksReplicas(region)) return count(Reason.REGION_UNHEALTHY);
       long isolation = targets.isolation(from.store(), region, from.store().id(), demand.locationLabels());
       for (Scored to : stores) {
         if (!apart(from, to)) return count(Reason.NO_TARGET);

@@ -112,6 +112,11 @@ public final class ClusterView {
 
   public boolean busy(RegionEntry region) { return operators().busy(region.id()); }
 
+  /** Such a region is not moved for balance: the move would end by removing a replica that the region needs. */
+  public boolean lacksReplicas(RegionEntry region) {
+    return region.peers().list().size() < demands(region).stream().mapToInt(Demand::count).sum();
+  }
+
   /** What the region's rule demands, or the settings, and the voters that it keeps while a lower number can be undone. */
   public List<Demand> demands(RegionEntry region) {
     List<Demand> asked = asked(region);

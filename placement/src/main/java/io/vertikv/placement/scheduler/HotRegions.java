@@ -110,6 +110,7 @@ public final class HotRegions implements Scheduler {
     }
 
     private boolean mayHave(RegionEntry region, StoreEntry to, StoreEntry from) {
+      if (view.lacksReplicas(region)) return false;
       if (region.peers().onStore(to.id()) != null || view.refusesReplica(to, region.bytes()) != null) return false;
       if (view.hasRules() && !view.demands(region).stream().allMatch(demand -> demand.allows(to.labels())))
         return false;

@@ -100,6 +100,12 @@ class SchedulersTest {
   }
 
   @Test
+  void aRegionThatLacksReplicasIsLeftToTheRepair() {
+    for (int id = 1; id <= 8; id++) cluster.region(id, 1);
+    nothing(Reason.REGION_UNHEALTHY, new BalanceRegions());
+  }
+
+  @Test
   void regionsThatLagAreNotTouched() {
     for (int id = 1; id <= 3; id++) {
       RegionEntry region = cluster.regions.get(id) != null ? cluster.regions.get(id) : cluster.region(id, 1, 2, 3);
@@ -210,6 +216,7 @@ class SchedulersTest {
   void aHotLeaderGoesToAFollowerOrElsewhereAndStaysWhereItWouldBeAsHot() {
     HotRegions hot = new HotRegions();
     cluster = new SmallCluster(3);
+    cluster.set(PlacementSetting.REPLICAS, 2);
     nothing(Reason.BALANCED, hot);
     cluster.load(cluster.region(1, 1, 2), 10 * MIB, 0);
     nothing(Reason.NO_GAIN, hot);
@@ -225,6 +232,8 @@ class SchedulersTest {
   void hotReplicasMoveForTheirWrites() {
     cluster = new SmallCluster(5);
     for (int id = 1; id <= 4; id++) cluster.load(cluster.region(id, id, 1 + id % 4), 0, 8 * MIB);
+    assertNull(wish(new HotRegions()), "they lack their third replica");
+    cluster.set(PlacementSetting.REPLICAS, 2);
     OperatorGoal.ReplaceReplica move = assertInstanceOf(OperatorGoal.ReplaceReplica.class, wish(new HotRegions()));
     assertEquals(5, move.toStore());
   }
