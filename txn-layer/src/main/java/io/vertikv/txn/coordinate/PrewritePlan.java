@@ -104,14 +104,18 @@ final class PrewritePlan {
       // Where no unit can be nobody writes.
       if (place != null) parts.add(new Part(record(place), units, region.closedSince, tx.clearanceOf(region.range)));
     });
+    // Without a route, a range and the unit at its start come in two groups. As two parts they would share a record, and the region
+    // would take the second for a repetition of the first.
+    Map<Bytes, Part> byRecord = new LinkedHashMap<>();
     for (List<Read> reads : home.byRegion(reads(elsewhere), Read::place)) {
-      Part part = new Part(record(reads.getFirst().place()), new ArrayList<>(reads.size()), 0, RegionWideChange.NONE);
+      Part part = byRecord.computeIfAbsent(Bytes.of(record(reads.getFirst().place())),
+          key -> new Part(key.array(), new ArrayList<>(reads.size()), 0, RegionWideChange.NONE));
       for (Read read : reads) {
         if (read.unit() != null) part.units.add(read.unit());
         else part.ranges.add(read.range());
       }
-      parts.add(part);
     }
+    parts.addAll(byRecord.values());
     return parts;
   }
 
