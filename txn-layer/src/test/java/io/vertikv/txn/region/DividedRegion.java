@@ -53,6 +53,11 @@ public final class DividedRegion {
         counters);
   }
 
+  /** After a split, the coordinator then has no route for the keys of the other region. */
+  public void learnOnlyTheFirstRoute() {
+    routes.put(List.of(leader.region.route()));
+  }
+
   /** To the region of the first key. */
   private final class ToTheLeader implements RegionGateway {
     @Override

@@ -105,6 +105,15 @@ class RangeTransactionTest {
   }
 
   @Test
+  void aRangeThatBeginsAtAWrittenKeyIsCheckedWithoutARoute() {
+    OpenTransaction open = begin(scan("n", "z"), put("n", "2"));
+    regions.split("m");
+    regions.learnOnlyTheFirstRoute();
+    direct("q", put("q", "1"));
+    assertConflict(open);
+  }
+
+  @Test
   void aBackwardScanFindsARegionThatBeginsJustBeforeItsEnd() {
     byte[] cut = new byte[12];
     Arrays.fill(cut, (byte) 0xFF);
