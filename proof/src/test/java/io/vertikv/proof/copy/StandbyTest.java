@@ -30,6 +30,7 @@ import java.sql.Statement;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -55,7 +56,8 @@ class StandbyTest {
   }
 
   private static void catchUp(BackedUpNode standby, BackedUpNode primary) throws IOException {
-    String mark = primary.run("INCR mark");
+    String mark = UUID.randomUUID().toString();
+    primary.run("SELECT 0", "SET mark " + mark);
     MoveTrial.await(() -> standby.run("GET mark").equals(mark));
   }
 
