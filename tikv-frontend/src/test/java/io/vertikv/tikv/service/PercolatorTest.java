@@ -216,8 +216,10 @@ class PercolatorTest {
     region.failures = () -> new RegionFailure.DiskFull("no space");
     assertHas("pairs { error { abort", region.call("KvScan", "limit: 1"));
     assertHas("pairs { error { abort", region.call("KvBatchGet", "keys: 'a'"));
-    assertHas("Refused", region.call("KvCheckSecondaryLocks", "keys: 'a' start_version: 10"));
+    assertHas("region_error", region.call("KvCheckSecondaryLocks", "keys: 'a' start_version: 10"));
     assertHas("region_error", region.commit("a", 10, 11));
+    region.failures = () -> new RegionFailure.TooLarge(2, 1);
+    assertHas("Refused", region.call("KvCheckSecondaryLocks", "keys: 'a' start_version: 10"));
   }
 
   @Test
