@@ -21,7 +21,8 @@ import java.util.stream.IntStream;
  *
  * <p>Regions are measured at different moments, so the sum of their sizes may exceed the limit although the data never did. But the moment between
  * two rounds lies between the two measurements of every region, and each region reports a lower bound for that whole interval. Only the excess of
- * these bounds is evicted. A region that has missed either round counts as empty, so failures delay evictions and cause none.
+ * these bounds is evicted, or makes writers get an error at once. A region that has missed either round counts as empty, so
+ * failures delay evictions and cause none.
  */
 final class EvictionPlanner {
   /** For so long writers are slowed down while a size is missing, or while nothing is evicted. */
@@ -46,6 +47,8 @@ final class EvictionPlanner {
   private long completeMillis;
   private long progressMillis;
   private long pauseMillis;
+  /** An excess was proven beyond what is evicted, and no sum of all regions has been within the limit since. */
+  private boolean exceeded;
   /** The smallest size since it has exceeded the margin. */
   private long lowestBytes = Long.MAX_VALUE;
   /** The mean of the last victims, which may be far below that of all keys. */
@@ -80,14 +83,16 @@ final class EvictionPlanner {
       return;
     }
     Map<Long, Integer> orders = new TreeMap<>();
-    long orderedBytes = choose(regions, Math.min(provenBytes(answers) - limit.bytes(), request.wantedBytes()), samples,
-        orders);
+    long provenExcess = provenBytes(answers) - limit.bytes();
+    long orderedBytes = choose(regions, Math.min(provenExcess, request.wantedBytes()), samples, orders);
     if (!orders.isEmpty()) victimBytes = orderedBytes / sum(orders.values(), Integer::longValue);
     long bytes = sum(regions, Measured::bytes);
     long excess = bytes - limit.bytes();
     long keys = limit.evicts() ? sum(regions, Measured::evictableKeys) : 0;
-    long wantedBytes = keys == 0 ? 0 : Math.max(0, excess - orderedBytes);
-    double share = wantedBytes == 0 ? 0 : sampleKeys(wantedBytes, bytes / keys, samples) / keys;
+    exceeded = provenExcess > orderedBytes || exceeded && (excess > 0 || !coverAll(regions));
+    // Without evictable keys the sample is empty, and is wanted only for the lower bounds that come with it.
+    long wantedBytes = keys == 0 && exceeded ? 0 : Math.max(0, excess - orderedBytes);
+    double share = wantedBytes == 0 || keys == 0 ? 0 : sampleKeys(wantedBytes, bytes / keys, samples) / keys;
     if (coverAll(regions)) completeMillis = nowMillis;
     boolean grants = coverAll(regions) || nowMillis - completeMillis > PATIENCE_MILLIS;
     if (!grants) progressMillis = nowMillis;
@@ -133,10 +138,10 @@ final class EvictionPlanner {
 
   private Grant grant(Collection<RoundAnswer> answers, long bytes, boolean canEvict, long nowMillis) {
     long free = Math.min(limit.bytes() - bytes, CREDIT_BYTES_MAX);
-    long room = free + Math.max(1, limit.percent(canEvict ? MARGIN_PERCENT : 1));
+    long room = free < 0 && !canEvict ? free : free + Math.max(1, limit.percent(canEvict ? MARGIN_PERCENT : 1));
     long evicted = sum(answers, RoundAnswer::evictedBytes);
     if (room > 0 || evicted > 0) progressMillis = nowMillis;
-    boolean full = free < 0 && (!canEvict || nowMillis - progressMillis > PATIENCE_MILLIS);
+    boolean full = free < 0 && (exceeded && !canEvict || nowMillis - progressMillis > PATIENCE_MILLIS);
     // Far above the limit, as after it was lowered, writers get a part of what is evicted while the size falls.
     long credit = Math.max(room, bytes < lowestBytes ? Math.min(evicted / 2, limit.percent(1)) : 0);
     lowestBytes = room > 0 ? Long.MAX_VALUE : Math.min(lowestBytes, bytes);

@@ -27,6 +27,10 @@ class EvictionPlannerTest {
         LongStream.of(ranks).mapToObj(rank -> new Candidate(rank, 1_000)).toList());
   }
 
+  private static Measured lasting(long id, KeyRange range, long bytes, long leastBytes) {
+    return new Measured(id, range, bytes, leastBytes, 0, 0, List.of());
+  }
+
   private RoundRequest round(Measured... regions) {
     planner.plan(Map.of(1L, new RoundAnswer(LIMIT, 0, 0, List.of(regions))), 5, nowMillis);
     return planner.request();
@@ -43,6 +47,30 @@ class EvictionPlannerTest {
   void aValueThatMovesBetweenRegionsCausesNoEviction() {
     round(region(1, LEFT, 70_000, 0), region(2, RIGHT, 70_000, 0));
     assertEquals(Map.of(), round(region(1, LEFT, 70_000, 20_000, 1), region(2, RIGHT, 70_000, 20_000, 1)).orders());
+  }
+
+  @Test
+  void withNothingToEvictOnlyAProvenExcessRefusesWriters() {
+    RoundRequest doubted = round(lasting(1, LEFT, 60_000, 0), lasting(2, RIGHT, 40_500, 0));
+    assertEquals(new RoundRequest.Grant(100_500, 0, false), doubted.grant());
+    assertTrue(doubted.samples());
+    assertFalse(round(lasting(1, LEFT, 70_000, 20_000), lasting(2, RIGHT, 70_000, 20_000)).grant().full());
+    assertTrue(round(lasting(1, LEFT, 70_000, 70_000), lasting(2, RIGHT, 70_000, 70_000)).grant().full());
+
+    assertNull(round(lasting(1, LEFT, 70_000, 0)).grant());
+    RoundRequest later = round(lasting(1, LEFT, 70_000, 0), lasting(2, RIGHT, 70_000, 0));
+    assertTrue(later.grant().full());
+    assertFalse(later.samples(), "a sample would keep all regions awake");
+
+    assertFalse(round(lasting(1, LEFT, 70_000, 0), lasting(2, RIGHT, 20_000, 0)).grant().full());
+    assertFalse(round(lasting(1, LEFT, 70_000, 0), lasting(2, RIGHT, 70_000, 0)).grant().full());
+  }
+
+  @Test
+  void writersDoNotWaitForeverForAProof() {
+    round(lasting(1, KeyRange.ALL, 100_001, 0));
+    nowMillis += EvictionPlanner.PATIENCE_MILLIS + 1;
+    assertTrue(round(lasting(1, KeyRange.ALL, 100_001, 0)).grant().full());
   }
 
   @Test
