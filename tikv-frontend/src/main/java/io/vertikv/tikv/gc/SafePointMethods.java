@@ -22,6 +22,7 @@ public final class SafePointMethods {
   /** The number in a request and a response of the collector. */
   static final int VALUE = 2;
   static final int MAY_BEGIN = 3;
+  static final int COLLECTOR_MILLIS = 3;
   private static final int SCOPE = 2;
   private static final int TARGET = 3;
   private static final int SAFE_POINT = 2;
@@ -32,7 +33,7 @@ public final class SafePointMethods {
 
   static final TikvMethod BEGIN_ROUND = method("BeginRound", 20, Mode.WRITE, 0,
       (points, request) -> new ProtoWriter().number(VALUE, points.gc).flag(MAY_BEGIN,
-          points.beginRound(request.number(VALUE))));
+          points.beginRound(request.number(VALUE), request.number(COLLECTOR_MILLIS))));
   static final TikvMethod ADVANCE = method("AdvanceByAge", 21, Mode.WRITE, 0, (points, request) -> {
     points.advance(request.number(VALUE));
     return new ProtoWriter().number(VALUE, points.txn);

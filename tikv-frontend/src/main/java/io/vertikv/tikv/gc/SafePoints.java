@@ -92,10 +92,15 @@ final class SafePoints {
 
   void advanceGc(long target) { gc = Math.max(gc, Math.min(target, txn)); }
 
-  /** False if a round has begun within this time. */
-  boolean beginRound(long pauseMillis) {
-    if (Math.abs(nowMillis - roundMillis) < pauseMillis) return false;
-    roundMillis = nowMillis;
+  /**
+   * False if a round has begun within the pause.
+   *
+   * @param collectorMillis its node's time, since a region's can stand still after a wrong clock; 0: it is of an older release
+   */
+  boolean beginRound(long pauseMillis, long collectorMillis) {
+    long millis = collectorMillis == 0 ? nowMillis : collectorMillis;
+    if (Math.abs(millis - roundMillis) < pauseMillis) return false;
+    roundMillis = millis;
     return true;
   }
 }

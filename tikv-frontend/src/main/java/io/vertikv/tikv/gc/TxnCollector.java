@@ -146,8 +146,9 @@ public final class TxnCollector {
   }
 
   private void ask(TikvMethod method, long value, Consumer<ProtoMessage> then) {
-    sender.send(AddressedCall.at(TxnRows.safePoints(), method, new ProtoWriter().number(SafePointMethods.VALUE, value)),
-        CallResult.then(this::failed, then));
+    ProtoWriter request = new ProtoWriter().number(SafePointMethods.VALUE, value)
+        .number(SafePointMethods.COLLECTOR_MILLIS, sender.environment().loop().wallMillis());
+    sender.send(AddressedCall.at(TxnRows.safePoints(), method, request), CallResult.then(this::failed, then));
   }
 
   private void failed(CallResult result) {

@@ -48,6 +48,8 @@ final class MemoryRegion implements RegionGateway {
   /** Gives the failure of the next operation, or null to run it. */
   Supplier<RegionFailure> failures = () -> null;
   int operations;
+  /** The region's time stands still until the clock has reached this. */
+  long leastMillis;
   int longOperations;
   private final OperationReader reader;
   private final List<Runnable> waiting = new ArrayList<>();
@@ -89,7 +91,7 @@ final class MemoryRegion implements RegionGateway {
     ByteWriter sent = new ByteWriter();
     ((PortableOperation) operation).writeTo(sent);
     RegionOperation received = reader.read(new ByteReader(sent.toByteArray()));
-    tx.clock(loop.wallMillis());
+    tx.clock(Math.max(leastMillis, loop.wallMillis()));
     received.run(tx);
     tx.commit();
     operation.codec().recall(received.codec().outcome());

@@ -79,6 +79,14 @@ class TxnCollectorTest {
   }
 
   @Test
+  void roundsGoOnWhileTheTimeOfExpiryStandsStill() {
+    region.leastMillis = region.loop.wallMillis() + 10 * LIFE_MILLIS;
+    for (long i = 0; i < 3; i++) region.write("Put", "a", base + 10 * i);
+    passLifeTime();
+    assertEquals(2, collector.collectedRows());
+  }
+
+  @Test
   void aLiveLockKeepsItsSnapshotForADay() {
     region.lock("a", base, "lock_ttl: " + Long.MAX_VALUE);
     passLifeTime();
