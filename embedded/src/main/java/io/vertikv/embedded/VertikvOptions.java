@@ -7,6 +7,7 @@ import io.vertikv.server.config.EffectiveConfig;
 import io.vertikv.server.config.setting.Machine;
 import io.vertikv.server.node.StartRefused;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * The settings of an embedded node. Immutable. By default the node listens on free ports of 127.0.0.1 and keeps its data in a
@@ -27,6 +29,10 @@ public final class VertikvOptions {
   private static final String TIKV_RAW_PORT = "tikv.raw-port";
   /** For those two, where 0 means off. */
   private static final String FREE_PORT = "free";
+  /** Below the ports that the system assigns, one of which any socket could get before the node binds it. */
+  private static final int FREE_PORT_MIN = 28_000;
+  private static final int FREE_PORT_END = 32_768;
+  private static final int PORT_TRIES_MAX = 100;
   private static final int PROCESSORS = 2;
   private static final long HEAP_BYTES_MIN = 128 << 20;
   private static final long HEAP_BYTES_MAX = 256 << 20;
@@ -94,12 +100,22 @@ public final class VertikvOptions {
   }
 
   private static void chooseTikvPorts(Map<String, String> flags) {
-    try (ServerSocket first = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        ServerSocket second = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+    try (ServerSocket first = holdFreePort(); ServerSocket second = holdFreePort()) {
       flags.replace(TIKV_PORT, FREE_PORT, String.valueOf(first.getLocalPort()));
       flags.replace(TIKV_RAW_PORT, FREE_PORT, String.valueOf(second.getLocalPort()));
     } catch (IOException failed) {
       throw new StartRefused("no port is free for TiKV's clients: " + failed, failed);
+    }
+  }
+
+  private static ServerSocket holdFreePort() throws IOException {
+    for (int tries = 1;; tries++) {
+      int port = ThreadLocalRandom.current().nextInt(FREE_PORT_MIN, FREE_PORT_END);
+      try {
+        return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+      } catch (BindException taken) {
+        if (tries == PORT_TRIES_MAX) throw taken;
+      }
     }
   }
 
