@@ -75,6 +75,11 @@ class TableRestoreTest {
       assertEquals("ERROR 23503", ask(sql, "delete from customers"));
       run(sql, "drop table orders", "insert into \"Copy\" (price) values (1)");
       assertEquals("3|1", ask(sql, "select count(*), (select n from newer) from customers"));
+
+      String longest = "é".repeat(31) + "x";
+      tool(node, "restore", "--table", "orders", "--at", before, "--to-table", longest).expect(0, "3,000 rows");
+      assertEquals("3|63", ask(sql, "select count(distinct indexname), max(octet_length(indexname::text))"
+          + " from pg_indexes where tablename = '" + longest + "'"));
     }
   }
 

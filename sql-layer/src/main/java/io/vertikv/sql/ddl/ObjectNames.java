@@ -111,6 +111,11 @@ final class ObjectNames {
     }
   }
 
+  /** The text is shortened until the name fits. @param end in ASCII */
+  static String fitting(String text, String end) {
+    return cut(text.getBytes(StandardCharsets.UTF_8), NAME_BYTES_MAX - end.length()) + end;
+  }
+
   private static String cut(byte[] text, int bytes) {
     int end = Math.min(bytes, text.length);
     while (end < text.length && (text[end] & 0xC0) == 0x80) end--;

@@ -111,9 +111,11 @@ public final class TableImport {
   }
 
   private String free(String wanted) {
-    String free = wanted;
-    for (int number = 1; change.catalog().oidOf(name.schema(), free) != 0; number++) free = wanted + number;
-    if (!free.equals(wanted)) change.notice(SqlState.WARNING, wanted + " exists, so the table gets " + free);
+    String free = ObjectNames.fitting(wanted, "");
+    for (int number = 1; change.catalog().oidOf(name.schema(), free) != 0; number++)
+      free = ObjectNames.fitting(wanted, Integer.toString(number));
+    if (!free.equals(wanted))
+      change.notice(SqlState.WARNING, wanted + " exists or is too long, so the table gets " + free);
     return free;
   }
 
