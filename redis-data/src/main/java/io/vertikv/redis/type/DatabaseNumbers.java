@@ -8,6 +8,7 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import java.util.Arrays;
+import java.util.function.UnaryOperator;
 
 /**
  * Which stored database stands behind each number that clients use.
@@ -89,18 +90,18 @@ public final class DatabaseNumbers {
 
   /** All regions agree on other libraries of functions. @param digest empty: none */
   public static void settleLibraries(Tx tx, Bytes digest) {
-    SharedSettings before = tx.region().settings();
-    DatabaseNumbers now = before.number() == 0 ? ofRecord(tx) : of(before);
-    tx.region().settle(
-        before.changedTo(Bytes.of(new DatabaseNumbers(now.stored, now.since, digest, now.fence).encode(SETTLED))));
+    settleChanged(tx, now -> new DatabaseNumbers(now.stored, now.since, digest, now.fence));
   }
 
   /** All regions agree on who may write. */
   public static void settleFence(Tx tx, WriteFence fence) {
+    settleChanged(tx, now -> new DatabaseNumbers(now.stored, now.since, now.libraries, fence));
+  }
+
+  private static void settleChanged(Tx tx, UnaryOperator<DatabaseNumbers> change) {
     SharedSettings before = tx.region().settings();
     DatabaseNumbers now = before.number() == 0 ? ofRecord(tx) : of(before);
-    tx.region().settle(
-        before.changedTo(Bytes.of(new DatabaseNumbers(now.stored, now.since, now.libraries, fence).encode(SETTLED))));
+    tx.region().settle(before.changedTo(Bytes.of(change.apply(now).encode(SETTLED))));
   }
 
   /** All regions agree on what the record says. */

@@ -13,7 +13,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -64,10 +63,9 @@ public final class StandbyPages {
   private AdminBackend.Responder changing(Order order) {
     return request -> {
       // A standby takes its data and its users from another cluster.
-      for (List<String> needed : List.of(List.of("STANDBY", "YIELD"), List.of("ACL", "SETUSER")))
-        if (!frontEnd.access().allows(request.user(),
-            Args.of(0, Bytes.utf8(needed.getFirst()).array(), Bytes.utf8(needed.getLast()).array())))
-          return Future.succeededFuture(AdminPage.text(403, "the user needs +standby +acl|setuser ~*"));
+      Args yielding = Args.of(0, Bytes.utf8("STANDBY").array(), Bytes.utf8("YIELD").array());
+      if (!frontEnd.access().allows(request.user(), yielding) || !frontEnd.access().mayChangeUsers(request.user()))
+        return Future.succeededFuture(AdminPage.text(403, "the user needs +standby +acl|setuser ~*"));
       try {
         JsonObject body = new JsonObject(request.body());
         return inOrder(() -> new JsonObject().put("outcome", order.run(body)));
