@@ -72,7 +72,7 @@ public final class CompareCommand implements Callable<Integer> {
   private boolean sourceTls;
 
   @Option(names = "--source-cacert", paramLabel = "FILE", defaultValue = "",
-      description = "CA certificates that verify the target; by default Java's trust store.")
+      description = "CA certificates that verify the source; by default Java's trust store.")
   private String sourceAuthorities;
 
   @Option(names = "--source-cert", paramLabel = "FILE", defaultValue = "",
