@@ -1,7 +1,10 @@
 package io.vertikv.proof.kubernetes;
 
 import io.vertikv.proof.run.TrialFailed;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.transfer.copy.RedisServer;
+import io.vertikv.transfer.copy.ReplyParts;
+import io.vertikv.transfer.copy.RespLink;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -103,6 +106,29 @@ final class HelmRelease {
   /** The endpoints of the client service. Any thread. */
   List<RedisServer> readyPods() {
     return network.endpoints(NAME).stream().map(address -> new RedisServer(address, 6379, "", password, tls)).toList();
+  }
+
+  /** What psql prints for a query to the client service. */
+  String askSql(String query) throws IOException, InterruptedException {
+    return bench.run("env", "PGPASSWORD=" + password, "psql", "-XAtc", query,
+        "host=%s port=%d user=default dbname=vertikv %s".formatted(network.endpoints(NAME).getFirst(), podPort("sql"),
+            plan.tls() ? "sslmode=verify-full sslrootcert=ca.crt sslcert=tls.crt sslkey=tls.key" : ""));
+  }
+
+  /** HOST:PORT of the master that the client service's Sentinel port names. */
+  String askSentinel() throws IOException, InterruptedException {
+    try (RespLink link = new RedisServer(network.endpoints(NAME).getFirst(), podPort("sentinel"), "", "", tls).open()) {
+      List<RespReply> address = ReplyParts.items(link.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster"));
+      return ReplyParts.text(address.getFirst()) + ":" + ReplyParts.text(address.getLast());
+    }
+  }
+
+  /** Where kube-proxy would send connections to this port of the client service. */
+  private int podPort(String name) throws IOException, InterruptedException {
+    String ports = bench.run("kubectl get endpointslices --selector kubernetes.io/service-name=" + NAME,
+        "--output=jsonpath={.items[*].ports[?(@.name=='" + name + "')].port}");
+    if (ports.isEmpty()) throw new TrialFailed("the service has no port " + name);
+    return Integer.parseInt(ports.split(" ", 2)[0]);
   }
 
   /** The stores that are not removed. */

@@ -39,6 +39,7 @@ public final class KubernetesCommand extends TrialCommand {
       Map.entry("git", "Debian: git"),
       Map.entry("ip", "Debian: iproute2"),
       Map.entry("openssl", "Debian: openssl"),
+      Map.entry("psql", "Debian: postgresql-client"),
       Map.entry("setpriv", "Debian: util-linux"),
       Map.entry("unshare", "Debian: util-linux")));
 

@@ -70,7 +70,11 @@ final class ReleaseSteps {
 
   String test() throws IOException, InterruptedException {
     bench.run("helm test " + HelmRelease.NAME);
-    return "helm test passes";
+    String sum = release.askSql("select 1 + 1");
+    require(sum.equals("2"), "SQL has answered " + sum);
+    String master = release.askSentinel();
+    require(master.matches("vertikv-\\d\\.vertikv-headless\\..*:6379"), "Sentinel names " + master);
+    return "helm test passes, SQL answers, and Sentinel names " + master;
   }
 
   String upgrade() throws IOException, InterruptedException {
