@@ -31,7 +31,10 @@ public enum Feature {
   CHANGES_FROM_COORDINATORS(22),
 
   /** A leader returns the outline of a long response to TiKV's clients, and reads its pages. */
-  PAGED_TIKV_RESPONSES(22);
+  PAGED_TIKV_RESPONSES(22),
+
+  /** Stores promise each other support, on which the leases of their regions rest. */
+  STORE_LEASES(23);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;
