@@ -10,6 +10,7 @@ import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.sim.profile.Swarm;
 import java.io.IOException;
+import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 
@@ -57,7 +58,7 @@ final class CopyRun {
     world.close();
     return new SimResult(trace.hash(), time.steps(), time.nowNanos(), 0, scenario.acknowledged(), scenario.reads(),
         scenario.unknown(), violation, trace.counts(), swarm.acted(), swarm.actedUnderFaults(), Set.of(),
-        trace.lines());
+        List.of(), trace.lines());
   }
 
   private void describe(Throwable defect) {

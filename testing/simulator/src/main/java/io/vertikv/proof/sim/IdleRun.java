@@ -9,6 +9,7 @@ import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.profile.Swarm;
+import java.util.List;
 import java.util.Queue;
 
 /** A run without faults, in which {@link IdleRequests} are all the traffic. It looks for requests that wait for a timer or for later requests. */
@@ -40,7 +41,8 @@ final class IdleRun {
     Swarm swarm = cluster.profile().swarm();
     return new SimResult(trace.hash(), time.steps(), time.nowNanos(), cluster.ledger().committed(), client.answers(), 0,
         0,
-        violation, trace.counts(), swarm.acted(), swarm.actedUnderFaults(), cluster.commands(), trace.lines());
+        violation, trace.counts(), swarm.acted(), swarm.actedUnderFaults(), cluster.commands(), List.of(),
+        trace.lines());
   }
 
   private void step() {

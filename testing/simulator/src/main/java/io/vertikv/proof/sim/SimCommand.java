@@ -1,7 +1,9 @@
 package io.vertikv.proof.sim;
 
 import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.profile.ClusterSize;
 import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.sim.sized.CostReport;
 import io.vertikv.proof.trial.TrialCommand;
 import java.io.PrintWriter;
 import java.util.Arrays;
@@ -24,6 +26,7 @@ public final class SimCommand extends TrialCommand {
   private static final double NANOS_PER_SECOND = 1e9;
   private static final long FOREVER_DAYS = 3_650;
   private static final int MUTATION_SEEDS = 2_000;
+  private static final int SIZED_MUTATION_SEEDS = 3;
 
   @Option(names = "--seed", paramLabel = "N", description = "The first seed. Default: a new one.")
   private Long seed;
@@ -39,9 +42,19 @@ public final class SimCommand extends TrialCommand {
       description = "How many seeds at the same time. Default: ${DEFAULT-VALUE}.")
   private int threads;
 
-  @Option(names = "--steps", paramLabel = "N", defaultValue = ""
-      + SimPlan.STEPS, description = "Events before everything heals. Default: ${DEFAULT-VALUE}.")
-  private long steps;
+  @Option(names = "--steps", paramLabel = "N",
+      description = "Events before everything heals. Default: " + SimPlan.STEPS + ".")
+  private Long steps;
+
+  @Option(names = "--stores", paramLabel = "N",
+      description = "With --regions: run so many stores, from " + ClusterSize.STORES_MIN + " to "
+          + ClusterSize.STORES_MAX
+          + ", while a zone fails and returns, and count the messages and visited objects of each phase.")
+  private Integer stores;
+
+  @Option(names = "--regions", paramLabel = "M",
+      description = "With --stores: the number of regions, each with three replicas.")
+  private Integer regions;
 
   @Option(names = "--trace", description = "Show the last lines of the trace, whatever happens.")
   private boolean text;
@@ -73,8 +86,19 @@ public final class SimCommand extends TrialCommand {
     checkAtLeast("--steps", steps, 1);
     features("--with", with);
     features("--without", without);
+    if (isSized()) checkSize();
     long first = seedOrNew(seed);
     return mutation == null ? explore(first, out) : sabotage(first, out);
+  }
+
+  private boolean isSized() { return stores != null || regions != null; }
+
+  private void checkSize() {
+    check(stores != null && regions != null, "--stores and --regions must be given together");
+    checkRange("--stores", stores, ClusterSize.STORES_MIN, ClusterSize.STORES_MAX);
+    checkRange("--regions", regions, 1, ClusterSize.REGIONS_MAX);
+    check(steps == null && !ranges && with.isEmpty() && without.isEmpty(),
+        "--stores cannot be combined with --steps, --ranges, --with or --without: a sized run has fixed phases");
   }
 
   private boolean explore(long first, PrintWriter out) throws InterruptedException {
@@ -107,7 +131,8 @@ public final class SimCommand extends TrialCommand {
   }
 
   private SimPlan plan(long seed, Mutation broken) {
-    return new SimPlan(seed, steps, broken, text, ranges, features("--with", with), features("--without", without));
+    return new SimPlan(seed, steps == null ? SimPlan.STEPS : steps, broken, text, ranges, features("--with", with),
+        features("--without", without), isSized() ? Optional.of(new ClusterSize(stores, regions)) : Optional.empty());
   }
 
   private Set<SimFeature> features(String option, List<String> names) {
@@ -119,6 +144,7 @@ public final class SimCommand extends TrialCommand {
   }
 
   private void report(SimPlan plan, SimResult result, PrintWriter out) {
+    new CostReport(result.phases()).lines().forEach(out::println);
     result.trace().forEach(out::println);
     out.printf(Locale.ROOT, "seed %d: %s; trace %016x, %d steps, %.2f virtual seconds, %d commits, %d acknowledged%n",
         plan.seed(), result.held() ? "everything held" : "VIOLATION: " + result.violation(), result.traceHash(),
@@ -143,7 +169,7 @@ public final class SimCommand extends TrialCommand {
   }
 
   private boolean catches(Mutation each, long first, PrintWriter out) throws InterruptedException {
-    int most = seeds == null ? MUTATION_SEEDS : seeds;
+    int most = seeds != null ? seeds : isSized() ? SIZED_MUTATION_SEEDS : MUTATION_SEEDS;
     Optional<SeedSearch.Failure> noticed = search(each, first, most).run(threads);
     if (noticed.isPresent()) {
       SimResult result = noticed.get().result();

@@ -2,12 +2,15 @@ package io.vertikv.proof.sim;
 
 import io.vertikv.proof.sim.kernel.SimRandom;
 import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.profile.ClusterSize;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.profile.Focus;
 import io.vertikv.proof.sim.profile.IdleProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.sim.profile.SizedProfile;
 import io.vertikv.proof.sim.profile.Swarm;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -18,13 +21,19 @@ import java.util.Set;
  * @param ranges  the run is given to transactions over ranges, whatever the seed would draw
  * @param with    features that the run has, whatever the seed would draw
  * @param without features that it lacks
+ * @param size    if present, the run is a sized one, to which only the seed, the mutation and {@code text} apply
  */
 public record SimPlan(long seed, long steps, Mutation mutation, boolean text, boolean ranges, Set<SimFeature> with,
-    Set<SimFeature> without) {
+    Set<SimFeature> without, Optional<ClusterSize> size) {
   public static final long STEPS = 20_000;
 
   public SimPlan {
     if (steps < 1) throw new IllegalArgumentException("steps must be at least 1: " + steps);
+  }
+
+  public SimPlan(long seed, long steps, Mutation mutation, boolean text, boolean ranges, Set<SimFeature> with,
+      Set<SimFeature> without) {
+    this(seed, steps, mutation, text, ranges, with, without, Optional.empty());
   }
 
   public static SimPlan of(long seed, Mutation mutation) {
@@ -35,13 +44,16 @@ public record SimPlan(long seed, long steps, Mutation mutation, boolean text, bo
     return new SimPlan(seed, STEPS, Mutation.NONE, false, false, Set.of(with), Set.of());
   }
 
-  SimPlan withText() { return new SimPlan(seed, steps, mutation, true, ranges, with, without); }
+  SimPlan withText() { return new SimPlan(seed, steps, mutation, true, ranges, with, without, size); }
 
-  boolean isIdle() { return with.contains(SimFeature.IDLE_CLUSTER) || mutation.focus() == Focus.IDLE; }
+  boolean isIdle() {
+    return size.isEmpty() && (with.contains(SimFeature.IDLE_CLUSTER) || mutation.focus() == Focus.IDLE);
+  }
 
   /** Draws the features and knobs, which costs next to nothing. */
   FaultProfile profile() {
     SimRandom random = new SimRandom(seed);
+    if (size.isPresent()) return new SizedProfile(random, size.get());
     Focus focus = ranges ? Focus.RANGE_TRANSACTIONS : mutation.focus();
     if (isIdle()) return new IdleProfile(random);
     Set<SimFeature> wanted = new HashSet<>(with);
@@ -63,7 +75,8 @@ public record SimPlan(long seed, long steps, Mutation mutation, boolean text, bo
   public String command() {
     String sabotage = mutation == Mutation.NONE ? "" : " --mutation " + mutation.option();
     return "bin/vertikv trial sim --seed " + seed + (steps == STEPS ? "" : " --steps " + steps) + sabotage
-        + (ranges ? " --ranges" : "") + option("with", with) + option("without", without);
+        + (ranges ? " --ranges" : "") + option("with", with) + option("without", without)
+        + size.map(each -> " --stores " + each.stores() + " --regions " + each.regions()).orElse("");
   }
 
   private static String option(String name, Set<SimFeature> features) {

@@ -1,6 +1,7 @@
 package io.vertikv.proof.sim;
 
 import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.sim.sized.PhaseCosts;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,10 +13,11 @@ import java.util.Set;
  * @param happened  how often, by what the trace calls it
  * @param acted     the features that had an effect; {@code actedUnderFaults}: before the cluster was healed
  * @param commands  those that have succeeded, as {@code CommandLines} names them
+ * @param phases    the costs of a sized run; empty in other runs
  * @param trace     the last lines, when the plan asked for them
  */
 public record SimResult(long traceHash, long steps, long virtualNanos, long committed, long acknowledged, long reads,
     long unknown, String violation, Map<String, Long> happened, Set<SimFeature> acted,
-    Set<SimFeature> actedUnderFaults, Set<String> commands, List<String> trace) {
+    Set<SimFeature> actedUnderFaults, Set<String> commands, List<PhaseCosts> phases, List<String> trace) {
   public boolean held() { return violation.isEmpty(); }
 }

@@ -30,6 +30,8 @@ import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.sim.service.QueueOrderTrial;
 import io.vertikv.proof.sim.service.ServiceTrial;
+import io.vertikv.proof.sim.sized.SizedPhase;
+import io.vertikv.proof.sim.sized.SizedPhases;
 import io.vertikv.proof.sim.work.StoredReminder;
 import io.vertikv.proof.sim.workload.Workloads;
 import io.vertikv.raft.quorum.PeerSet;
@@ -47,7 +49,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * One run: trouble for a number of steps, all checks after each; then everything heals, and within bounded virtual time
- * the cluster must serve again and all replicas must be the same to the byte.
+ * the cluster must serve again and all replicas must be the same to the byte. A sized run has {@link SizedPhases} in place of the trouble.
  */
 public final class SimRun {
   private static final long HEALING_NANOS = 20_000 * SimScheduler.MILLI;
@@ -73,6 +75,8 @@ public final class SimRun {
   private final OlderCopies olderCopies;
   private final ReplicaCount replicas;
   private final ChangedRowFault rows;
+  /** Null unless the run is a sized one. */
+  private final SizedPhases phases;
 
   private SimRun(SimPlan plan, Queue<Throwable> logged) {
     this.logged = logged;
@@ -99,6 +103,7 @@ public final class SimRun {
     replicas = new ReplicaCount(cluster);
     rows = new ChangedRowFault(cluster, random.of("changed rows"));
     checks.add(_ -> rows.check());
+    phases = plan.size().isEmpty() ? null : new SizedPhases(cluster, clients, random.of("phases"), this::step);
   }
 
   /** Runs the plan; one that fails is run again to get its trace. */
@@ -124,17 +129,8 @@ public final class SimRun {
   private SimResult run() {
     String violation = "";
     try {
-      while (time.steps() < plan.steps()) step();
-      growth.found();
-      nemesis.leave();
-      accidents.leave();
-      olderCopies.leave();
-      sick.leave();
-      placement.leave();
-      lowering.leave();
-      cluster.heal();
-      clients.heal();
-      settle();
+      if (phases == null) runWithDrawnFaults();
+      else runSized();
     } catch (SimViolation broken) {
       violation = broken.getMessage();
       describe(broken.getCause());
@@ -147,7 +143,31 @@ public final class SimRun {
     return new SimResult(trace.hash(), time.steps(), time.nowNanos(), cluster.ledger().committed(),
         clients.acknowledged(), clients.reads(), clients.unknown(), violation, trace.counts(),
         cluster.profile().swarm().acted(), cluster.profile().swarm().actedUnderFaults(), cluster.commands(),
-        trace.lines());
+        phases == null ? List.of() : phases.costs(), trace.lines());
+  }
+
+  private void runWithDrawnFaults() {
+    while (time.steps() < plan.steps()) step();
+    endDrawnFaults();
+    settle();
+    runLastTrials();
+  }
+
+  private void runSized() {
+    endDrawnFaults();
+    phases.run();
+    settle();
+    phases.end(SizedPhase.REST);
+  }
+
+  private void endDrawnFaults() {
+    growth.found();
+    nemesis.leave();
+    accidents.leave();
+    olderCopies.leave();
+    sick.leave();
+    placement.leave();
+    lowering.leave();
   }
 
   private void describe(Throwable defect) {
@@ -164,6 +184,8 @@ public final class SimRun {
 
   /** Something new must be acknowledged, all that is agreed must be everywhere, and what clients saw must be explained. */
   private void settle() {
+    cluster.heal();
+    clients.heal();
     long acknowledged = clients.progress();
     long until = time.nowNanos() + HEALING_NANOS;
     while (clients.progress() <= acknowledged) {
@@ -179,6 +201,9 @@ public final class SimRun {
       case Verdict.Undecided undecided -> trace.note(0, "cannot be judged", 0, 0);
       case Verdict.Broken broken -> throw new SimViolation(broken.toString());
     }
+  }
+
+  private void runLastTrials() {
     if (cluster.profile().placement().alone() && plan.mutation() == Mutation.NONE) restartGracefully();
     if (rows.strike()) awaitRepair();
     if (cluster.has(SimFeature.QUEUES)) new QueueOrderTrial(cluster, this::step).run();
@@ -212,7 +237,8 @@ public final class SimRun {
         || !tidied() || !StoreLives.unfinished(cluster).isEmpty()) {
       if (time.nowNanos() >= until && (cluster.rule().isEmpty() || time.nowNanos() >= until + RULE_SPLITS_NANOS))
         throw new SimViolation("not well again: " + complaint());
-      for (int i = 0; i < STEPS_PER_LOOK; i++) step();
+      // The last check of a run is then one of the whole cluster.
+      for (int i = 0; i < STEPS_PER_LOOK || !cluster.scope().isWhole(); i++) step();
     }
   }
 

@@ -40,7 +40,7 @@ public final class Checks {
   private static final class CommitsAgree implements Check {
     @Override
     public void look(SimCluster cluster) {
-      for (SimReplica replica : cluster.touched())
+      for (SimReplica replica : cluster.scope().touched())
         cluster.ledger().of(replica.region()).look(replica.store().id(), replica.group());
     }
   }
@@ -51,7 +51,7 @@ public final class Checks {
 
     @Override
     public void look(SimCluster cluster) {
-      for (SimReplica replica : cluster.touched()) {
+      for (SimReplica replica : cluster.scope().touched()) {
         if (!replica.group().leads()) continue;
         long peer = replica.group().peer();
         Reign reign = Reign.of(replica);
@@ -72,7 +72,7 @@ public final class Checks {
 
     @Override
     public void look(SimCluster cluster) {
-      for (SimReplica replica : cluster.touched()) {
+      for (SimReplica replica : cluster.scope().touched()) {
         if (!replica.group().leads()) continue;
         Reign reign = Reign.of(replica);
         if (seen.add(reign))
@@ -90,9 +90,9 @@ public final class Checks {
 
     @Override
     public void look(SimCluster cluster) {
-      if (++looks % EVERY != 0) return;
+      if (!cluster.scope().isDue(++looks, EVERY)) return;
       Map<Long, List<SimReplica>> byRegion = new HashMap<>();
-      for (SimReplica right : cluster.replicas()) {
+      for (SimReplica right : cluster.scope().related()) {
         List<SimReplica> before = byRegion.computeIfAbsent(right.region(), _ -> new ArrayList<>());
         for (SimReplica left : before) compare(left, right);
         before.add(right);
@@ -122,7 +122,7 @@ public final class Checks {
 
     @Override
     public void look(SimCluster cluster) {
-      for (SimReplica replica : cluster.touched()) {
+      for (SimReplica replica : cluster.scope().touched()) {
         MemoryEngine engine = replica.store().held();
         Seen before = looked.get(replica);
         if (before != null && before.version == engine.version()) continue;
@@ -149,8 +149,8 @@ public final class Checks {
 
     @Override
     public void look(SimCluster cluster) {
-      if (++looks % EVERY != 0) return;
-      for (SimReplica replica : cluster.replicas()) {
+      if (!cluster.scope().isDue(++looks, EVERY)) return;
+      for (SimReplica replica : cluster.scope().related()) {
         RaftGroup group = replica.group();
         if (group.restoring() || replica.isEmpty()) continue;
         RaftStatus status = group.status();
@@ -170,7 +170,7 @@ public final class Checks {
 
     @Override
     public void look(SimCluster cluster) {
-      for (SimReplica replica : cluster.touched()) {
+      for (SimReplica replica : cluster.scope().touched()) {
         long term = replica.group().term();
         long written = replica.log().state().term();
         long store = replica.store().id();
@@ -191,11 +191,11 @@ public final class Checks {
     @Override
     public void look(SimCluster cluster) {
       boolean committed = false;
-      for (SimReplica replica : cluster.touched()) {
+      for (SimReplica replica : cluster.scope().touched()) {
         Long now = cluster.ledger().of(replica.region()).highest();
         committed |= !now.equals(highestSeen.put(replica.region(), now));
       }
-      for (SimReplica replica : committed ? cluster.replicas() : cluster.touched()) {
+      for (SimReplica replica : committed ? cluster.scope().related() : cluster.scope().touched()) {
         if (!replica.group().leads() || !replica.group().leaseValid()) continue;
         long commit = replica.group().commitIndex();
         long highest = cluster.ledger().of(replica.region()).highest();
@@ -212,6 +212,8 @@ public final class Checks {
    */
   static final class SleepersAreLed implements Check {
     private static final long PATIENCE_NANOS = 1_000 * SimScheduler.MILLI;
+    /** A store that has missed a disconnection finds out by a pass over its replicas, which takes a second or more in a sized run. */
+    private static final int PASSES_MAX = 2;
 
     private static final int EVERY = 16;
     private final Map<SimReplica, Long> leaderless = new HashMap<>();
@@ -219,8 +221,8 @@ public final class Checks {
 
     @Override
     public void look(SimCluster cluster) {
-      if (++looks % EVERY != 0) return;
-      for (SimReplica replica : cluster.replicas()) {
+      if (!cluster.scope().isDue(++looks, EVERY)) return;
+      for (SimReplica replica : cluster.scope().related()) {
         RaftGroup group = replica.group();
         boolean well = group.wantsTicks() || group.isRetired() || replica.isEmpty() || isLed(cluster, replica);
         if (well || replica.store().isPaused() || replica.store().isPaused(replica) || !votes(cluster, replica)) {
@@ -229,7 +231,8 @@ public final class Checks {
         }
         long now = cluster.time().nowNanos();
         long since = leaderless.computeIfAbsent(replica, first -> now);
-        check(now - since < PATIENCE_NANOS + cluster.profile().delayNanosMax(),
+        long patienceNanos = Math.max(PATIENCE_NANOS, PASSES_MAX * replica.store().passNanos());
+        check(now - since < patienceNanos + cluster.profile().delayNanosMax(),
             "store %s has slept in term %s of region %s without a leader since %s ms", replica.store().id(),
             group.term(),
             replica.region(), since / SimScheduler.MILLI);
@@ -238,9 +241,8 @@ public final class Checks {
 
     private static boolean votes(SimCluster cluster, SimReplica voter) {
       long peer = voter.group().peer();
-      for (SimReplica each : cluster.replicas()) {
-        boolean knows = each.region() == voter.region() && !each.isEmpty();
-        if (knows && !each.group().membership().voters().contains(peer)) return false;
+      for (SimReplica each : cluster.scope().replicasOf(voter.region())) {
+        if (!each.isEmpty() && !each.group().membership().voters().contains(peer)) return false;
       }
       return true;
     }
@@ -258,8 +260,8 @@ public final class Checks {
 
     @Override
     public void look(SimCluster cluster) {
-      if (++looks % EVERY != 0) return;
-      for (SimNode node : cluster.nodes()) {
+      if (!cluster.scope().isDue(++looks, EVERY)) return;
+      for (SimNode node : cluster.scope().nodesWithNewRanges()) {
         if (!node.up()) continue;
         List<SimReplica> sorted = new ArrayList<>(node.store().replicas().all());
         sorted.sort(Comparator.comparing(each -> range(each).start(), Arrays::compareUnsigned));

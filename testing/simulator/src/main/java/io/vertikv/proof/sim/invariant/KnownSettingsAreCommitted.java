@@ -18,7 +18,7 @@ final class KnownSettingsAreCommitted implements Check {
 
   @Override
   public void look(SimCluster cluster) {
-    for (SimNode node : cluster.nodes()) {
+    for (SimNode node : cluster.scope().nodes()) {
       if (!node.up()) continue;
       SharedSettings known = node.store().knownSettings();
       if (known.number() != 0 && !cluster.ledger().reference().hasHad(known))

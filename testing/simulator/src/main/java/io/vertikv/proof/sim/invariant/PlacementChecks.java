@@ -34,7 +34,7 @@ public final class PlacementChecks {
   static final class GatewaysHoldNothing implements Check {
     @Override
     public void look(SimCluster cluster) {
-      for (SimNode node : cluster.nodes()) {
+      for (SimNode node : cluster.scope().nodes()) {
         if (!node.up() || !cluster.isGateway(node.id())) continue;
         RaftGroup placing = node.store().replicas().oracle().group();
         check(node.store().replicas().all().isEmpty() && !placing.membership().contains(placing.peer()),
@@ -50,8 +50,8 @@ public final class PlacementChecks {
 
     @Override
     public void look(SimCluster cluster) {
-      if (++looks % EVERY != 0) return;
-      for (SimNode node : cluster.nodes()) {
+      if (!cluster.scope().isDue(++looks, EVERY)) return;
+      for (SimNode node : cluster.scope().nodes()) {
         if (node.up()) node.store().placement().overview().ifPresent(OneOperatorPerRegion::look);
       }
     }
@@ -76,7 +76,7 @@ public final class PlacementChecks {
     public void look(SimCluster cluster) {
       if (entries == cluster.ledger().reference().appliedEntries()) return;
       entries = cluster.ledger().reference().appliedEntries();
-      for (RegionLedger each : cluster.ledger().all()) {
+      for (RegionLedger each : cluster.scope().regions()) {
         Membership now = cluster.ledger().reference().membership(each.region());
         Membership before = seen.put(each.region(), now);
         if (before == null || before.equals(now)) continue;

@@ -82,7 +82,7 @@ public final class StoreLives implements Check {
     return groups.stream().filter(group -> group.leads() && group.membership().voters().size() > 1).toList();
   }
 
-  private static boolean isReady(SimNode node) {
+  public static boolean isReady(SimNode node) {
     return node.up() && node.store().placement().standing() instanceof StoreStanding.Ready;
   }
 

@@ -2,7 +2,6 @@ package io.vertikv.proof.sim.ledger;
 
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.raft.log.LogEntry;
-import io.vertikv.server.core.StoreGroups;
 import io.vertikv.txn.region.merge.MergeEntry;
 import java.util.Collection;
 import java.util.Map;
@@ -18,8 +17,7 @@ public final class Ledger {
 
   public Ledger(ReferenceStore reference) {
     this.reference = reference;
-    long first = StoreGroups.FIRST_REGION;
-    regions.put(first, new RegionLedger(first, reference.base(first)));
+    for (long region : reference.regions()) regions.put(region, new RegionLedger(region, reference.base(region)));
   }
 
   public ReferenceStore reference() { return reference; }

@@ -8,7 +8,6 @@ import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.MembershipPayload;
-import io.vertikv.server.core.StoreGroups;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineReader;
@@ -17,7 +16,6 @@ import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.Region;
-import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.SharedSettings;
@@ -86,18 +84,21 @@ public final class ReferenceStore {
   }
 
   public ReferenceStore(Loop idle, TimestampSource timestamps, RegionConfig config, ChangeFormat format,
-      Membership founders,
-      PeerAddresses homes) {
+      List<FoundedRegion> regions) {
     this.idle = idle;
     this.timestamps = timestamps;
     this.config = config;
     this.format = new WatchedChanges(format);
     EngineBatch batch = new EngineBatch();
-    RegionRecord all = new RegionRecord(KeyRange.ALL, RegionEpoch.FIRST);
-    all.put(StoreGroups.FIRST_REGION, batch);
-    GroupRecord.put(StoreGroups.FIRST_REGION, new MembershipPayload(founders, homes.attachment()), batch);
+    for (FoundedRegion region : regions) region.put(batch);
     engine.write(batch);
-    copies.put(StoreGroups.FIRST_REGION, new Copy(StoreGroups.FIRST_REGION, all));
+    for (FoundedRegion region : regions) copies.put(region.id(), new Copy(region.id(), region.record()));
+    mustCoverTheKeySpace();
+  }
+
+  /** Without those that were merged. */
+  Set<Long> regions() {
+    return copies.keySet();
   }
 
   /** Says which regions have come into being by it. */

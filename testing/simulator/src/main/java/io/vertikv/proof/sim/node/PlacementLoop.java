@@ -9,18 +9,20 @@ import io.vertikv.store.rpc.Transport;
 /**
  * A store's loop as placement sees it: a second takes fifty milliseconds there. Its settings and intervals are made for machines
  * that are away for minutes, and a run lasts seconds.
+ *
+ * @param speed {@link #SPEED}, but 1 in a sized run
  */
-public record PlacementLoop(SimLoop loop) implements Loop {
+public record PlacementLoop(SimLoop loop, int speed) implements Loop {
   public static final int SPEED = FaultProfile.BACKGROUND_SPEED;
 
   @Override
   public void execute(Runnable task) { loop.execute(task); }
 
   @Override
-  public Cancellable schedule(long delayMillis, Runnable task) { return loop.schedule(delayMillis / SPEED, task); }
+  public Cancellable schedule(long delayMillis, Runnable task) { return loop.schedule(delayMillis / speed, task); }
 
   @Override
-  public long nanoTime() { return loop.nanoTime() * SPEED; }
+  public long nanoTime() { return loop.nanoTime() * speed; }
 
   @Override
   public long wallMillis() { return loop.wallMillis(); }
@@ -42,7 +44,7 @@ public record PlacementLoop(SimLoop loop) implements Loop {
 
     @Override
     public void request(long store, byte[] payload, long deadlineNanos, ReplyTarget reply) {
-      long left = (deadlineNanos - pace.nanoTime()) / SPEED;
+      long left = (deadlineNanos - pace.nanoTime()) / pace.speed;
       transport.request(store, payload, pace.loop.nanoTime() + left, reply);
     }
 

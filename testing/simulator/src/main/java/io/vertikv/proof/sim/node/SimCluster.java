@@ -5,6 +5,7 @@ import io.vertikv.proof.sim.kernel.SimRandom;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimTrace;
 import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.ledger.FoundedRegion;
 import io.vertikv.proof.sim.ledger.Ledger;
 import io.vertikv.proof.sim.ledger.NotifiedKeys;
 import io.vertikv.proof.sim.ledger.ReferenceStore;
@@ -19,9 +20,12 @@ import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.resp.change.RedisChanges;
 import io.vertikv.resp.evict.SizeLimit;
-import io.vertikv.store.group.member.PeerAddresses;
+import io.vertikv.server.core.StoreGroups;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.health.DataRolledBack;
 import io.vertikv.store.raftlog.LogPoisoned;
+import io.vertikv.store.region.RegionEpoch;
+import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertikv.txn.change.ChangeFormat;
 import java.io.IOException;
@@ -39,14 +43,11 @@ import java.util.random.RandomGenerator;
 /** All machines of a run, what lies between them, and what everybody has agreed on. The first peers are numbered by their stores. */
 public final class SimCluster implements MutatedReplica.Finder {
   private static final long CLOCK_ORIGIN_MAX = 1L << 45;
-  private static final int LOOPS_MAX = 4;
-  /** The timers of idle loops would be most events of a run with two clusters. */
-  private static final int COPY_SITE_LOOPS_MAX = 2;
   private static final int NOTICE_MILLIS_MAX = 5;
   /** Those of the first region and its peers. */
   private static final long IDS_BEFORE = 100;
-  /** More than placement gives out in a run. */
-  private static final long IDS_OF_PLACEMENT = 1L << 40;
+  /** More than placement gives out in a run. The simulator gives ids above it, and the regions of a sized run have those just below. */
+  static final long IDS_OF_PLACEMENT = 1L << 40;
 
   /** By client that sends pipelines; the first one is that of all others. */
   private final int[] databases = new int[1 + FaultProfile.PIPELINE_CLIENTS];
@@ -65,8 +66,8 @@ public final class SimCluster implements MutatedReplica.Finder {
   private final SimTraces traces = new SimTraces();
   private final ServiceOrder serviceOrder;
   private final List<SimNode> nodes = new ArrayList<>();
-  private final List<SimReplica> replicas = new ArrayList<>();
-  private final List<SimReplica> touched = new ArrayList<>();
+  private final CheckScope scope;
+  private final CostCounter costs = new CostCounter();
   private final Set<String> commands = new TreeSet<>();
   private final RandomGenerator notices;
   private final RandomGenerator loops;
@@ -100,6 +101,7 @@ public final class SimCluster implements MutatedReplica.Finder {
     toldKeys = new NotifiedKeys(trace, profile.swarm());
     serviceOrder = new ServiceOrder(time);
     this.profile = profile;
+    scope = profile.isSized() ? new TouchedScope(this) : new WholeScope(this);
     lastId = profile.placement().present() ? IDS_OF_PLACEMENT : IDS_BEFORE;
     timestamps = new TimestampLedger(trace);
     trueTime = new TrueTime(time, mutation.clockError(profile.clockError));
@@ -116,9 +118,11 @@ public final class SimCluster implements MutatedReplica.Finder {
       add(newNode(new SimClock(time, rate, clocks.nextLong(CLOCK_ORIGIN_MAX))));
     }
     founders = Membership.of(PeerSet.of(homes.keySet().stream().mapToLong(Long::longValue).toArray()));
+    List<FoundedRegion> regions = profile.size().map(RegionLayout::spread).orElseGet(this::firstRegion);
+    if (profile.isSized()) RegionLayout.install(regions, this);
     ledger = new Ledger(
         new ReferenceStore(idle, oracle.seenFrom(idle), profile.region(), mutation.format(changeFormat(profile)),
-            founders, PeerAddresses.of(homes)));
+            regions));
     programs = new SimPrograms(this, random.of("programs"));
     rule = has(SimFeature.PLACEMENT_RULE)
         ? Optional.of(profile.placement().rule(random.of("rule"), profile.stores, profile.front()))
@@ -126,6 +130,12 @@ public final class SimCluster implements MutatedReplica.Finder {
     network.greetWith(programs::greet);
     nodes.forEach(node -> node.start(this));
     if (has(SimFeature.GATEWAY)) programs.whenUpgraded(this::addGateway);
+  }
+
+  /** The region that the founders create themselves. */
+  private List<FoundedRegion> firstRegion() {
+    return List.of(new FoundedRegion(StoreGroups.FIRST_REGION, new RegionRecord(KeyRange.ALL, RegionEpoch.FIRST),
+        List.copyOf(homes.values())));
   }
 
   private void addGateway() {
@@ -248,7 +258,7 @@ public final class SimCluster implements MutatedReplica.Finder {
 
   /** The number of loops for a store that starts; it may differ after each restart. */
   public int drawLoops() {
-    return profile.isPlain() ? 1 : 1 + loops.nextInt(profile.swarm().isCopySite() ? COPY_SITE_LOOPS_MAX : LOOPS_MAX);
+    return profile.drawLoops(loops);
   }
 
   /** Of a region or a peer; nobody gets it again. */
@@ -258,20 +268,16 @@ public final class SimCluster implements MutatedReplica.Finder {
 
   /** Takes note of who is there now. */
   public void look() {
-    replicas.clear();
-    for (SimNode node : nodes) if (node.up()) replicas.addAll(node.store().replicas().all());
-    touched.clear();
-    for (SimReplica each : replicas) if (time.lastTurn() == null || time.lastTurn() == each.loop()) touched.add(each);
+    scope.look();
   }
 
-  /** Those of {@link #replicas} that the last event may have changed: a loop's turn changes only its own. */
-  public List<SimReplica> touched() {
-    return touched;
-  }
+  public CheckScope scope() { return scope; }
+
+  public CostCounter costs() { return costs; }
 
   /** Of all stores that ran at the last {@link #look}. */
   public List<SimReplica> replicas() {
-    return replicas;
+    return scope.all();
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.vertikv.proof.sim.node;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.sim.mutation.Mutation;
-import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.sim.profile.Swarm;
 import io.vertikv.store.bytes.Bytes;
@@ -36,22 +35,28 @@ public final class SimEngine implements Engine {
   private static final int CLOCK_AT = 25;
   private static final KeyRange NOTHING = new KeyRange(new byte[1], new byte[1]);
 
+  private final SimStore store;
   private final MemoryEngine engine;
   private final RandomGenerator random;
   /** The share of reads of keys not yet read that find them on the disk only. */
   private final double cold;
   private final Swarm swarm;
   private final Mutation mutation;
+  private final CostCounter costs;
+  private final CheckScope scope;
   private final Set<Bytes> warm = new TreeSet<>();
   private final ChangedRow changedRow;
   private boolean skipsFlush;
 
-  SimEngine(MemoryEngine engine, RandomGenerator random, FaultProfile profile, Mutation mutation) {
-    this.engine = engine;
+  SimEngine(SimStore store, RandomGenerator random, SimCluster cluster) {
+    this.store = store;
+    engine = store.held();
     this.random = random;
-    cold = profile.cold;
-    swarm = profile.swarm();
-    this.mutation = mutation;
+    cold = cluster.profile().cold;
+    swarm = cluster.profile().swarm();
+    mutation = cluster.mutation();
+    costs = cluster.costs();
+    scope = cluster.scope();
     changedRow = new ChangedRow(engine);
   }
 
@@ -62,15 +67,20 @@ public final class SimEngine implements Engine {
 
   @Override
   public byte[] get(Family family, byte[] key, ReadTier tier) {
+    costs.visited(VisitKind.ENGINE_READS, 1);
     if (family == Family.WRITE) touch(key, tier);
     boolean floors = family == Family.META && key.length == FLOORS_KEY && key[0] == 'r' && key[FLOORS_KEY - 1] == 2;
     if (floors && mutation == Mutation.FLOORS_FORGOTTEN) return null;
     if (family == Family.META && isMembership(key) && mutation == Mutation.MEMBERSHIP_FORGOTTEN) return null;
     byte[] value = engine.get(family, key, tier);
-    boolean state = family == Family.META && key.length == FLOORS_KEY && key[0] == 'r' && key[FLOORS_KEY - 1] == 1;
-    if (value != null && state && mutation == Mutation.REGION_CLOCK_FORGOTTEN)
+    if (value != null && isAppliedState(family, key) && mutation == Mutation.REGION_CLOCK_FORGOTTEN)
       Arrays.fill(value, CLOCK_AT, CLOCK_AT + 8, (byte) 0);
     return value != null && family == Family.WRITE ? mutation.row(key, value) : value;
+  }
+
+  /** As {@code RegionKeys} has it: the region's id follows the first byte. */
+  static boolean isAppliedState(Family family, byte[] key) {
+    return family == Family.META && key.length == FLOORS_KEY && key[0] == 'r' && key[FLOORS_KEY - 1] == 1;
   }
 
   /** As {@code GroupRecord} has it. */
@@ -87,6 +97,7 @@ public final class SimEngine implements Engine {
 
   @Override
   public EngineCursor cursor(Family family, KeyRange range, ReadTier tier) {
+    costs.visited(VisitKind.ENGINE_READS, 1);
     if (tier == ReadTier.MEMORY && random.nextDouble() < cold) throw NotInMemory.INSTANCE;
     boolean requests = family == Family.META && !range.unbounded() && range.start().length > 1;
     boolean hidden = requests && mutation == Mutation.REQUESTS_FORGOTTEN
@@ -112,6 +123,7 @@ public final class SimEngine implements Engine {
   public void write(EngineBatch batch) {
     skipsFlush = mutation.skipsFlushAfter(batch);
     engine.write(batch);
+    scope.written(store, batch);
     changedRow.afterWrite();
   }
 

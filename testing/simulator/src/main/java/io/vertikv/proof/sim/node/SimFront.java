@@ -80,8 +80,9 @@ public final class SimFront {
     node = cluster.node(store.id());
     loop = new SimLoop(cluster.time(), node.clock(), node.frontRandom(), failed);
     loop.runOn(node.ailments());
+    loop.reportTo(cluster, node);
     loop.useClock(store.wallClock());
-    transport = new SimTransport(node.id(), loop, cluster.network(), cluster::store, cluster.votes());
+    transport = new SimTransport(store, loop, cluster);
   }
 
   void open(NodeCore core, ServiceOrder.Place waits) {

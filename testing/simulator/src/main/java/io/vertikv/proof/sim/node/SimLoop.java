@@ -27,6 +27,8 @@ public final class SimLoop implements Loop {
   private long pausedUntil;
   private long turnedNanos;
   private SimAilments machine;
+  private CostCounter costs = new CostCounter();
+  private Runnable turns = () -> {};
 
   /** @param failed told what a task has thrown, at most once: the loop is dead then */
   public SimLoop(SimScheduler time, SimClock clock, RandomGenerator random, Consumer<Throwable> failed) {
@@ -40,6 +42,12 @@ public final class SimLoop implements Loop {
   /** Its turns are late while that machine is starved. */
   void runOn(SimAilments machine) {
     this.machine = machine;
+  }
+
+  /** The loop is one of that machine's store: its work is counted, and the checks look at the store after each turn. */
+  void reportTo(SimCluster cluster, SimNode node) {
+    costs = cluster.costs();
+    turns = () -> cluster.scope().turned(node);
   }
 
   void useClock(WallClock ofNode) { wall = ofNode; }
@@ -77,7 +85,11 @@ public final class SimLoop implements Loop {
   }
 
   @Override
-  public long nanoTime() { return clock.nanoTime(); }
+  public long nanoTime() {
+    // The checks read clocks too, but between turns.
+    if (time.running() != null) costs.visited(VisitKind.CLOCK_READS, 1);
+    return clock.nanoTime();
+  }
 
   @Override
   public long wallMillis() { return wall == null ? clock.wallMillis() : wall.millis(); }
@@ -111,6 +123,8 @@ public final class SimLoop implements Loop {
     }
     busyNanos += machine.workedNanos(tasks.size() * TASK_NANOS, turnedNanos);
     turnedNanos = time.nowNanos();
+    costs.visited(VisitKind.LOOP_TASKS, tasks.size());
+    turns.run();
     try {
       time.runAs(this, () -> {
         for (int count = tasks.size(); count > 0 && !dead; count--) tasks.poll().run();

@@ -14,23 +14,26 @@ import java.util.random.RandomGenerator;
  */
 public final class SimNetwork {
   private static final long DOUBLE_MILLIS_MAX = 300;
-  private static final int STORES_MAX = 64;
+  /** Room for the stores that join during a run, such as a gateway. */
+  private static final int JOINING_STORES_MAX = 32;
   /** One message of so many takes much longer, up to so many times as long as usual. */
   private static final int TAIL_ONE_OF = 50;
 
   private final SimScheduler time;
   private final RandomGenerator random;
   private final FaultProfile profile;
+  /** Above the id of every store. */
+  private final int storeIds;
   private final Set<Long> cuts = new TreeSet<>();
   /** Directions of single links that drop all frames, and links whose connections have broken. {@link #heal} leaves both. */
   private final Set<Long> silent = new TreeSet<>();
   private final Set<Long> down = new TreeSet<>();
   /** By store: added to each frame that it sends or receives. */
-  private final long[] extraNanos = new long[STORES_MAX];
+  private final long[] extraNanos;
   private Greeting greeting = (one, other) -> true;
-  private final long[] lastArrival = new long[STORES_MAX * STORES_MAX];
+  private final long[] lastArrival;
   /** When the last message arrives that was sent without regard to order. */
-  private final long[] lastSent = new long[STORES_MAX * STORES_MAX];
+  private final long[] lastSent;
   private final long healedDelayMicros;
   private long raftDroppedTo;
   private long handOversDroppedFrom;
@@ -46,6 +49,10 @@ public final class SimNetwork {
     this.time = time;
     this.random = random;
     this.profile = profile;
+    storeIds = 1 + profile.stores + JOINING_STORES_MAX;
+    extraNanos = new long[storeIds];
+    lastArrival = new long[storeIds * storeIds];
+    lastSent = new long[storeIds * storeIds];
     healedDelayMicros = profile.healedDelayMicros();
   }
 
@@ -172,5 +179,5 @@ public final class SimNetwork {
     return profile.keepsOrder();
   }
 
-  private static long link(long from, long to) { return from * STORES_MAX + to; }
+  private long link(long from, long to) { return from * storeIds + to; }
 }

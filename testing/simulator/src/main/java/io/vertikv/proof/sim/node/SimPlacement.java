@@ -72,7 +72,13 @@ public final class SimPlacement {
     int regions = cluster.ledger().all().size();
     host.overview()
         .flatMap(overview -> cluster.profile().placement().next(overview.record().config(), regions, cluster.isCalm()))
-        .or(this::missingRule).ifPresent(command -> host.propose(command, outcome -> {}));
+        .or(this::missingRule).ifPresent(this::proposeSetting);
+  }
+
+  /** The rounds of a sized run are long, and the balancers would move its regions if it waited a round for each setting. */
+  private void proposeSetting(ClusterCommand command) {
+    if (cluster.profile().isSized()) propose(command, () -> store.loop().execute(this::configure));
+    else host.propose(command, outcome -> {});
   }
 
   /** Not before it can be met, even if a store is yet to be lost. */

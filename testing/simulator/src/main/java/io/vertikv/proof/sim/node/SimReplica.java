@@ -98,6 +98,7 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
 
   @Override
   public void roleChanged(SoftState state) {
+    store.touch(region);
     store.trace("is " + state.role() + " under", state.leader(), state.term());
     Mutation mutation = store.mutation();
     if (mutation == Mutation.PENDING_LAYER_KEPT && executor.serving()) return;
@@ -110,6 +111,7 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   /** A merge may close the replica before the checks of this step look at it. */
   @Override
   public void committed(long index) {
+    store.touch(region);
     if (hosted != null && store.keepsLedger()) store.ledger().of(region).look(store.id(), group());
     executor.committed(index);
   }
@@ -119,6 +121,7 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
 
   @Override
   public void restored(SnapshotMark snapshot) {
+    store.touch(region);
     store.trace("is at snapshot", snapshot.last().index(), region);
     appliedIndex = snapshot.last().index();
     executor.restored(snapshot);
@@ -128,6 +131,7 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
 
   @Override
   public void apply(List<LogEntry> entries, EngineBatch batch) {
+    store.touch(region);
     for (LogEntry entry : entries) {
       if (CheckEntry.isOne(entry)) store.acts(SimFeature.CONSISTENCY_CHECKS);
       if (store.keepsLedger()) store.ledger().applied(region, store.id(), entry, store.trueTime().hasFallen());
@@ -150,6 +154,7 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
 
   @Override
   public void applied(List<LogEntry> entries) {
+    store.touch(region);
     if (!entries.isEmpty()) appliedIndex = entries.getLast().index();
     executor.applied(entries);
   }

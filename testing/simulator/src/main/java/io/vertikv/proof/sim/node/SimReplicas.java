@@ -33,6 +33,7 @@ public final class SimReplicas {
     SimReplica replica = unopened.remove(hosted.executor());
     replica.opened(hosted);
     held.put(hosted.id(), replica);
+    store.scope().opened(replica);
   }
 
   void remove(long region) { held.remove(region); }

@@ -164,7 +164,8 @@ final class SimStorage implements StoreStorage {
   @Override
   public LogWriter.Progress logProgress() {
     LogWriter.Progress sums = writer.progress();
-    return new LogWriter.Progress(sums.waits(), sums.batches(), sums.syncs(), sums.syncNanos() * PlacementLoop.SPEED);
+    return new LogWriter.Progress(sums.waits(), sums.batches(), sums.syncs(),
+        sums.syncNanos() * cluster.profile().backgroundSpeed());
   }
 
   @Override

@@ -5,10 +5,10 @@ import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.tso.TimestampRequest;
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.sim.kernel.SimRefusal;
+import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.ledger.Ledger;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.FaultProfile;
-import io.vertikv.proof.sim.profile.IdleProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.sim.work.WorkUnits;
 import io.vertikv.redis.keyspace.KeySpaces;
@@ -56,7 +56,6 @@ public final class SimStore {
   /** Its {@code disk.stall-max}, in rounds. */
   public static final int DISK_STALL_SECONDS_MAX = 60;
 
-  private static final int TICK_MILLIS = 5;
   private static final long CHECK_INTERVAL_MILLIS = 400;
   private static final long CHECK_BYTES_PER_SECOND = 32 << 10;
   private static final int SECOND_MILLIS = 1000;
@@ -90,17 +89,18 @@ public final class SimStore {
     clock = new ClusterClock(node.clock()::wallMillis, node.clock()::nanoTime);
     wallClock = cluster.mutation().clock(cluster.trueTime().watch(clock), node.clock()::wallMillis,
         node.clock()::nanoTime);
-    engine = new SimEngine(node.engine(), random, cluster.profile(), cluster.mutation());
+    engine = new SimEngine(this, random, cluster);
     for (int i = cluster.drawLoops(); i > 0; i--) {
       SimLoop each = new SimLoop(cluster.time(), node.clock(), random, this::fail);
       each.runOn(node.ailments());
+      each.reportTo(cluster, node);
       each.useClock(wallClock);
       loops.add(each);
-      transports.put(each, new SimTransport(node.id(), each, cluster.network(), cluster::store, cluster.votes()));
+      transports.put(each, new SimTransport(this, each, cluster));
     }
     trace("has " + loops.size() + " loops", 0, 0);
     loop = loops.getFirst();
-    background = new PlacementLoop(loop);
+    background = new PlacementLoop(loop, cluster.profile().backgroundSpeed());
     storage = new SimStorage(node, cluster, engine, loop, this::fail);
     front = cluster.profile().front() ? new SimFront(this, cluster, this::fail) : null;
     probe = new SimProbe(this, cluster);
@@ -125,8 +125,7 @@ public final class SimStore {
     FaultProfile profile = cluster.profile();
     Mutation mutation = cluster.mutation();
     RespConfig resp = profile.resp();
-    int tickMillis = cluster.has(SimFeature.IDLE_CLUSTER) ? IdleProfile.TIMER_MILLIS : TICK_MILLIS;
-    return new CoreConfig("simulated", tickMillis, mutation.raft(profile.raft()), profile.limits(),
+    return new CoreConfig("simulated", profile.tickMillis(), mutation.raft(profile.raft()), profile.limits(),
         mutation.region(profile.region()),
         // UnsafeRecovery expects the numbers that a server gives the first peers.
         profile.swarm().isCopySite() ? StoreGroups::peerOn : (_, store) -> store,
@@ -175,6 +174,18 @@ public final class SimStore {
 
   NodeCore core() { return core; }
 
+  /** How long its periodic work takes to look at each of its replicas once. */
+  public long passNanos() {
+    return core.secondsPerPass() * SimScheduler.MILLI * SECOND_MILLIS / background.speed();
+  }
+
+  CheckScope scope() { return cluster.scope(); }
+
+  /** See {@link CheckScope#touch}. */
+  void touch(long group) {
+    cluster.scope().touch(this, group);
+  }
+
   /** Those by which this store routes commands, if it has a front end. */
   public SharedSettings knownSettings() {
     return core.routing() == null ? SharedSettings.NONE : core.routing().routes().settings();
@@ -215,7 +226,10 @@ public final class SimStore {
   void received(long fromStore, List<GroupMessage> messages) {
     Map<Integer, List<GroupMessage>> byLoop = messages.stream().collect(
         Collectors.groupingBy(message -> core.loops().loopOfGroup(message.group()), TreeMap::new, Collectors.toList()));
-    byLoop.forEach((index, its) -> deliver(index, mailbox -> mailbox.received(fromStore, its)));
+    byLoop.forEach((index, its) -> deliver(index, mailbox -> {
+      for (GroupMessage message : its) touch(message.group());
+      mailbox.received(fromStore, its);
+    }));
   }
 
   void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
@@ -339,7 +353,8 @@ public final class SimStore {
   }
 
   private void everySecond() {
-    core.loops().onEach(each -> replicas.on(each.loop()).forEach(SimReplica::look));
+    // A sized run counts visited objects, and this pass is not the product's.
+    if (!cluster.profile().isSized()) core.loops().onEach(each -> replicas.on(each.loop()).forEach(SimReplica::look));
     if (placement != null) placement.configure();
     if (front != null && cluster.mutation() == Mutation.SILENT_TRANSACTIONS_ROLLED_BACK)
       front.rollBackAll(core.routing().home());
@@ -360,7 +375,7 @@ public final class SimStore {
     public long busyNanos(Loop at) { return ((SimLoop) at).busyNanos(); }
 
     @Override
-    public Loop background(Loop at) { return new PlacementLoop((SimLoop) at); }
+    public Loop background(Loop at) { return new PlacementLoop((SimLoop) at, background.speed()); }
 
     @Override
     public Transport transport(Loop at) {
@@ -371,6 +386,7 @@ public final class SimStore {
     @Override
     public boolean reaches(Loop at, long store) {
       (at instanceof PlacementLoop paced ? paced.loop() : (SimLoop) at).expectInLoop();
+      cluster.costs().visited(VisitKind.LINK_CHECKS, 1);
       return SimStore.this.reaches(store);
     }
 

@@ -23,28 +23,33 @@ final class SimTransport implements Transport {
   /** So long a connection lasts for those who rely on it alone: single messages are lost here without its end. */
   private static final int CONNECTION_MILLIS = 2_000;
 
+  private final SimStore owner;
   private final long self;
   private final SimLoop loop;
   private final SimNetwork network;
+  /** The store that runs under an id right now; null when none does. */
   private final LongFunction<SimStore> stores;
   private final Votes votes;
+  private final CostCounter costs;
   private final Map<Long, List<GroupMessage>> queued = new TreeMap<>();
   private final Map<Long, List<Pending>> asked = new TreeMap<>();
   private final Map<Long, Connection> connections = new TreeMap<>();
 
-  /** @param stores the store that runs under an id right now; null when none does */
-  SimTransport(long self, SimLoop loop, SimNetwork network, LongFunction<SimStore> stores, Votes votes) {
-    this.self = self;
+  SimTransport(SimStore owner, SimLoop loop, SimCluster cluster) {
+    this.owner = owner;
+    self = owner.id();
     this.loop = loop;
-    this.network = network;
-    this.stores = stores;
-    this.votes = votes;
+    network = cluster.network();
+    stores = cluster::store;
+    votes = cluster.votes();
+    costs = cluster.costs();
   }
 
   @Override
   public void send(long store, GroupMessage message) {
     loop.expectInLoop();
     votes.sent(message);
+    owner.touch(message.group());
     if (message.message() instanceof TimeoutNow && network.dropsHandOversFrom(self)) return;
     List<GroupMessage> frame = queued.computeIfAbsent(store, absent -> new ArrayList<>());
     if (frame.size() < FRAME_MESSAGES_MAX) frame.add(message);
@@ -57,7 +62,9 @@ final class SimTransport implements Transport {
       ByteBuf frame = encode(messages);
       network.send(self, store, () -> {
         SimStore there = stores.apply(store);
-        if (there != null) there.received(self, decode(frame));
+        if (there == null) return;
+        costs.arrived(TrafficKind.RAFT, messages.size(), frame.writerIndex());
+        there.received(self, decode(frame));
       });
     });
     queued.clear();
@@ -88,8 +95,12 @@ final class SimTransport implements Transport {
       SimStore there = stores.apply(store);
       // A connection ends with the life of the store, which may run an earlier program in its next one.
       if (there == null || there != life) return;
-      there.asked(self, payload,
-          answer -> connection.send(store, self, () -> loop.execute(() -> pending.answer(answer))));
+      TrafficKind kind = TrafficKind.ofRequest(payload);
+      costs.arrived(kind, 1, payload.length);
+      there.asked(self, payload, answer -> connection.send(store, self, () -> {
+        costs.arrived(kind, 1, answer.length);
+        loop.execute(() -> pending.answer(answer));
+      }));
     });
   }
 

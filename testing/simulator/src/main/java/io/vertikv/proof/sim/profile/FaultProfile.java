@@ -46,6 +46,7 @@ import io.vertikv.txn.history.HistoryDemands;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RequestLimits;
 import io.vertikv.txn.route.RouteConfig;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
@@ -53,7 +54,7 @@ import java.util.random.RandomGenerator;
  * How strong the faults of a run's {@link Swarm} are, and every knob that the code has. Each is drawn from the seed and its
  * name. Chances are for each of the nemesis's looks, a few milliseconds apart.
  */
-public sealed class FaultProfile permits IdleProfile {
+public sealed class FaultProfile permits IdleProfile, SizedProfile {
   /** Room for a round of housekeeping, which goes a little beyond a mebibyte. */
   private static final int ENTRY_BYTES_MAX = (1 << 20) + (1 << 16);
   /** Less than the large set of {@code PipelineModel}. */
@@ -79,6 +80,11 @@ public sealed class FaultProfile permits IdleProfile {
   private static final int SMALL_CHANGE_BYTES_MAX = 200;
   /** More operations than the clients of the service check have under way. */
   private static final int ROOM_FOR_SERVICE = 32;
+  private static final int LOOPS_MAX = 4;
+  /** The timers of idle loops would be most events of a run with two clusters. */
+  private static final int COPY_SITE_LOOPS_MAX = 2;
+  private static final int SIZED_REST_MILLIS = 100;
+  private static final int TICK_MILLIS = 5;
   private static final int HEARTBEAT_MILLIS = 20;
   private static final int DRIFT_PERMILLE = 100;
   private static final int IMPATIENT_MILLIS = 500;
@@ -120,6 +126,7 @@ public sealed class FaultProfile permits IdleProfile {
   private final SimRandom random;
   private final Swarm swarm;
   private final Focus focus;
+  private final Optional<ClusterSize> size;
   private final PlacementProfile placement;
   private final double loss;
   private final double doubled;
@@ -134,10 +141,15 @@ public sealed class FaultProfile permits IdleProfile {
   private final RegionConfig region;
 
   public FaultProfile(SimRandom random, Swarm swarm, Focus focus) {
+    this(random, swarm, focus, Optional.empty());
+  }
+
+  FaultProfile(SimRandom random, Swarm swarm, Focus focus, Optional<ClusterSize> size) {
+    this.size = size;
     this.random = random;
     this.swarm = swarm;
     this.focus = focus;
-    placement = new PlacementProfile(random.of("placement"), swarm);
+    placement = new PlacementProfile(random.of("placement"), swarm, isSized());
     boolean storm = has(STORMS);
     boolean cuts = focus == Focus.ISOLATED_LEADERS;
     boolean sleep = focus == Focus.SLEEP;
@@ -163,10 +175,10 @@ public sealed class FaultProfile permits IdleProfile {
     cold = swarm.rate(COLD_READS, 0.8);
     chill = between("chill", 0, 0.05);
     oracleAway = swarm.rate(ORACLE_OUTAGES, 0.1);
-    readsHere = oneIn("reads at followers", 2) ? 0 : between("reads here", 0, 0.7);
+    readsHere = isSized() || oneIn("reads at followers", 2) ? 0 : between("reads here", 0, 0.7);
     // Writes without ids are for a region with one voter, whose leader never changes, so they keep no order here, and are owed no service.
     requestIds = oneIn("request ids", 2) || deposes() || keepsOrder() || has(SimFeature.SERVICE_CHECK);
-    restMillis = onlyTransactions() ? 3 : cuts ? 150 : sleep ? 8_000 : oneIn("rest", 4) ? 100 : 20;
+    restMillis = isSized() ? SIZED_REST_MILLIS : drawRestMillis();
     patienceMillis = oneIn("patience", 2) ? IMPATIENT_MILLIS : 5_000;
     clientPatienceMillis = 500 + random.of("client patience").nextInt(6_000);
     loss = swarm.rate(MESSAGE_LOSS, 0.1);
@@ -174,9 +186,7 @@ public sealed class FaultProfile permits IdleProfile {
     delayMicros = drawDelayMicros();
     reset = swarm.rate(BROKEN_CONNECTIONS, 0.1);
     fullDisk = swarm.rate(FULL_DISKS, 0.02);
-    RandomGenerator size = random.of("stores");
-    int staying = swarm.isCopySite() ? 3 : has(REGIONS) ? 3 + size.nextInt(3) : size.nextInt(3) == 0 ? 5 : 3;
-    stores = isPlain() || has(SimFeature.SINGLE_NODE) ? 1 : staying + (has(LOST_STORE) ? 1 : 0);
+    stores = size.map(ClusterSize::stores).orElseGet(this::drawStores);
     boolean meddles = has(REGIONS) && (!placement.alone() || swarm.isCopySite());
     boolean merges = focus == Focus.CONSTANT_MERGES || focus == Focus.SNAPSHOTS;
     // Transactions over several regions need them from the beginning.
@@ -199,6 +209,17 @@ public sealed class FaultProfile permits IdleProfile {
   private double between(String knob, double least, double most) { return random.of(knob).nextDouble(least, most); }
 
   private boolean oneIn(String knob, int runs) { return random.of(knob).nextInt(runs) == 0; }
+
+  private int drawRestMillis() {
+    if (onlyTransactions()) return 3;
+    return focus == Focus.ISOLATED_LEADERS ? 150 : focus == Focus.SLEEP ? 8_000 : oneIn("rest", 4) ? 100 : 20;
+  }
+
+  private int drawStores() {
+    RandomGenerator draw = random.of("stores");
+    int staying = swarm.isCopySite() ? 3 : has(REGIONS) ? 3 + draw.nextInt(3) : draw.nextInt(3) == 0 ? 5 : 3;
+    return isPlain() || has(SimFeature.SINGLE_NODE) ? 1 : staying + (has(LOST_STORE) ? 1 : 0);
+  }
 
   private long drawDelayMicros() {
     if (hasShortTerms()) return USUAL_DELAY_MICROS_MAX;
@@ -237,6 +258,25 @@ public sealed class FaultProfile permits IdleProfile {
   }
 
   public Swarm swarm() { return swarm; }
+
+  /** Empty: the seed draws the number of stores, and the run begins with one region. */
+  public Optional<ClusterSize> size() {
+    return size;
+  }
+
+  public final boolean isSized() { return size.isPresent(); }
+
+  /** How many times as fast as on a server the stores' periodic work runs. */
+  public int backgroundSpeed() {
+    return BACKGROUND_SPEED;
+  }
+
+  public int tickMillis() { return TICK_MILLIS; }
+
+  /** The number of loops for a store that starts. */
+  public int drawLoops(RandomGenerator random) {
+    return isPlain() ? 1 : 1 + random.nextInt(swarm.isCopySite() ? COPY_SITE_LOOPS_MAX : LOOPS_MAX);
+  }
 
   public boolean has(SimFeature feature) { return swarm.has(feature); }
 

@@ -34,6 +34,8 @@ public enum Focus {
       Set.of()),
   /** No faults, a server's limits, a fast network, and timers so slow that a request which waits for one is noticed. */
   IDLE(Set.of(SimFeature.IDLE_CLUSTER, SimFeature.TIKV), Set.of()),
+  /** Given numbers of stores and regions, a server's intervals, and one fault: a zone fails and returns. */
+  SIZED(Set.of(SimFeature.PLACEMENT, SimFeature.REGISTERS, SimFeature.COUNTERS, SimFeature.BANK), Set.of()),
   /** Storms, and entries that travel one by one. */
   ELECTIONS(Set.of(STORMS), Set.of()),
   /** Each leader is cut off soon after its election, so the logs end in uncommitted entries of many terms. */

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** The settings of {@link Focus#IDLE}. Half of the seeds have a single node, and half have cold reads. No other feature is drawn. */
 public final class IdleProfile extends FaultProfile {
   /** The time between two ticks, heartbeats or retries, and of the engine's writes behind the log. */
-  public static final int TIMER_MILLIS = 400;
+  private static final int TIMER_MILLIS = 400;
   private static final int DELAY_MICROS_MAX = 50;
 
   public IdleProfile(SimRandom random) {
@@ -27,6 +27,9 @@ public final class IdleProfile extends FaultProfile {
     return Stream.of(SimFeature.SINGLE_NODE, SimFeature.COLD_READS)
         .filter(each -> random.of("idle with " + each.option()).nextBoolean()).collect(Collectors.toSet());
   }
+
+  @Override
+  public int tickMillis() { return TIMER_MILLIS; }
 
   @Override
   public long delayMicros() { return DELAY_MICROS_MAX; }

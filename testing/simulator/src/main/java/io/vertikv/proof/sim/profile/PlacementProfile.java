@@ -42,7 +42,8 @@ public final class PlacementProfile {
   private final Map<PlacementSetting, Long> settings = new EnumMap<>(PlacementSetting.class);
   private final Set<SchedulerName> schedulers = EnumSet.noneOf(SchedulerName.class);
 
-  PlacementProfile(RandomGenerator random, Swarm swarm) {
+  /** @param sized the regions and their leaders stay where they are, and the other settings are the defaults */
+  PlacementProfile(RandomGenerator random, Swarm swarm, boolean sized) {
     present = swarm.has(SimFeature.PLACEMENT);
     losesAStore = swarm.has(SimFeature.LOST_STORE);
     // The nemesis would move replicas to a gateway or a lost store, or against a rule.
@@ -52,6 +53,13 @@ public final class PlacementProfile {
     transfer = swarm.rate(SimFeature.ORACLE_OUTAGES, 0.02);
     joins = random.nextBoolean() ? 0 : random.nextDouble() * 0.02;
     commands = swarm.rate(SimFeature.DRAINS, 0.02);
+    if (sized) {
+      zones = ClusterSize.ZONES;
+      schedulers
+          .addAll(List.of(SchedulerName.REPLICA_REPAIR, SchedulerName.EVICT_LEADERS, SchedulerName.EVICT_SLOW_STORE));
+      regionsMax = 0;
+      return;
+    }
     zones = 1 + random.nextInt(4);
     for (SchedulerName each : SchedulerName.values()) if (random.nextBoolean()) schedulers.add(each);
     if (alone || random.nextBoolean()) schedulers.add(SchedulerName.REPLICA_REPAIR);

@@ -17,6 +17,9 @@ public interface SimTraffic {
   /** After each step that may have changed a replica. Throws {@code SimViolation}. */
   default void check() {}
 
+  /** From here on the clients begin only these requests. Only the workloads of sized runs heed it. */
+  default void allow(ClientLoad load) {}
+
   /** The faults have ended. */
   default void heal() {}
 

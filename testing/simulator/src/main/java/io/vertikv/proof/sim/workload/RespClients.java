@@ -8,6 +8,7 @@ import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.sim.work.ClientLoad;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.proof.workload.LoadRequest;
 import io.vertikv.proof.workload.RequestOutcome;
@@ -26,6 +27,7 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /**
  * Clients that speak RESP to any node's front end, as a client library does: they never ask the same thing twice, and take a
@@ -34,6 +36,9 @@ import java.util.random.RandomGenerator;
  */
 public final class RespClients extends ClientGroup {
   private static final int CLIENTS = 6;
+  /** A sized run has one client for each store, and so many copies of each workload for each store, with keys of their own. */
+  private static final int COPIES_PER_STORE = 4;
+  /** The number of the first auditor. */
   private static final int AUDITOR = 1_000;
   /** Times that of a client: to go through many regions takes a slow network longer than clients wait, and the auditor has to know. */
   private static final int AUDITOR_PATIENCE = 10;
@@ -57,12 +62,15 @@ public final class RespClients extends ClientGroup {
   private final List<Course> courses = new ArrayList<>();
   private final List<Client> clients = new ArrayList<>();
   private final Queue<Task> audit = new ArrayDeque<>();
-  private boolean audited;
+  private ClientLoad load = ClientLoad.READS_AND_WRITES;
+  /** The auditors that have not finished. */
+  private int auditors;
 
   RespClients(SimCluster cluster, RandomGenerator random) {
     super(cluster, random);
     profile = cluster.profile();
-    KINDS.forEach((feature, kind) -> add(feature, kind.on("x")));
+    auditors = profile.isSized() ? profile.stores : 1;
+    for (String prefix : prefixes()) KINDS.forEach((feature, kind) -> add(feature, kind.on(prefix)));
     add(SimFeature.FLUSHES, new FlushedDatabases(cluster.programs()::isUpgraded));
     cluster.programs().whenUpgraded(() -> {
       if (!stopped) add(SimFeature.LIBRARIES, new LoadedLibraries());
@@ -70,8 +78,14 @@ public final class RespClients extends ClientGroup {
     if (cluster.has(SimFeature.OVERWRITES)) addOverwriters();
     if (cluster.has(SimFeature.WATCHES) || courses.isEmpty())
       courses.add(course(SimFeature.WATCHES, new WatchedCounters()));
-    for (int i = 0; i < (profile.onlyTransactions() ? 1 : CLIENTS); i++) clients.add(new Client(i));
+    int count = profile.isSized() ? profile.stores : profile.onlyTransactions() ? 1 : CLIENTS;
+    for (int i = 0; i < count; i++) clients.add(new Client(i));
     clients.forEach(Client::later);
+  }
+
+  private List<String> prefixes() {
+    if (!profile.isSized()) return List.of("x");
+    return IntStream.range(0, COPIES_PER_STORE * profile.stores).mapToObj(copy -> "x" + copy).toList();
   }
 
   private void add(SimFeature feature, Workload workload) {
@@ -92,12 +106,17 @@ public final class RespClients extends ClientGroup {
 
   private Task anyTask() {
     Course course = courses.get(random.nextInt(courses.size()));
-    return course.task(course.workload().next(random));
+    LoadRequest request = course.workload().next(random);
+    while (load == ClientLoad.READS && request.writes()) request = course.workload().next(random);
+    return course.task(request);
   }
 
   private static Course course(SimFeature feature, Workload workload) {
     return new Course(feature, workload, HistoryRecorder.ofOneThread());
   }
+
+  @Override
+  public void allow(ClientLoad load) { this.load = load; }
 
   @Override
   public void stop() {
@@ -113,11 +132,11 @@ public final class RespClients extends ClientGroup {
     for (Course course : courses) {
       for (LoadRequest reading : course.workload().closing()) audit.add(course.task(reading));
     }
-    new Client(AUDITOR).later();
+    for (int i = 0; i < auditors; i++) new Client(AUDITOR + i).later();
   }
 
   @Override
-  public boolean idle() { return audited; }
+  public boolean idle() { return auditors == 0; }
 
   @Override
   public Verdict judge(EngineReader replica) {
@@ -171,8 +190,8 @@ public final class RespClients extends ClientGroup {
     private void begin() {
       if (stopped && !audits()) return;
       if (audits() && audit.isEmpty()) {
-        audited = true;
-      } else if (connection == null && !connect()) {
+        auditors--;
+      } else if (load == ClientLoad.NONE || connection == null && !connect()) {
         later();
       } else {
         task = audits() ? audit.remove() : tasks.get();
@@ -181,7 +200,7 @@ public final class RespClients extends ClientGroup {
       }
     }
 
-    private boolean audits() { return number == AUDITOR; }
+    private boolean audits() { return number >= AUDITOR; }
 
     private boolean connect() {
       home = homes.getAsLong();

@@ -49,6 +49,7 @@ import io.vertikv.proof.sim.ledger.ReferenceStore;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.sim.work.ClientLoad;
 import io.vertikv.proof.sim.work.SimTraffic;
 import io.vertikv.store.engine.EngineReader;
 import java.util.ArrayList;
@@ -169,6 +170,9 @@ public final class Workloads implements SimTraffic {
     online(CHANGE_FEED, "CHANGES", _ -> new LeaseRemoval(reference()));
     running.getLast().traffic().stop();
   }
+
+  @Override
+  public void allow(ClientLoad load) { all().forEach(each -> each.allow(load)); }
 
   @Override
   public void heal() {

@@ -1,0 +1,14 @@
+package io.vertikv.proof.sim.node;
+
+/** The measures of visited objects that the simulator sees at a store's ports. A pass over objects that uses no port is not seen. */
+public enum VisitKind {
+  LOOP_TASKS,
+  /** Each replica counts once for each event that has touched it; see {@link TouchedScope}. Only sized runs count them. */
+  TOUCHED_REPLICAS,
+  /** A loop's task reads the monotonic clock, as each tick of a replica does. */
+  CLOCK_READS,
+  /** A store asks whether it reaches another store, as its passes over replicas and routes do. */
+  LINK_CHECKS,
+  /** Gets and cursors, except those on snapshots of the engine. */
+  ENGINE_READS
+}

@@ -1,0 +1,128 @@
+package io.vertikv.proof.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.node.TrafficKind;
+import io.vertikv.proof.sim.node.VisitKind;
+import io.vertikv.proof.sim.profile.ClusterSize;
+import io.vertikv.proof.sim.sized.PhaseCosts;
+import io.vertikv.proof.sim.sized.SizedPhase;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+class SizedRunTest {
+  @Test
+  void aSmallClusterHoldsAndEachPhaseHasItsCounts() {
+    SimResult result = held(plan(4, 8, Mutation.NONE));
+    assertEquals(List.of(SizedPhase.values()), result.phases().stream().map(PhaseCosts::phase).toList());
+    assertEquals(result.virtualNanos(), result.phases().stream().mapToLong(PhaseCosts::nanos).sum());
+
+    PhaseCosts idle = phase(result, SizedPhase.IDLE);
+    assertEquals(0, idle.requests());
+    assertEquals(0, idle.counts().messages().get(TrafficKind.OPERATIONS));
+
+    PhaseCosts reads = phase(result, SizedPhase.READS_ALONE);
+    assertTrue(reads.reads() > 0);
+    assertEquals(0, reads.writes());
+
+    // A write is sent to two followers, and each of them answers.
+    PhaseCosts mixed = phase(result, SizedPhase.READS_AND_WRITES);
+    assertTrue(mixed.writes() > 0 && mixed.counts().messages().get(TrafficKind.RAFT) >= 4 * mixed.writes());
+    for (TrafficKind kind : List.of(TrafficKind.RAFT, TrafficKind.OPERATIONS, TrafficKind.TIMESTAMPS)) {
+      long messages = mixed.counts().messages().get(kind);
+      assertTrue(messages > 0 && mixed.counts().bytes().get(kind) > messages, kind::name);
+    }
+    for (VisitKind kind : VisitKind.values()) assertTrue(mixed.counts().visits().get(kind) > 0, kind::name);
+
+    assertTrue(result.happened().containsKey("loses power"));
+    assertTrue(phase(result, SizedPhase.ZONE_FAILS).writes() > 0);
+  }
+
+  @Test
+  @Tag("slow")
+  void moreThan64StoresHoldWhileAZoneFailsAndReturns() {
+    SimResult result = held(plan(66, 66, Mutation.NONE));
+    assertEquals(22, result.happened().get("loses power"));
+  }
+
+  @Test
+  @Tag("slow")
+  void theCommandPrintsThePhasesAndTheSameSeedPrintsTheSameAgain() {
+    Printed first = command("--seed 2 --stores 3 --regions 1");
+    assertEquals(CommandLine.ExitCode.OK, first.exitCode(), first.text());
+    for (String part : List.of("idle: 2.0 virtual seconds, 0 reads", "zone returns:", "all messages", "loop tasks"))
+      assertTrue(first.text().contains(part), first.text());
+    assertEquals(first, command("--seed 2 --stores 3 --regions 1"));
+  }
+
+  /** The first defect shows in a replica that a step touches, and the second only in one that nothing touches. */
+  @ParameterizedTest
+  @Tag("slow")
+  @CsvSource(delimiter = '|', textBlock = """
+      WRITE_BEHIND_LOSES_NEWEST_ROW | does not hold what the log
+      SLEEPERS_LEFT_ALONE           | without a leader
+      """)
+  void aSizedRunNoticesAMutation(Mutation mutation, String violation) {
+    SimResult result = SimRun.once(plan(3, 120, mutation));
+    assertTrue(result.violation().contains(violation), result::violation);
+  }
+
+  @Test
+  void theCommandForAReplayHasTheSize() {
+    assertEquals("bin/vertikv trial sim --seed 1 --stores 100 --regions 20000",
+        plan(100, 20_000, Mutation.NONE).command());
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      --stores 2 --regions 10                | --stores = 2: must be from 3 to 100
+      --stores 101 --regions 10              | --stores = 101: must be from 3 to 100
+      --stores 5 --regions 0                 | --regions = 0: must be from 1 to 500000
+      --stores 5 --regions 500001            | --regions = 500001: must be from 1 to 500000
+      --stores 5                             | --stores and --regions must be given together
+      --regions 5                            | --stores and --regions must be given together
+      --stores 5 --regions 5 --steps 20000   | --stores cannot be combined with
+      --stores 5 --regions 5 --ranges        | --stores cannot be combined with
+      --stores 5 --regions 5 --with crashes  | --stores cannot be combined with
+      --stores 5 --regions 5 --without bank  | --stores cannot be combined with
+      """)
+  void badOptionsAreRefused(String arguments, String error) {
+    Printed printed = command(arguments);
+    assertEquals(CommandLine.ExitCode.USAGE, printed.exitCode());
+    assertTrue(printed.text().startsWith(error), printed.text());
+  }
+
+  private record Printed(int exitCode, String text) {}
+
+  private static Printed command(String arguments) {
+    StringWriter text = new StringWriter();
+    PrintWriter out = new PrintWriter(text, true);
+    int exitCode = new CommandLine(new SimCommand()).setOut(out).setErr(out).execute(arguments.split(" ", -1));
+    return new Printed(exitCode, text.toString());
+  }
+
+  private static SimPlan plan(int stores, int regions, Mutation mutation) {
+    return new SimPlan(1, SimPlan.STEPS, mutation, false, false, Set.of(), Set.of(),
+        Optional.of(new ClusterSize(stores, regions)));
+  }
+
+  private static SimResult held(SimPlan plan) {
+    SimResult result = SimRun.once(plan);
+    assertTrue(result.held(), () -> result.violation() + "\n" + plan.command());
+    return result;
+  }
+
+  private static PhaseCosts phase(SimResult result, SizedPhase phase) {
+    return result.phases().stream().filter(each -> each.phase() == phase).findAny().orElseThrow();
+  }
+}
