@@ -353,8 +353,9 @@ public final class SimStore {
   }
 
   private void everySecond() {
-    // A sized run counts visited objects, and this pass is not the product's.
-    if (!cluster.profile().isSized()) core.loops().onEach(each -> replicas.on(each.loop()).forEach(SimReplica::look));
+    // This pass is not the product's, so it would falsify the counts of a sized run. Some mutations need it.
+    if (!cluster.profile().isSized() || cluster.mutation() != Mutation.NONE)
+      core.loops().onEach(each -> replicas.on(each.loop()).forEach(SimReplica::look));
     if (placement != null) placement.configure();
     if (front != null && cluster.mutation() == Mutation.SILENT_TRANSACTIONS_ROLLED_BACK)
       front.rollBackAll(core.routing().home());
