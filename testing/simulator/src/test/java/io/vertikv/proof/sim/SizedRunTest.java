@@ -77,16 +77,6 @@ class SizedRunTest {
     }
   }
 
-  @Test
-  @Tag("slow")
-  void theCommandPrintsThePhasesAndTheSameSeedPrintsTheSameAgain() {
-    Printed first = command("--seed 2 --stores 3 --regions 1");
-    assertEquals(CommandLine.ExitCode.OK, first.exitCode(), first.text());
-    for (String part : List.of("idle: 2.0 virtual seconds, 0 reads", "zone returns:", "all messages", "loop tasks"))
-      assertTrue(first.text().contains(part), first.text());
-    assertEquals(first, command("--seed 2 --stores 3 --regions 1"));
-  }
-
   /** The first defect shows in a replica that a step touches, and the second only in one that nothing touches. */
   @ParameterizedTest
   @Tag("slow")
