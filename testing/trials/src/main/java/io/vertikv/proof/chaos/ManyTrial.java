@@ -1,29 +1,25 @@
 package io.vertikv.proof.chaos;
 
-import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.chaos.cluster.EvenRegions;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
 import io.vertikv.proof.run.Credentials;
-import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.redis.type.KeyHash;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.bench.ProcessUsage;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
@@ -36,25 +32,22 @@ public final class ManyTrial {
   private static final int NODES = 3;
   private static final int CALM_SECONDS = 30;
   private static final int IDLE_SECONDS = 30;
-  private static final int SPLIT_MINUTES_MAX = 20;
-  private static final int SPREAD_MINUTES_MAX = 10;
-  private static final int LOOK_MILLIS = 500;
   private static final int ANSWER_MILLIS = 120_000;
   private static final int TRIES_MAX = 20;
-  /** Leaders of the store with the most and with the fewest. */
-  private static final double EVEN = 0.1;
   private static final double MIB = 1 << 20;
   /** The trial makes its own regions, and times that. */
   private static final Shape SHAPE = Shape.PRODUCTION.withRegions(1);
 
   private final ChaosCluster cluster;
   private final int regions;
+  private final EvenRegions layout;
   private final PrintWriter out;
   private final List<String> keys;
 
   private ManyTrial(ChaosCluster cluster, int regions, PrintWriter out) {
     this.cluster = cluster;
     this.regions = regions;
+    this.layout = new EvenRegions(cluster, regions);
     this.out = out;
     this.keys = keys(regions);
   }
@@ -89,8 +82,8 @@ public final class ManyTrial {
     List<ProcessUsage> before = usage();
     idle("1 region");
     long beganNanos = System.nanoTime();
-    split();
-    say("%,d regions after %.1f s", known(), seconds(beganNanos));
+    layout.split();
+    say("%,d regions after %.1f s", layout.known(), seconds(beganNanos));
     say("a write to each region through %s: %.2f s", nodes.getFirst().name(), write(nodes.getFirst()));
     spread();
     write(nodes.getFirst());
@@ -123,58 +116,10 @@ public final class ManyTrial {
     say("%s, idle: CPU of the nodes%s of a core", when, text);
   }
 
-  private void split() throws IOException, InterruptedException {
-    try (AdminPort admin = cluster.node(0).admin()) {
-      await("there are " + regions + " regions", SPLIT_MINUTES_MAX, () -> {
-        if (known() >= regions) return true;
-        change(admin, "regions/split?even=" + regions);
-        return false;
-      });
-    }
-  }
-
-  private static void change(AdminPort admin, String page) throws InterruptedException {
-    try {
-      admin.change(page);
-    } catch (IOException failed) {
-      throw new ChaosFailed(page + " failed", failed);
-    }
-  }
-
-  private long known() throws InterruptedException {
-    return of("regions").map(said -> said.getLong("known")).orElse(0L);
-  }
-
-  private Optional<JsonObject> of(String page) throws InterruptedException {
-    try (AdminPort admin = cluster.node(0).admin()) {
-      JsonObject said = new JsonObject(admin.page("/placement/" + page));
-      return said.containsKey(page) ? Optional.of(said) : Optional.empty();
-    } catch (IOException failed) {
-      return Optional.empty();
-    }
-  }
-
   private void spread() throws InterruptedException {
     long beganNanos = System.nanoTime();
-    await("leaders are spread", SPREAD_MINUTES_MAX, this::isSpread);
+    layout.awaitSpread();
     say("leaders are spread over the stores after %.1f s", seconds(beganNanos));
-  }
-
-  private boolean isSpread() throws InterruptedException {
-    JsonObject said = of("stores").orElse(null);
-    if (said == null) return false;
-    double mean = (double) regions / NODES;
-    for (int i = 0; i < said.getJsonArray("stores").size(); i++) {
-      long leaders = said.getJsonArray("stores").getJsonObject(i).getLong("leaders");
-      if (Math.abs(leaders - mean) > EVEN * mean) return false;
-    }
-    return true;
-  }
-
-  private static void await(String goal, int minutes, Poll.Condition<RuntimeException> reached)
-      throws InterruptedException {
-    if (!Poll.until(Duration.ofMinutes(minutes), LOOK_MILLIS, reached))
-      throw new ChaosFailed("not reached in " + minutes + " minutes: " + goal);
   }
 
   /** Seconds until a write to each region was acknowledged; what is refused is tried again. */

@@ -1,6 +1,8 @@
 package io.vertikv.proof.scale;
 
 import io.vertikv.proof.run.ScratchFolder;
+import io.vertikv.proof.scale.cluster.NodeScaleCommand;
+import io.vertikv.proof.scale.cluster.RegionScaleCommand;
 import io.vertikv.proof.trial.TrialCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -9,9 +11,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv trial scale}. */
-@Command(name = "scale", header = "Measure how a node uses several processors.",
-    description = "Prints each thread's share of the CPU under SET and GET, and estimates the speed-up on 16 and 32 processors. "
-        + "Then compares a node on one processor with a node on two. Needs Linux and taskset. A missed goal is not a failure.")
+@Command(name = "scale", header = "Measure how a node uses several processors, or how costs grow with a cluster.",
+    description = "Without a subcommand, prints each thread's share of the CPU under SET and GET, and estimates the speed-up on 16 and 32 processors. "
+        + "Then compares a node on one processor with a node on two. Needs Linux and taskset. A missed goal is not a failure.",
+    commandListHeading = "%nCommands:%n", subcommands = {RegionScaleCommand.class, NodeScaleCommand.class})
 public final class ScaleCommand extends TrialCommand {
   private static final List<String> PARTS = List.of("threads", "pinned");
   private static final int KEYS_MIN = 1_000;

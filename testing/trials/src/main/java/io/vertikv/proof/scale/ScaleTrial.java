@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The two measurements of {@code trial scale}. docs/reference/performance.md explains the method. */
+/** The two measurements of {@code trial scale} without a subcommand. docs/reference/performance.md explains the method. */
 final class ScaleTrial {
   record Plan(int keys, int warmUpSeconds, int seconds, int rounds, int turnSeconds) {}
 

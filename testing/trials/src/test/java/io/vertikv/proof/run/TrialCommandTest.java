@@ -55,4 +55,27 @@ class TrialCommandTest {
     assertTrue(run(ExitCode.USAGE, "trial rolling --sync no").contains("--sync = no: must be one of always,"));
     assertTrue(run(ExitCode.USAGE, "trial scale --loops 2,0").contains("--loops = 0: must be from 1 to 16"));
   }
+
+  @Test
+  void theSubcommandsOfScaleRefuseWrongSizesAndMisplacedOptions() {
+    """
+        regions --small 1                     | --small = 1: must be from 2 to 16383
+        regions --large 16                    | --large = 16: must be from 17 to 16384
+        regions --rounds 0                    | --rounds = 0: must be at least 1
+        regions --seconds 0                   | --seconds = 0: must be at least 1
+        regions --warm-up 0                   | --warm-up = 0: must be at least 1
+        regions --keys 999                    | --keys = 999: must be from 1000 to 1000000
+        regions --loops 2                     | Unknown option: '--loops'
+        nodes --small 2                       | --small = 2: must be from 3 to 63
+        nodes --small 12                      | --large = 12: must be from 13 to 64
+        nodes --regions 84                    | --regions = 84: must be from 1 to 83
+        nodes --clients 0                     | --clients = 0: must be from 1 to 100
+        nodes --keys 1000 --clients 100       | --keys = 1000: must be at least 1200, one for each client
+        --keys 5000 regions --rounds 0        | options must follow the word regions
+        """.lines().map(line -> line.split(" +\\| ")).forEach(row -> {
+      String said = run(ExitCode.USAGE, "trial scale " + row[0]);
+      assertTrue(said.contains(row[1]), said);
+    });
+    assertTrue(run(ExitCode.USAGE, "scale-bench --only threads nodes --rounds 0").contains("must follow the word nodes"));
+  }
 }

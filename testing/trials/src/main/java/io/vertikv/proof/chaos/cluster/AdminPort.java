@@ -36,6 +36,15 @@ public final class AdminPort implements AutoCloseable {
         .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1))).findFirst().orElse(0);
   }
 
+  /** Whether /readyz says that the node is ready; false also if the node does not answer. */
+  public boolean isReady() throws InterruptedException {
+    try {
+      return page("/readyz").startsWith("ready");
+    } catch (IOException unanswered) {
+      return false;
+    }
+  }
+
   /** What a GET of this path answers. */
   public String page(String path) throws IOException, InterruptedException {
     return ask(request(path).GET());

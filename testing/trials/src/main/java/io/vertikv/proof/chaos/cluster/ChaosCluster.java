@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
-/** Three or five node processes in a {@link Shape}, each reached by the others through its proxy. */
+/** Node processes in a {@link Shape}, each reached by the others through its proxy. */
 public final class ChaosCluster implements AutoCloseable {
   /** Where the settings have it, the cluster's own requests to its nodes carry the password. */
   public static final String PASSWORD_FLAG = "--server-requirepass";

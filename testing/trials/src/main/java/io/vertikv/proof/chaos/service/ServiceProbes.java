@@ -31,8 +31,12 @@ public final class ServiceProbes implements AutoCloseable {
 
   /** Starts the clients. @param pause between two requests of a client; it is part of every gap */
   public ServiceProbes(ChaosCluster cluster, Duration pause) {
+    this(cluster, pause, cluster.shape().regions());
+  }
+
+  /** The same with the keys that so many regions would have, for a cluster that has too many regions to probe each. */
+  public ServiceProbes(ChaosCluster cluster, Duration pause, int regions) {
     this.pause = pause;
-    int regions = cluster.shape().regions();
     gaps = new ServiceGaps(cluster.nodes().size(), regions, System.nanoTime());
     opener = RespSession.within(ANSWER_MILLIS, cluster.login());
     for (ChaosNode node : cluster.nodes()) {

@@ -1,0 +1,171 @@
+package io.vertikv.proof.scale.cluster;
+
+import io.vertikv.proof.chaos.cluster.AdminPort;
+import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.chaos.service.ServiceProbes;
+import io.vertikv.proof.run.Median;
+import io.vertikv.proof.run.TrialFailed;
+import io.vertikv.proof.scale.cluster.MeasuredCluster.ClientKind;
+import io.vertikv.proof.scale.load.ErrorTally;
+import io.vertikv.proof.scale.load.RequestLoad;
+import io.vertikv.proof.scale.load.RequestLoad.Request;
+import java.io.IOException;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The steps of {@code trial scale regions} at one size. */
+final class RegionScale {
+  static final int NODES = 3;
+  static final List<ScaleCost> COSTS = List.of(ScaleCost.GET, ScaleCost.MGET, ScaleCost.SET, ScaleCost.MESSAGES,
+      ScaleCost.INFO, ScaleCost.DBSIZE, ScaleCost.IDLE, ScaleCost.GAP, ScaleCost.READY, ScaleCost.GET_RATE,
+      ScaleCost.ERRORS, ScaleCost.KILL_ERRORS);
+
+  private static final List<String> MESSAGE_COUNTERS = List.of("vertikv_wire_messages_sent_total",
+      "vertikv_wire_requests_sent_total");
+  private static final int SCRAPES_MAX = 10;
+  private static final int PROBED_KEYS = 16;
+  private static final Duration PROBE_PAUSE = Duration.ofMillis(100);
+  private static final Duration SERVICE_PATIENCE = Duration.ofMinutes(10);
+
+  /** The messages that a node has sent so far, and when that was read. */
+  private record Sent(double messages, long nanos) {}
+
+  private record Recovery(double gapSeconds, double readySeconds) {}
+
+  private final MeasuredCluster cluster;
+  private final ScalePlan plan;
+  private final CostTable.Column figures;
+  private final List<ChaosNode> nodes;
+
+  private RegionScale(MeasuredCluster cluster) {
+    this.cluster = cluster;
+    plan = cluster.plan();
+    figures = cluster.figures();
+    nodes = cluster.processes().nodes();
+  }
+
+  static void measure(MeasuredCluster cluster) throws IOException, InterruptedException {
+    RegionScale trial = new RegionScale(cluster);
+    trial.measureCpu();
+    // A node writes canaries up to a minute after its metrics were read, so all CPU time is measured before that.
+    trial.countMessages();
+    trial.killInTurn();
+  }
+
+  /** Reads come first, because the writes leave more old versions behind on the faster cluster. */
+  private void measureCpu() throws IOException, InterruptedException {
+    List<CostRound> gets = cluster.rounds(Request.GET, ClientKind.PLAIN);
+    figures.put(ScaleCost.GET, CostRound.median(gets, CostRound::cpuMicros));
+    figures.put(ScaleCost.GET_RATE, CostRound.median(gets, CostRound::perSecond));
+    figures.put(ScaleCost.MGET, cpuMicros(Request.MGET));
+    figures.put(ScaleCost.SET, cpuMicros(Request.SET));
+    cluster.readBack(nodes.getFirst());
+    figures.put(ScaleCost.IDLE, 100 * cluster.idleProcessors() / NODES);
+    figures.put(ScaleCost.INFO, cpuMicros(Request.INFO));
+    figures.put(ScaleCost.DBSIZE, cpuMicros(Request.DBSIZE));
+  }
+
+  private double cpuMicros(Request request) throws IOException, InterruptedException {
+    return CostRound.median(cluster.rounds(request, ClientKind.PLAIN), CostRound::cpuMicros);
+  }
+
+  private void countMessages() throws IOException, InterruptedException {
+    ErrorTally errors = new ErrorTally();
+    double[] perSecond = new double[plan.rounds()];
+    try (RequestLoad load = cluster.startLoad(Request.GET, ClientKind.PLAIN, errors)) {
+      TimeUnit.SECONDS.sleep(plan.warmUpSeconds());
+      load.awaitNextReply();
+      List<Sent> before = scrapeAll();
+      for (int round = 0; round < plan.rounds(); round++) {
+        TimeUnit.SECONDS.sleep(plan.seconds());
+        List<Sent> after = scrapeAll();
+        for (int i = 0; i < NODES; i++) {
+          perSecond[round] += (after.get(i).messages - before.get(i).messages) * 1e9
+              / (after.get(i).nanos - before.get(i).nanos);
+        }
+        before = after;
+      }
+    }
+    cluster.say("messages under GET: %s a second; %s", Arrays.stream(perSecond).mapToObj(Math::round).toList(), errors);
+    figures.put(ScaleCost.MESSAGES, Median.of(Arrays.stream(perSecond)));
+    figures.add(ScaleCost.ERRORS, errors.total());
+  }
+
+  private List<Sent> scrapeAll() throws IOException, InterruptedException {
+    List<Sent> all = new ArrayList<>();
+    for (ChaosNode node : nodes) all.add(scrape(node));
+    return all;
+  }
+
+  private Sent scrape(ChaosNode node) throws IOException, InterruptedException {
+    try (AdminPort admin = node.admin()) {
+      for (int tries = 0; tries < SCRAPES_MAX; tries++) {
+        try {
+          return new Sent(messagesSent(admin.page("/metrics")), System.nanoTime());
+        } catch (HttpTimeoutException late) {
+          cluster.say("%s has not answered /metrics in time", node.name());
+        }
+      }
+    }
+    throw new TrialFailed("the metrics of " + node.name() + " cannot be read");
+  }
+
+  /** The sum of Raft messages and requests to other stores. A missing counter fails the trial, so that it cannot pass for 0. */
+  static double messagesSent(String metrics) {
+    double sum = 0;
+    for (String name : MESSAGE_COUNTERS) {
+      String line = metrics.lines().filter(each -> each.startsWith(name + " ")).findFirst()
+          .orElseThrow(() -> new TrialFailed("/metrics lacks " + name));
+      sum += Double.parseDouble(line.substring(name.length()));
+    }
+    return sum;
+  }
+
+  /** Each round kills another node, so that three rounds include the placement leader. */
+  private void killInTurn() throws IOException, InterruptedException {
+    List<Recovery> recoveries = new ArrayList<>();
+    for (int round = 0; round < plan.rounds(); round++) {
+      cluster.awaitBalance();
+      recoveries.add(killAndRestart(nodes.get(round % NODES)));
+      figures.put(ScaleCost.GAP, recoveries.stream().mapToDouble(Recovery::gapSeconds).max().orElseThrow());
+      figures.put(ScaleCost.READY, Median.of(recoveries.stream().mapToDouble(Recovery::readySeconds)));
+    }
+    cluster.readBack(nodes.get((plan.rounds() - 1) % NODES));
+  }
+
+  /**
+   * The gap is the longer of two waits. The probes ask for the same few keys all the time, and so see the whole outage of their
+   * regions. The load reaches all regions, but sees an outage only from its first request on.
+   */
+  private Recovery killAndRestart(ChaosNode victim) throws IOException, InterruptedException {
+    ErrorTally errors = new ErrorTally();
+    double readySeconds;
+    long gapNanos;
+    RequestLoad load = cluster.startLoad(Request.GET_AND_SET, ClientKind.PLAIN, errors);
+    try (load) {
+      TimeUnit.SECONDS.sleep(plan.seconds());
+      try (ServiceProbes probes = new ServiceProbes(cluster.processes(), PROBE_PAUSE, PROBED_KEYS)) {
+        probes.faultBegins("kill -9", List.of(victim));
+        load.forgetWaits();
+        victim.kill();
+        TimeUnit.SECONDS.sleep(plan.seconds());
+        if (!probes.awaitAllServed(SERVICE_PATIENCE)) throw new TrialFailed("no service for " + probes.longestGap());
+        long startedNanos = System.nanoTime();
+        victim.start();
+        cluster.awaitReady(victim);
+        readySeconds = (System.nanoTime() - startedNanos) / 1e9;
+        gapNanos = probes.longestGap().nanos();
+      }
+    }
+    double gapSeconds = Math.max(gapNanos, load.longestWaitNanos()) / 1e9;
+    cluster.requireNoCrash();
+    cluster.say("%s is killed: longest gap %.1f s; ready %.1f s after its start; %s", victim.name(), gapSeconds,
+        readySeconds, errors);
+    figures.add(ScaleCost.KILL_ERRORS, errors.total());
+    return new Recovery(gapSeconds, readySeconds);
+  }
+}

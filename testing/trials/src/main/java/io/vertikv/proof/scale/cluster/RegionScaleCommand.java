@@ -1,0 +1,35 @@
+package io.vertikv.proof.scale.cluster;
+
+import io.vertikv.redis.type.KeyHash;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code vertikv trial scale regions}. */
+@Command(name = "regions", header = "Measure how costs grow with the number of regions.",
+    description = "Runs three nodes with the same keys in few regions and in many. Compares the CPU for commands and at rest, the "
+        + "messages between the nodes, and the recovery from kill -9. " + ClusterScaleCommand.OUTCOME)
+public final class RegionScaleCommand extends ClusterScaleCommand {
+  @Option(names = "--small", paramLabel = "N", defaultValue = "16",
+      description = "Regions of the first cluster. Default: ${DEFAULT-VALUE}.")
+  private int small;
+  @Option(names = "--large", paramLabel = "N", defaultValue = "10000",
+      description = "Regions of the second cluster. Default: ${DEFAULT-VALUE}.")
+  private int large;
+
+  @Override
+  protected boolean run(PrintWriter out) throws IOException, InterruptedException {
+    checkRange("--small", small, 2, KeyHash.SLOTS - 1);
+    checkRange("--large", large, small + 1, KeyHash.SLOTS);
+    ScalePlan plan = plan(RegionScale.NODES);
+    CostTable table = new CostTable(RegionScale.COSTS, title(small), title(large));
+    return report(table, out, folder -> {
+      new MeasuredCluster.Setup(plan, RegionScale.NODES, small, table.small(), out).run(folder, RegionScale::measure);
+      new MeasuredCluster.Setup(plan, RegionScale.NODES, large, table.large(), out).run(folder, RegionScale::measure);
+    });
+  }
+
+  private static String title(int regions) { return String.format(Locale.ROOT, "%,d regions", regions); }
+}
