@@ -4,6 +4,7 @@ import io.vertikv.proof.run.Poll;
 import io.vertikv.server.admin.NodeQuestions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,11 @@ public final class EvenRegions {
     try (AdminPort admin = cluster.node(0).admin()) {
       await("there are " + regions + " regions", SPLIT_MINUTES_MAX, () -> {
         if (known() >= regions) return true;
-        admin.change("regions/split?even=" + regions);
+        try {
+          admin.change("regions/split?even=" + regions);
+        } catch (HttpTimeoutException busy) {
+          // A node that splits thousands of regions may answer late. The request can be repeated.
+        }
         return false;
       });
     } catch (IOException failed) {

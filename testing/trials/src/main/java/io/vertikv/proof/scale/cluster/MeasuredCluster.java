@@ -163,9 +163,9 @@ final class MeasuredCluster {
       TimeUnit.SECONDS.sleep(plan.warmUpSeconds());
       load.awaitNextReply();
       for (int round = 0; round < plan.rounds(); round++) {
-        CostRound before = reading(load.served());
         // Nodes never answer MOVED, so only a new map tells a client that a leader has moved.
         load.follow(routes(kind));
+        CostRound before = reading(load.served());
         TimeUnit.SECONDS.sleep(plan.seconds());
         load.awaitNextReply();
         rounds.add(reading(load.served()).since(before));

@@ -22,10 +22,12 @@ final class RegionScale {
   static final int NODES = 3;
   static final List<ScaleCost> COSTS = List.of(ScaleCost.GET, ScaleCost.MGET, ScaleCost.SET, ScaleCost.MESSAGES,
       ScaleCost.INFO, ScaleCost.DBSIZE, ScaleCost.IDLE, ScaleCost.GAP, ScaleCost.READY, ScaleCost.GET_RATE,
-      ScaleCost.ERRORS, ScaleCost.KILL_ERRORS);
+      ScaleCost.COUNTED_GET_RATE, ScaleCost.ERRORS, ScaleCost.KILL_ERRORS);
 
   private static final List<String> MESSAGE_COUNTERS = List.of("vertikv_wire_messages_sent_total",
       "vertikv_wire_requests_sent_total");
+  /** Messages are counted at the same rate of GETs at both sizes, because a slower cluster would forward fewer requests. */
+  private static final int COUNTED_GETS_PER_SECOND = 2_000;
   private static final int SCRAPES_MAX = 10;
   private static final int PROBED_KEYS = 16;
   private static final Duration PROBE_PAUSE = Duration.ofMillis(100);
@@ -77,9 +79,12 @@ final class RegionScale {
     ErrorTally errors = new ErrorTally();
     double[] perSecond = new double[plan.rounds()];
     try (RequestLoad load = cluster.startLoad(Request.GET, ClientKind.PLAIN, errors)) {
+      load.limitRate(COUNTED_GETS_PER_SECOND);
       TimeUnit.SECONDS.sleep(plan.warmUpSeconds());
       load.awaitNextReply();
       List<Sent> before = scrapeAll();
+      long servedBefore = load.served();
+      long beganNanos = System.nanoTime();
       for (int round = 0; round < plan.rounds(); round++) {
         TimeUnit.SECONDS.sleep(plan.seconds());
         List<Sent> after = scrapeAll();
@@ -89,6 +94,7 @@ final class RegionScale {
         }
         before = after;
       }
+      figures.put(ScaleCost.COUNTED_GET_RATE, (load.served() - servedBefore) * 1e9 / (System.nanoTime() - beganNanos));
     }
     cluster.say("messages under GET: %s a second; %s", Arrays.stream(perSecond).mapToObj(Math::round).toList(), errors);
     figures.put(ScaleCost.MESSAGES, Median.of(Arrays.stream(perSecond)));
@@ -143,7 +149,6 @@ final class RegionScale {
    */
   private Recovery killAndRestart(ChaosNode victim) throws IOException, InterruptedException {
     ErrorTally errors = new ErrorTally();
-    double readySeconds;
     long gapNanos;
     RequestLoad load = cluster.startLoad(Request.GET_AND_SET, ClientKind.PLAIN, errors);
     try (load) {
@@ -154,13 +159,14 @@ final class RegionScale {
         victim.kill();
         TimeUnit.SECONDS.sleep(plan.seconds());
         if (!probes.awaitAllServed(SERVICE_PATIENCE)) throw new TrialFailed("no service for " + probes.longestGap());
-        long startedNanos = System.nanoTime();
-        victim.start();
-        cluster.awaitReady(victim);
-        readySeconds = (System.nanoTime() - startedNanos) / 1e9;
         gapNanos = probes.longestGap().nanos();
       }
     }
+    // Under a load that saturates the machine, this time would mostly be the wait of Java's start for a processor.
+    long startedNanos = System.nanoTime();
+    victim.start();
+    cluster.awaitReady(victim);
+    double readySeconds = (System.nanoTime() - startedNanos) / 1e9;
     double gapSeconds = Math.max(gapNanos, load.longestWaitNanos()) / 1e9;
     cluster.requireNoCrash();
     cluster.say("%s is killed: longest gap %.1f s; ready %.1f s after its start; %s", victim.name(), gapSeconds,

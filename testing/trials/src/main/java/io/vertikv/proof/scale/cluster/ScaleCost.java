@@ -19,6 +19,7 @@ enum ScaleCost {
   IDLE_OF_ALL("CPU of all idle nodes", "%.1f %%", Limit.NONE),
 
   GET_RATE("GETs each second", "%,.0f", Limit.NONE),
+  COUNTED_GET_RATE("GETs each second beside those messages", "%,.0f", Limit.NONE),
   ERRORS("errors while all nodes run", "%,.0f", Limit.NONE),
   KILL_ERRORS("errors around the kills", "%,.0f", Limit.NONE);
 

@@ -51,8 +51,19 @@ final class TwoNodesDown {
         victims.getLast().name(), lost.size(), layout.regions().size(),
         lost.stream().map(region -> region.firstSlot() + "-" + region.lastSlot()).toList());
 
-    askForLostKeys(lost);
-    Thread.sleep(SETTLING);
+    try (ExecutorService background = Executors.newVirtualThreadPerTaskExecutor()) {
+      Future<Integer> asking = background.submit(() -> askForLostKeys(lost));
+      Thread.sleep(SETTLING);
+      countService(lost);
+      cluster.say("%d GETs of keys without a majority have failed", result(asking));
+    }
+
+    for (ChaosNode victim : victims) victim.start();
+    for (ChaosNode victim : victims) cluster.awaitReady(victim);
+    cluster.readBack(victims.getFirst());
+  }
+
+  private void countService(List<ReplicaLayout.Region> lost) throws InterruptedException {
     count("other nodes are ready", survivors.size(), (node, _) -> {
       try (AdminPort admin = node.admin()) {
         return admin.isReady() ? 1 : 0;
@@ -63,10 +74,6 @@ final class TwoNodesDown {
     List<Integer> keys = keys().filter(key -> lost.stream().noneMatch(region -> region.has(SlotPorts.slot(key))))
         .boxed().toList();
     count("keys with a majority are read and written", keys.size(), (node, client) -> serveShare(node, client, keys));
-
-    for (ChaosNode victim : victims) victim.start();
-    for (ChaosNode victim : victims) cluster.awaitReady(victim);
-    cluster.readBack(victims.getFirst());
   }
 
   /** Stops the moves of replicas, so that the layout still holds when the nodes are killed. */
@@ -81,13 +88,14 @@ final class TwoNodesDown {
 
   private IntStream keys() { return IntStream.range(0, cluster.plan().keys()); }
 
-  /** Applications go on asking for the lost keys, and a node may notice only then that a region has no leader. */
-  private void askForLostKeys(List<ReplicaLayout.Region> lost) throws InterruptedException {
+  /**
+   * Applications go on asking for the lost keys, and a node may notice only then that a region has no leader. Returns the number of
+   * GETs that failed.
+   */
+  private int askForLostKeys(List<ReplicaLayout.Region> lost) throws InterruptedException {
     List<Integer> oneOfEach = lost.stream()
         .flatMap(region -> keys().filter(key -> region.has(SlotPorts.slot(key))).limit(1).boxed()).toList();
-    ErrorTally errors = new ErrorTally();
-    int failed = sum(errors, (node, client) -> client.get(node.redisPort(), oneOfEach).size());
-    cluster.say("%d of %d GETs in those regions fail; %s", failed, oneOfEach.size() * survivors.size(), errors);
+    return sum(new ErrorTally(), (node, client) -> client.get(node.redisPort(), oneOfEach).size());
   }
 
   /** Reads and writes this node's share of the keys, which lies in all regions, without a second attempt. */
@@ -122,8 +130,14 @@ final class TwoNodesDown {
     }).toList();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       int sum = 0;
-      for (Future<Integer> answer : threads.invokeAll(tasks)) sum += answer.get();
+      for (Future<Integer> answer : threads.invokeAll(tasks)) sum += result(answer);
       return sum;
+    }
+  }
+
+  private static int result(Future<Integer> task) throws InterruptedException {
+    try {
+      return task.get();
     } catch (ExecutionException failed) {
       throw new TrialFailed("with two nodes down", failed.getCause());
     }

@@ -40,6 +40,7 @@ public final class RequestLoad implements AutoCloseable {
   private final AtomicLong served = new AtomicLong();
   private final AtomicLong longestWaitNanos = new AtomicLong();
   private volatile List<SlotPorts> routes;
+  private volatile long intervalNanos;
   private volatile boolean stopped;
 
   /**
@@ -58,6 +59,9 @@ public final class RequestLoad implements AutoCloseable {
 
   /** Gives the clients newer routes. */
   public void follow(List<SlotPorts> newer) { routes = newer; }
+
+  /** From now on, all clients together send at most so many requests a second. */
+  public void limitRate(int perSecond) { intervalNanos = TimeUnit.SECONDS.toNanos(clients) / perSecond; }
 
   /** The number of requests so far that got a right reply. */
   public long served() { return served.get(); }
@@ -112,8 +116,13 @@ public final class RequestLoad implements AutoCloseable {
     @Override
     public void run() {
       try (client) {
+        long dueNanos = System.nanoTime();
         while (!stopped) {
           sendNext();
+          if (intervalNanos > 0) {
+            dueNanos += intervalNanos;
+            LockSupport.parkNanos(dueNanos - System.nanoTime());
+          }
           if (request.isAboutAllKeys()) moveToNextNode();
         }
       }
