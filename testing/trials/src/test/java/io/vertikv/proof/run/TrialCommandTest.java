@@ -76,6 +76,7 @@ class TrialCommandTest {
       String said = run(ExitCode.USAGE, "trial scale " + row[0]);
       assertTrue(said.contains(row[1]), said);
     });
-    assertTrue(run(ExitCode.USAGE, "scale-bench --only threads nodes --rounds 0").contains("must follow the word nodes"));
+    assertTrue(
+        run(ExitCode.USAGE, "scale-bench --only threads nodes --rounds 0").contains("must follow the word nodes"));
   }
 }

@@ -52,7 +52,8 @@ abstract class ClusterScaleCommand extends TrialCommand {
     check(misplaced.isEmpty(), "options must follow the word " + command.name());
     checkRange("--keys", keys, KEYS_MIN, KEYS_MAX);
     checkRange("--clients", clients, 1, CLIENTS_MAX);
-    check(keys >= clients * nodes, "--keys = " + keys + ": must be at least " + clients * nodes + ", one for each client");
+    check(keys >= clients * nodes,
+        "--keys = " + keys + ": must be at least " + clients * nodes + ", one for each client");
     checkAtLeast("--warm-up", warmUpSeconds, 1);
     checkAtLeast("--rounds", rounds, 1);
     checkAtLeast("--seconds", seconds, 1);

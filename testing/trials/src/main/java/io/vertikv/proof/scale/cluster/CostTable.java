@@ -21,7 +21,9 @@ final class CostTable {
     String title() { return title; }
 
     /** @param figure infinite for the cost of a request that was never served */
-    void put(ScaleCost cost, double figure) { figures.put(cost, figure); }
+    void put(ScaleCost cost, double figure) {
+      figures.put(cost, figure);
+    }
 
     void add(ScaleCost cost, double more) { figures.merge(cost, more, Double::sum); }
 

@@ -97,7 +97,8 @@ final class MeasuredCluster {
     processes.startFounders();
     pauseSchedulers("split", "merge");
     try (AdminPort admin = processes.node(0).admin()) {
-      admin.change("config?store-adds-per-minute=" + MOVES_PER_MINUTE + "&store-removes-per-minute=" + MOVES_PER_MINUTE);
+      admin
+          .change("config?store-adds-per-minute=" + MOVES_PER_MINUTE + "&store-removes-per-minute=" + MOVES_PER_MINUTE);
     }
     forAllKeys("written", processes.node(0), (client, keys) -> client.set(processes.node(0).redisPort(), keys));
     layout.split();

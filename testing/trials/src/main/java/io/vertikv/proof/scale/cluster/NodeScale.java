@@ -28,7 +28,8 @@ final class NodeScale {
     double idle = cluster.idleProcessors();
 
     CostTable.Column figures = cluster.figures();
-    measured.forEach((cost, rounds) -> figures.put(cost, CostRound.median(rounds, round -> round.cpuMicrosAbove(idle))));
+    measured
+        .forEach((cost, rounds) -> figures.put(cost, CostRound.median(rounds, round -> round.cpuMicrosAbove(idle))));
     figures.put(ScaleCost.IDLE_OF_ALL, 100 * idle);
     figures.put(ScaleCost.GET_RATE, CostRound.median(measured.get(ScaleCost.PLAIN_GET), CostRound::perSecond));
   }

@@ -9,7 +9,8 @@ import picocli.CommandLine.Option;
 /** {@code vertikv trial scale nodes}. */
 @Command(name = "nodes", header = "Measure how costs grow with the number of nodes.",
     description = "Compares the CPU for SET and GET on a small and a large cluster, with plain clients and with cluster clients. "
-        + "Then kills two nodes of the large cluster, and checks what the others still serve. " + ClusterScaleCommand.OUTCOME)
+        + "Then kills two nodes of the large cluster, and checks what the others still serve. "
+        + ClusterScaleCommand.OUTCOME)
 public final class NodeScaleCommand extends ClusterScaleCommand {
   private static final int NODES_MAX = 64;
 

@@ -80,7 +80,9 @@ public final class CheckedClient implements AutoCloseable {
   boolean dbsize(int port) { return serves(port, List.of("DBSIZE"), new WireReply.Number(written.count())::equals); }
 
   /** False after the connection to this port has broken. */
-  boolean isConnected(int port) { return sessions.containsKey(port); }
+  boolean isConnected(int port) {
+    return sessions.containsKey(port);
+  }
 
   private boolean serves(int port, List<String> command, Predicate<WireReply> isRight) {
     WireReply reply = ask(port, List.of(command)).getFirst();

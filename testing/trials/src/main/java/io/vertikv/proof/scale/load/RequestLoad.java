@@ -24,7 +24,9 @@ public final class RequestLoad implements AutoCloseable {
     GET_AND_SET, INFO, DBSIZE;
 
     /** Such a request is sent by a single client, to each node in turn. */
-    public boolean isAboutAllKeys() { return this == INFO || this == DBSIZE; }
+    public boolean isAboutAllKeys() {
+      return this == INFO || this == DBSIZE;
+    }
   }
 
   private static final int MGET_KEYS = 10;
@@ -49,7 +51,8 @@ public final class RequestLoad implements AutoCloseable {
    * @param clients at most as many as keys, because each writes only keys of its own
    * @param routes for the clients of each node
    */
-  public RequestLoad(Request request, int clients, int keys, List<SlotPorts> routes, Supplier<CheckedClient> newClient) {
+  public RequestLoad(Request request, int clients, int keys, List<SlotPorts> routes,
+      Supplier<CheckedClient> newClient) {
     this.request = request;
     this.clients = clients;
     this.keys = keys;
@@ -61,13 +64,17 @@ public final class RequestLoad implements AutoCloseable {
   public void follow(List<SlotPorts> newer) { routes = newer; }
 
   /** From now on, all clients together send at most so many requests a second. */
-  public void limitRate(int perSecond) { intervalNanos = TimeUnit.SECONDS.toNanos(clients) / perSecond; }
+  public void limitRate(int perSecond) {
+    intervalNanos = TimeUnit.SECONDS.toNanos(clients) / perSecond;
+  }
 
   /** The number of requests so far that got a right reply. */
   public long served() { return served.get(); }
 
   /** The longest time from a request's first attempt to its last reply, of the requests that have ended since {@link #forgetWaits}. */
-  public long longestWaitNanos() { return longestWaitNanos.get(); }
+  public long longestWaitNanos() {
+    return longestWaitNanos.get();
+  }
 
   public void forgetWaits() { longestWaitNanos.set(0); }
 

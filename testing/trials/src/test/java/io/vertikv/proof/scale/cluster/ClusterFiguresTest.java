@@ -16,7 +16,8 @@ class ClusterFiguresTest {
 
   @Test
   void aRoundDividesTheCpuTimeBetweenTwoReadingsByItsRequests() {
-    CostRound round = new CostRound(12 * SECOND, 10 * SECOND, 25_000).since(new CostRound(10 * SECOND, 7 * SECOND, 5_000));
+    CostRound round = new CostRound(12 * SECOND, 10 * SECOND, 25_000)
+        .since(new CostRound(10 * SECOND, 7 * SECOND, 5_000));
     assertEquals(10_000, round.perSecond(), EXACT);
     assertEquals(1.5, round.processors(), EXACT);
     assertEquals(150, round.cpuMicros(), EXACT);
