@@ -1,5 +1,6 @@
 package io.vertikv.proof.scale.cluster;
 
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
@@ -26,9 +27,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -48,6 +51,11 @@ final class MeasuredCluster {
   private static final Duration PATIENCE = Duration.ofMinutes(10);
   private static final int POLL_MILLIS = 100;
   private static final int MOVES_PER_MINUTE = 6_000;
+  /** So many regions can be spread over three nodes to within a few percent. */
+  private static final int FIRST_REGIONS_MIN = 40;
+  private static final int OPERATORS_IN_SET_UP = 512;
+  private static final List<PlacementSetting> OPERATOR_LIMITS = List.of(PlacementSetting.LEADER_OPERATORS_MAX,
+      PlacementSetting.SPLIT_OPERATORS_MAX, PlacementSetting.OPERATORS_PER_TICK_MAX);
 
   /** A plain client sends all keys to its own node. A cluster client follows the slot map that its node gives it. */
   enum ClientKind {
@@ -100,14 +108,37 @@ final class MeasuredCluster {
       admin
           .change("config?store-adds-per-minute=" + MOVES_PER_MINUTE + "&store-removes-per-minute=" + MOVES_PER_MINUTE);
     }
-    forAllKeys("written", processes.node(0), (client, keys) -> client.set(processes.node(0).redisPort(), keys));
-    layout.split();
+    splitInTwoSteps();
     processes.startSpares();
     awaitBalance();
     long known = layout.known();
     if (known != setup.regions) throw new TrialFailed("placement knows " + known + " regions, not " + setup.regions);
     say("%,d regions are spread over %d nodes, %.0f s after the start", known, setup.nodes,
         (System.nanoTime() - beganNanos) / 1e9);
+    // The keys come last, because a region that remembers many requests waits for seconds between two splits.
+    forAllKeys("written", processes.node(0), (client, keys) -> client.set(processes.node(0).redisPort(), keys));
+  }
+
+  /** A new region is led where its parent is. So a few regions are spread first, and thousands of leaders need not move. */
+  private void splitInTwoSteps() throws IOException, InterruptedException {
+    // The boundaries of a divisor are among the final ones.
+    OptionalInt few = IntStream.rangeClosed(FIRST_REGIONS_MIN, setup.regions / FIRST_REGIONS_MIN)
+        .filter(count -> setup.regions % count == 0).findFirst();
+    limitOperators(_ -> OPERATORS_IN_SET_UP);
+    if (few.isPresent() && setup.nodes == FOUNDERS) {
+      EvenRegions first = new EvenRegions(processes, few.getAsInt());
+      first.split();
+      first.awaitSpread();
+      first.awaitNoOperators();
+    }
+    layout.split();
+  }
+
+  private void limitOperators(ToLongFunction<PlacementSetting> limit) throws IOException, InterruptedException {
+    try (AdminPort admin = processes.node(0).admin()) {
+      admin.change(OPERATOR_LIMITS.stream().map(setting -> setting.label() + "=" + limit.applyAsLong(setting))
+          .collect(Collectors.joining("&", "config?", "")));
+    }
   }
 
   void pauseSchedulers(String... names) throws IOException, InterruptedException {
@@ -116,9 +147,12 @@ final class MeasuredCluster {
     }
   }
 
-  void awaitBalance() throws InterruptedException {
+  /** Placement has its default limits again afterwards, so that the measurements see what users do. */
+  void awaitBalance() throws IOException, InterruptedException {
+    limitOperators(_ -> OPERATORS_IN_SET_UP);
     layout.awaitSpread();
     awaitNoOperators();
+    limitOperators(PlacementSetting::standard);
   }
 
   void awaitNoOperators() throws InterruptedException { layout.awaitNoOperators(); }
