@@ -20,6 +20,7 @@ import io.vertikv.placement.scheduler.ObstacleSurvey;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.RegionTable;
 import io.vertikv.placement.topology.ReportOutcome;
+import io.vertikv.placement.topology.RouteLog;
 import io.vertikv.placement.topology.StoreEntry;
 import io.vertikv.placement.topology.StoreTable;
 import java.util.ArrayList;
@@ -152,6 +153,8 @@ public final class PlacementDriver {
     if (outcome instanceof AddOutcome.Added(Operator operator)) manualSplits.started(operator);
     return outcome;
   }
+
+  public RouteLog routeLog() { return regions.routeLog(); }
 
   /** The orders that the next tick would send. */
   public List<Order> dueOrders(long now) {

@@ -2,6 +2,7 @@ package io.vertikv.placement.host;
 
 import io.vertikv.placement.driver.RegionAnswer;
 import io.vertikv.placement.driver.StoreAnswer;
+import io.vertikv.placement.report.LedRegion;
 import java.util.List;
 
 /** What comes of a {@link PlacementRequest}. */
@@ -20,6 +21,15 @@ public sealed interface PlacementAnswer {
   record OfRegions(long term, List<RegionAnswer> answers) implements PlacementAnswer {
     public OfRegions {
       answers = List.copyOf(answers);
+    }
+  }
+
+  /** A page of changed regions. The next request names this term and position. */
+  record Routes(long term, long position, List<LedRegion> regions) implements PlacementAnswer {
+    public static final int PAGE_MAX = 1_024;
+
+    public Routes {
+      regions = List.copyOf(regions);
     }
   }
 

@@ -79,7 +79,7 @@ public final class PlacementClient {
         }
         case PlacementAnswer.OfStore _, PlacementAnswer.OfRegions _, PlacementAnswer.Done _, PlacementAnswer.Text _,
             PlacementAnswer.Refused _, PlacementAnswer.NameWanted _, PlacementAnswer.OnTimeline _,
-            PlacementAnswer.OffTimeline _ -> {
+            PlacementAnswer.OffTimeline _, PlacementAnswer.Routes _ -> {
           lastLeader = store;
           done.accept(answer);
         }

@@ -71,6 +71,10 @@ public final class PlacementHandler implements RequestDispatcher.RequestHandler 
       }
       case PlacementRequest.OfStore of -> reply.accept(orElsewhere(host.heard(of)));
       case PlacementRequest.OfRegions of -> reply.accept(orElsewhere(host.heard(of)));
+      case PlacementRequest.Routes routes -> {
+        if (host.leads()) host.routes(routes, reply);
+        else reply.accept(elsewhere());
+      }
       case PlacementRequest.Orders of -> {
         obey.accept(of.orders());
         reply.accept(new PlacementAnswer.Done());

@@ -54,6 +54,7 @@ public final class PlacementHost implements ClusterWatcher {
   private final PlacementVoters voters;
   /** Null: the group is not led here. */
   private PlacementDriver driver;
+  private RouteStream routes;
   private WarningLog warnings;
   private ClusterState record = ClusterState.EMPTY;
   private final OldestReads reads = new OldestReads();
@@ -72,9 +73,11 @@ public final class PlacementHost implements ClusterWatcher {
   @Override
   public void leads(long newTerm, ClusterState state) {
     LOG.debug("this store is the placement leader, term {}", newTerm);
+    ended();
     term = newTerm;
     record = state;
     driver = new PlacementDriver(state, random, nowMillis());
+    routes = new RouteStream(newTerm, driver.routeLog());
     warnings = new WarningLog(nowMillis());
     reads.begin(nowMillis());
   }
@@ -86,7 +89,12 @@ public final class PlacementHost implements ClusterWatcher {
   }
 
   @Override
-  public void ended() { driver = null; }
+  public void ended() {
+    if (driver == null) return;
+    driver = null;
+    routes.end();
+    routes = null;
+  }
 
   public boolean leads() { return driver != null; }
 
@@ -109,8 +117,12 @@ public final class PlacementHost implements ClusterWatcher {
     if (driver == null) return Optional.empty();
     List<RegionAnswer> answers = new ArrayList<>(request.reports().size());
     for (RegionReport report : request.reports()) answers.add(driver.heard(report, nowMillis()));
+    routes.answerDue(nowMillis());
     return Optional.of(new PlacementAnswer.OfRegions(term, answers));
   }
+
+  /** Where the group is led. */
+  void routes(PlacementRequest.Routes request, Consumer<PlacementAnswer> reply) { routes.asked(request, nowMillis(), reply); }
 
   /** Where the group is led. */
   void register(PlacementRequest.RegisterNamed request, Consumer<CommandOutcome> done) {
@@ -192,6 +204,7 @@ public final class PlacementHost implements ClusterWatcher {
   public void everySecond(Consumer<List<Order>> send) {
     if (driver == null) return;
     PlacementDriver asking = driver;
+    routes.answerDue(nowMillis());
     warnings.everySecond(driver.overview(nowMillis()));
     // Older programs let it be resumed. Operators live only in the leader's memory, so waiting for the pause leaves none.
     if (record.config().runs(SchedulerName.MERGE) && !canMerge()) {

@@ -45,6 +45,16 @@ public sealed interface PlacementRequest {
   /** A reply of the change feed waits for its record in the timeline; only from cluster version 22. */
   record Confirm(FeedReport report) implements PlacementRequest {}
 
+  /**
+   * Asks for the regions that have changed after a position in the log of a placement leader; only from cluster version 23.
+   *
+   * @param term of that leader; 0: the store has read nothing yet
+   */
+  record Routes(long term, long position) implements PlacementRequest {
+    /** While nothing changes, the request is answered with the leader's first tick after this time. */
+    public static final long WAIT_MILLIS = 2_000;
+  }
+
   /** Of an operator; what the text means is the administration interface's. */
   record Question(String text) implements PlacementRequest {}
 }

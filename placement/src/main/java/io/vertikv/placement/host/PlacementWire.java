@@ -6,6 +6,7 @@ import io.vertikv.placement.driver.AnswerCodec;
 import io.vertikv.placement.driver.RegionAnswer;
 import io.vertikv.placement.operator.Order;
 import io.vertikv.placement.operator.OrderCodec;
+import io.vertikv.placement.report.LedRegion;
 import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.report.ReportCodec;
 import io.vertikv.placement.timeline.FeedReport;
@@ -29,6 +30,7 @@ import java.util.function.Function;
  *   6 NAMED     as REGISTER | name text | running ms u64
  *   7 STOPPING  as STORE
  *   8 CONFIRM   {@link FeedReport}
+ *  45 ROUTES    term u64 | position u64
  * answer   version u8 = 1 | what u8 | ...
  *   1 STORE     term u64 | store's answer | keep from u64
  *   2 REGIONS   term u64 | count u8 | region's answer*
@@ -41,6 +43,7 @@ import java.util.function.Function;
  *   9 NAME_WANTED
  *  10 ON_TIMELINE id u64
  *  11 OFF_TIMELINE
+ *  45 ROUTES    term u64 | position u64 | count u16 | (region's descriptor | leader's store varint | leader's term varint)*
  * </pre>
  */
 public final class PlacementWire {
@@ -53,6 +56,8 @@ public final class PlacementWire {
   private static final int NAMED = 6;
   private static final int STOPPING = 7;
   private static final int CONFIRM = 8;
+  /** Of the request and of its answer. */
+  private static final int ROUTES = 45;
   private static final int OF_STORE = 1;
   private static final int OF_REGIONS = 2;
   private static final int DONE = 3;
@@ -84,6 +89,7 @@ public final class PlacementWire {
         for (Order order : of.orders()) out.sized(OrderCodec.encode(order));
       }
       case PlacementRequest.Confirm confirm -> confirm.report().writeTo(out.u8(CONFIRM));
+      case PlacementRequest.Routes routes -> out.u8(ROUTES).u64(routes.term()).u64(routes.position());
       case PlacementRequest.Question question -> out.u8(QUESTION).text(question.text());
     }
     return out.toByteArray();
@@ -102,6 +108,7 @@ public final class PlacementWire {
       case REGIONS -> new PlacementRequest.OfRegions(list(in, each -> ReportCodec.regionReport(each.sized())));
       case ORDERS -> new PlacementRequest.Orders(list(in, each -> OrderCodec.decode(each.sized())));
       case CONFIRM -> new PlacementRequest.Confirm(FeedReport.readFrom(in));
+      case ROUTES -> new PlacementRequest.Routes(in.u64(), in.u64());
       case QUESTION -> new PlacementRequest.Question(in.text());
       default -> throw new MalformedBytes("placement request " + what);
     };
@@ -127,6 +134,13 @@ public final class PlacementWire {
         out.u8(OF_REGIONS).u64(of.term()).u8(of.answers().size());
         for (RegionAnswer each : of.answers()) AnswerCodec.write(each, out);
       }
+      case PlacementAnswer.Routes routes -> {
+        out.u8(ROUTES).u64(routes.term()).u64(routes.position()).u16(routes.regions().size());
+        for (LedRegion each : routes.regions()) {
+          ReportCodec.write(each.region(), out);
+          out.varint(each.leaderStore()).varint(each.term());
+        }
+      }
       case PlacementAnswer.OnTimeline on -> out.u8(ON_TIMELINE).u64(on.id());
       case PlacementAnswer.OffTimeline _ -> out.u8(OFF_TIMELINE);
       case PlacementAnswer.Done _ -> out.u8(DONE);
@@ -147,6 +161,7 @@ public final class PlacementWire {
           what == NOT_READY ? in.text() : "");
       case NAME_WANTED -> new PlacementAnswer.NameWanted();
       case OF_REGIONS -> new PlacementAnswer.OfRegions(in.u64(), list(in, AnswerCodec::regionAnswer));
+      case ROUTES -> new PlacementAnswer.Routes(in.u64(), in.u64(), ledRegions(in));
       case ON_TIMELINE -> new PlacementAnswer.OnTimeline(in.u64());
       case OFF_TIMELINE -> new PlacementAnswer.OffTimeline();
       case DONE -> new PlacementAnswer.Done();
@@ -158,6 +173,12 @@ public final class PlacementWire {
     };
     in.expectEnd();
     return answer;
+  }
+
+  private static List<LedRegion> ledRegions(ByteReader in) {
+    int count = in.u16();
+    if (count > PlacementAnswer.Routes.PAGE_MAX) throw new MalformedBytes(count + " regions in one page");
+    return in.list(count, _ -> new LedRegion(ReportCodec.descriptor(in), in.varint(), in.varint()));
   }
 
   private static <T> List<T> list(ByteReader in, Function<ByteReader, T> one) {

@@ -34,6 +34,7 @@ public final class RegionEntry {
   List<LoadBucket> buckets = List.of();
   long heardMillis;
   long rangeSinceMillis;
+  long logPosition;
   /** For each peer, where it lies in its store's bag. */
   int[] slots;
 
@@ -93,6 +94,9 @@ public final class RegionEntry {
   public RegionPeer leader() { return region.peers().at(leaderPosition); }
 
   public long term() { return term; }
+
+  /** Of the region's last change in the {@link RouteLog}. */
+  public long logPosition() { return logPosition; }
 
   public long bytes() { return bytes; }
 

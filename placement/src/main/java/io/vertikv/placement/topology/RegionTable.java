@@ -31,6 +31,7 @@ public final class RegionTable {
   private final StoreTable stores;
   private final RegionsById byId = new RegionsById();
   private final TreeMap<Bytes, RegionEntry> byStart = new TreeMap<>();
+  private final RouteLog routeLog = new RouteLog();
 
   public RegionTable(StoreTable stores) { this.stores = stores; }
 
@@ -50,6 +51,7 @@ public final class RegionTable {
     entry.takeLoad(report.flow(), queryCostBytes);
     byId.put(entry);
     byStart.put(said.start(), entry);
+    routeLog.changed(entry);
     count(entry, 1, now);
     return new ReportOutcome.Accepted(entry, true, beneath);
   }
@@ -67,6 +69,7 @@ public final class RegionTable {
   /** The common case, and the one that must cost little: the same region under the same leader, with other figures. */
   private ReportOutcome refresh(RegionEntry known, RegionReport report, long queryCostBytes, long now) {
     boolean changed = known.leader().id() != report.leader().peer();
+    if (changed || known.term != report.leader().term()) routeLog.changed(known);
     boolean recount = changed || !known.health.good() || !report.health().good();
     if (recount) count(known, -1, now);
     long bytesBefore = known.bytes;
@@ -115,6 +118,7 @@ public final class RegionTable {
   private void remove(RegionEntry entry) {
     count(entry, -1, entry.heardMillis);
     byId.remove(entry);
+    routeLog.remove(entry);
     byStart.remove(entry.region.start());
   }
 
@@ -137,6 +141,8 @@ public final class RegionTable {
   }
 
   public int size() { return byId.size(); }
+
+  public RouteLog routeLog() { return routeLog; }
 
   /** Null when it is not known. */
   public RegionEntry get(long id) {

@@ -11,6 +11,7 @@ import io.vertikv.placement.driver.StoreAnswer;
 import io.vertikv.placement.operator.Order;
 import io.vertikv.placement.operator.Step;
 import io.vertikv.placement.report.Leadership;
+import io.vertikv.placement.report.LedRegion;
 import io.vertikv.placement.report.PeerHealth;
 import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionDescriptor;
@@ -80,6 +81,7 @@ class PlacementWireTest {
             new RegionReport(REGION, new Leadership(5, 8), new RegionSize(9, 10), RegionFlow.NONE, PeerHealth.GOOD))));
     pinned("08 01 04 01" + ORDER_BYTES, new PlacementRequest.Orders(List.of(ORDER)));
     pinned("08 01 05 02 6869", new PlacementRequest.Question("hi"));
+    pinned("08 01 2d 0000000000000009 0000000000000003", new PlacementRequest.Routes(9, 3));
   }
 
   @Test
@@ -92,6 +94,8 @@ class PlacementWireTest {
     pinned("01 09", new PlacementAnswer.NameWanted());
     pinned("01 02 0000000000000009 03 01 02" + ORDER_BYTES + "03" + DESCRIPTOR, new PlacementAnswer.OfRegions(9,
         List.of(RegionAnswer.NOTHING, new RegionAnswer.Do(ORDER), new RegionAnswer.Stale(REGION))));
+    pinned("01 2d 0000000000000009 0000000000000003 0001" + DESCRIPTOR + "06 08",
+        new PlacementAnswer.Routes(9, 3, List.of(new LedRegion(REGION, 6, 8))));
     pinned("01 03", new PlacementAnswer.Done());
     pinned("01 04 02 6869", new PlacementAnswer.Text("hi"));
     pinned("01 05 0000000000000003", new PlacementAnswer.Elsewhere(3));

@@ -33,6 +33,9 @@ public enum Feature {
   /** A leader returns the outline of a long response to TiKV's clients, and reads its pages. */
   PAGED_TIKV_RESPONSES(22),
 
+  /** Stores read the placement leader's log of changed regions, and routes carry their leader's term. */
+  STREAMED_ROUTES(23),
+
   /** Stores promise each other support, on which the leases of their regions rest. */
   STORE_LEASES(23);
 

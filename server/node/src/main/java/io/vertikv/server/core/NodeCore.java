@@ -14,6 +14,7 @@ import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.relay.RelayRoutes;
 import io.vertikv.store.rpc.relay.RelayServer;
 import io.vertikv.store.rpc.relay.RelayTarget;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.history.HistoryDemands;
 import io.vertikv.txn.region.check.ConsistencyChecks;
@@ -48,6 +49,8 @@ public final class NodeCore {
   private final StoreHealth health;
   private final StorePlacement placement;
   private final StoreRouting routing;
+  /** Null if the node has no use for routes of other stores. */
+  private final StreamedRoutes streamedRoutes;
   private final HistoryDemands history;
   private final ConsistencyChecks checks;
   private final DamagedTables damagedTables;
@@ -82,6 +85,9 @@ public final class NodeCore {
     checks = openChecks(quarantine);
     loops.openFound();
     placement = peer == null ? null : new StorePlacement(store, loops, peer, reads, health, probes, this::progresses);
+    boolean streams = placement != null && routing != null && !ports.member().isAlone()
+        && ports.probe().performs(CoreProbe.Duty.STREAM_ROUTES);
+    streamedRoutes = streams ? routing.streamFrom(placement.client()) : null;
     if (routing == null) return;
     routing.replicas().onNews(this::changed);
     routing.replicas().look(store.host().all());
@@ -199,6 +205,7 @@ public final class NodeCore {
     checks.everySecond();
     long placementTerm = placement == null ? 0 : placement.everySecond();
     if (routing != null) frontEnd.tick();
+    if (streamedRoutes != null && ports.version().supports(Feature.STREAMED_ROUTES)) streamedRoutes.everySecond();
     if (history != null) history.everySecond();
     loops.onEach(loop -> everySecond(loop, checksAll, placementTerm));
     if (routing != null && checksAll) routing.refreshRemoteRoutes();

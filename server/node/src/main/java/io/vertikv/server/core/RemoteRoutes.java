@@ -19,18 +19,20 @@ import java.util.function.LongPredicate;
 /**
  * Learns from other stores where the regions are of which this one has no replica: all of them on a store that has just joined.
  * The first command would ask as well, but until then the node could not say whether it can serve, nor tell clients who leads
- * which slots. On the store's loop, but for {@link #leadersReached}.
+ * which slots. Unlike {@link StreamedRoutes}, it needs no placement leader.
+ * On the store's loop, but for {@link #leadersReached}.
  */
 final class RemoteRoutes {
   private static final Comparator<RegionRoute> BY_START = Comparator.comparing(route -> route.range().start(),
       Arrays::compareUnsigned);
 
+  private final long self;
   private final RouteCache routes;
   private final Replicas replicas;
   private final RouteSource source;
   private final LongPredicate reaches;
   private final Runnable learned;
-  /** The routes of {@link #indexed} by their leader's store, so that a look costs by the stores and the replicas here. */
+  /** The routes of {@link #indexed} by their leader's store, so that a look visits no route of a store that can be reached. */
   private final Map<Long, NavigableSet<RegionRoute>> byLeader = new HashMap<>();
   private RouteMap indexed = RouteMap.EMPTY;
   private boolean asking;
@@ -40,8 +42,8 @@ final class RemoteRoutes {
    * @param reaches whether there is a connection with a store
    * @param learned is run when there is more in the routes than before
    */
-  RemoteRoutes(RouteCache routes, Replicas replicas, RouteSource source, LongPredicate reaches,
-      Runnable learned) {
+  RemoteRoutes(long self, RouteCache routes, Replicas replicas, RouteSource source, LongPredicate reaches, Runnable learned) {
+    this.self = self;
     this.routes = routes;
     this.replicas = replicas;
     this.source = source;
@@ -49,7 +51,7 @@ final class RemoteRoutes {
     this.learned = learned;
   }
 
-  /** Whether some store that leads a region elsewhere could be reached at the last look; any thread. */
+  /** Whether another store that leads a region could be reached at the last look; any thread. */
   boolean leadersReached() {
     return leadersReached;
   }
@@ -58,12 +60,12 @@ final class RemoteRoutes {
   void look() {
     follow();
     RegionRoute lost = null;
-    boolean reached = false;
-    for (NavigableSet<RegionRoute> led : byLeader.values()) {
-      RegionRoute route = lastElsewhere(led);
-      if (route == null) continue;
-      if (reaches.test(route.leaderStore())) reached = true;
-      else if (lost == null || BY_START.compare(route, lost) > 0) lost = route;
+    boolean reached = byLeader.keySet().stream().anyMatch(store -> store != self && reaches.test(store));
+    for (Map.Entry<Long, NavigableSet<RegionRoute>> led : byLeader.entrySet()) {
+      // A route that wrongly names this store matters here only if it keeps the node from becoming ready.
+      if (led.getKey() == self ? reached : reaches.test(led.getKey())) continue;
+      RegionRoute route = lastElsewhere(led.getValue());
+      if (route != null && (lost == null || BY_START.compare(route, lost) > 0)) lost = route;
     }
     leadersReached = reached;
     KeyRange unknown = routes.unknown();

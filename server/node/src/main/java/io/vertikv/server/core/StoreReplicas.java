@@ -1,6 +1,8 @@
 package io.vertikv.server.core;
 
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RegionWatcher;
@@ -51,6 +53,7 @@ public final class StoreReplicas implements Replicas {
   };
 
   private final long store;
+  private final ClusterVersion version;
   private final RouteCache routes;
   private final Access entrance;
   private final Map<Long, Held> held = new ConcurrentHashMap<>();
@@ -62,8 +65,9 @@ public final class StoreReplicas implements Replicas {
   /** By loop: the replicas that have changed. They are announced together, since a store that dies takes thousands of leaders with it. */
   private final Map<Loop, Set<Held>> newsByLoop = new ConcurrentHashMap<>();
 
-  StoreReplicas(long store, RouteCache routes, Access entrance) {
+  StoreReplicas(long store, ClusterVersion version, RouteCache routes, Access entrance) {
     this.store = store;
+    this.version = version;
     this.routes = routes;
     this.entrance = entrance;
   }
@@ -183,6 +187,7 @@ public final class StoreReplicas implements Replicas {
       // It knows no members, and who sent it there knows more.
       if (each.hosted.group().isEmpty()) continue;
       RegionRoute now = each.hosted.executor().route();
+      if (version.supports(Feature.STREAMED_ROUTES)) now = now.inTerm(each.hosted.group().term());
       if (!now.equals(each.told)) changed.add(now);
       each.told = now;
     }

@@ -1,5 +1,6 @@
 package io.vertikv.server.core;
 
+import io.vertikv.placement.host.PlacementClient;
 import io.vertikv.placement.tso.TimestampRequest;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.resp.node.DiskRoom;
@@ -68,12 +69,12 @@ public final class StoreRouting {
     Loop loop = ports.links().home();
     tikv = new TikvMethods(loop::nanoTime);
     Transport transport = ports.links().transport(loop);
-    replicas = new StoreReplicas(ports.store(), routes, (hosted, leader) -> ports.probe().localReplica(hosted,
+    replicas = new StoreReplicas(ports.store(), ports.version(), routes, (hosted, leader) -> ports.probe().localReplica(hosted,
         new RoutedGateway.Replica(hosted.id(), ports.store(), hosted.loop(), hosted.executor(),
             hosted.executor().reads()::read, hosted.executor().runner().sharedRows(), leader),
         leader));
     for (StoreLoop each : loops.all()) ofLoops.add(ofLoop(each));
-    remote = new RemoteRoutes(routes, replicas, new RouteLookup(loop, transport, this::others), ports.links()::canAsk,
+    remote = new RemoteRoutes(ports.store(), routes, replicas, new RouteLookup(loop, transport, this::others), ports.links()::canAsk,
         () -> learned.run());
     relayedLeaders = new RelayedLeaders(loop, transport, replicas::ledRoutes, replicas::ledBehindRelay);
     store.handle(RequestKind.LEADERS, relayedLeaders);
@@ -185,6 +186,10 @@ public final class StoreRouting {
   }
 
   RelayedLeaders relayedLeaders() { return relayedLeaders; }
+
+  StreamedRoutes streamFrom(PlacementClient placement) {
+    return new StreamedRoutes(ports.links().background(ports.links().home()), placement::ask, routes, () -> learned.run());
+  }
 
   void refreshRemoteRoutes() {
     if (!ports.member().isAlone()) remote.look();

@@ -25,7 +25,7 @@ class RemoteRoutesTest {
   private final Set<Long> reached = new HashSet<>(Set.of(1L, 2L, 3L));
   private final Set<Long> held = new HashSet<>();
   private final List<KeyRange> asked = new ArrayList<>();
-  private final RemoteRoutes remote = new RemoteRoutes(routes, this::replica, (range, done) -> {
+  private final RemoteRoutes remote = new RemoteRoutes(4, routes, this::replica, (range, done) -> {
     asked.add(range);
     done.accept(List.of());
   }, reached::contains, () -> {});
@@ -58,10 +58,18 @@ class RemoteRoutesTest {
   }
 
   @Test
-  void aLookVisitsOneRouteOfEachStore() {
+  void aLookVisitsNoRouteWhileAllLeadersAreReached() {
+    for (long region = 0; region < REGIONS; region++) held.add(region);
+    routes.put(List.of(route(5, 4)));
     assertEquals(List.of(), look());
     assertTrue(remote.leadersReached());
-    assertEquals(3, visited);
+    assertEquals(0, visited);
+  }
+
+  @Test
+  void aRouteThatNamesThisStoreWithoutAReplicaIsAskedForIfNoLeaderIsReached() {
+    routes.put(List.of(new RegionRoute(0, KeyRange.ALL, new RegionEpoch(2, 1), 4, List.of(4L))));
+    assertEquals(List.of(KeyRange.ALL), look());
   }
 
   @Test

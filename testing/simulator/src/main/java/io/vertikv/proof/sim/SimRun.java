@@ -28,6 +28,7 @@ import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.sim.service.FreshRoutes;
 import io.vertikv.proof.sim.service.QueueOrderTrial;
 import io.vertikv.proof.sim.service.ServiceTrial;
 import io.vertikv.proof.sim.sized.SizedPhase;
@@ -205,6 +206,7 @@ public final class SimRun {
 
   private void runLastTrials() {
     if (cluster.profile().placement().alone() && plan.mutation() == Mutation.NONE) restartGracefully();
+    if (FreshRoutes.applies(cluster)) new FreshRoutes(cluster, this::step).await();
     if (rows.strike()) awaitRepair();
     if (cluster.has(SimFeature.QUEUES)) new QueueOrderTrial(cluster, this::step).run();
     if (cluster.has(SimFeature.SERVICE_CHECK)) new ServiceTrial(cluster, this::step).run();

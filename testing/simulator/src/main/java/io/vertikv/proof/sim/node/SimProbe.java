@@ -98,6 +98,8 @@ final class SimProbe implements CoreProbe {
       case PROBE_STORES -> !cluster.profile().looksAtRaftAlone();
       case MOVE_PLACEMENT_LEADER -> mutation != Mutation.PLACEMENT_LEADER_STAYS
           && mutation != Mutation.DISTANT_PLACEMENT_LEADER_STAYS;
+      // Many mutations show only where a node's routes are stale.
+      case STREAM_ROUTES -> mutation == Mutation.NONE;
       // A copy must not expire keys itself.
       case HOUSEKEEPING -> !cluster.profile().isPlain();
     };

@@ -189,7 +189,8 @@ public final class SimPrograms {
   /** An earlier program's handler of placement. */
   static RequestDispatcher.RequestHandler withoutTimelines(long store, RequestDispatcher.RequestHandler handler) {
     return (from, payload, answer) -> {
-      boolean newer = PlacementWire.request(payload) instanceof PlacementRequest.Confirm;
+      PlacementRequest request = PlacementWire.request(payload);
+      boolean newer = request instanceof PlacementRequest.Confirm || request instanceof PlacementRequest.Routes;
       (newer ? strange(store) : handler).asked(from, payload, answer);
     };
   }

@@ -36,6 +36,7 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionTimings;
 import io.vertikv.txn.region.check.CheckConfig;
+import io.vertikv.txn.route.cache.RouteMap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -190,6 +191,9 @@ public final class SimStore {
   public SharedSettings knownSettings() {
     return core.routing() == null ? SharedSettings.NONE : core.routing().routes().settings();
   }
+
+  /** Those of the front end; the run must have one. */
+  public RouteMap routes() { return core.routing().routes().map(); }
 
   public SimLoop loop() { return loop; }
 

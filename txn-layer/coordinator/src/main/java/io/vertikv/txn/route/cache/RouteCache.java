@@ -61,7 +61,7 @@ public final class RouteCache {
 
   /**
    * Takes up what is later than what is known: a higher version in place of all that it overlaps, a higher confVersion or
-   * another leader for the same version. The cost grows with the routes that are told or replaced.
+   * term for the same version. The cost grows with the routes that are told or replaced.
    */
   public void put(List<RegionRoute> told) { map.updateAndGet(known -> known.with(told)); }
 }

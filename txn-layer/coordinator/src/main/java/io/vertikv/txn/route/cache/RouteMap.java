@@ -31,6 +31,7 @@ public final class RouteMap {
   private static final Comparator<RegionRoute> LATEST_FIRST = Comparator
       .comparingLong((RegionRoute route) -> route.epoch().version())
       .thenComparingLong(route -> route.epoch().confVersion())
+      .thenComparingLong(RegionRoute::term)
       .reversed();
 
   private final RouteTree byStart;
@@ -82,7 +83,7 @@ public final class RouteMap {
   }
 
   /** The first so many that have some of the range. */
-  List<RegionRoute> within(KeyRange range, int max) {
+  public List<RegionRoute> within(KeyRange range, int max) {
     List<RegionRoute> found = new ArrayList<>();
     for (int at = Math.max(0, lastUpTo(range.start())); at < count() && found.size() < max; at++) {
       RegionRoute route = at(at);
@@ -130,6 +131,30 @@ public final class RouteMap {
     return new RouteMap(byStart.with(replaced, fresh), byRegion.with(replaced, fresh));
   }
 
+  /** Those of the routes that would replace a route of this map while the others do not cover the rest of its range. */
+  public Set<RegionRoute> openingGaps(List<RegionRoute> told) {
+    Set<RegionRoute> opening = new HashSet<>();
+    List<RegionRoute> rest = new ArrayList<>(told);
+    // A merged region that is left out may have covered the rest of another route.
+    while (!rest.stream().allMatch(this::keepsRange)) {
+      RouteMap next = with(rest);
+      RouteMap uncovered = EMPTY.with(next.changesSince(this).removed().stream().filter(old -> !next.covers(old.range())).toList());
+      for (RegionRoute route : rest) {
+        if (uncovered.region(route.region()) != null || !uncovered.within(route.range(), 1).isEmpty()) opening.add(route);
+      }
+      if (!rest.removeIf(opening::contains)) break;
+    }
+    return opening;
+  }
+
+  private boolean covers(KeyRange range) {
+    for (RegionRoute route = find(range.start()); route != null; route = find(route.range().end())) {
+      if (route.range().unbounded()) return true;
+      if (!range.unbounded() && Arrays.compareUnsigned(route.range().end(), range.end()) >= 0) return true;
+    }
+    return false;
+  }
+
   private boolean keepsRange(RegionRoute told) {
     RegionRoute known = region(told.region());
     return known != null && known.range().equals(told.range());
@@ -147,7 +172,7 @@ public final class RouteMap {
   /** True when the first, of the same region, is to take the other's place. */
   private static boolean follows(RegionRoute told, RegionRoute known) {
     int order = LATEST_FIRST.compare(told, known);
-    // Who leads changes without an epoch: the last word counts, silence does not.
+    // Routes without a term cannot be ordered within an epoch: the last one that names a leader counts.
     return order < 0 || order == 0 && told.leaderStore() != 0 && !told.equals(known);
   }
 

@@ -6,14 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.region.RouteCodec;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -106,6 +110,34 @@ class RouteCacheTest {
     assertEquals(2, cache.find(key("a")).leaderStore());
     put(route(1, "", "m", 2, 6, 0));
     assertEquals(0, cache.find(key("a")).leaderStore());
+  }
+
+  @Test
+  void aLeaderOfAKnownTermIsReplacedOnlyByALaterTermOrEpoch() {
+    RegionRoute known = route(1, "", "m", 2, 5, 2).inTerm(7);
+    put(route(1, "", "m", 2, 5, 1));
+    put(known, route(1, "", "m", 2, 5, 3).inTerm(6));
+    put(route(1, "", "m", 2, 5, 1), route(1, "", "m", 2, 5, 0).inTerm(8), route(1, "", "m", 2, 4, 3).inTerm(9));
+    assertEquals(List.of(known), cache.routes());
+    put(route(1, "", "m", 2, 5, 3).inTerm(8), route(1, "", "m", 2, 5, 1).inTerm(9), route(2, "m", "", 2));
+    assertEquals(1, cache.find(key("a")).leaderStore());
+    put(route(1, "", "m", 2, 6, 3));
+    assertEquals(3, cache.find(key("a")).leaderStore());
+  }
+
+  @Test
+  void termsAreEncodedOnlyIfARouteHasOne() {
+    RegionRoute plain = route(1, "", "m", 2, 5, 3);
+    assertEncoded("01 0000000000000001 00 016d 02 05 03 03010203", plain);
+    assertEncoded("8210 0000000000000001 00 016d 02 05 03 03010203 07 0000000000000001 00 016d 02 05 03 03010203 00", plain.inTerm(7),
+        plain);
+  }
+
+  private static void assertEncoded(String hex, RegionRoute... routes) {
+    ByteWriter out = new ByteWriter();
+    RouteCodec.encode(List.of(routes), out);
+    assertEquals(hex.replace(" ", ""), HexFormat.of().formatHex(out.toByteArray()));
+    assertEquals(List.of(routes), RouteCodec.decode(new ByteReader(out.toByteArray())));
   }
 
   @Test
