@@ -14,15 +14,14 @@ import java.util.stream.Collectors;
 /**
  * Which nodes there are and which of them leads which slots, as one node knows it at one moment. Immutable.
  *
- * <p>A slot belongs to the region in which it begins, in database 0, the only one that cluster-aware clients use: see
- * {@link Range#of}. Slots of no range are not assigned: their region is not known here.
+ * <p>A slot belongs to the store that leads most of it in database 0, the only one that cluster-aware clients use. Slots of no range
+ * are not assigned: their region is not known here.
  *
  * @param epoch rises with every change of leaders that this node hears of
  * @param self store of the node that tells; it is among the nodes
  * @param nodes those that clients can reach, in the order of their stores
- * @param ranges in the order of slots, as few as possible
  */
-public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ranges) {
+public record ClusterMap(long epoch, long self, List<Node> nodes, SlotTable slots) {
   /** A leader that is not known. */
   public static final long NOBODY = 0;
 
@@ -54,6 +53,10 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
     public boolean named() {
       return !host.contains(":") && !host.matches("[0-9.]+");
     }
+
+    private Node withoutOffset() {
+      return new Node(store, id, host, port, tlsPort, busPort, reached, 0, clusterClientOffset, sinceMillis, sentinel);
+    }
   }
 
   /**
@@ -78,41 +81,32 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
     }
 
     public int slots() { return last - first + 1; }
-
-    /** One of its slots, with the node as its master and all other holders as replicas. */
-    private Range lend(int slot, Node master) {
-      List<Long> others = new ArrayList<>(replicas);
-      others.add(leader);
-      others.removeIf(store -> store == NOBODY || store == master.store());
-      return new Range(slot, slot, master.store(), others);
-    }
-
-    private boolean continues(Range before) {
-      return first == before.last + 1 && leader == before.leader && replicas.equals(before.replicas);
-    }
   }
 
   public ClusterMap {
     nodes = nodes.stream().sorted(Comparator.comparingLong(Node::store)).toList();
-    ranges = joined(ranges);
     if (nodes.stream().noneMatch(node -> node.store() == self))
       throw new IllegalArgumentException("store " + self + " is not among the nodes");
   }
 
-  private static List<Range> joined(List<Range> ranges) {
-    List<Range> joined = new ArrayList<>();
-    for (Range next : ranges.stream().sorted(Comparator.comparingInt(Range::first)).toList()) {
-      Range before = joined.isEmpty() ? null : joined.getLast();
-      if (before != null && next.first() <= before.last())
-        throw new IllegalArgumentException("slot " + next.first() + " stands in two ranges");
-      if (before != null && next.continues(before))
-        joined.set(joined.size() - 1, new Range(before.first(), next.last(), next.leader(), next.replicas()));
-      else joined.add(next);
-    }
-    return List.copyOf(joined);
+  /** @param ranges in any order */
+  public ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ranges) {
+    this(epoch, self, nodes, SlotTable.of(ranges));
   }
 
-  public Optional<Node> node(long store) { return nodes.stream().filter(node -> node.store() == store).findFirst(); }
+  /** In the order of slots, as few as possible. */
+  public List<Range> ranges() { return slots.ranges(); }
+
+  /** A binary search, because replies look up several nodes for each range. */
+  public Optional<Node> node(long store) {
+    int low = 0;
+    for (int high = nodes.size() - 1; low < high;) {
+      int middle = (low + high) >>> 1;
+      if (nodes.get(middle).store() < store) low = middle + 1;
+      else high = middle;
+    }
+    return nodes.get(low).store() == store ? Optional.of(nodes.get(low)) : Optional.empty();
+  }
 
   public Optional<Node> node(String id) { return nodes.stream().filter(node -> node.id().equals(id)).findFirst(); }
 
@@ -144,18 +138,29 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, List<Range> ra
   public ClusterMap shown() {
     if (!hasClusterClientPorts()) return this;
     List<Node> masters = bySeniority();
-    List<Range> shown = new ArrayList<>();
-    for (Range range : ranges) {
-      int slot = range.first();
-      for (; slot < masters.size() && slot <= range.last(); slot++) shown.add(range.lend(slot, masters.get(slot)));
-      if (slot <= range.last()) shown.add(new Range(slot, range.last(), range.leader(), range.replicas()));
+    SlotTable.Editor shown = slots.edit();
+    for (int slot = 0; slot < Math.min(masters.size(), KeyHash.SLOTS); slot++) {
+      if (slots.at(slot) != null) shown.set(slot, lend(slots.at(slot), masters.get(slot).store()));
     }
-    return new ClusterMap(epoch, self, nodes, shown);
+    return new ClusterMap(epoch, self, nodes, shown.done());
+  }
+
+  /** The store becomes the slot's master, and all other holders its replicas. */
+  private static SlotTable.Holders lend(SlotTable.Holders holders, long master) {
+    List<Long> others = new ArrayList<>(holders.replicas());
+    others.add(holders.leader());
+    others.removeIf(store -> store == NOBODY || store == master);
+    return new SlotTable.Holders(master, others, holders.leadsAll() && holders.leader() == master);
+  }
+
+  /** The same map with an offset of 0 for every node. */
+  public ClusterMap withoutOffsets() {
+    return new ClusterMap(epoch, self, nodes.stream().map(Node::withoutOffset).toList(), slots);
   }
 
   /** Stores to go to for some slots. */
   public Set<Long> leaders() {
-    return ranges.stream().map(range -> entry(range).store()).collect(Collectors.toSet());
+    return ranges().stream().map(range -> entry(range).store()).collect(Collectors.toSet());
   }
 
   /** Where to go for a range: to its leader, or else here, where the command waits until the leader is known. */

@@ -33,7 +33,7 @@ class ClusterMapTest {
   }
 
   @Test
-  void aRegionHasTheSlotsThatBeginInItAndASlotThatIsCutBelongsToTheLeft() {
+  void aRegionHasTheSlotsThatBeginInIt() {
     byte[] cut = new Key(0, "foo".getBytes()).header();
     int slot = KeyHash.slot("foo".getBytes());
     assertEquals(range(0, slot), slots(NO_END, cut));

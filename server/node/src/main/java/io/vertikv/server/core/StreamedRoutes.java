@@ -8,7 +8,6 @@ import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.route.cache.RouteCache;
-import io.vertikv.txn.route.cache.RouteMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,7 +48,7 @@ final class StreamedRoutes {
   private boolean reading;
   private long seconds;
 
-  /** @param learned runs after routes have changed */
+  /** @param learned runs after routes have come, also if a router had learned them before */
   StreamedRoutes(Loop loop, Placement placement, RouteCache routes, Runnable learned) {
     this.loop = loop;
     this.placement = placement;
@@ -81,15 +80,15 @@ final class StreamedRoutes {
 
   private void putHeld() {
     if (held.isEmpty()) return;
-    RouteMap before = routes.map();
-    Set<RegionRoute> opening = before.openingGaps(List.copyOf(held.keySet()));
+    Set<RegionRoute> opening = routes.map().openingGaps(List.copyOf(held.keySet()));
     List<RegionRoute> due = new ArrayList<>();
     held.forEach((route, since) -> {
       if (!opening.contains(route) || seconds - since > HOLD_SECONDS || opening.size() > HELD_MAX) due.add(route);
     });
+    if (due.isEmpty()) return;
     due.forEach(held::remove);
     routes.put(due);
-    if (routes.map() != before) learned.run();
+    learned.run();
   }
 
   private static RegionRoute route(LedRegion led) {

@@ -3,23 +3,19 @@ package io.vertikv.server.store;
 import io.vertikv.raft.RaftStatus;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
-import io.vertikv.resp.cluster.ClusterMap.Range;
 import io.vertikv.server.cluster.ClientAddress;
 import io.vertikv.server.core.StoreLoop;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.store.bytes.Digest;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.rpc.StoreAddress;
-import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.replica.RegionHost;
-import io.vertikv.txn.route.cache.RouteChanges;
 import io.vertikv.txn.route.cache.RouteMap;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
@@ -37,18 +33,12 @@ final class SlotLeaders {
 
   private final StoreMembership member;
   private final Map<StoreLoop, Positions> positions = new ConcurrentHashMap<>();
+  private final RouteSlots slots = new RouteSlots();
   private volatile ClientAddress own;
   private volatile ClusterMap map;
   private volatile boolean stopping;
   /** The seniority of the last other node that was the senior. */
   private long predecessorMillis = Long.MAX_VALUE;
-  /** The routes of the last look. */
-  private RouteMap routes = RouteMap.EMPTY;
-  /** The sum of their versions. */
-  private long versions;
-  /** The slots of each of these routes in which a slot begins, by the first slot. */
-  private final Map<Integer, Range> slotsOfRoutes = new TreeMap<>();
-  private List<Range> ranges = List.of();
 
   /** @param own where clients reach this node, until {@link #openTo} says it better */
   SlotLeaders(StoreMembership member, ClientAddress own) {
@@ -93,16 +83,16 @@ final class SlotLeaders {
   }
 
   void look(RouteMap known, LongPredicate reaches) {
-    if (known != routes) follow(known.changesSince(routes));
-    routes = known;
+    slots.follow(known);
     Map<Long, Long> offsets = new HashMap<>();
-    long epoch = versions;
+    long terms = 0;
     for (Positions each : positions.values()) {
       each.offsets.forEach((store, index) -> offsets.merge(store, index, Long::max));
-      epoch += each.terms;
+      terms += each.terms;
     }
-    map = new ClusterMap(epoch, member.store(), nodes(offsets, reaches), ranges);
-    ranges = map.ranges();
+    // Below cluster version 23 routes have no terms, and only the replicas here tell of new leaders.
+    long epoch = slots.versions() + Math.max(terms, slots.terms());
+    map = new ClusterMap(epoch, member.store(), nodes(offsets, reaches), slots.table());
     keepSeniority();
   }
 
@@ -120,23 +110,6 @@ final class SlotLeaders {
       openTo(own.with(own.clusterClientOffset(), predecessorMillis - 1));
   }
 
-  private void follow(RouteChanges changes) {
-    for (RegionRoute route : changes.removed()) {
-      versions -= route.epoch().version();
-      slots(route).ifPresent(range -> slotsOfRoutes.remove(range.first()));
-    }
-    for (RegionRoute route : changes.added()) {
-      versions += route.epoch().version();
-      slots(route).ifPresent(range -> slotsOfRoutes.put(range.first(), range));
-    }
-    ranges = List.copyOf(slotsOfRoutes.values());
-  }
-
-  private static Optional<Range> slots(RegionRoute route) {
-    List<Long> followers = route.stores().stream().filter(store -> store != route.leaderStore()).toList();
-    return Range.of(route.range(), route.leaderStore(), followers);
-  }
-
   /** A store that holds nothing and is not heard of may have been removed long ago. */
   private List<Node> nodes(Map<Long, Long> offsets, LongPredicate reaches) {
     Map<Long, ClientAddress> doors = new TreeMap<>(member.clients().known().get());
@@ -145,16 +118,12 @@ final class SlotLeaders {
     List<Node> nodes = new ArrayList<>();
     doors.forEach((store, door) -> {
       boolean reached = store == member.store() || reaches.test(store) && door.serves();
-      if (!reached && ranges.stream().noneMatch(range -> holds(range, store))) return;
+      if (!reached && !slots.holdsSlots(store)) return;
       int busPort = addresses.containsKey(store) ? addresses.get(store).port() : 0;
       nodes.add(new Node(store, id(store), door.host(), door.port(), door.tlsPort(), busPort, reached,
           offsets.getOrDefault(store, 0L), door.clusterClientOffset(), door.sinceMillis(), door.sentinel()));
     });
     return nodes;
-  }
-
-  private static boolean holds(Range range, long store) {
-    return range.leader() == store || range.replicas().contains(store);
   }
 
   /** What a follower knows of others is only that the leader has at least what it has itself. */

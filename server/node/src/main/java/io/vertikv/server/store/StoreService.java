@@ -132,7 +132,7 @@ public final class StoreService implements Service {
     placement.answerWith(new PlacementAdmin(placement.host(), member.store(), placement.clusterUpgrade(),
         host.holds(), loop::wallMillis, placement::sendOrders));
     core.onRegionsChanged(this::regionsChanged);
-    core.routing().onRoutesLearned(this::lookAtSlots);
+    core.routing().onRoutesLearned(this::lookAtRoutes);
     dataCheck = new DataCheck(routes(), core.routing().replicas(), core.routing()::remoteLeadersReached, wire::troubles,
         new LastingFaults<>());
     memberCheck = new MemberCheck(context, member, core, wire);
@@ -251,11 +251,11 @@ public final class StoreService implements Service {
   /** Tells the other nodes that this one accepts no more clients. */
   public void closeToClients() { slots.close(); }
 
-  /** Thousands of leaders move when a store dies, and an update of the slots visits all replicas here, so updates are batched. */
+  /** Thousands of leaders move when a store dies, so updates of the slots are batched. */
   private void regionsChanged() {
     if (slotsMoved) return;
     slotsMoved = true;
-    loop.schedule(SLOTS_PAUSE_MILLIS * core.secondsPerPass(), this::lookAtSlots);
+    loop.schedule(SLOTS_PAUSE_MILLIS, this::lookAtRoutes);
   }
 
   private LongPredicate servingStores() {
@@ -264,9 +264,14 @@ public final class StoreService implements Service {
     return SlotLeaders.unstalled(stalls, core.probes().stores()).and(core.store().ports().links()::canAsk);
   }
 
+  /** Also reads the log positions of all replicas here. */
   private void lookAtSlots() {
-    slotsMoved = false;
     core.loops().onEach(slots::read);
+    lookAtRoutes();
+  }
+
+  private void lookAtRoutes() {
+    slotsMoved = false;
     slots.look(routes().map(), servingStores());
   }
 

@@ -67,7 +67,6 @@ class StreamedRoutesTest {
     answer(region(1, "", "", 1, 2, 7));
     answer(region(1, "", "", 1, 1, 6));
     assertEquals(2, routes.map().only().leaderStore());
-    assertEquals(2, notified);
   }
 
   @Test
@@ -77,6 +76,7 @@ class StreamedRoutesTest {
     assertEquals(1, routes.map().only().region());
     answer(region(2, "f", "m", 3, 2, 1));
     assertEquals(List.of(1L, 2L, 3L), regions());
+    assertEquals(2, notified);
   }
 
   @Test

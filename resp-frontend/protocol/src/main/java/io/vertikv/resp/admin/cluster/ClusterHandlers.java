@@ -18,6 +18,7 @@ public final class ClusterHandlers {
   private static final CommandError DISABLED = new CommandError("ERR This instance has cluster support disabled");
 
   private final Supplier<ClusterMap> map;
+  private final CachedReplies replies = new CachedReplies();
 
   private ClusterHandlers(Supplier<ClusterMap> map) { this.map = map; }
 
@@ -33,11 +34,10 @@ public final class ClusterHandlers {
   /**
    * By the names of the table.
    *
-   * @param current as of now; asked for with each command, on any thread
+   * @param map as of now; asked for with each command, on any thread
    * @param clustered whether the node reports that it is one of a cluster
    */
-  public static Map<String, SessionCommand> all(Supplier<ClusterMap> current, boolean clustered) {
-    Supplier<ClusterMap> map = () -> current.get().shown();
+  public static Map<String, SessionCommand> all(Supplier<ClusterMap> map, boolean clustered) {
     ClusterHandlers handlers = new ClusterHandlers(map);
     return Map.ofEntries(
         Map.entry("ASKING", ofNode((frontEnd, args) -> RespReply.OK)),
@@ -46,16 +46,16 @@ public final class ClusterHandlers {
           return RespReply.integer(0);
         })),
         Map.entry("CLUSTER|HELP", HELP),
-        Map.entry("CLUSTER|INFO", ofNode((frontEnd, args) -> RespReply.verbatim(ClusterText.info(current.get())))),
+        Map.entry("CLUSTER|INFO", ofNode((frontEnd, args) -> handlers.replies.info(map.get()))),
         Map.entry("CLUSTER|KEYSLOT", ofNode((frontEnd, args) -> RespReply.integer(KeyHash.slot(args.bytes(2))))),
         Map.entry("CLUSTER|LINKS", ofNode((frontEnd, args) -> RespReply.EMPTY_ARRAY)),
         Map.entry("CLUSTER|MYID", ofNode((frontEnd, args) -> RespReply.bulk(map.get().own().id()))),
-        Map.entry("CLUSTER|MYSHARDID", ofNode((frontEnd, args) -> RespReply.bulk(ownShard(map.get()).id()))),
+        Map.entry("CLUSTER|MYSHARDID", ofNode((frontEnd, args) -> RespReply.bulk(ownShard(map.get().shown()).id()))),
         Map.entry("CLUSTER|NODES", handlers.nodesCommand(clustered)),
         Map.entry("CLUSTER|REPLICAS", handlers.forReader(ClusterHandlers::replicas)),
-        Map.entry("CLUSTER|SHARDS", ofNode((frontEnd, args) -> ShardReplies.shards(map.get()))),
+        Map.entry("CLUSTER|SHARDS", ofNode((frontEnd, args) -> handlers.replies.shards(map.get()))),
         Map.entry("CLUSTER|SLAVES", handlers.forReader(ClusterHandlers::replicas)),
-        Map.entry("CLUSTER|SLOTS", handlers.forReader(ClusterHandlers::slots)));
+        Map.entry("CLUSTER|SLOTS", handlers.forReader((now, overTls, view, _) -> handlers.replies.slots(now, overTls, view))));
   }
 
   /** A reply that depends on its reader. */
@@ -64,28 +64,18 @@ public final class ClusterHandlers {
   }
 
   private SessionCommand forReader(Description description) {
-    return SessionCommand.of((session, args) -> {
-      ClusterMap shown = map.get();
-      return description.of(shown, session.usesTls(), ClientView.of(session), args);
-    }, (frontEnd, tx, args) -> description.of(map.get(), false, ClientView.ANYBODY, args));
+    return SessionCommand.of((session, args) -> description.of(map.get(), session.usesTls(), ClientView.of(session), args),
+        (frontEnd, tx, args) -> description.of(map.get(), false, ClientView.ANYBODY, args));
   }
 
   /** StackExchange.Redis takes a server that answers for a cluster, unless its user may ask CONFIG for the databases. */
   private SessionCommand nodesCommand(boolean clustered) {
-    SessionCommand nodes = forReader(ClusterHandlers::nodes);
+    SessionCommand nodes = forReader((now, overTls, view, _) -> replies.nodes(now, overTls, view));
     return SessionCommand.of((session, args) -> {
       if (!clustered && !session.frontEnd().config().clusterMode() && session.client().isStackExchange())
         throw DISABLED;
       return nodes.run(session, args);
-    }, (_, _, args) -> nodes(map.get(), false, ClientView.ANYBODY, args));
-  }
-
-  private static RespReply nodes(ClusterMap shown, boolean overTls, ClientView view, Args args) {
-    return RespReply.verbatim(ClusterText.nodes(shown, overTls, view));
-  }
-
-  private static RespReply slots(ClusterMap shown, boolean overTls, ClientView view, Args args) {
-    return ShardReplies.slots(shown, overTls, view);
+    }, (_, _, _) -> replies.nodes(map.get(), false, ClientView.ANYBODY));
   }
 
   private static Node node(ClusterMap map, Args args) {
@@ -98,7 +88,8 @@ public final class ClusterHandlers {
     return Shard.of(map).stream().filter(shard -> shard.holds(map.own())).findFirst().orElseThrow();
   }
 
-  private static RespReply replicas(ClusterMap shown, boolean overTls, ClientView view, Args args) {
+  private static RespReply replicas(ClusterMap map, boolean overTls, ClientView view, Args args) {
+    ClusterMap shown = map.shown();
     Node node = node(shown, args);
     return Shard.of(shown).stream().filter(shard -> shard.master().equals(node)).findFirst()
         .map(shard -> RespReply.array(shard.replicas().stream()

@@ -72,11 +72,28 @@ final class ClusterText {
         .append(node.reached() ? " " : ",fail? ").append(leads ? "-" : shard.master().id()).append(" 0 0 ")
         .append(map.epoch()).append(node.reached() ? " connected" : " disconnected");
     if (!leads) return text.toString();
-    for (Range range : shard.ranges()) {
-      text.append(' ').append(range.first());
-      if (range.slots() > 1) text.append('-').append(range.last());
-    }
+    int first = firstLedSlot(map, shard);
+    for (Range range : shard.ranges()) slots(Math.max(range.first(), first), range.last(), text);
+    for (Range range : shard.ranges()) slots(range.first(), Math.min(range.last(), first - 1), text);
     return text.toString();
+  }
+
+  /**
+   * The slot with which a master's list begins: the first whose keys it leads without exception, or 0 if there is none. Up to version 7.2,
+   * {@code redis-benchmark --cluster} sends a master only keys of the first slot in its list. A lent slot there would make all masters
+   * forward to one region.
+   */
+  private static int firstLedSlot(ClusterMap map, Shard shard) {
+    for (Range range : shard.ranges()) {
+      if (range.leader() != shard.master().store()) continue;
+      for (int slot = range.first(); slot <= range.last(); slot++) if (map.slots().at(slot).leadsAll()) return slot;
+    }
+    return 0;
+  }
+
+  private static void slots(int first, int last, StringBuilder text) {
+    if (first <= last) text.append(' ').append(first);
+    if (first < last) text.append('-').append(last);
   }
 
   private static String address(Node node, int port) {

@@ -6,8 +6,10 @@ import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.cluster.ClusterMap.Range;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** CLUSTER SLOTS and CLUSTER SHARDS. */
@@ -21,17 +23,19 @@ final class ShardReplies {
   static RespReply slots(ClusterMap map, boolean overTls, ClientView reader) {
     Set<Long> leaders = reader == ClientView.NODE_REDIS ? map.leaders() : Set.of();
     Set<Long> listedAsMaster = new HashSet<>();
+    boolean mastersFirst = map.hasClusterClientPorts();
+    Map<Long, RespReply> endpoints = new HashMap<>();
+    for (Node node : map.nodes()) endpoints.put(node.store(), endpoint(node, overTls));
     List<RespReply> ranges = new ArrayList<>();
     for (Range range : map.ranges()) {
       Node entry = map.entry(range);
       listedAsMaster.add(entry.store());
       List<RespReply> items = new ArrayList<>(List.of(RespReply.integer(range.first()), RespReply.integer(range.last()),
-          endpoint(entry, overTls)));
-      for (Node node : map.nodes())
-        if (node != entry && node.reached() && range.replicas().contains(node.store())
-            && !leaders.contains(node.store())
-            && (!map.hasClusterClientPorts() || listedAsMaster.contains(node.store())))
-          items.add(endpoint(node, overTls));
+          endpoints.get(entry.store())));
+      for (long store : range.replicas())
+        if (store != entry.store() && map.node(store).filter(Node::reached).isPresent() && !leaders.contains(store)
+            && (!mastersFirst || listedAsMaster.contains(store)))
+          items.add(endpoints.get(store));
       ranges.add(RespReply.array(items));
     }
     return RespReply.array(ranges);

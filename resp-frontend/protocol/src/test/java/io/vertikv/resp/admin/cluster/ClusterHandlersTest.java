@@ -1,6 +1,8 @@
 package io.vertikv.resp.admin.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.ByteBuf;
@@ -11,6 +13,7 @@ import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.resp.cluster.ClusterMap.Range;
 import io.vertikv.resp.cluster.SentinelPorts;
+import io.vertikv.resp.cluster.SlotTable;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.script.RespText;
@@ -18,6 +21,7 @@ import io.vertikv.resp.server.TestServer;
 import io.vertikv.resp.server.Wire;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What clients read of several nodes, seen from the first; and what one node says over a socket. */
@@ -180,6 +184,41 @@ class ClusterHandlersTest {
         ClusterText.nodes(map, false, ClientView.ANYBODY).lines().limit(3).toList());
     assertTrue(ClusterText.nodes(map, true, ClientView.ANYBODY).contains(" 10.0.0.3:11380@"));
     assertTrue(ClusterText.nodes(map, false, ClientView.LETTUCE).contains(" 10.0.0.1:6379@16379 slave " + C));
+  }
+
+  /** Stores 1, 2 and 3 have served longest in that order, and each leads a third of the slots. */
+  private static ClusterMap thirds(long offset) {
+    List<Node> nodes = Stream.of(ONE, TWO, THREE).map(node -> new Node(node.store(), node.id(), node.host(), 6379, 0, 16379, true, offset,
+        5000, node.store(), SentinelPorts.NONE)).toList();
+    return new ClusterMap(4, 1, nodes, List.of(new Range(0, 5460, 2, List.of(1L, 3L)), new Range(5461, 10922, 1, List.of(2L, 3L)),
+        new Range(10923, 16383, 3, List.of(1L, 2L))));
+  }
+
+  /** redis-benchmark 7 uses only the first slot of each line. */
+  @Test
+  void eachMastersListOfSlotsBeginsWithOneWhoseKeysItLeads() {
+    ClusterMap map = thirds(0);
+    SlotTable.Editor divided = map.slots().edit();
+    divided.set(10923, new SlotTable.Holders(3, List.of(1L, 2L), false));
+    String nodes = ClusterText.nodes(new ClusterMap(4, 1, map.nodes(), divided.done()).shown(), false, ClientView.ANYBODY);
+    assertEquals(List.of("5461-10922 0", "1 3-5460", "10924-16383 2 10923"),
+        nodes.lines().map(line -> line.replaceAll(".* connected ", "")).toList());
+  }
+
+  @Test
+  void repliesAreKeptUntilSomethingChangesThatTheyShow() {
+    CachedReplies replies = new CachedReplies();
+    ClusterMap map = thirds(0);
+    RespReply slots = replies.slots(map, false, ClientView.ANYBODY);
+    RespReply nodes = replies.nodes(map, false, ClientView.ANYBODY);
+    RespReply shards = replies.shards(map);
+    assertSame(shards, replies.shards(new ClusterMap(4, 1, map.nodes(), map.slots())));
+    ClusterMap written = new ClusterMap(4, 1, thirds(9).nodes(), map.slots());
+    assertSame(slots, replies.slots(written, false, ClientView.ANYBODY));
+    assertSame(nodes, replies.nodes(written, false, ClientView.ANYBODY));
+    assertNotSame(shards, replies.shards(written));
+    assertNotSame(slots, replies.slots(new ClusterMap(4, 1, map.nodes(), oneRegion(2).slots()), false, ClientView.ANYBODY));
+    assertNotSame(nodes, replies.nodes(new ClusterMap(4, 1, map.nodes().subList(0, 2), map.slots()), false, ClientView.ANYBODY));
   }
 
   @Test
