@@ -1,6 +1,7 @@
 package io.vertikv.proof.scale.cluster;
 
 import io.vertikv.placement.cluster.PlacementSetting;
+import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
@@ -27,7 +28,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.ToDoubleFunction;
@@ -53,7 +53,10 @@ final class MeasuredCluster {
   private static final int MOVES_PER_MINUTE = 6_000;
   /** So many regions can be spread over three nodes to within a few percent. */
   private static final int FIRST_REGIONS_MIN = 40;
-  private static final int OPERATORS_IN_SET_UP = 512;
+  private static final int PIECES_MAX = OperatorGoal.SplitRegion.PIECES_MAX;
+  private static final int OPERATORS_IN_SET_UP = 256;
+  /** More new regions at once would keep a small machine from finishing their elections. */
+  private static final int SPLITS_IN_SET_UP = 48;
   private static final List<PlacementSetting> OPERATOR_LIMITS = List.of(PlacementSetting.LEADER_OPERATORS_MAX,
       PlacementSetting.SPLIT_OPERATORS_MAX, PlacementSetting.OPERATORS_PER_TICK_MAX);
 
@@ -119,19 +122,32 @@ final class MeasuredCluster {
     forAllKeys("written", processes.node(0), (client, keys) -> client.set(processes.node(0).redisPort(), keys));
   }
 
-  /** A new region is led where its parent is. So a few regions are spread first, and thousands of leaders need not move. */
+  /**
+   * A new region is led where its parent is, so a few regions are spread first, and thousands of leaders need not move. Their number is
+   * such that each later split makes as many pieces as it may.
+   */
   private void splitInTwoSteps() throws IOException, InterruptedException {
-    // The boundaries of a divisor are among the final ones.
-    OptionalInt few = IntStream.rangeClosed(FIRST_REGIONS_MIN, setup.regions / FIRST_REGIONS_MIN)
-        .filter(count -> setup.regions % count == 0).findFirst();
-    limitOperators(_ -> OPERATORS_IN_SET_UP);
-    if (few.isPresent() && setup.nodes == FOUNDERS) {
-      EvenRegions first = new EvenRegions(processes, few.getAsInt());
-      first.split();
-      first.awaitSpread();
-      first.awaitNoOperators();
+    int few = setup.regions;
+    while (few % PIECES_MAX == 0 && few / PIECES_MAX >= FIRST_REGIONS_MIN) few /= PIECES_MAX;
+    limitOperators(MeasuredCluster::inSetUp);
+    if (few == setup.regions || setup.nodes > FOUNDERS) {
+      layout.split();
+      return;
     }
+    EvenRegions first = new EvenRegions(processes, few);
+    first.split();
+    first.awaitSpread();
+    // The stores split at different paces, which the scheduler would take for an imbalance.
+    pauseSchedulers("balance-leaders");
+    awaitNoOperators();
     layout.split();
+    try (AdminPort admin = processes.node(0).admin()) {
+      admin.change("schedulers/resume?name=balance-leaders");
+    }
+  }
+
+  private static long inSetUp(PlacementSetting limit) {
+    return limit == PlacementSetting.SPLIT_OPERATORS_MAX ? SPLITS_IN_SET_UP : OPERATORS_IN_SET_UP;
   }
 
   private void limitOperators(ToLongFunction<PlacementSetting> limit) throws IOException, InterruptedException {
@@ -149,7 +165,7 @@ final class MeasuredCluster {
 
   /** Placement has its default limits again afterwards, so that the measurements see what users do. */
   void awaitBalance() throws IOException, InterruptedException {
-    limitOperators(_ -> OPERATORS_IN_SET_UP);
+    limitOperators(MeasuredCluster::inSetUp);
     layout.awaitSpread();
     awaitNoOperators();
     limitOperators(PlacementSetting::standard);
