@@ -3,13 +3,17 @@ package io.vertikv.store.group;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.loop.Loop;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,13 +48,14 @@ public final class LogCompactor {
   private final LongSupplier logBytesMax;
   private final BooleanSupplier roomToFlush;
   private final AtomicBoolean running = new AtomicBoolean();
-  private final List<Replica> replicas = new CopyOnWriteArrayList<>();
-  /** Of the check that is running: where the last one ended. */
-  private int next;
+  /** The replica whose turn is next comes first. Guarded by this object's lock. */
+  private final SequencedMap<RaftGroup, Replica> replicas = new LinkedHashMap<>();
   private volatile boolean newRegions;
   /** Of the check that is running: how many saw new regions since the last flush for such. */
   private int checksWithNew;
   private int checksSinceFlush;
+  /** Of the check that is running: whether the last one has met a log with applied entries. */
+  private boolean hasEntries;
 
   /**
    * @param logBytes    live bytes of the log right now; callable from any thread
@@ -67,11 +72,11 @@ public final class LogCompactor {
   }
 
   /** Any thread. */
-  public void add(Replica replica) { replicas.add(replica); }
+  public synchronized void add(Replica replica) { replicas.put(replica.group(), replica); }
 
   /** Any thread: the group's replica is destroyed. */
-  public void remove(RaftGroup group) {
-    replicas.removeIf(replica -> replica.group() == group);
+  public synchronized void remove(RaftGroup group) {
+    replicas.remove(group);
   }
 
   /** Any thread: regions have split off whose beginning is not flushed. */
@@ -94,8 +99,7 @@ public final class LogCompactor {
 
   private boolean flushIsDue() {
     boolean young = newRegions && ++checksWithNew >= CHECKS_PER_NEW_REGIONS;
-    boolean old = ++checksSinceFlush >= CHECKS_PER_FLUSH
-        && replicas.stream().anyMatch(each -> each.group().mayCompact());
+    boolean old = ++checksSinceFlush >= CHECKS_PER_FLUSH && hasEntries;
     if (!young && !old) return false;
     newRegions = false;
     checksWithNew = 0;
@@ -115,16 +119,27 @@ public final class LogCompactor {
     }
   }
 
+  /** Each loop gets one task for all its replicas, because waking it costs more than a cut. */
   private void cut(boolean pressed) {
-    List<Replica> all = List.copyOf(replicas);
-    int count = pressed ? all.size() : Math.min(all.size(), REPLICAS_PER_CHECK);
-    for (int i = 0; i < count; i++) cut(all.get((next + i) % all.size()), pressed);
-    next = all.isEmpty() ? 0 : (next + count) % all.size();
+    Map<Loop, List<Runnable>> cuts = new LinkedHashMap<>();
+    for (Replica replica : next(pressed ? Integer.MAX_VALUE : REPLICAS_PER_CHECK)) {
+      if (!pressed && !replica.group().mayCompact()) continue;
+      long flushed = replica.flushedIndex().applyAsLong(engine);
+      cuts.computeIfAbsent(replica.loop(), _ -> new ArrayList<>())
+          .add(() -> replica.group().compact(flushed, replica.pinned().getAsLong(), pressed));
+    }
+    hasEntries = !cuts.isEmpty();
+    cuts.forEach((loop, all) -> all.stream().gather(Gatherers.windowFixed(REPLICAS_PER_CHECK))
+        .forEach(some -> loop.execute(() -> some.forEach(Runnable::run))));
   }
 
-  private void cut(Replica replica, boolean pressed) {
-    if (!pressed && !replica.group().mayCompact()) return;
-    long flushed = replica.flushedIndex().applyAsLong(engine);
-    replica.loop().execute(() -> replica.group().compact(flushed, replica.pinned().getAsLong(), pressed));
+  private synchronized List<Replica> next(int max) {
+    List<Replica> next = new ArrayList<>();
+    for (int left = Math.min(max, replicas.size()); left > 0; left--) {
+      Replica replica = replicas.pollFirstEntry().getValue();
+      replicas.putLast(replica.group(), replica);
+      next.add(replica);
+    }
+    return next;
   }
 }

@@ -3,12 +3,10 @@ package io.vertikv.store.group;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Mailbox;
 import io.vertikv.store.rpc.RequestDispatcher;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -70,18 +68,6 @@ public final class LoopGroups implements Mailbox {
   }
 
   public Collection<RaftGroup> all() { return groups.values(); }
-
-  /** So many of them, the next ones at the next call: for what is to be looked at now and then, and may be in thousands of groups. */
-  public List<RaftGroup> next(int max) {
-    if (groups.size() <= max) return List.copyOf(groups.values());
-    List<RaftGroup> some = new ArrayList<>(max);
-    while (some.size() < max) {
-      Map.Entry<Long, RaftGroup> first = groups.pollFirstEntry();
-      groups.putLast(first.getKey(), first.getValue());
-      some.add(first.getValue());
-    }
-    return some;
-  }
 
   @Override
   public void received(long fromStore, List<GroupMessage> messages) {

@@ -32,7 +32,8 @@ import org.slf4j.LoggerFactory;
  * up before that place is found by a look from the start: when nothing is left behind it, and after every {@value #PAUSES_PER_PASS} pauses.
  *
  * <p>Where nothing was found, there is nothing to be found before a reminder is written or the next key's time has come: so long
- * a look costs no operation, and comes less often. There may be thousands of regions.
+ * a look costs no operation, and comes less often. After about a second the looks end, because there may be thousands of regions.
+ * They begin again at the next key's time, or with {@link #wake}.
  *
  * <p>One node's work is enough: give it a gateway that refuses where the region is not led
  * ({@link io.vertikv.txn.route.RoutedGateway#whereLed}). A refused round is over and the next one tries again.
@@ -41,24 +42,23 @@ public final class Housekeeping {
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
   private static final int PARTS_PER_ROUND = 2000;
   private static final int PAUSES_PER_PASS = 10;
-  private static final long NANOS_PER_MILLI = 1_000_000;
   private static final long COLLECTION_MILLIS = 500;
-  /** Looks that come more seldom come together: to wake the loop for each of thousands costs more than to look. */
-  private static final long TOGETHER_MILLIS = 1_000;
+  /** A job rests instead of making so long a pause between two looks that find nothing new. */
+  private static final long REST_MILLIS = 1_000;
+  /** A key may expire later than a timer can count. */
+  private static final long ALARM_MILLIS_MAX = 3_600_000;
 
   /**
    * How often it looks, and for how much.
    *
    * @param expiryMillis    between two looks for expired keys
    * @param expiredPerRound most keys removed in one round
-   * @param idleMillisMax   between two looks in a region that gets no reminders, at the moment
    */
-  public record Pace(long expiryMillis, int expiredPerRound, LongSupplier idleMillisMax) {}
+  public record Pace(long expiryMillis, int expiredPerRound) {}
 
   private final Loop loop;
   private final RegionGateway gateway;
   private final LongSupplier writes;
-  private final LongSupplier idleMillisMax;
   private final ExpiredKeys expired;
   private final Job<Reminder> expiry;
   private final Job<byte[]> collection;
@@ -75,7 +75,6 @@ public final class Housekeeping {
     this.loop = loop;
     this.gateway = gateway;
     this.writes = writes;
-    this.idleMillisMax = pace.idleMillisMax;
     this.expired = expired;
     this.expiry = new Job<>("expiry", pace.expiryMillis, pace.expiredPerRound,
         new Kind<>(ExpirySweep::find, ExpirySweep::nextMillis, ExpirySweep::settle,
@@ -98,7 +97,16 @@ public final class Housekeeping {
   }
 
   /** On the loop. What is under way ends; nothing new begins. */
-  public void stop() { stopped = true; }
+  public void stop() {
+    stopped = true;
+    expiry.cancelAlarm();
+  }
+
+  /** Ends a rest if there may be work. Call it on the loop after writes, and now and then in case the wall clock has jumped. */
+  public void wake() {
+    expiry.wake();
+    collection.wake();
+  }
 
   /**
    * @param find things to be done, until there are enough for a round
@@ -128,6 +136,9 @@ public final class Housekeeping {
     private boolean nothing;
     private long nothingBeforeMillis;
     private long writesSeen;
+    private boolean resting;
+    /** Ends a rest when the next key is due; null: none is set. */
+    private Loop.Cancellable alarm;
 
     Job(String name, long pauseMillis, int perRound, Kind<W> kind) {
       this.name = name;
@@ -139,22 +150,44 @@ public final class Housekeeping {
 
     void later() {
       if (++pauses % PAUSES_PER_PASS == 0) behind = null;
-      if (!stopped) loop.schedule(pause < TOGETHER_MILLIS ? pause : pause + untilOthersLook(pause), this::look);
+      if (!stopped) loop.schedule(pause, this::look);
     }
 
-    private long untilOthersLook(long afterMillis) {
-      return TOGETHER_MILLIS - 1 - Math.floorMod(loop.nanoTime() / NANOS_PER_MILLI + afterMillis - 1, TOGETHER_MILLIS);
+    private boolean isIdle(long written) {
+      return nothing && written >= 0 && written == writesSeen && loop.wallMillis() < nothingBeforeMillis;
+    }
+
+    private void rest() {
+      resting = true;
+      if (nothingBeforeMillis == Long.MAX_VALUE) return;
+      alarm = loop.schedule(Math.clamp(nothingBeforeMillis - loop.wallMillis(), 0, ALARM_MILLIS_MAX) + 1, this::endRest);
+    }
+
+    void wake() {
+      if (resting && !isIdle(writes.getAsLong())) endRest();
+    }
+
+    private void endRest() {
+      cancelAlarm();
+      resting = false;
+      look();
+    }
+
+    void cancelAlarm() {
+      if (alarm != null) alarm.cancel();
+      alarm = null;
     }
 
     private void look() {
       if (stopped) return;
-      if (this == expiry && expired.pause().isPaused()) {
-        later();
+      long written = writes.getAsLong();
+      if (isIdle(written)) {
+        pause = Backoff.millisAfter(++idleLooks, pauseMillis, REST_MILLIS);
+        if (pause < REST_MILLIS) later();
+        else rest();
         return;
       }
-      long written = writes.getAsLong();
-      if (nothing && written >= 0 && written == writesSeen && loop.wallMillis() < nothingBeforeMillis) {
-        pause = Backoff.millisAfter(++idleLooks, pauseMillis, idleMillisMax.getAsLong());
+      if (this == expiry && expired.pause().isPaused()) {
         later();
         return;
       }
@@ -180,6 +213,7 @@ public final class Housekeeping {
         removalsRun = false;
         // The collection may have seen a new task while this look was under way.
         collection.nothing = false;
+        collection.wake();
         return;
       }
       if (!work.isEmpty()) {

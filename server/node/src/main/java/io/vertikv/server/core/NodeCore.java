@@ -57,7 +57,6 @@ public final class NodeCore {
   private NodeFrontEnd frontEnd;
   private Runnable regionsChanged = () -> {};
   private long seconds;
-  private long collections;
 
   /** Recovers the store and opens its replicas, but replays nothing yet. Blocks. */
   public NodeCore(NodePorts given) {
@@ -216,7 +215,9 @@ public final class NodeCore {
     List<RegionHost.Hosted> regions = loop.everySecond();
     loops.balancer().everySecond(loop);
     if (placement != null) placement.of(loop).everySecond(regions, placementTerm);
-    if (routing != null) routing.everySecond(loop, regions);
+    if (routing == null) return;
+    routing.everySecond(loop, regions);
+    frontEnd.visit(regions);
   }
 
   /** How long one pass over all regions takes. Work that visits them all at once runs only this often. */
@@ -226,13 +227,11 @@ public final class NodeCore {
 
   private void checkAllRegions(StoreLoop loop) {
     if (placement != null) placement.of(loop).checkAll();
-    if (routing != null) routing.replicas().look(loop.regions());
-    loop.trimCaches();
   }
 
   /** Drops old request ids and replaced versions. Call it at the interval of garbage collection. */
   public void collectGarbage() {
-    if (collections++ % secondsPerPass() == 0) loops.onEach(StoreLoop::collectGarbage);
+    loops.onEach(StoreLoop::collectGarbage);
   }
 
   /** Stops the expiry and eviction of keys; the first step of a shutdown. */

@@ -79,6 +79,9 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
     eviction.tick();
   }
 
+  /** On the loop of these replicas, which may have changed. */
+  void visit(List<RegionHost.Hosted> replicas) { replicas.forEach(housekeeping::wake); }
+
   void connected(long store) {
     tick();
     features.forEach(feature -> feature.connected(store));

@@ -12,9 +12,6 @@ import java.util.function.Function;
 
 /** Housekeeping for each region that is served here, for as long as it is. Called on the region's loop. */
 final class StoreHousekeeping {
-  private static final long IDLE_MILLIS = 1_000;
-  private static final int REGIONS_PER_IDLE = 250;
-
   private record Running(Loop loop, Housekeeping housekeeping) {}
 
   private final Function<RegionHost.Hosted, RegionGateway> gateways;
@@ -33,8 +30,7 @@ final class StoreHousekeeping {
 
   void begins(RegionHost.Hosted region) {
     ends(region);
-    Housekeeping.Pace pace = new Housekeeping.Pace(config.expiryIntervalMillis(), config.expiryBatchKeys(),
-        this::idleMillis);
+    Housekeeping.Pace pace = new Housekeeping.Pace(config.expiryIntervalMillis(), config.expiryBatchKeys());
     Housekeeping housekeeping = new Housekeeping(region.loop(), gateways.apply(region),
         region.executor()::remindersApplied, pace, expired);
     regions.put(region.id(), new Running(region.loop(), housekeeping));
@@ -42,9 +38,10 @@ final class StoreHousekeeping {
     if (!stopped) housekeeping.start();
   }
 
-  /** Of thousands of regions each is looked at the more seldom. */
-  private long idleMillis() {
-    return IDLE_MILLIS * (1 + regions.size() / REGIONS_PER_IDLE);
+  /** The region may have changed. */
+  void wake(RegionHost.Hosted region) {
+    Running running = regions.get(region.id());
+    if (running != null && running.loop == region.loop()) running.housekeeping.wake();
   }
 
   void ends(RegionHost.Hosted region) {

@@ -28,13 +28,17 @@ import io.vertikv.txn.region.replica.ReplicaAbsorber;
 import io.vertikv.txn.region.replica.ReplicaDestroyer;
 import io.vertikv.txn.region.replica.ReplicaFactory;
 import io.vertikv.txn.region.replica.ReplicaRestore;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 
 /**
  * What belongs to one event loop: its Raft groups, its replicas of regions, and their clock. Replicas are found at the start, split off
@@ -43,8 +47,13 @@ import java.util.function.LongPredicate;
  */
 public final class StoreLoop {
 
-  /** The most groups that are checked in one second, so that thousands do not stall the loop. */
+  /** The most changed replicas that are visited in one second, so that thousands do not stall the loop. */
   static final int GROUPS_PER_SECOND = 1000;
+  /** The replicas that are visited in a second without a change. They find what time alone brings about, such as a lapsed lease. */
+  static final int UNCHANGED_PER_SECOND = 32;
+  /** The same while the cache is nearly full, and idle replicas give back their rows. */
+  private static final int TRIMMED_PER_SECOND = 500;
+  private static final int COLLECTED_PER_SECOND = 500;
 
   private final SharedStore store;
   private final NodePorts ports;
@@ -65,6 +74,11 @@ public final class StoreLoop {
   private final GarbagePasses garbage;
   private final BusyTime busyTime;
   private final Map<Long, RegionHost.Hosted> regions = new LinkedHashMap<>();
+  private final ReplicaTurns<RegionHost.Hosted> turns = new ReplicaTurns<>();
+  /** The replicas that have replaced versions or request ids to drop. */
+  private final SequencedSet<RegionHost.Hosted> withGarbage = new LinkedHashSet<>();
+  private final List<ReplicaObserver> observers = new ArrayList<>();
+  private long secondsSinceCollection;
   private TimestampSource timestamps;
   /** Only the home loop has it. */
   private EmptyReplicas emptyReplicas;
@@ -141,7 +155,12 @@ public final class StoreLoop {
     regions.put(hosted.id(), hosted);
     if (replicas != null) replicas.add(hosted);
     GroupClock.Ticked ticked = hosted.guard().ticked(hosted.executor());
-    hosted.group().onStir(() -> clock.wake(ticked));
+    Runnable changed = turns.add(hosted);
+    hosted.executor().onChange(changed);
+    hosted.group().onStir(() -> {
+      clock.wake(ticked);
+      changed.run();
+    });
     groups.add(hosted.group());
     ports.storage().keep(new LogCompactor.Replica(hosted.group(), loop,
         engine -> RegionHost.flushedIndex(engine, hosted.id()), () -> snapshots.cutLimit(hosted.id())));
@@ -162,12 +181,17 @@ public final class StoreLoop {
 
   void silenced(RaftGroup group) {
     groups.remove(group.id());
+    turns.remove(regions.get(group.id()));
     if (replicas != null) replicas.remove(group.id());
     ports.probe().silenced(group.id());
   }
 
   void gone(RegionHost.Hosted replica) {
     regions.remove(replica.id());
+    turns.remove(replica);
+    withGarbage.remove(replica);
+    garbage.forget(replica);
+    observers.forEach(observer -> observer.gone(this, replica));
     ports.storage().forget(replica.group());
     ports.probe().closed(replica.id());
   }
@@ -203,11 +227,17 @@ public final class StoreLoop {
     group.start();
   }
 
-  /** Checks the next groups in turn, and returns the regions among them. */
+  /** Before the start. */
+  public void observeWith(ReplicaObserver observer) { observers.add(observer); }
+
+  /** Does the background work of the replicas that have changed and of a few others, and returns all of these. */
   List<RegionHost.Hosted> everySecond() {
     busyTime.everySecond();
-    List<RaftGroup> some = groups.next(GROUPS_PER_SECOND);
-    List<RegionHost.Hosted> due = some.stream().map(group -> regions.get(group.id())).filter(Objects::nonNull).toList();
+    secondsSinceCollection++;
+    List<RegionHost.Hosted> due = takeTurns();
+    List<RaftGroup> some = Stream
+        .concat(Stream.ofNullable(groups.group(StoreGroups.PLACEMENT_GROUP)), due.stream().map(RegionHost.Hosted::group))
+        .toList();
     LongPredicate reaches = other -> ports.links().reaches(loop, other);
     snapshots.tick();
     if (ports.probe().performs(CoreProbe.Duty.CHECK_LIVENESS)) groups.look(some, reaches);
@@ -215,19 +245,40 @@ public final class StoreLoop {
     if (ports.probe().performs(CoreProbe.Duty.CREATE_PEERS)) newPeers.tick(some, reaches);
     if (ports.probe().performs(CoreProbe.Duty.REMOVE_MERGED_REPLICAS)) merged.look(due);
     if (index == 0) merged.lookAtBroken(store.quarantine().all());
-    for (RegionHost.Hosted region : due) region.guard().run(region.executor().reconfiguration()::gatherReminders);
-    if (ports.probe().performs(CoreProbe.Duty.SCAN_FOR_GARBAGE)) garbage.look(due, regions.size());
+    for (RegionHost.Hosted region : due) region.guard().run(() -> visit(region));
+    if (ports.probe().performs(CoreProbe.Duty.SCAN_FOR_GARBAGE)) garbage.look(due);
+    observers.forEach(observer -> observer.visit(this, due));
     return due;
   }
 
-  void trimCaches() {
-    if (host.cache(loop).isTight()) regions.values().forEach(region -> region.guard().run(region.executor()::trim));
+  private List<RegionHost.Hosted> takeTurns() {
+    boolean trims = host.cache(loop).isTight();
+    SequencedSet<RegionHost.Hosted> due = new LinkedHashSet<>(
+        turns.rotate(trims ? TRIMMED_PER_SECOND : UNCHANGED_PER_SECOND));
+    if (trims) due.forEach(region -> region.guard().run(region.executor()::trim));
+    due.addAll(turns.takeChanged(GROUPS_PER_SECOND));
+    return List.copyOf(due);
+  }
+
+  private void visit(RegionHost.Hosted region) {
+    region.executor().reconfiguration().gatherReminders();
+    if (region.executor().hasGarbage()) withGarbage.add(region);
+    RaftGroup group = region.group();
+    // What is under way may need another visit, and may end without a further change.
+    if (region.executor().wantsTicks() || group.leads() && !group.peers().untold().isEmpty()) turns.repeat(region);
   }
 
   void collectGarbage() {
-    for (RegionHost.Hosted region : regions.values()) {
-      region.guard().run(region.executor()::forgetOldRequests);
-      region.guard().run(region.executor().applied()::collectGarbage);
+    long most = COLLECTED_PER_SECOND * Math.max(1, secondsSinceCollection);
+    secondsSinceCollection = 0;
+    for (long left = Math.min(most, withGarbage.size()); left > 0; left--) {
+      RegionHost.Hosted region = withGarbage.removeFirst();
+      region.guard().run(() -> {
+        if (!region.executor().hasGarbage()) return;
+        region.executor().forgetOldRequests();
+        region.executor().applied().collectGarbage();
+        if (regions.get(region.id()) == region) withGarbage.add(region);
+      });
     }
   }
 

@@ -174,14 +174,17 @@ public final class StoreRouting {
     return lacking == null || replicas.led() > 0 ? lacking : null;
   }
 
-  /** @param regions those whose turn it is */
+  /** @param regions the replicas that have changed, and a few others */
   void everySecond(StoreLoop loop, List<RegionHost.Hosted> regions) {
     OfLoop own = ofLoops.get(loop.index());
     own.fullDisk.everySecond();
+    replicas.look(regions);
     for (RegionHost.Hosted region : regions) {
       if (!region.executor().serving()) continue;
       own.cleaner.settle(region.executor().runner().silentTransactions(TransactionCleaner.SILENCE_NANOS_MAX));
-      own.cleaner.clean(region.id(), region.executor().runner().steps(), own.router.whereLed(region.id()));
+      long steps = region.executor().runner().steps();
+      if (!own.cleaner.isClean(region.id(), steps))
+        own.cleaner.clean(region.id(), steps, own.router.whereLed(region.id()));
     }
   }
 

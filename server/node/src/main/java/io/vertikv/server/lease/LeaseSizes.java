@@ -6,10 +6,13 @@ import io.vertikv.txn.change.ChangeLog;
 import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.mvcc.HistoryKeys;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /**
@@ -23,9 +26,33 @@ public final class LeaseSizes {
   /** A replica that has leases. @param changeLogs the keys at which they lie */
   public record Replica(KeyRange range, List<byte[]> changeLogs, RetentionLeases leases) {}
 
+  /** What a lease keeps in one replica. */
+  private record Share(RetentionLease lease, long changeBytes, long versionBytes) {}
+
+  /** What a lease keeps in all replicas. */
+  private static final class Total {
+    /** The number of shares with each timestamp. */
+    final NavigableMap<Long, Integer> fromTs = new TreeMap<>();
+    long untilMillis;
+    long changeBytes;
+    long versionBytes;
+    /** The least that replaced versions have taken during the lease's life. */
+    long versionBytesBefore = Long.MAX_VALUE;
+
+    /** @param sign 1 adds the share, and -1 takes it away */
+    void count(Share share, int sign) {
+      fromTs.merge(share.lease.fromTs(), sign, (before, more) -> before + more == 0 ? null : before + more);
+      untilMillis = Math.max(untilMillis, share.lease.untilMillis());
+      changeBytes += sign * share.changeBytes;
+      versionBytes += sign * share.versionBytes;
+    }
+  }
+
   private final ToLongFunction<KeyRange> historyBytes;
-  /** For each snapshot lease, the least that replaced versions have taken during its life. */
-  private final Map<Bytes, Long> versionsBefore = new HashMap<>();
+  /** By region. */
+  private final Map<Long, List<Share>> shares = new HashMap<>();
+  /** By the lease's name. */
+  private final Map<Bytes, Total> totals = new HashMap<>();
 
   /** @param historyBytes estimates a range of the family HISTORY */
   public LeaseSizes(ToLongFunction<KeyRange> historyBytes) {
@@ -40,25 +67,37 @@ public final class LeaseSizes {
     return configured > 0 ? configured : Math.max(AUTO_BYTES_MIN, spareBytes);
   }
 
-  /** The largest first. */
-  public List<LeaseReadings.Usage> measure(List<Replica> replicas) {
-    Map<Bytes, Long> from = new HashMap<>();
-    Map<Bytes, Long> bytes = new HashMap<>();
-    Map<Bytes, Long> versions = new HashMap<>();
-    for (Replica replica : replicas) {
-      long versionBytes = replica.leases.keep(RetentionLease.Kind.SNAPSHOT)
-          ? historyBytes.applyAsLong(HistoryKeys.versionsOf(replica.range))
-          : 0;
-      for (RetentionLease lease : replica.leases.all()) {
-        from.merge(lease.name(), lease.fromTs(), Math::min);
-        bytes.merge(lease.name(), changeBytes(replica, lease), Long::sum);
-        if (lease.kinds().contains(RetentionLease.Kind.SNAPSHOT)) versions.merge(lease.name(), versionBytes, Long::sum);
-      }
-    }
-    versionsBefore.keySet().retainAll(versions.keySet());
-    versions.forEach((name, now) -> bytes.merge(name, now - versionsBefore.merge(name, now, Math::min), Long::sum));
-    return bytes.keySet().stream().map(name -> new LeaseReadings.Usage(name, from.get(name), bytes.get(name)))
-        .sorted(Comparator.comparingLong(LeaseReadings.Usage::bytes).reversed()).toList();
+  /** Measures a replica, in place of what was known of its region. */
+  public void put(long region, Replica replica) {
+    long versionBytes = replica.leases.keep(RetentionLease.Kind.SNAPSHOT)
+        ? historyBytes.applyAsLong(HistoryKeys.versionsOf(replica.range))
+        : 0;
+    List<Share> own = replica.leases.all().stream().map(lease -> new Share(lease, changeBytes(replica, lease),
+        lease.kinds().contains(RetentionLease.Kind.SNAPSHOT) ? versionBytes : 0)).toList();
+    remove(region);
+    shares.put(region, own);
+    for (Share share : own) totals.computeIfAbsent(share.lease.name(), _ -> new Total()).count(share, 1);
+  }
+
+  /** The region has no replica here, or no lease. */
+  public void remove(long region) {
+    List<Share> own = shares.remove(region);
+    if (own != null) for (Share share : own) totals.get(share.lease.name()).count(share, -1);
+  }
+
+  /** The leases that have not lapsed, the largest first. */
+  public List<LeaseReadings.Usage> usages(long nowMillis) {
+    totals.values().removeIf(total -> total.fromTs.isEmpty());
+    List<LeaseReadings.Usage> usages = new ArrayList<>();
+    totals.forEach((name, total) -> {
+      boolean lapsed = total.untilMillis <= nowMillis;
+      total.versionBytesBefore = lapsed ? Long.MAX_VALUE : Math.min(total.versionBytesBefore, total.versionBytes);
+      if (lapsed) return;
+      usages.add(new LeaseReadings.Usage(name, total.fromTs.firstKey(),
+          total.changeBytes + total.versionBytes - total.versionBytesBefore));
+    });
+    usages.sort(Comparator.comparingLong(LeaseReadings.Usage::bytes).reversed());
+    return List.copyOf(usages);
   }
 
   private long changeBytes(Replica replica, RetentionLease lease) {

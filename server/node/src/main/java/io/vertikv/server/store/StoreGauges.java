@@ -5,6 +5,7 @@ import io.vertikv.raft.membership.Membership;
 import io.vertikv.resp.admin.ServerFacts;
 import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.core.NodePorts;
+import io.vertikv.server.core.ReplicaObserver;
 import io.vertikv.server.core.StoreLoop;
 import io.vertikv.server.core.StoreReplicas;
 import io.vertikv.server.metrics.HealthReadings;
@@ -16,7 +17,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.execute.RegionStats;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.Arrays;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,10 +26,10 @@ import java.util.function.Function;
 import java.util.function.LongPredicate;
 
 /**
- * The state of a store's groups for INFO and the metrics. Each loop reads its own groups once a second, and any thread may add up the latest
+ * The state of a store's groups for INFO and the metrics. Each loop reads its changed groups once a second, and any thread may add up the latest
  * readings.
  */
-final class StoreGauges {
+final class StoreGauges implements ReplicaObserver {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   /**
@@ -36,10 +37,11 @@ final class StoreGauges {
    *
    * @param quorum of the store's first region; 0 if another loop has it
    */
-  private record Part(RegionStats stats, StoreReadings.OfGroup data, int snapshots, int regions, int quorum) {
+  private record Part(RegionStats stats, StoreReadings.OfGroup data, int snapshots, int regions, int quorum,
+      long forgottenVersions) {
     Part plus(Part more) {
       return new Part(stats.plus(more.stats), data.plus(more.data), snapshots + more.snapshots, regions + more.regions,
-          Math.max(quorum, more.quorum));
+          Math.max(quorum, more.quorum), forgottenVersions + more.forgottenVersions);
     }
   }
 
@@ -53,6 +55,7 @@ final class StoreGauges {
   private final StoreReplicas replicas;
   private final LongPredicate reaches;
   private final Map<Loop, Part> parts = new ConcurrentHashMap<>();
+  private final Map<Loop, ReplicaSums> sums = new HashMap<>();
   private volatile OfHome ofHome;
   private volatile Optional<PlacementReadings> placement = Optional.empty();
   private volatile HealthReadings health;
@@ -68,7 +71,12 @@ final class StoreGauges {
     loop = ports.links().home();
     replicas = core.routing().replicas();
     reaches = ports.links()::canAsk;
-    core.loops().all().forEach(this::read);
+    for (StoreLoop each : core.loops().all()) {
+      sums.put(each.loop(), new ReplicaSums(snapshotsOf.apply(each.loop())));
+      visit(each, List.copyOf(each.regions()));
+      each.observeWith(this);
+    }
+    readHome();
   }
 
   StoreReadings.OfLoop ofLoop() {
@@ -83,6 +91,8 @@ final class StoreGauges {
   /** Empty unless this store leads the placement group. */
   Optional<PlacementReadings> placement() { return placement; }
 
+  long forgottenVersions() { return sum().forgottenVersions; }
+
   HealthReadings health() { return health; }
 
   ServerFacts.Replication replication() {
@@ -95,16 +105,26 @@ final class StoreGauges {
 
   private Part sum() { return parts.values().stream().reduce(Part::plus).orElseThrow(); }
 
-  /** On that loop. */
-  void read(StoreLoop owner) {
-    Collection<RegionHost.Hosted> regions = owner.regions();
-    GroupSnapshots snapshots = snapshotsOf.apply(owner.loop());
-    RegionHost.Hosted first = core.store().host().all().stream().findFirst().orElse(null);
-    RegionStats stats = regions.stream().map(each -> each.executor().runner().stats())
-        .reduce(RegionStats.NONE, RegionStats::plus);
+  @Override
+  public void visit(StoreLoop owner, List<RegionHost.Hosted> changed) {
+    ReplicaSums own = sums.get(owner.loop());
+    own.update(changed);
+    RegionHost.Hosted first = firstReplica();
     int quorum = first != null && first.loop().equals(owner.loop()) ? quorum(first.group().membership()) : 0;
-    parts.put(owner.loop(), new Part(stats, ofAll(regions, snapshots), snapshots.underWay(), regions.size(), quorum));
-    if (owner.index() != 0) return;
+    parts.put(owner.loop(), new Part(own.stats(), own.groups(), snapshotsOf.apply(owner.loop()).underWay(),
+        owner.regions().size(), quorum, own.forgottenVersions()));
+  }
+
+  @Override
+  public void gone(StoreLoop owner, RegionHost.Hosted replica) { sums.get(owner.loop()).remove(replica.id()); }
+
+  /** Null: the store has none. */
+  private RegionHost.Hosted firstReplica() { return core.store().host().all().stream().findFirst().orElse(null); }
+
+  /** On the home loop. */
+  void readHome() {
+    GroupSnapshots snapshots = snapshotsOf.apply(loop);
+    RegionHost.Hosted first = firstReplica();
     long leader = first == null ? 0 : replicas.leaderOf(first.id());
     ofHome = new OfHome(ofGroup("placement", core.placementPeer().group(), snapshots), replicas.leaderless().size(),
         leader, leaderAge(leader));
@@ -129,42 +149,6 @@ final class StoreGauges {
   private static StoreReadings.OfGroup ofGroup(String name, RaftGroup group, GroupSnapshots snapshots) {
     RaftStatus status = group.status();
     return new StoreReadings.OfGroup(name, group.leads() ? 1 : 0, group.term(), status.commitIndex(),
-        status.appliedIndex(), answering(status), lag(status), snapshots.tally(group.id()));
-  }
-
-  /** Indexes are added up; of how many followers answer, the best; of how far they lag, the worst. Of groups that sleep one stands for the others. */
-  private static StoreReadings.OfGroup ofAll(Collection<RegionHost.Hosted> regions, GroupSnapshots snapshots) {
-    int leads = 0;
-    long term = 0;
-    long committed = 0;
-    long applied = 0;
-    long answering = 0;
-    long lag = 0;
-    GroupSnapshots.Tally total = GroupSnapshots.Tally.NONE;
-    for (RegionHost.Hosted each : regions) {
-      RaftGroup group = each.group();
-      term = Math.max(term, group.term());
-      committed += group.commitIndex();
-      applied += group.appliedIndex();
-      GroupSnapshots.Tally tally = snapshots.tally(group.id());
-      if (tally != GroupSnapshots.Tally.NONE) total = total.plus(tally);
-      if (!group.leads()) continue;
-      leads++;
-      if (leads > 1 && group.sleeps()) continue;
-      RaftStatus status = group.status();
-      answering = Math.max(answering, answering(status));
-      lag = Math.max(lag, lag(status));
-    }
-    return new StoreReadings.OfGroup("data", leads, term, committed, applied, answering, lag, total);
-  }
-
-  private static long answering(RaftStatus status) {
-    return status.peers().stream().filter(RaftStatus.PeerStatus::active).count();
-  }
-
-  /** Only a leader knows any peers. */
-  private static long lag(RaftStatus status) {
-    return status.peers().stream().mapToLong(peer -> Math.max(0, status.commitIndex() - peer.matched())).max()
-        .orElse(0);
+        status.appliedIndex(), ReplicaSums.answering(status), ReplicaSums.lag(status), snapshots.tally(group.id()));
   }
 }

@@ -124,7 +124,8 @@ public final class StoreService implements Service {
         at -> regionMeters.computeIfAbsent(at, absent -> new RegionMeters()), coreConfig(config),
         CoreProbe.NONE));
     host = core.store().host();
-    leases = new StoreLeases(disk, config.storage());
+    leases = new StoreLeases(disk, host, config.storage());
+    core.loops().all().forEach(each -> each.observeWith(leases));
     gauges = new StoreGauges(core, snapshots::get);
     slots = new SlotLeaders(member, new ClientAddress(config.listen().bind(), config.listen().port(), 0));
     StorePlacement placement = core.placement();
@@ -313,17 +314,17 @@ public final class StoreService implements Service {
     if (!member.isAlone()) memberCheck.everySecond();
     disk.check();
     if (seconds++ % core.secondsPerPass() != 0) return;
-    core.loops().onEach(gauges::read);
-    leases.look(host.all(), loop.wallMillis());
+    gauges.readHome();
+    leases.look(loop.wallMillis());
     lookAtSlots();
   }
 
   /** For metrics; any thread. */
   public StoreReadings readings() {
-    long forgotten = host.all().stream().mapToLong(region -> region.executor().applied().garbage().forgotten()).sum();
     return new StoreReadings(gauges.ofLoop(), RegionMeters.sum(regionMeters.values()), disk.engineStats(),
         disk.writer().counters(),
-        disk.writer().queueBytes(), disk.logBytes(), disk.syncs(), forgotten, host.mergeCounters(), wire.counters(),
+        disk.writer().queueBytes(), disk.logBytes(), disk.syncs(), gauges.forgottenVersions(), host.mergeCounters(),
+        wire.counters(),
         core.routing().counters(), host.holds().lagMillis(loop.wallMillis()), core.history().readings(),
         version, member.store(),
         disk.readings(core.health().slowScore()), gauges.placement(), core.store().conditions(),

@@ -12,7 +12,6 @@ import io.vertikv.txn.mvcc.HistoryKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Each key of HISTORY stands for one byte. */
@@ -33,8 +32,9 @@ class LeaseSizesTest {
 
   private List<LeaseReadings.Usage> measure(RetentionLease... leases) {
     RetentionLeases held = new RetentionLeases(List.of(leases));
-    return sizes.measure(
-        Stream.of(LEFT, RIGHT).map(range -> new LeaseSizes.Replica(range, List.of(range.start()), held)).toList());
+    sizes.put(1, new LeaseSizes.Replica(LEFT, List.of(LEFT.start()), held));
+    sizes.put(2, new LeaseSizes.Replica(RIGHT, List.of(RIGHT.start()), held));
+    return sizes.usages(0);
   }
 
   @Test
@@ -56,6 +56,19 @@ class LeaseSizesTest {
     assertEquals(List.of(usage("snapshot", 5, 2)), measure(snapshot));
     assertEquals(List.of(), measure());
     assertEquals(List.of(usage("snapshot", 5, 0)), measure(snapshot));
+  }
+
+  @Test
+  void aReplicaCountsAsItWasMeasuredLastUntilItLeavesOrTheLeaseLapses() {
+    history.addAll(List.of(ChangeLog.key(LEFT.start(), 3, 3, 0), ChangeLog.key(RIGHT.start(), 4, 4, 0),
+        ChangeLog.key(RIGHT.start(), 6, 6, 0)));
+    assertEquals(List.of(usage("feed", 2, 3)), measure(lease("feed", Kind.CHANGES, 2)));
+    sizes.put(2, new LeaseSizes.Replica(RIGHT, List.of(RIGHT.start()),
+        new RetentionLeases(List.of(lease("feed", Kind.CHANGES, 5)))));
+    assertEquals(List.of(usage("feed", 2, 2)), sizes.usages(0));
+    sizes.remove(1);
+    assertEquals(List.of(usage("feed", 5, 1)), sizes.usages(0));
+    assertEquals(List.of(), sizes.usages(1));
   }
 
   @Test

@@ -43,14 +43,16 @@ public final class TransactionCleaner {
     records.forEach(coordinator.settlementForOthers()::settle);
   }
 
+  /** Whether the region is known to remember no rollback, after so many steps of transactions. */
+  public boolean isClean(long region, long steps) { return clean.getOrDefault(region, -1L) == steps; }
+
   /**
-   * Once a second or so for each region that is led here, so that it forgets rollbacks.
+   * About once a second for each region that is led here and not {@linkplain #isClean clean}, so that it forgets rollbacks.
    *
    * @param steps   of transactions that have come to the region so far; a new reign counts as one
    * @param gateway to the region, where it is led
    */
   public void clean(long region, long steps, RegionGateway gateway) {
-    if (clean.getOrDefault(region, -1L) == steps) return;
     gateway.submit(
         new CleanupOperation(RegionOperation.Mode.READ, tx -> EndedRecords.find(tx, RECORDS_PER_LOOK), found -> {
           if (found.nothing()) clean.put(region, steps);

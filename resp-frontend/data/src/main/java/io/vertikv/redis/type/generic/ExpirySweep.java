@@ -35,9 +35,15 @@ public final class ExpirySweep {
 
   /** When the next reminder will be due, if none is due now; Long.MAX_VALUE: there is none. */
   public static long nextMillis(Tx tx) {
-    if (isSuspended(tx)) return tx.nowMillis();
+    if (isSuspended(tx) && anyIsDue(tx)) return tx.nowMillis();
     try (Cursor due = Reminder.toExpire(tx)) {
       return due.next() ? Reminder.of(due).dueMillis() : Long.MAX_VALUE;
+    }
+  }
+
+  private static boolean anyIsDue(Tx tx) {
+    try (Cursor due = Reminder.expiring(tx)) {
+      return due.next();
     }
   }
 

@@ -8,12 +8,15 @@ import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
+import java.util.ArrayDeque;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +36,10 @@ final class CheckSchedule {
   private static final int VERSION = 1;
   /** A new store waits this part of the interval, and so does a region that was not found equal. */
   private static final int DELAY_PART = 24;
+  /** The due regions are collected so many times in an interval: once a minute if that is a day. */
+  private static final int COLLECTIONS = 1_440;
+  /** The most due regions of which one call asks whether they are led here. */
+  private static final int TRIED_MAX = 1_000;
   /** 2^64 divided by the golden ratio: its multiples spread consecutive ids evenly. */
   private static final long SPREAD = 0x9E3779B97F4A7C15L;
   private final Engine engine;
@@ -40,6 +47,9 @@ final class CheckSchedule {
   private final long intervalMillis;
   /** By region: since when. */
   private final SortedMap<Long, Long> due = new TreeMap<>();
+  /** The regions that were due at the last collection, the longest due first. */
+  private final Queue<Long> queue = new ArrayDeque<>();
+  private long collectedMillis;
   /** The times up to this one are in {@link #due}; 0: the store has never run the schedule. */
   private long seenMillis;
 
@@ -57,7 +67,19 @@ final class CheckSchedule {
   }
 
   /** Of the store's regions that it leads, the one that has been due the longest; 0: none is due. */
-  long next(long nowMillis, Set<Long> regions, LongPredicate leads) {
+  long next(long nowMillis, Supplier<Set<Long>> regions, LongPredicate leads) {
+    if (Math.abs(nowMillis - collectedMillis) >= intervalMillis / COLLECTIONS) collect(nowMillis, regions.get());
+    for (int left = Math.min(queue.size(), TRIED_MAX); left > 0; left--) {
+      long region = queue.remove();
+      if (due.getOrDefault(region, Long.MAX_VALUE) > nowMillis) continue;
+      if (leads.test(region)) return region;
+      queue.add(region);
+    }
+    return 0;
+  }
+
+  private void collect(long nowMillis, Set<Long> regions) {
+    collectedMillis = nowMillis;
     // The second case is a clock that was ahead.
     if (seenMillis == 0 || seenMillis > nowMillis + intervalMillis) {
       seenMillis = nowMillis + intervalMillis / DELAY_PART;
@@ -71,8 +93,9 @@ final class CheckSchedule {
       if (last > seenMillis) due.putIfAbsent(region, last);
     }
     seenMillis = Math.max(seenMillis, nowMillis);
-    return due.entrySet().stream().filter(each -> each.getValue() <= nowMillis && leads.test(each.getKey()))
-        .min(Map.Entry.comparingByValue()).map(Map.Entry::getKey).orElse(0L);
+    queue.clear();
+    due.entrySet().stream().filter(each -> each.getValue() <= nowMillis)
+        .sorted(Map.Entry.comparingByValue()).map(Map.Entry::getKey).forEachOrdered(queue::add);
   }
 
   /** The store's replica has been read, for a check by any store. Only a check that {@link #next} chose is recorded. */

@@ -12,7 +12,6 @@ import io.vertikv.txn.region.replica.SafeQuarantine;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -96,8 +95,8 @@ public final class ConsistencyChecks implements RequestDispatcher.RequestHandler
     snapshots.everySecond();
     if (faults.keySet().removeIf(region -> place.host.region(region) == null)) report();
     if (running != null || stopped || place.config.intervalMillis() == 0) return;
-    Set<Long> regions = place.host.all().stream().map(RegionHost.Hosted::id).collect(Collectors.toSet());
-    long due = schedule.next(place.home.wallMillis(), regions, place.leads);
+    long due = schedule.next(place.home.wallMillis(),
+        () -> place.host.all().stream().map(RegionHost.Hosted::id).collect(Collectors.toSet()), place.leads);
     if (due != 0) start(new Job(due, null));
   }
 

@@ -84,5 +84,7 @@ final class Deduplicator {
 
   boolean isForgotten(RequestId request) { return requests.look(request) instanceof RequestMemory.Forgotten; }
 
-  boolean hasManyOld(long wallMillis) { return requests.isLarge() && requests.isOld(wallMillis); }
+  boolean hasMany() { return requests.isLarge(); }
+
+  boolean hasManyOld(long wallMillis) { return hasMany() && requests.isOld(wallMillis); }
 }

@@ -296,6 +296,8 @@ public final class OperationRunner implements MergeIntake {
     return !tx.locks().isIdle();
   }
 
+  boolean remembersManyRequests() { return once.hasMany(); }
+
   /** What writes take away as they come has to be taken away where none come. */
   void forgetOldRequests() {
     if (!once.hasManyOld(loop.wallMillis()) || !settled() || stalled() || exclusive.busy()) return;

@@ -90,6 +90,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   private final Reconfiguration reconfiguration;
   private final ReplicaMerges merges;
   private RegionWatcher watcher = RegionWatcher.NONE;
+  private Runnable onChange = () -> {};
   private RaftGroup group;
   private boolean drainScheduled;
   /** At the last tick. */
@@ -148,6 +149,9 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     role.watch(told);
   }
 
+  /** Before the group starts. The task runs on the loop whenever operations run, entries are applied, or the role changes. */
+  public void onChange(Runnable task) { onChange = task; }
+
   public AppliedReplica applied() { return replica; }
 
   public Reconfiguration reconfiguration() { return reconfiguration; }
@@ -199,6 +203,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
 
   private void drain() {
     drainScheduled = false;
+    onChange.run();
     if (role.serving()) {
       runner.turn();
       reconfiguration.advance();
@@ -265,6 +270,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
       if (replica.applier().hasDueGarbage()) replica.collectGarbage();
       return;
     }
+    onChange.run();
     long appliedIndex = entries.getLast().index();
     group.applied(appliedIndex);
     replica.applier().takeRequests(appliedIndex, runner::requestsApplied);
@@ -284,6 +290,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
 
   @Override
   public void roleChanged(SoftState state) {
+    onChange.run();
     boolean leads = state.role() == RoleName.LEADER;
     if (role.leading() && !(leads && state.term() == role.term())) loseLeadership();
     role.become(leads, state.term());
@@ -335,6 +342,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   public void restored(SnapshotMark snapshot) {
     take(replica.replacementFor(snapshot));
     replica.resume();
+    onChange.run();
   }
 
   // ---- housekeeping
@@ -376,6 +384,11 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     return role.leading()
         ? config.leaderWaitNanos()
         : Math.min(config.leaderWaitNanos(), 2 * group.electionTimeoutNanos());
+  }
+
+  /** Whether {@link #forgetOldRequests} or {@link AppliedReplica#collectGarbage} has work, now or once time has passed. */
+  public boolean hasGarbage() {
+    return role.serving() && runner.remembersManyRequests() || replica.applier().hasGarbage(loop.wallMillis());
   }
 
   /** About once a second: where nobody writes any more, requests that nobody asks for any more are forgotten too. */

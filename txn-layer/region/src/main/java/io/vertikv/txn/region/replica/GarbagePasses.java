@@ -1,10 +1,11 @@
 package io.vertikv.txn.region.replica;
 
 import io.vertikv.store.loop.Loop;
-import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -15,17 +16,17 @@ public final class GarbagePasses {
   private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(10);
   /** Without a retention, a pass leaves little behind for the next one to read again. */
   private static final long ON_DEMAND_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(3);
+  /** Of the replicas that wait, so many are asked in each look whether their time has come. */
+  private static final int WAITING_PER_LOOK = 250;
 
   /** What one replica has forgotten and not gone through; of one that was just opened nobody knows. */
   private static final class Forgotten {
-    private boolean waits;
     /** As the replica counted when this began to wait, and its last timestamp then: all of it was replaced by that time. */
     private long count;
     private long beforeTs;
     private long restsSinceNanos;
 
     void await(long counted, long appliedTs) {
-      waits = true;
       count = counted;
       beforeTs = appliedTs;
     }
@@ -34,7 +35,9 @@ public final class GarbagePasses {
   private final Loop loop;
   private final RegionHost host;
   private final Map<RegionHost.Hosted, Forgotten> replicas = new HashMap<>();
-  private final ArrayDeque<RegionHost.Hosted> due = new ArrayDeque<>();
+  /** The replicas that have forgotten versions which may not go yet. */
+  private final SequencedSet<RegionHost.Hosted> waiting = new LinkedHashSet<>();
+  private final SequencedSet<RegionHost.Hosted> due = new LinkedHashSet<>();
   /** The replica that is gone through; null: none. */
   private RegionHost.Hosted scanned;
 
@@ -43,45 +46,54 @@ public final class GarbagePasses {
     this.host = host;
   }
 
-  /** Now and then for every replica. @param held how many replicas the loop has */
-  public void look(Collection<RegionHost.Hosted> some, int held) {
-    if (replicas.size() > held) replicas.keySet().removeIf(replica -> !isHere(replica));
-    for (RegionHost.Hosted replica : some) {
-      if (isDue(replica)) due.add(replica);
+  /** About once a second. @param changed the replicas that are new, or may have forgotten more */
+  public void look(Collection<RegionHost.Hosted> changed) {
+    // A replica that begins to wait is asked only in the next look, because the engine may not have its versions yet.
+    for (int left = Math.min(WAITING_PER_LOOK, waiting.size()); left > 0; left--) {
+      RegionHost.Hosted replica = waiting.removeFirst();
+      (isDue(replica) ? due : waiting).add(replica);
     }
+    changed.forEach(this::noteForgotten);
     // One that goes meanwhile may never say that it is done.
     if (scanned == null || !isHere(scanned)) next();
+  }
+
+  /** The replica has left the loop. */
+  public void forget(RegionHost.Hosted replica) {
+    replicas.remove(replica);
+    waiting.remove(replica);
+    due.remove(replica);
   }
 
   private boolean isHere(RegionHost.Hosted replica) {
     return host.region(replica.id()) == replica;
   }
 
-  private boolean isDue(RegionHost.Hosted replica) {
+  private void noteForgotten(RegionHost.Hosted replica) {
     long count = replica.executor().applied().garbage().forgotten();
-    long beforeTs = replica.executor().applied().appliedTs();
     Forgotten known = replicas.get(replica);
     if (known == null) {
       known = new Forgotten();
       known.restsSinceNanos = loop.nanoTime();
-      known.await(count, beforeTs);
       replicas.put(replica, known);
-    } else if (!known.waits && known.count != count) {
-      known.await(count, beforeTs);
-      // The engine may not have those versions yet.
-      return false;
+    } else if (known.count == count || waiting.contains(replica)) {
+      return;
     }
+    known.await(count, replica.executor().applied().appliedTs());
+    waiting.add(replica);
+  }
+
+  private boolean isDue(RegionHost.Hosted replica) {
+    Forgotten known = replicas.get(replica);
     long pauseNanos = host.holds().isOnlyOnDemand() ? ON_DEMAND_PAUSE_NANOS : PAUSE_NANOS;
-    if (!known.waits || loop.nanoTime() - known.restsSinceNanos < pauseNanos) return false;
-    if (replica.executor().applied().garbage().safePointTs() < known.beforeTs) return false;
-    known.waits = false;
-    return true;
+    return loop.nanoTime() - known.restsSinceNanos >= pauseNanos
+        && replica.executor().applied().garbage().safePointTs() >= known.beforeTs;
   }
 
   private void next() {
     scanned = null;
     while (scanned == null && !due.isEmpty()) {
-      RegionHost.Hosted replica = due.poll();
+      RegionHost.Hosted replica = due.removeFirst();
       if (isHere(replica)) scan(replica);
     }
   }
@@ -90,7 +102,11 @@ public final class GarbagePasses {
     scanned = replica;
     replica.guard().run(() -> replica.executor().applied().scanForGarbage(() -> {
       Forgotten known = replicas.get(replica);
-      if (known != null) known.restsSinceNanos = loop.nanoTime();
+      if (known != null) {
+        known.restsSinceNanos = loop.nanoTime();
+        // The replica may have forgotten more while it waited, and may not change again.
+        noteForgotten(replica);
+      }
       if (scanned == replica) next();
     }));
   }

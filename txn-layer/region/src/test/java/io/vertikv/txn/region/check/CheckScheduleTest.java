@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +29,7 @@ class CheckScheduleTest {
   private static List<Long> run(CheckSchedule schedule, long from, long millis, boolean leads) {
     List<Long> checked = new ArrayList<>();
     for (long now = from; now < from + millis; now += MINUTE) {
-      long region = schedule.next(now, REGIONS, _ -> leads);
+      long region = schedule.next(now, () -> REGIONS, _ -> leads);
       if (region == 0) continue;
       schedule.wasRead(region, true);
       checked.add(region);
@@ -66,6 +67,25 @@ class CheckScheduleTest {
     assertEquals(List.of(), run(schedule, START, DAY + HOUR + 1, false));
     for (long region : REGIONS) if (region != 7) schedule.wasRead(region, false);
     assertEquals(List.of(7L), run(schedule, START + DAY + HOUR, 1, true));
+  }
+
+  @Test
+  void tenThousandRegionsAreListedOnceAMinuteAndAllChecked() {
+    Set<Long> regions = Set.copyOf(LongStream.rangeClosed(1, 10_000).boxed().toList());
+    CheckSchedule schedule = restarted();
+    schedule.next(START, () -> regions, _ -> true);
+    AtomicInteger listings = new AtomicInteger();
+    Set<Long> checked = new HashSet<>();
+    for (long now = START + 2 * DAY; now < START + 2 * DAY + 3 * HOUR; now += 1_000) {
+      long region = schedule.next(now, () -> {
+        listings.incrementAndGet();
+        return regions;
+      }, _ -> true);
+      schedule.wasRead(region, true);
+      if (region != 0) checked.add(region);
+    }
+    assertEquals(regions, checked);
+    assertEquals(3 * HOUR / MINUTE, listings.get());
   }
 
   @Test

@@ -26,7 +26,7 @@ class GarbagePassesTest {
 
   private static void pass(TestReplicas replicas, List<GarbagePasses> passes, int minutes) {
     for (int i = 0; i < minutes; i++) {
-      for (TestReplica each : replicas.all()) passes.get((int) each.store - 1).look(each.host.all(), 1);
+      for (TestReplica each : replicas.all()) passes.get((int) each.store - 1).look(each.host.all());
       replicas.loop.elapse(MINUTE_MILLIS);
     }
   }

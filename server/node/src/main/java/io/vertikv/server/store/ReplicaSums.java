@@ -1,0 +1,105 @@
+package io.vertikv.server.store;
+
+import io.vertikv.raft.RaftStatus;
+import io.vertikv.server.metrics.StoreReadings;
+import io.vertikv.store.group.GroupSnapshots;
+import io.vertikv.store.group.RaftGroup;
+import io.vertikv.txn.region.execute.RegionStats;
+import io.vertikv.txn.region.replica.RegionHost;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The figures of all replicas of one loop, which are kept up to date from the replicas that change. Used only on that loop. */
+final class ReplicaSums {
+  private enum Figure {
+    ROWS, ROW_BYTES, EVICTIONS, UNAPPLIED_BYTES, INBOX, STALLS, LEADS, COMMITTED, APPLIED, SNAPSHOTS_SENT, SNAPSHOTS_FAILED,
+    SNAPSHOTS_INSTALLED, FORGOTTEN
+  }
+
+  private static final int FIGURES = Figure.values().length;
+
+  private final GroupSnapshots snapshots;
+  /** By region: the figures that the sums contain. */
+  private final Map<Long, long[]> counted = new HashMap<>();
+  private final long[] sums = new long[FIGURES];
+  private long term;
+  private long answering;
+  private long lag;
+
+  ReplicaSums(GroupSnapshots snapshots) { this.snapshots = snapshots; }
+
+  void update(Collection<RegionHost.Hosted> replicas) {
+    boolean first = true;
+    for (RegionHost.Hosted replica : replicas) {
+      count(replica);
+      RaftGroup group = replica.group();
+      term = Math.max(term, group.term());
+      // One idle leader stands for the others.
+      if (!group.leads() || !first && !group.wantsTicks()) continue;
+      RaftStatus status = group.status();
+      answering = Math.max(first ? 0 : answering, answering(status));
+      lag = Math.max(first ? 0 : lag, lag(status));
+      first = false;
+    }
+  }
+
+  private void count(RegionHost.Hosted replica) {
+    long[] own = counted.computeIfAbsent(replica.id(), _ -> new long[FIGURES]);
+    RegionStats stats = replica.executor().runner().stats();
+    set(own, Figure.ROWS, stats.rows());
+    set(own, Figure.ROW_BYTES, stats.rowBytes());
+    set(own, Figure.EVICTIONS, stats.evictions());
+    set(own, Figure.UNAPPLIED_BYTES, stats.unappliedBytes());
+    set(own, Figure.INBOX, stats.inbox());
+    set(own, Figure.STALLS, stats.stalls());
+    set(own, Figure.LEADS, replica.group().leads() ? 1 : 0);
+    set(own, Figure.COMMITTED, replica.group().commitIndex());
+    set(own, Figure.APPLIED, replica.group().appliedIndex());
+    GroupSnapshots.Tally tally = snapshots.tally(replica.id());
+    set(own, Figure.SNAPSHOTS_SENT, tally.sent());
+    set(own, Figure.SNAPSHOTS_FAILED, tally.failed());
+    set(own, Figure.SNAPSHOTS_INSTALLED, tally.installed());
+    set(own, Figure.FORGOTTEN, replica.executor().applied().garbage().forgotten());
+  }
+
+  private void set(long[] own, Figure figure, long value) {
+    int at = figure.ordinal();
+    sums[at] += value - own[at];
+    own[at] = value;
+  }
+
+  void remove(long region) {
+    long[] own = counted.remove(region);
+    if (own != null) for (Figure figure : Figure.values()) set(own, figure, 0);
+    if (counted.isEmpty()) term = 0;
+  }
+
+  private long sum(Figure figure) { return sums[figure.ordinal()]; }
+
+  RegionStats stats() {
+    return new RegionStats(sum(Figure.ROWS), sum(Figure.ROW_BYTES), sum(Figure.EVICTIONS), sum(Figure.UNAPPLIED_BYTES),
+        sum(Figure.INBOX), sum(Figure.STALLS));
+  }
+
+  /** Indexes are added up. The answering followers are the most, and the lag is the worst, among the leaders of the last update. */
+  StoreReadings.OfGroup groups() {
+    int leads = (int) sum(Figure.LEADS);
+    return new StoreReadings.OfGroup("data", leads, term, sum(Figure.COMMITTED), sum(Figure.APPLIED),
+        leads == 0 ? 0 : answering, leads == 0 ? 0 : lag, new GroupSnapshots.Tally(sum(Figure.SNAPSHOTS_SENT),
+            sum(Figure.SNAPSHOTS_FAILED), sum(Figure.SNAPSHOTS_INSTALLED)));
+  }
+
+  /** The replaced versions that are left to a scan. */
+  long forgottenVersions() { return sum(Figure.FORGOTTEN); }
+
+  static long answering(RaftStatus status) {
+    return status.peers().stream().filter(RaftStatus.PeerStatus::active).count();
+  }
+
+  /** Only a leader knows any peers. */
+  static long lag(RaftStatus status) {
+    return status.peers().stream().mapToLong(peer -> Math.max(0, status.commitIndex() - peer.matched())).max()
+        .orElse(0);
+  }
+}
