@@ -62,7 +62,8 @@ public final class RegionLoops implements LoopPlacement {
 
   /** Opens the replicas that the engine holds. Blocks. */
   void openFound() {
-    for (RegionHost.Hosted hosted : host.openFound(lifecycle, store.quarantine())) of(hosted).add(hosted);
+    for (RegionHost.Hosted hosted : host.openFound(lifecycle, store.quarantine(), store.ports().storage()::runAll))
+      of(hosted).add(hosted);
   }
 
   public List<StoreLoop> all() { return loops; }

@@ -11,6 +11,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.region.apply.AppliedState;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.replica.ReplicaAbsorber;
 import io.vertikv.txn.region.replica.ReplicaDestroyer;
@@ -20,6 +21,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** What all loops of a store share: the recovered log and engine, the tombstones, the quarantine and the index of regions. */
 public final class SharedStore {
@@ -81,8 +83,9 @@ public final class SharedStore {
     // The first region may be in the log and not yet in the engine.
     regions.add(StoreGroups.FIRST_REGION);
     for (long region : regions) {
-      if (!quarantine.admits(region, () -> RegionHost.appliedIndex(engine, region))) continue;
-      ports.storage().adopt(region, RegionHost.appliedIndex(engine, region), RegionHost.appliedTerm(engine, region));
+      AtomicReference<AppliedState> applied = new AtomicReference<>();
+      if (quarantine.admits(region, () -> applied.set(AppliedState.read(engine, region, ReadTier.DISK))))
+        ports.storage().adopt(region, applied.get().index, applied.get().term);
     }
   }
 

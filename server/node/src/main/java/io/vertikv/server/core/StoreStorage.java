@@ -51,6 +51,11 @@ public interface StoreStorage {
   /** For cold reads and other short blocking work. */
   Executor workers();
 
+  /** Runs tasks of the start, which may block, and returns when all have ended. Throws what a task has thrown. */
+  default void runAll(List<Runnable> tasks) {
+    tasks.forEach(Runnable::run);
+  }
+
   /** For slow scripts in one region. */
   Executor scriptWorkers();
 

@@ -56,6 +56,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -337,6 +339,18 @@ public final class StoreDisk implements StoreStorage {
 
   @Override
   public ExecutorService workers() { return workers; }
+
+  /** All tasks have ended also when one fails, so that the engine can be closed. */
+  @Override
+  public void runAll(List<Runnable> tasks) {
+    try {
+      CompletableFuture.allOf(
+          tasks.stream().map(task -> CompletableFuture.runAsync(task, workers)).toArray(CompletableFuture<?>[]::new))
+          .join();
+    } catch (CompletionException failed) {
+      throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+    }
+  }
 
   @Override
   public Executor scriptWorkers() { return scriptWorkers.oneRegion(); }

@@ -20,6 +20,8 @@ public final class Tombstones {
 
   private final Engine engine;
   private final Set<Tombstone> stones = ConcurrentHashMap.newKeySet();
+  /** The groups of all stones, because the start asks for each replica, and a store collects thousands of stones. */
+  private final Set<Long> groups = ConcurrentHashMap.newKeySet();
   private final List<Waiting> waiting = new ArrayList<>();
   /** A worker takes what is waiting. Guarded by that list. */
   private boolean writing;
@@ -28,7 +30,12 @@ public final class Tombstones {
 
   private Tombstones(Engine engine, Set<Tombstone> stones) {
     this.engine = engine;
-    this.stones.addAll(stones);
+    stones.forEach(this::remember);
+  }
+
+  private void remember(Tombstone stone) {
+    groups.add(stone.group());
+    stones.add(stone);
   }
 
   /** Blocks. */
@@ -42,7 +49,7 @@ public final class Tombstones {
 
   /** True when some peer of the group is dead here. */
   public boolean of(long group) {
-    return stones.stream().anyMatch(stone -> stone.group() == group);
+    return groups.contains(group);
   }
 
   /**
@@ -66,7 +73,7 @@ public final class Tombstones {
       for (Waiting each : some) {
         each.loop.execute(() -> {
           if (flushed) {
-            stones.add(each.stone);
+            remember(each.stone);
             each.durable.run();
           } else {
             each.loop.schedule(FULL_DISK_RETRY_MILLIS, () -> put(each.stone, workers, each.loop, each.durable));

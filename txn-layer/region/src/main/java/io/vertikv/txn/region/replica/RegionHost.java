@@ -38,17 +38,20 @@ import io.vertikv.txn.region.execute.SplitHandler;
 import io.vertikv.txn.region.execute.tx.WorkBudget;
 import io.vertikv.txn.region.merge.MergeCounters;
 import io.vertikv.txn.region.merge.MergeHost;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Gatherers;
 
 /**
  * The regions of which this store has a replica: opens them, also those that split off one here, and finds the one that a key
@@ -94,6 +97,7 @@ public final class RegionHost {
 
   /** The lists of replaced versions of all replicas may take one such part of the size of the cache. */
   private static final int GARBAGE_PARTS = 8;
+  private static final int OPENED_PER_TASK = 256;
 
   final Shared shared;
   private final CacheBudget cache;
@@ -151,13 +155,20 @@ public final class RegionHost {
     beforeCheck = task;
   }
 
-  /** Opens every replica that was {@link #found}, except those that are quarantined or turn out to be broken. Blocks. */
-  public List<Hosted> openFound(ReplicaFactory replicaFactory, ReplicaQuarantine quarantine) {
-    List<Hosted> opened = new ArrayList<>();
-    found(shared.engine()).forEach((id, record) -> quarantine.admits(id,
-        () -> opened.add(build(id, record, replicaFactory::assign, replicaFactory))));
-    opened.forEach(index::add);
-    return opened;
+  /**
+   * Opens every replica that was {@link #found}, except those that are quarantined or turn out to be broken. Blocks.
+   *
+   * @param runAll runs the tasks, in any order and on any threads, and returns when all have ended
+   */
+  public List<Hosted> openFound(ReplicaFactory replicaFactory, ReplicaQuarantine quarantine,
+      Consumer<List<Runnable>> runAll) {
+    SortedMap<Long, Hosted> opened = new ConcurrentSkipListMap<>();
+    Consumer<Map.Entry<Long, RegionRecord>> open = found -> quarantine.admits(found.getKey(),
+        () -> opened.put(found.getKey(), build(found.getKey(), found.getValue(), replicaFactory::assign, replicaFactory)));
+    runAll.accept(found(shared.engine()).entrySet().stream().gather(Gatherers.windowFixed(OPENED_PER_TASK))
+        .<Runnable>map(some -> () -> some.forEach(open)).toList());
+    opened.values().forEach(index::add);
+    return List.copyOf(opened.values());
   }
 
   /** Builds a replica that the engine holds, without adding it. Blocks. */
@@ -178,7 +189,7 @@ public final class RegionHost {
   public static RaftGroup.Identity identity(Engine engine, long region, long store) {
     Membership members = GroupRecord.membership(engine, region).orElse(Membership.UNINITIALISED);
     PeerAddresses homes = GroupRecord.addresses(engine, region).orElse(PeerAddresses.NONE);
-    long peer = peer(engine, region, store);
+    long peer = peer(engine, region, store, () -> homes);
     if (peer == 0)
       throw new IllegalStateException("region " + region + " is here, and store " + store + " not its peer");
     return new RaftGroup.Identity(region, peer, members, homes);
@@ -186,10 +197,13 @@ public final class RegionHost {
 
   /** The peer as which this store takes part in a region that was {@link #found}; 0: nothing says so. Blocks. */
   public static long peer(Engine engine, long region, long store) {
+    return peer(engine, region, store, () -> GroupRecord.addresses(engine, region).orElse(PeerAddresses.NONE));
+  }
+
+  private static long peer(Engine engine, long region, long store, Supplier<PeerAddresses> homes) {
     long peer = ReplicaRecord.peer(engine, region);
     if (peer != 0) return peer;
-    PeerAddresses homes = GroupRecord.addresses(engine, region).orElse(PeerAddresses.NONE);
-    for (Map.Entry<Long, Long> assignment : homes.storeOfPeer().entrySet()) {
+    for (Map.Entry<Long, Long> assignment : homes.get().storeOfPeer().entrySet()) {
       if (assignment.getValue() == store) peer = assignment.getKey();
     }
     return peer;

@@ -69,8 +69,9 @@ public final class ReplicaDestroyer {
       LongPredicate quarantined) {
     Map<Long, RegionRecord> found = RegionHost.found(engine);
     found.forEach((region, record) -> {
+      if (!tombstones.of(region)) return;
       long peer = RegionHost.peer(engine, region, store);
-      boolean dead = tombstones.has(region, peer) || peer == 0 && tombstones.of(region);
+      boolean dead = tombstones.has(region, peer) || peer == 0;
       if (!dead || quarantined.test(region)) return;
       LOG.warn("peer {} of region {} was removed from this store: what is left of it is deleted", peer, region);
       ReplicaData.erase(engine, region, record.range());

@@ -270,7 +270,7 @@ final class PeerStore {
     }
 
     void begin() {
-      host.openFound(this, quarantine).forEach(this::opened);
+      host.openFound(this, quarantine, tasks -> tasks.forEach(Runnable::run)).forEach(this::opened);
       schedule(TICK_MILLIS, this::tick);
       schedule(SECOND_MILLIS, this::everySecond);
     }
