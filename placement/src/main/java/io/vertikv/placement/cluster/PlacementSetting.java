@@ -37,7 +37,7 @@ public enum PlacementSetting {
       "share of free disk space below which a store receives no replicas, unless it has under 100 and over 8 GiB free"), //
   SLOW_STORE_SCORE(29, 80, 2, 100, "slow score at which a store's leaders are evicted"), //
   SLOW_STORE_RECOVERED_SCORE(30, 10, 1, 99, "slow score at which a store receives leaders again"), //
-  PATROL_MILLIS(31, 60_000, 1_000, 3_600_000, "interval in which every region is checked once"), //
+  PATROL_MILLIS(31, 60_000, 1_000, 3_600_000, "interval in which every region that needs work is checked again"), //
   MOVE_STEP_MILLIS_MAX(32, 600_000, 1_000, 86_400_000, "how long a new replica may take to catch up"), //
   QUICK_STEP_MILLIS_MAX(33, 30_000, 1_000, 3_600_000, "how long any other step of an operator may take"), //
   RESEND_MILLIS(34, 10_000, 500, 600_000, "time until an unconfirmed step is resent"), //

@@ -3,52 +3,61 @@ package io.vertikv.placement.driver;
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.scheduler.ClusterView;
 import io.vertikv.placement.topology.RegionEntry;
-import io.vertikv.placement.topology.RegionTable;
 import io.vertikv.store.bytes.Bytes;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.SequencedSet;
 
-/** Which regions are looked at next: those that drew attention, and all others in key order, round after round. */
+/**
+ * Chooses the regions that the checks look at next: those that have just changed, and the others that need work in key order, round after
+ * round. A region that needs no work is never chosen twice.
+ */
 final class Patrol {
   /** More than these wait for the round. */
   static final int SUSPECTS_MAX = 10_000;
   static final int BATCH_MAX = 5_000;
   private static final int BATCH_MIN = 16;
 
-  private final Set<Long> suspects = new LinkedHashSet<>();
+  private final RegionCensus census;
+  private final SequencedSet<Long> suspects = new LinkedHashSet<>();
+  /** The start key of the round's last region; null before its first. */
   private Bytes last;
+  /** The most regions that needed work during this round. It sets the pace, so that a round does not slow down as work gets done. */
+  private int roundSize;
   private long lastMillis;
 
-  Patrol(long now) { lastMillis = now; }
+  Patrol(RegionCensus census, long now) {
+    this.census = census;
+    lastMillis = now;
+  }
 
   void suspect(long region) {
     if (suspects.size() < SUSPECTS_MAX) suspects.add(region);
   }
 
   List<RegionEntry> next(ClusterView view) {
-    RegionTable regions = view.regions();
-    List<RegionEntry> batch = new ArrayList<>(BATCH_MIN);
-    for (Iterator<Long> each = suspects.iterator(); each.hasNext() && batch.size() < BATCH_MAX; each.remove()) {
-      RegionEntry region = regions.get(each.next());
+    List<RegionEntry> batch = new ArrayList<>();
+    while (!suspects.isEmpty() && batch.size() < BATCH_MAX) {
+      RegionEntry region = view.regions().get(suspects.removeFirst());
       if (region != null) batch.add(region);
     }
-    long passed = view.now() - lastMillis;
+    NavigableMap<Bytes, Long> needy = census.needy();
+    roundSize = Math.max(roundSize, needy.size());
+    long share = roundSize * (view.now() - lastMillis) / view.get(PlacementSetting.PATROL_MILLIS);
     lastMillis = view.now();
-    long share = regions.size() * passed / view.get(PlacementSetting.PATROL_MILLIS);
-    walk(regions, Math.min(Math.clamp(share, BATCH_MIN, BATCH_MAX), regions.size()), batch);
-    return batch;
-  }
-
-  private void walk(RegionTable regions, int count, List<RegionEntry> batch) {
-    int full = batch.size() + count;
-    if (last != null) regions.walk(last, count, batch);
-    if (batch.size() < full) {
-      if (regions.first() != null) batch.add(regions.first());
-      if (!batch.isEmpty()) regions.walk(batch.getLast().region().start(), full - batch.size(), batch);
+    for (int left = Math.min(Math.clamp(share, BATCH_MIN, BATCH_MAX), needy.size()); left > 0 && !needy.isEmpty(); left--) {
+      Map.Entry<Bytes, Long> next = last == null ? null : needy.higherEntry(last);
+      if (next == null) {
+        next = needy.firstEntry();
+        roundSize = needy.size();
+      }
+      last = next.getKey();
+      RegionEntry region = view.regions().get(next.getValue());
+      if (census.assess(region)) batch.add(region);
     }
-    if (count > 0) last = batch.getLast().region().start();
+    return batch;
   }
 }

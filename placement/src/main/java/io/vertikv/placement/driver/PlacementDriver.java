@@ -17,6 +17,7 @@ import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.scheduler.ClusterView;
 import io.vertikv.placement.scheduler.ObstacleSurvey;
+import io.vertikv.placement.scheduler.SlowStores;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.RegionTable;
 import io.vertikv.placement.topology.ReportOutcome;
@@ -54,6 +55,10 @@ public final class PlacementDriver {
   private final ManualSplits manualSplits = new ManualSplits();
   private final RandomGenerator random;
   private final long beganMillis;
+  private final RollCalls rollCalls = new RollCalls();
+  private final SlowStores slowStores = new SlowStores();
+  private final RegionCensus census;
+  private final Patrol patrol;
   private final SchedulerRounds rounds;
   private final RemovalDelay removalDelay;
   private final ObstacleSurvey survey;
@@ -69,16 +74,18 @@ public final class PlacementDriver {
     this.random = random;
     this.beganMillis = now;
     this.wholeMillis = now;
-    this.rounds = new SchedulerRounds(now);
     this.removalDelay = new RemovalDelay(record, now);
     this.survey = new ObstacleSurvey(now);
     stores.onRecord(record, now);
     this.view = viewAt(now);
+    this.census = new RegionCensus(view, rollCalls);
+    this.patrol = new Patrol(census, now);
+    this.rounds = new SchedulerRounds(patrol, slowStores);
   }
 
   private ClusterView viewAt(long now) {
     return new ClusterView(record, new ClusterView.SoftTables(stores, regions, operators),
-        store -> rounds.leaderShare(store, now), random, now);
+        store -> slowStores.leaderShare(store, now), random, now);
   }
 
   /** What the log holds has changed. */
@@ -87,6 +94,7 @@ public final class PlacementDriver {
     removalDelay.recorded(state, now);
     stores.onRecord(state, now);
     view = viewAt(now);
+    census.advance(view, patrol::suspect);
   }
 
   /** A block that was reserved for this leader. */
@@ -96,9 +104,17 @@ public final class PlacementDriver {
   }
 
   public StoreAnswer heard(StoreReport report, long now) {
-    if (stores.heard(report, now)) return StoreAnswer.WELCOME;
+    if (stores.heard(report, now)) {
+      rollCalls.heard(stores.get(report.store()), now);
+      return StoreAnswer.WELCOME;
+    }
     StoreRecord known = record.stores().get(report.store());
     return known != null && known.life() == StoreLife.REMOVED ? StoreAnswer.REMOVED : StoreAnswer.UNKNOWN;
+  }
+
+  /** How often the store has been asked to report all its regions again; see {@link RollCalls}. */
+  public int rollCalls(long store) {
+    return rollCalls.calls(store);
   }
 
   /** What the store's last report said; see {@link StoreEntry#stopping}. */
@@ -113,28 +129,23 @@ public final class PlacementDriver {
       case ReportOutcome.Accepted believed -> {
         RegionEntry region = believed.entry();
         for (RegionEntry old : believed.superseded()) operators.gone(old.id(), region, now);
-        if (believed.changed() || drawsAttention(region)) rounds.patrol().suspect(region.id());
         Order order = operators.heard(region, now);
+        if (census.reported(believed) || believed.changed()) patrol.suspect(region.id());
         yield order == null ? RegionAnswer.NOTHING : new RegionAnswer.Do(order);
       }
     };
   }
 
-  private boolean drawsAttention(RegionEntry region) {
-    return !region.health().good() || region.bytes() > record.config().get(PlacementSetting.SPLIT_REGION_BYTES)
-        || region.keys() > record.config().get(PlacementSetting.SPLIT_REGION_KEYS)
-        || region.load() >= record.config().get(PlacementSetting.SPLIT_LOAD);
-  }
-
   /** @param votes whether a store has a voter of the placement group */
   public TickResult tick(LongPredicate votes, long now) {
     view = viewAt(now);
+    census.advance(view, patrol::suspect);
     if (regions.gaps() == 0) wholeMillis = now;
     collecting = collecting && !complete(now);
     if (collecting) rounds.collecting();
     else rounds.turn(view);
     List<Order> orders = operators.tick(record.config(), now);
-    survey.tick(view, collecting, votes);
+    survey.tick(view, census.needy(), collecting, votes);
     List<ClusterCommand> wishes = new ArrayList<>(housekeeping.wishes(view, !collecting, votes));
     wishes.addAll(manualSplits.wishes(view));
     removalDelay.wish(now).ifPresent(wishes::add);
@@ -163,7 +174,7 @@ public final class PlacementDriver {
 
   /** For questions; valid until the next call of anything else. */
   public PlacementQueries overview(long now) {
-    return new PlacementQueries(viewAt(now), rounds, collecting, removalDelay.leftMillis(now), survey.obstacles());
+    return new PlacementQueries(viewAt(now), rounds, census, collecting, removalDelay.leftMillis(now), survey.obstacles());
   }
 
   /** Whether reports are missing that should come within seconds, as under a new leader or after a split. */

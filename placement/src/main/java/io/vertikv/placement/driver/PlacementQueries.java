@@ -8,9 +8,7 @@ import io.vertikv.placement.operator.OperatorKind;
 import io.vertikv.placement.operator.OperatorStatus;
 import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
-import io.vertikv.placement.report.PeerRole;
-import io.vertikv.placement.report.RegionPeer;
-import io.vertikv.placement.rule.Demand;
+import io.vertikv.placement.report.RegionSize;
 import io.vertikv.placement.scheduler.ClusterView;
 import io.vertikv.placement.scheduler.MergeCheck;
 import io.vertikv.placement.scheduler.Obstacle;
@@ -21,7 +19,6 @@ import io.vertikv.placement.topology.InFlight;
 import io.vertikv.placement.topology.RegionBag;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.StoreEntry;
-import io.vertikv.placement.topology.StoreState;
 import io.vertikv.store.bytes.Bytes;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,18 +30,20 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.stream.Stream;
 
-/** Answers to an operator's questions. Lists of regions walk over all of them: for people, not for programs in a loop. */
+/** Answers to an operator's questions. No answer passes over all regions: counts are kept, and lists have limits. */
 public final class PlacementQueries {
   private final ClusterView view;
   private final SchedulerRounds rounds;
+  private final RegionCensus census;
   private final boolean collecting;
   private final long removalLeftMillis;
   private final List<Obstacle> obstacles;
 
-  PlacementQueries(ClusterView view, SchedulerRounds rounds, boolean collecting, long removalLeftMillis,
+  PlacementQueries(ClusterView view, SchedulerRounds rounds, RegionCensus census, boolean collecting, long removalLeftMillis,
       List<Obstacle> obstacles) {
     this.view = view;
     this.rounds = rounds;
+    this.census = census;
     this.collecting = collecting;
     this.removalLeftMillis = removalLeftMillis;
     this.obstacles = obstacles;
@@ -108,52 +107,48 @@ public final class PlacementQueries {
   /** How many of the store's voters lag or do not answer, by their leaders' last reports. */
   public int laggingVoters(long store) {
     StoreEntry entry = view.store(store);
-    if (entry == null || entry.pendingPeers() == 0) return 0;
-    int lagging = 0;
-    for (int i = 0; i < entry.followers().size(); i++) {
-      RegionEntry region = entry.followers().at(i);
-      RegionPeer peer = region.peers().onStore(store);
-      if (peer.role() != PeerRole.LEARNER && region.health().pending().contains(peer.id())) lagging++;
-    }
-    return lagging;
+    return entry == null ? 0 : entry.laggingVoters();
   }
 
-  /** Those with the most to do, the busiest first. */
+  /** How many of the store's replicas their leaders report as down. */
+  public int brokenReplicas(long store) {
+    StoreEntry entry = view.store(store);
+    return entry == null ? 0 : entry.brokenPeers();
+  }
+
+  /** The regions with the most load, the busiest first. Idle regions fill the list up in key order. */
   public List<RegionEntry> hottest(boolean writes, int limit) {
     Comparator<RegionEntry> byLoad = Comparator
         .comparingLong(region -> writes ? region.writeLoad() : region.readLoad());
     PriorityQueue<RegionEntry> most = new PriorityQueue<>(byLoad);
-    for (RegionEntry region : view.regions().all()) {
-      most.add(region);
-      if (most.size() > limit) most.remove();
+    for (StoreEntry store : view.stores()) {
+      for (RegionEntry region : store.loaded()) {
+        if (region.leader().store() == store.id()) most.add(region);
+        if (most.size() > limit) most.remove();
+      }
     }
     List<RegionEntry> found = new ArrayList<>(most);
     found.sort(byLoad.reversed());
+    if (found.size() < limit)
+      regionsFrom(Bytes.EMPTY, limit).stream().filter(region -> region.load() == 0).limit(limit - found.size()).forEach(found::add);
     return found;
   }
 
-  public List<RegionEntry> regions(RegionCondition condition, int limit) {
-    List<RegionEntry> found = new ArrayList<>();
-    for (RegionEntry region : view.regions().all()) {
-      if (found.size() < limit && is(region, condition)) found.add(region);
-    }
-    return found;
+  /** The regions in this condition that start at the key or behind it, in key order. */
+  public List<RegionEntry> regions(RegionCondition condition, Bytes from, int limit) {
+    return census.in(condition).tailMap(from, true).values().stream().limit(limit).map(view.regions()::get).toList();
   }
 
-  /** The number of regions in each condition, also where it is 0. Visits every region. */
+  /** The number of regions in each condition, also where it is 0. */
   public Map<RegionCondition, Integer> regionCounts() {
     Map<RegionCondition, Integer> counts = new EnumMap<>(RegionCondition.class);
     for (RegionCondition condition : RegionCondition.values()) counts.put(condition, count(condition));
     return counts;
   }
 
-  int count(RegionCondition condition) {
-    int count = 0;
-    for (RegionEntry region : view.regions().all()) if (is(region, condition)) count++;
-    return count;
-  }
+  public int count(RegionCondition condition) { return census.in(condition).size(); }
 
-  /** Where data has too few copies, or soon will. Visits every region. */
+  /** Where data has too few copies, or soon will. */
   public List<ReplicaWarning> warnings() {
     return ReplicaWarning.of(this);
   }
@@ -170,39 +165,7 @@ public final class PlacementQueries {
 
   /** How many replicas the region shall have, by its rule or the settings, with those that are held. */
   public int demanded(RegionEntry region) {
-    int replicas = 0;
-    for (Demand demand : view.demands(region)) replicas += demand.count();
-    return replicas;
-  }
-
-  private boolean is(RegionEntry region, RegionCondition condition) {
-    return switch (condition) {
-      case DOWN_PEER -> !region.health().down().isEmpty();
-      case PENDING_PEER -> !region.health().pending().isEmpty();
-      case MISSING_PEER -> region.peers().size() < demanded(region);
-      case EXTRA_PEER -> region.peers().size() > demanded(region);
-      case FEW_REPLICAS -> demanded(region) < view.replicasAdvised();
-      case SINGLE_COPY -> region.peers().list().stream().filter(peer -> isWorkingVoter(peer, region)).count() < 2;
-      case LOST_STORE -> region.peers().list().stream().anyMatch(this::lost);
-      case JOINT -> region.peers().isJoint();
-      case OVERSIZED -> region.bytes() > view.get(PlacementSetting.SPLIT_REGION_BYTES)
-          || region.keys() > view.get(PlacementSetting.SPLIT_REGION_KEYS);
-      case EMPTY -> region.keys() == 0;
-      case SILENT -> view.now() - region.heardMillis() > view.get(PlacementSetting.DOWN_AFTER_MILLIS);
-    };
-  }
-
-  /** A store that is being removed, or was silent for a moment, still has its copy. */
-  private boolean isWorkingVoter(RegionPeer peer, RegionEntry region) {
-    StoreEntry store = view.store(peer.store());
-    return peer.role() != PeerRole.LEARNER && !region.health().down().contains(peer.id()) && store != null
-        && !view.lostLongAgo(store);
-  }
-
-  private boolean lost(RegionPeer peer) {
-    StoreEntry store = view.store(peer.store());
-    StoreState state = store == null ? StoreState.UNKNOWN : view.state(store);
-    return !state.takesMore() && state != StoreState.DISCONNECTED;
+    return view.replicasDemanded(region);
   }
 
   public List<StoreStatus> stores() { return view.members().stream().map(this::status).toList(); }
@@ -225,9 +188,24 @@ public final class PlacementQueries {
     return new StoreStatus(store.record(), view.state(store), share, store.report(), view.now() - store.heardMillis());
   }
 
-  /** By id. Visits every region. */
+  /** By id. */
   public List<RuleProgress> rules() {
-    return RuleProgress.of(view);
+    return view.record().rules().rules().stream().map(census::progress).toList();
+  }
+
+  /** Whether some regions are still counted by earlier rules or settings, as in a large cluster for a while after a change. */
+  public boolean isRecounting() {
+    return census.isRecounting();
+  }
+
+  /** How often this leader has looked at a region. */
+  public long regionVisits() {
+    return view.regions().visits();
+  }
+
+  /** The size of all regions, each counted once. */
+  public RegionSize totalSize() {
+    return view.regions().total();
   }
 
   public Collection<Operator> operators() { return view.operators().running(); }

@@ -22,6 +22,6 @@ public enum RegionCondition {
   OVERSIZED,
   /** Nothing in it. */
   EMPTY,
-  /** Its leader has not been heard of for longer than a store may be silent. */
+  /** Its leader's store is down or has stopped leading it, and no other leader has reported it. */
   SILENT
 }

@@ -30,7 +30,6 @@ public record ReplicaWarning(Kind kind, String text, String action) {
     public String label() { return name().toLowerCase(Locale.ROOT).replace('_', '-'); }
   }
 
-  /** Visits every region. */
   static List<ReplicaWarning> of(PlacementQueries cluster) {
     ClusterState record = cluster.record();
     List<ReplicaWarning> all = new ArrayList<>();

@@ -27,22 +27,22 @@ import java.util.Set;
 final class SchedulerRounds {
   /** A scheduler whose proposals are refused so often in one turn has had its turn. */
   private static final int REFUSALS_MAX = 4;
-  private final SlowStores slowStores = new SlowStores();
+  private final SlowStores slowStores;
   private final ReplicaRepair repair = new ReplicaRepair();
-  private final List<Scheduler> urgent = List.of(new LostStores(repair), EvictLeaders.ofDraining(), slowStores);
+  private final List<Scheduler> urgent;
   private final List<RegionCheck> checks = List.of(repair, new SplitCheck(), new MergeCheck());
   private final List<Scheduler> balancing = List.of(new HotRegions(), new BalanceLeaders(), new BalanceRegions());
   private final SchedulerCounts tally = new SchedulerCounts();
   private final Patrol patrol;
   private int room;
 
-  SchedulerRounds(long now) { patrol = new Patrol(now); }
-
-  double leaderShare(long store, long now) { return slowStores.leaderShare(store, now); }
+  SchedulerRounds(Patrol patrol, SlowStores slowStores) {
+    this.patrol = patrol;
+    this.slowStores = slowStores;
+    urgent = List.of(new LostStores(repair), EvictLeaders.ofDraining(), slowStores);
+  }
 
   SchedulerCounts tally() { return tally; }
-
-  Patrol patrol() { return patrol; }
 
   List<RegionCheck> checks() { return checks; }
 
@@ -93,7 +93,6 @@ final class SchedulerRounds {
       tally.count(check.name(), Reason.PAUSED);
       full.add(check.name());
     }
-    if (full.size() == checks.size()) return;
     for (RegionEntry region : patrol.next(view)) {
       if (room <= 0) patrol.suspect(region.id());
       else look(region, view, full);

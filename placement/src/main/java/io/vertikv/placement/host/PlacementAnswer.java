@@ -8,7 +8,7 @@ import java.util.List;
 /** What comes of a {@link PlacementRequest}. */
 public sealed interface PlacementAnswer {
   /**
-   * @param term whose driver has heard it: another one knows nothing of what was reported before
+   * @param term changes when the store must report all its regions again: under a new leader, and at a roll call
    * @param keepFrom states from this timestamp on are wanted by somebody; Long.MAX_VALUE: none is; 0: nobody knows yet
    * @param waitsFor why the store is not ready; empty: it is, or the cluster version is below 10
    */

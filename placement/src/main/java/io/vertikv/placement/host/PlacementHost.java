@@ -38,6 +38,8 @@ import org.slf4j.LoggerFactory;
 public final class PlacementHost implements ClusterWatcher {
   private static final Logger LOG = LoggerFactory.getLogger(PlacementHost.class);
   private static final long NANOS_PER_MILLI = 1_000_000;
+  /** Above the bits of any Raft term. */
+  private static final int ROLL_CALL_SHIFT = 40;
   /** Refused here and not in the record, which all versions must apply alike. */
   private static final ClusterCommand RESUME_MERGE = new ClusterCommand.SwitchScheduler(SchedulerName.MERGE, true);
   private static final ClusterCommand PAUSE_MERGE = new ClusterCommand.SwitchScheduler(SchedulerName.MERGE, false);
@@ -110,7 +112,7 @@ public final class PlacementHost implements ClusterWatcher {
     String waitsFor = answer == StoreAnswer.WELCOME
         ? new StoreReadiness(driver.overview(nowMillis), voters).waitsFor(request.report().store())
         : "";
-    return Optional.of(new PlacementAnswer.OfStore(term, answer, keepFrom, waitsFor));
+    return Optional.of(new PlacementAnswer.OfStore(roundOf(request.report().store()), answer, keepFrom, waitsFor));
   }
 
   Optional<PlacementAnswer> heard(PlacementRequest.OfRegions request) {
@@ -118,7 +120,14 @@ public final class PlacementHost implements ClusterWatcher {
     List<RegionAnswer> answers = new ArrayList<>(request.reports().size());
     for (RegionReport report : request.reports()) answers.add(driver.heard(report, nowMillis()));
     routes.answerDue(nowMillis());
-    return Optional.of(new PlacementAnswer.OfRegions(term, answers));
+    long store = request.reports().stream().findFirst()
+        .map(first -> first.region().peers().at(first.region().peers().positionOf(first.leader().peer())).store()).orElse(0L);
+    return Optional.of(new PlacementAnswer.OfRegions(roundOf(store), answers));
+  }
+
+  /** The number that answers carry as their term. A store of any release reports all its regions again when the number changes. */
+  private long roundOf(long store) {
+    return term + ((long) driver.rollCalls(store) << ROLL_CALL_SHIFT);
   }
 
   /** Where the group is led. */

@@ -46,12 +46,6 @@ public final class RaftRegion implements RegionReplica {
   private final FlowMeter flow;
   private final RegionSplitter splitter;
   private final LongFunction<String> merger;
-  /** When {@link #reported} was made. A group that sleeps, and has not been awake in between, changes in nothing else. */
-  private Seen seen;
-  private Optional<RegionReport> reported = Optional.empty();
-
-  private record Seen(boolean sleeps, long turns, boolean leads, long term, Region region, PeerAddresses addresses,
-      RegionSize size, Set<Long> broken) {}
 
   /**
    * @param region as it is now, but for its membership, which is the group's
@@ -80,14 +74,6 @@ public final class RaftRegion implements RegionReplica {
 
   @Override
   public Optional<RegionReport> report() {
-    Seen now = new Seen(group.sleeps(), group.turns(), group.leads(), group.term(), region.get(), group.addresses(),
-        size.get(), group.brokenPeers());
-    if (!now.sleeps || !now.equals(seen)) reported = build();
-    seen = now;
-    return reported;
-  }
-
-  private Optional<RegionReport> build() {
     Membership membership = group.membership();
     PeerAddresses addresses = group.addresses();
     if (!group.leads() || !votes(group.peer(), membership)) return Optional.empty();

@@ -14,7 +14,6 @@ import org.slf4j.LoggerFactory;
 /** Logs each {@link ReplicaWarning} and {@link Obstacle} of one leader's term when it appears, once an hour, and when it is over. */
 final class WarningLog {
   private static final Logger LOG = LoggerFactory.getLogger(WarningLog.class);
-  /** A look visits every region. */
   private static final long LOOK_MILLIS = 10_000;
   private static final long REPEAT_MILLIS = 3_600_000;
 

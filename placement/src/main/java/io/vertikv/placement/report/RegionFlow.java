@@ -17,6 +17,8 @@ public record RegionFlow(Traffic read, Traffic write, long intervalMillis, List<
     this(read, write, intervalMillis, buckets, 0);
   }
 
+  public boolean isIdle() { return read.equals(Traffic.NONE) && write.equals(Traffic.NONE) && busyMillis == 0; }
+
   public RegionFlow {
     buckets = List.copyOf(buckets);
     if (intervalMillis < 0 || busyMillis < 0) throw new IllegalArgumentException("negative interval");

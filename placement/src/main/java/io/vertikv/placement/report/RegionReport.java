@@ -1,6 +1,6 @@
 package io.vertikv.placement.report;
 
-/** A region's heartbeat, from its leader: periodically, and at once when the region or its leader has changed. */
+/** A region's heartbeat, from its leader: when the region or its leader has changed, and while the region has load. */
 public record RegionReport(RegionDescriptor region, Leadership leader, RegionSize size, RegionFlow flow,
     PeerHealth health) {
   public RegionReport {

@@ -5,6 +5,7 @@ import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.rule.Demand;
+import io.vertikv.placement.topology.RegionBag;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.StoreEntry;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ final class BalanceObstacles {
   private static final double SHARE_MIN = 0.9;
   /** Each region is tried for so many stores at most, the emptiest. */
   private static final int STORES_MAX = 8;
+  private static final int REGIONS_PER_STORE = 32;
 
   private final ObstacleTally tally;
   /** Apart from the schedulers' statistics. */
@@ -45,7 +47,24 @@ final class BalanceObstacles {
         .sorted(Comparator.comparingLong(view::weight)).limit(STORES_MAX).forEach(store -> lacking.add(store.id()));
   }
 
-  void visit(RegionEntry region, ClusterView view) {
+  /** Tries some regions of each store, as balancing does, and none while no store is kept from its share. */
+  void survey(ClusterView view) {
+    boolean leadersWait = !leaderSwitches.isEmpty() && areLeadersUneven(view);
+    for (StoreEntry store : view.stores()) {
+      RegionBag led = store.leaders();
+      // The same regions in each survey, because an obstacle is reported only while every survey finds it.
+      int stride = Math.ceilDiv(led.size(), REGIONS_PER_STORE);
+      for (int i = 0; i < led.size() && (leadersWait || !lacking.isEmpty()); i += stride)
+        if (!view.busy(led.at(i))) visit(led.at(i), view);
+    }
+  }
+
+  private boolean areLeadersUneven(ClusterView view) {
+    long most = view.stores().stream().mapToLong(view::leaders).max().orElse(0);
+    return view.stores().stream().anyMatch(store -> view.wantsLeaders(store) && most - view.leaders(store) >= leaderGapMin);
+  }
+
+  private void visit(RegionEntry region, ClusterView view) {
     lacking.removeIf(store -> view.store(store) == null || isKeptFrom(view.store(store), region, view));
     if (!leaderSwitches.isEmpty() && hasBetterLeader(region, view))
       tally.add(PlacementTask.BALANCE_LEADERS, 0, 0, leaderSwitches);

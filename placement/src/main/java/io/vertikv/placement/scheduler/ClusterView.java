@@ -102,6 +102,12 @@ public final class ClusterView {
     return now - store.heardMillis() > get(PlacementSetting.DOWN_AFTER_MILLIS);
   }
 
+  /** Whether the store is down, being removed, removed or not on record. */
+  public boolean isLost(StoreEntry store) {
+    StoreState state = state(store);
+    return !state.takesMore() && state != StoreState.DISCONNECTED;
+  }
+
   public boolean slow(StoreEntry store) { return leaderShare.applyAsDouble(store.id()) == 0; }
 
   /** Whether balancing may give the store one more leader. One that was slow gets them back gradually. */
@@ -114,7 +120,14 @@ public final class ClusterView {
 
   /** Such a region is not moved for balance: the move would end by removing a replica that the region needs. */
   public boolean lacksReplicas(RegionEntry region) {
-    return region.peers().list().size() < demands(region).stream().mapToInt(Demand::count).sum();
+    return region.peers().size() < replicasDemanded(region);
+  }
+
+  /** How many replicas the region shall have, by its rule or the settings, with those that are held. */
+  public int replicasDemanded(RegionEntry region) {
+    int replicas = 0;
+    for (Demand demand : demands(region)) replicas += demand.count();
+    return replicas;
   }
 
   /** What the region's rule demands, or the settings, and the voters that it keeps while a lower number can be undone. */

@@ -8,7 +8,6 @@ import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
 import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionPeer;
-import io.vertikv.placement.topology.RegionBag;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.StoreEntry;
 import java.util.ArrayList;
@@ -61,7 +60,7 @@ public final class HotRegions implements Scheduler {
     }
 
     private Proposal cool(StoreEntry from, StoreEntry coolest) {
-      List<RegionEntry> hot = hottestOf(leaders ? from.leaders() : from.followers());
+      List<RegionEntry> hot = hottestOf(from);
       if (hot.isEmpty()) return tally.none(SchedulerName.HOT_REGIONS, Reason.NO_REGION);
       Proposal best = null;
       long bestPeak = Long.MAX_VALUE;
@@ -83,11 +82,11 @@ public final class HotRegions implements Scheduler {
       return Math.max(loadOf(from) - loadOf(region), loadOf(to) + loadOf(region));
     }
 
-    private List<RegionEntry> hottestOf(RegionBag bag) {
+    private List<RegionEntry> hottestOf(StoreEntry store) {
       ToLongFunction<RegionEntry> load = this::loadOf;
       PriorityQueue<RegionEntry> most = new PriorityQueue<>(Comparator.comparingLong(load));
-      for (int i = 0; i < bag.size(); i++) {
-        RegionEntry region = bag.at(i);
+      for (RegionEntry region : store.loaded()) {
+        if (leaders != (region.leader().store() == store.id())) continue;
         if (loadOf(region) < view.get(PlacementSetting.HOT_LOAD_MIN) || view.busy(region)) continue;
         if (!region.loadKnown() || !region.health().good()) continue;
         most.add(region);

@@ -57,21 +57,43 @@ public final class MergeCheck implements RegionCheck {
         && region.keys() < view.get(PlacementSetting.MERGE_REGION_KEYS);
   }
 
+  /**
+   * The time from which the region may merge with a neighbour, once both are healthy and have no operator. {@code Long.MAX_VALUE}: not before
+   * one of them, or the record, has changed.
+   */
+  static long dueMillis(RegionEntry region, ClusterView view) {
+    if (!view.config().runs(SchedulerName.MERGE) || !isSmall(region, view)) return Long.MAX_VALUE;
+    return Math.min(dueMillis(view.regions().before(region), region, view),
+        dueMillis(region, view.regions().after(region), view));
+  }
+
+  private static long dueMillis(RegionEntry left, RegionEntry right, ClusterView view) {
+    if (left == null || right == null || view.record().pins().contains(right.region().start())) return Long.MAX_VALUE;
+    if (!isCold(left, view) || !isCold(right, view) || !match(left, right, view)) return Long.MAX_VALUE;
+    return Math.max(left.rangeSinceMillis(), right.rangeSinceMillis()) + view.get(PlacementSetting.MERGE_AFTER_MILLIS);
+  }
+
   /** A leader reports a size of 0 until it has measured the region. */
+  private static boolean isCold(RegionEntry region, ClusterView view) {
+    return region.bytes() > 0 && region.load() < view.get(PlacementSetting.HOT_LOAD_MIN);
+  }
+
   private static boolean isReady(RegionEntry region, ClusterView view) {
-    boolean cold = region.load() < view.get(PlacementSetting.HOT_LOAD_MIN);
     boolean settled = view.now() - region.rangeSinceMillis() >= view.get(PlacementSetting.MERGE_AFTER_MILLIS);
     boolean well = region.health().good() && region.peers().list().stream()
         .allMatch(peer -> peer.role() == PeerRole.VOTER && view.state(view.store(peer.store())).takesMore());
-    return region.bytes() > 0 && cold && settled && well && !view.busy(region);
+    return isCold(region, view) && settled && well && !view.busy(region);
   }
 
   private static boolean fit(RegionEntry left, RegionEntry right, ClusterView view) {
+    return match(left, right, view) && isReady(left, view) && isReady(right, view);
+  }
+
+  private static boolean match(RegionEntry left, RegionEntry right, ClusterView view) {
     boolean staysWhole = !exceeds(left, right, 2, view)
         && 2 * (left.load() + right.load()) <= view.get(PlacementSetting.SPLIT_LOAD)
         && 2 * (left.busyPermille() + right.busyPermille()) <= SplitCheck.BUSY_PERMILLE;
-    return staysWhole && isReady(left, view) && isReady(right, view) && left.peers().size() == right.peers().size()
-        && objection(left, right, view).isEmpty();
+    return staysWhole && left.peers().size() == right.peers().size() && objection(left, right, view).isEmpty();
   }
 
   /** Whether a region of so many times their joint size would be split. */

@@ -2,7 +2,6 @@ package io.vertikv.placement.scheduler;
 
 import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.topology.RegionEntry;
-import io.vertikv.placement.topology.RegionTable;
 import io.vertikv.placement.topology.StoreEntry;
 import io.vertikv.placement.topology.StoreState;
 import io.vertikv.store.bytes.Bytes;
@@ -10,10 +9,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.function.LongPredicate;
 
 /**
- * Finds what placement wants to do and cannot. A survey visits all regions in key order, a bounded number in each tick, and then the stores and
+ * Finds what placement wants to do and cannot. A survey visits the regions that need work, a bounded number in each tick, and then the stores and
  * the operators. It runs apart from the schedulers, because a paused scheduler looks at nothing. An obstacle is reported once every survey has
  * found it for its cause's patience, and until a survey does not find it.
  */
@@ -27,7 +27,6 @@ public final class ObstacleSurvey {
   private long endedMillis;
   /** Null between two surveys. */
   private ObstacleTally tally;
-  private BalanceObstacles balance;
   /** The start of the last region that this survey has visited; null: none. */
   private Bytes visited;
 
@@ -39,18 +38,19 @@ public final class ObstacleSurvey {
   }
 
   /**
+   * @param needy the ids of the regions that need work, by their start keys
    * @param collecting the leader schedules nothing yet
    * @param votes whether a store has a voter of the placement group
    */
-  public void tick(ClusterView view, boolean collecting, LongPredicate votes) {
+  public void tick(ClusterView view, NavigableMap<Bytes, Long> needy, boolean collecting, LongPredicate votes) {
     if (tally == null) {
       if (view.now() - endedMillis < PAUSE_MILLIS) return;
       tally = new ObstacleTally();
-      balance = new BalanceObstacles(view, tally);
       visited = null;
     }
     if (!collecting) {
-      if (visitRegions(view)) return;
+      if (visitRegions(view, needy)) return;
+      new BalanceObstacles(view, tally).survey(view);
       for (StoreEntry store : view.stores()) visitStore(store, view, votes);
       new FailingOperators(view).addTo(tally);
     } else if (view.regions().gaps() > 0) {
@@ -60,16 +60,14 @@ public final class ObstacleSurvey {
   }
 
   /** True if regions are left for the next tick. */
-  private boolean visitRegions(ClusterView view) {
-    RegionTable regions = view.regions();
+  private boolean visitRegions(ClusterView view, NavigableMap<Bytes, Long> needy) {
     RegionObstacles inspection = new RegionObstacles(view, tally);
     for (int i = 0; i < REGIONS_PER_TICK; i++) {
-      RegionEntry region = visited == null ? regions.first() : regions.startingAfter(visited);
-      if (region == null) return false;
-      visited = region.region().start();
-      if (view.busy(region)) continue;
-      inspection.visit(region);
-      balance.visit(region, view);
+      Map.Entry<Bytes, Long> next = visited == null ? needy.firstEntry() : needy.higherEntry(visited);
+      if (next == null) return false;
+      visited = next.getKey();
+      RegionEntry region = view.regions().get(next.getValue());
+      if (!view.busy(region)) inspection.visit(region);
     }
     return true;
   }

@@ -44,6 +44,11 @@ final class RegionObstacles {
     visitSize(region);
   }
 
+  /** Whether repair has work with the region, possible or not. */
+  boolean needsRepair(RegionEntry region) {
+    return !ReplicaRepair.sound(region, view) && (firstNeed(region) != null || repair.check(region, view, reasons) != null);
+  }
+
   private void visitReplicas(RegionEntry region) {
     Need need = firstNeed(region);
     if (need == null) return;
@@ -160,11 +165,14 @@ final class RegionObstacles {
   private void visitLeader(RegionEntry region) {
     StoreEntry store = view.store(region.leader().store());
     if (store.draining()) visitEviction(region, PlacementTask.DRAIN_STORE, SchedulerName.EVICT_LEADERS);
-    // While the scheduler is paused, the view calls no store slow.
-    boolean slow = view.config().runs(SchedulerName.EVICT_SLOW_STORE)
+    if (isSlow(store, view)) visitEviction(region, PlacementTask.RELIEVE_SLOW_STORE, SchedulerName.EVICT_SLOW_STORE);
+  }
+
+  /** While the scheduler is paused, the view calls no store slow, so the score decides. */
+  static boolean isSlow(StoreEntry store, ClusterView view) {
+    return view.config().runs(SchedulerName.EVICT_SLOW_STORE)
         ? view.slow(store)
         : store.slowScore() >= view.get(PlacementSetting.SLOW_STORE_SCORE);
-    if (slow) visitEviction(region, PlacementTask.RELIEVE_SLOW_STORE, SchedulerName.EVICT_SLOW_STORE);
   }
 
   private void visitEviction(RegionEntry region, PlacementTask task, SchedulerName scheduler) {

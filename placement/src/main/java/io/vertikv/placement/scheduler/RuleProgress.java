@@ -3,13 +3,8 @@ package io.vertikv.placement.scheduler;
 import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.rule.PlacementRule;
-import io.vertikv.placement.rule.RuleBook;
 import io.vertikv.placement.topology.RegionEntry;
-import io.vertikv.placement.topology.StoreEntry;
 import io.vertikv.store.bytes.Bytes;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * How far a placement rule is met.
@@ -22,28 +17,28 @@ import java.util.TreeMap;
 public record RuleProgress(PlacementRule rule, boolean split, int regions, int placed, int led) {
   public boolean met() { return split && placed == regions && led == regions; }
 
-  /** Of all rules, by id. Visits every region. */
-  public static List<RuleProgress> of(ClusterView view) {
-    RuleBook book = view.record().rules();
-    Map<String, RuleProgress> all = new TreeMap<>();
-    for (PlacementRule rule : book.rules())
-      all.put(rule.id(), new RuleProgress(rule, begins(rule.start(), view) && begins(rule.end(), view), 0, 0, 0));
-    for (RegionEntry region : view.regions().all()) {
-      PlacementRule rule = book.covering(region.region().start(), region.region().end());
-      if (rule != null) all.put(rule.id(), all.get(rule.id()).with(region, view));
-    }
-    return List.copyOf(all.values());
+  /** The share of one region in the progress of its rule; null if no rule counts for the region. */
+  public static RuleProgress of(RegionEntry region, ClusterView view) {
+    PlacementRule rule = view.record().rules().covering(region.region().start(), region.region().end());
+    if (rule == null) return null;
+    boolean isLed = rule.leader() == null || rule.leader().allows(view.store(region.leader().store()).labels());
+    return new RuleProgress(rule, false, 1, isPlaced(region, view) ? 1 : 0, isLed ? 1 : 0);
+  }
+
+  /** @param sum of the shares of the rule's regions; null if it has none */
+  public static RuleProgress of(PlacementRule rule, RuleProgress sum, ClusterView view) {
+    RuleProgress none = new RuleProgress(rule, begins(rule.start(), view) && begins(rule.end(), view), 0, 0, 0);
+    return sum == null ? none : none.plus(sum, 1);
+  }
+
+  /** Adds the counts of a share, or with the sign -1 takes them away. */
+  public RuleProgress plus(RuleProgress share, int sign) {
+    return new RuleProgress(rule, split, regions + sign * share.regions, placed + sign * share.placed, led + sign * share.led);
   }
 
   private static boolean begins(Bytes edge, ClusterView view) {
     RegionEntry region = view.regions().at(edge);
     return edge.length() == 0 || region != null && region.region().start().equals(edge);
-  }
-
-  private RuleProgress with(RegionEntry region, ClusterView view) {
-    StoreEntry leader = view.store(region.leader().store());
-    boolean isLed = rule.leader() == null || leader != null && rule.leader().allows(leader.labels());
-    return new RuleProgress(rule, split, regions + 1, placed + (isPlaced(region, view) ? 1 : 0), led + (isLed ? 1 : 0));
   }
 
   private static boolean isPlaced(RegionEntry region, ClusterView view) {

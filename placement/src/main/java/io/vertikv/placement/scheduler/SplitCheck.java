@@ -35,6 +35,12 @@ public final class SplitCheck implements RegionCheck {
     return new Proposal(region.id(), OperatorKind.SPLIT, wish, reason(region, edge));
   }
 
+  /** Whether {@link #check} finds a reason for a split, which may not be possible at the moment. */
+  static boolean isWanted(RegionEntry region, ClusterView view) {
+    return view.spansRules(region) || bySize(region, view) != null
+        || region.loadKnown() && (keepsALoopBusy(region, view) || hasMuchTraffic(region, view));
+  }
+
   private static String reason(RegionEntry region, Bytes edge) {
     if (edge != null) return "a placement rule begins or ends at " + edge;
     return "it holds " + (region.bytes() >> 20) + " MiB in " + region.keys() + " keys and has a load of "

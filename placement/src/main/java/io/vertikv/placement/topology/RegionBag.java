@@ -12,6 +12,8 @@ public final class RegionBag {
   private final boolean ofLeaders;
   private RegionEntry[] entries = new RegionEntry[4];
   private int size;
+  /** See {@link RegionTable#visits}. */
+  long visits;
 
   RegionBag(long store, boolean ofLeaders) {
     this.store = store;
@@ -20,11 +22,14 @@ public final class RegionBag {
 
   public int size() { return size; }
 
-  public RegionEntry at(int position) { return entries[position]; }
+  public RegionEntry at(int position) {
+    visits++;
+    return entries[position];
+  }
 
   /** Null when empty. */
   public RegionEntry pick(RandomGenerator random) {
-    return size == 0 ? null : entries[random.nextInt(size)];
+    return size == 0 ? null : at(random.nextInt(size));
   }
 
   void put(RegionEntry entry, int peerPosition) {

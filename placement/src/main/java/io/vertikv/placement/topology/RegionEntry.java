@@ -76,7 +76,8 @@ public final class RegionEntry {
   void takeLoad(RegionFlow flow, long queryCostBytes) {
     long millis = flow.intervalMillis();
     if (millis == 0) return;
-    double weight = (double) millis / (watchedMillis + millis);
+    // A leader stops reporting after a whole minute without load, so nothing of the earlier load may remain.
+    double weight = millis >= LOAD_MEMORY_MILLIS && flow.isIdle() ? 1 : (double) millis / (watchedMillis + millis);
     readLoad += (long) ((flow.read().loadPerSecond(queryCostBytes, millis) - readLoad) * weight);
     writeLoad += (long) ((flow.write().loadPerSecond(queryCostBytes, millis) - writeLoad) * weight);
     busyPermille += (int) ((Math.min(1, (double) flow.busyMillis() / millis) * 1000 - busyPermille) * weight);

@@ -1,12 +1,13 @@
 package io.vertikv.placement.topology;
 
+import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionDescriptor;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.report.RegionReport;
+import io.vertikv.placement.report.RegionSize;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.region.RegionEpoch;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,6 +33,11 @@ public final class RegionTable {
   private final RegionsById byId = new RegionsById();
   private final TreeMap<Bytes, RegionEntry> byStart = new TreeMap<>();
   private final RouteLog routeLog = new RouteLog();
+  /** Pairs of regions of which one ends where the other starts. */
+  private int adjacentPairs;
+  private long bytes;
+  private long keys;
+  private long visits;
 
   public RegionTable(StoreTable stores) { this.stores = stores; }
 
@@ -50,8 +56,8 @@ public final class RegionTable {
     beneath.forEach(entry::inherit);
     entry.takeLoad(report.flow(), queryCostBytes);
     byId.put(entry);
-    byStart.put(said.start(), entry);
     routeLog.changed(entry);
+    link(entry);
     count(entry, 1, now);
     return new ReportOutcome.Accepted(entry, true, beneath);
   }
@@ -73,22 +79,29 @@ public final class RegionTable {
     boolean recount = changed || !known.health.good() || !report.health().good();
     if (recount) count(known, -1, now);
     long bytesBefore = known.bytes;
+    long keysBefore = known.keys;
     long readBefore = known.readLoad;
     long writeBefore = known.writeLoad;
     known.take(report, now);
     known.takeLoad(report.flow(), queryCostBytes);
-    if (recount) count(known, 1, now);
-    else if (bytesBefore != known.bytes || readBefore != known.readLoad || writeBefore != known.writeLoad) {
+    if (recount) {
+      count(known, 1, now);
+    } else {
+      keys += known.keys - keysBefore;
       adjust(known, known.bytes - bytesBefore, known.readLoad - readBefore, known.writeLoad - writeBefore);
     }
     return new ReportOutcome.Accepted(known, changed, List.of());
   }
 
   private void adjust(RegionEntry entry, long moreBytes, long moreRead, long moreWrite) {
+    bytes += moreBytes;
+    boolean wasLoaded = entry.load() > moreRead + moreWrite;
     List<RegionPeer> peers = entry.region.peers().list();
     for (int i = 0; i < peers.size(); i++) {
       StoreEntry store = stores.get(peers.get(i).store());
       store.bytes += moreBytes;
+      if (wasLoaded && entry.load() == 0) store.loaded.remove(entry);
+      if (!wasLoaded && entry.load() > 0) store.loaded.add(entry);
       store.peerWriteLoad += moreWrite;
       if (i != entry.leaderPosition) continue;
       store.leaderReadLoad += moreRead;
@@ -99,7 +112,7 @@ public final class RegionTable {
   private RegionEntry replace(RegionEntry known, RegionReport report, long now) {
     count(known, -1, now);
     if (!report.region().covers(known.region)) known.wasSplit(now);
-    if (!known.region.start().equals(report.region().start())) byStart.remove(known.region.start());
+    unlink(known);
     known.region = report.region();
     known.slots = new int[known.region.peers().size()];
     known.take(report, now);
@@ -119,11 +132,25 @@ public final class RegionTable {
     count(entry, -1, entry.heardMillis);
     byId.remove(entry);
     routeLog.remove(entry);
+    unlink(entry);
+  }
+
+  private void link(RegionEntry entry) {
+    byStart.put(entry.region.start(), entry);
+    adjacentPairs += neighbours(entry);
+  }
+
+  private void unlink(RegionEntry entry) {
+    adjacentPairs -= neighbours(entry);
     byStart.remove(entry.region.start());
   }
 
+  private int neighbours(RegionEntry entry) { return (before(entry) == null ? 0 : 1) + (after(entry) == null ? 0 : 1); }
+
   /** Adds the region to the sums of its stores, or takes it out. */
   private void count(RegionEntry entry, int sign, long now) {
+    bytes += sign * entry.bytes;
+    keys += sign * entry.keys;
     List<RegionPeer> peers = entry.region.peers().list();
     for (int i = 0; i < peers.size(); i++) {
       StoreEntry store = stores.named(peers.get(i).store(), now);
@@ -133,26 +160,49 @@ public final class RegionTable {
       else bag.remove(entry, i);
       store.bytes += sign * entry.bytes;
       store.peerWriteLoad += sign * entry.writeLoad;
-      if (!entry.health.good(peers.get(i).id())) store.pendingPeers += sign;
+      if (sign < 0) store.loaded.remove(entry);
+      else if (entry.load() > 0) store.loaded.add(entry);
+      if (!entry.health.good(peers.get(i).id())) countUnhealthy(entry, peers.get(i), store, sign);
       if (!leads) continue;
       store.leaderReadLoad += sign * entry.readLoad;
       store.leaderWriteLoad += sign * entry.writeLoad;
     }
   }
 
+  private static void countUnhealthy(RegionEntry entry, RegionPeer peer, StoreEntry store, int sign) {
+    store.pendingPeers += sign;
+    if (entry.health.down().contains(peer.id())) store.brokenPeers += sign;
+    if (peer.role() != PeerRole.LEARNER && entry.health.pending().contains(peer.id())) store.laggingVoters += sign;
+  }
+
   public int size() { return byId.size(); }
 
   public RouteLog routeLog() { return routeLog; }
 
+  /** The size of all regions, each counted once. */
+  public RegionSize total() {
+    return new RegionSize(bytes, keys);
+  }
+
+  /** How often a region has been looked up here or in a store's bag. Work that grows with the cluster shows in this number. */
+  public long visits() {
+    return visits + stores.members().stream().mapToLong(store -> store.leaders.visits + store.followers.visits).sum();
+  }
+
+  private RegionEntry visit(RegionEntry entry) {
+    visits++;
+    return entry;
+  }
+
   /** Null when it is not known. */
   public RegionEntry get(long id) {
-    return byId.get(id);
+    return visit(byId.get(id));
   }
 
   /** The region that contains the key, or null. */
   public RegionEntry at(Bytes key) {
     Map.Entry<Bytes, RegionEntry> floor = byStart.floorEntry(key);
-    return floor != null && floor.getValue().region.contains(key) ? floor.getValue() : null;
+    return floor != null && floor.getValue().region.contains(key) ? visit(floor.getValue()) : null;
   }
 
   /** Those that overlap the range, in key order; an empty end: to the end of the key space. */
@@ -169,46 +219,30 @@ public final class RegionTable {
   /** The first region that starts behind the key, or null. */
   public RegionEntry startingAfter(Bytes key) {
     Map.Entry<Bytes, RegionEntry> higher = byStart.higherEntry(key);
-    return higher == null ? null : higher.getValue();
-  }
-
-  /** So many regions that start behind the key, or fewer when the last is reached, are added to the list. */
-  public void walk(Bytes after, int count, List<RegionEntry> to) {
-    Iterator<RegionEntry> next = byStart.tailMap(after, false).values().iterator();
-    for (int i = 0; i < count && next.hasNext(); i++) to.add(next.next());
+    return higher == null ? null : visit(higher.getValue());
   }
 
   /** The first in key order, or null. */
   public RegionEntry first() {
-    return byStart.isEmpty() ? null : byStart.firstEntry().getValue();
+    return byStart.isEmpty() ? null : visit(byStart.firstEntry().getValue());
   }
 
   /** The region that ends where this one starts, or null. */
   public RegionEntry before(RegionEntry region) {
     Map.Entry<Bytes, RegionEntry> lower = byStart.lowerEntry(region.region.start());
-    return lower != null && lower.getValue().region.end().equals(region.region.start()) ? lower.getValue() : null;
+    return lower != null && lower.getValue().region.end().equals(region.region.start()) ? visit(lower.getValue()) : null;
   }
 
   /** The region that starts where this one ends, or null. */
   public RegionEntry after(RegionEntry region) {
-    return region.region.end().length() == 0 ? null : byStart.get(region.region.end());
+    return region.region.end().length() == 0 ? null : visit(byStart.get(region.region.end()));
   }
 
-  /** Ranges that nobody has reported. Walks over all regions: not for every turn. */
+  /** The number of ranges that nobody has reported. */
   public int gaps() {
-    int gaps = 0;
-    Bytes reached = Bytes.EMPTY;
-    boolean toTheEnd = false;
-    for (RegionEntry entry : byStart.values()) {
-      if (!entry.region.start().equals(reached)) gaps++;
-      reached = entry.region.end();
-      toTheEnd = reached.length() == 0;
-    }
-    return toTheEnd ? gaps : gaps + 1;
-  }
-
-  /** In key order. */
-  public Iterable<RegionEntry> all() {
-    return byStart.values();
+    if (byStart.isEmpty()) return 1;
+    boolean gapAtStart = byStart.firstKey().length() > 0;
+    boolean gapAtEnd = byStart.lastEntry().getValue().region.end().length() > 0;
+    return byStart.size() - 1 - adjacentPairs + (gapAtStart ? 1 : 0) + (gapAtEnd ? 1 : 0);
   }
 }

@@ -7,7 +7,11 @@ import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.rule.Isolation;
 import io.vertikv.placement.rule.StoreLabels;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** A store as it is believed to be. The sums are over the regions that are known; only {@link RegionTable} changes them. */
 public final class StoreEntry {
@@ -20,6 +24,9 @@ public final class StoreEntry {
   long leaderWriteLoad;
   long peerWriteLoad;
   int pendingPeers;
+  int laggingVoters;
+  int brokenPeers;
+  final Set<RegionEntry> loaded = new LinkedHashSet<>();
   private StoreRecord record;
   private StoreReport report;
   private long heardMillis;
@@ -139,6 +146,21 @@ public final class StoreEntry {
   }
 
   public int pendingPeers() { return pendingPeers; }
+
+  /** The store's voters that lag or do not answer, by their leaders' last reports. */
+  public int laggingVoters() {
+    return laggingVoters;
+  }
+
+  /** The store's replicas that their leaders report as down. */
+  public int brokenPeers() {
+    return brokenPeers;
+  }
+
+  /** The regions that have a replica on the store and any load. */
+  public Collection<RegionEntry> loaded() {
+    return Collections.unmodifiableSet(loaded);
+  }
 
   /** What the operators under way are going to change. */
   public InFlight inFlight() {

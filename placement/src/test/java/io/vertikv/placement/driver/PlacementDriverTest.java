@@ -231,9 +231,9 @@ class PlacementDriverTest {
     assertEquals(List.of(1L, 2L), overview.regionsFrom(Bytes.EMPTY, 10).stream().map(region -> region.id()).toList());
     assertEquals(List.of(2L), overview.regionsOf(3, 10).stream().map(region -> region.id()).toList());
     assertEquals(List.of(1L),
-        overview.regions(RegionCondition.MISSING_PEER, 10).stream().map(region -> region.id()).toList());
+        overview.regions(RegionCondition.MISSING_PEER, Bytes.EMPTY, 10).stream().map(region -> region.id()).toList());
     for (RegionCondition condition : RegionCondition.values())
-      assertEquals(overview.regions(condition, 10).size(), overview.regionCounts().get(condition), condition.name());
+      assertEquals(overview.regions(condition, Bytes.EMPTY, 10).size(), overview.regionCounts().get(condition), condition.name());
     assertEquals(2, overview.hottest(false, 5).size());
     assertEquals(2, overview.store(1).orElseThrow().share().leaders());
     assertEquals(1_000, overview.settings().get(PlacementSetting.MERGE_AFTER_MILLIS));

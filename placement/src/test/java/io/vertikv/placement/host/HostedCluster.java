@@ -33,9 +33,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** Stores in memory, each with all that placement has on a store, and one region; time passes by the second. */
@@ -185,14 +189,19 @@ final class HostedCluster {
     /** Through the region, while it leads. */
     long reads;
     private final FlowMeter flow;
-    private final List<SmallRegion> small = new ArrayList<>();
+    private final Map<Long, SmallRegion> small = new TreeMap<>();
+    private long smallReads;
+    long smallLooks;
+    long regionsReported;
+    /** While true, reports of regions arrive, but their answers do not. */
+    boolean losesAnswers;
 
     Node(int store) {
       this.store = store;
       address = new StoreAddresses("host" + store + ":1", "", "");
       replica = group.store(store);
       loop = replica.loop;
-      flow = new FlowMeter(new Load(), 0);
+      flow = new FlowMeter(new Load(() -> reads), 0);
       boot();
     }
 
@@ -207,7 +216,12 @@ final class HostedCluster {
       reporter = new StoreReporter(loop, client, new StoreReporter.Facts(
           new ClusterCommand.PutStore(store, address, StoreLabels.NONE, gateway), name, this::storeReport,
           () -> oldestRead, ts -> kept = ts));
-      regionReporter = new RegionReporter(loop, this, reporter::send);
+      regionReporter = new RegionReporter(loop, this, version, this::sendReports);
+    }
+
+    private void sendReports(PlacementRequest.OfRegions regions, Consumer<PlacementAnswer> done) {
+      regionsReported += regions.reports().size();
+      reporter.send(regions, answer -> done.accept(losesAnswers ? new PlacementAnswer.NotNow("lost") : answer));
     }
 
     @Override
@@ -217,26 +231,47 @@ final class HostedCluster {
     public boolean follows(long other) { return !laggingInPlacement.contains(other); }
 
     @Override
-    public List<RegionReplica> all() { return Stream.<RegionReplica>concat(Stream.of(this), small.stream()).toList(); }
+    public List<Long> ids() { return Stream.concat(Stream.of(REGION), small.keySet().stream()).toList(); }
 
     @Override
-    public List<RegionReplica> due() { return all(); }
+    public RegionReplica find(long id) {
+      if (id == REGION) return this;
+      smallLooks++;
+      return small.get(id);
+    }
 
     /** This store leads so many regions more, side by side, which do nothing. */
     void lead(int regions) {
-      for (int i = 0; i < regions; i++) small.add(new SmallRegion(SMALL + i, flow));
+      for (long id = SMALL; id < SMALL + regions; id++) {
+        Load load = new Load(() -> smallReads);
+        small.put(id, new SmallRegion(id, new FlowMeter(load, 0)));
+        regionReporter.changed(id);
+      }
+    }
+
+    /** Each of the small regions is read so often. */
+    void readSmall(int times) {
+      smallReads += times;
+      small.keySet().forEach(regionReporter::changed);
+    }
+
+    /** A small region loses its majority, so that nobody leads it. */
+    void resign(long id) {
+      small.remove(id);
+      regionReporter.changed(id);
     }
 
     private StoreReport storeReport() {
       int regions = peers.onStore(store) == null ? 0 : 1;
-      return new StoreReport(store, new StoreReport.Disk(100 * GIB, GIB, 99 * GIB), regions, leads == store ? 1 : 0,
-          StoreReport.Condition.GOOD);
+      return new StoreReport(store, new StoreReport.Disk(100 * GIB, GIB, 99 * GIB), regions,
+          small.size() + (leads == store ? 1 : 0), StoreReport.Condition.GOOD);
     }
 
     private void everySecond() {
       loop.pass(1000);
       host.everySecond(orders -> client.order(orders, 1000));
       reporter.everySecond();
+      regionReporter.changed(REGION);
       regionReporter.everySecond(reporter.heardByTerm());
     }
 
@@ -262,9 +297,9 @@ final class HostedCluster {
     @Override
     public FlowMeter flow() { return flow; }
 
-    private final class Load implements RegionLoad {
+    private record Load(LongSupplier readCount) implements RegionLoad {
       @Override
-      public long reads() { return reads; }
+      public long reads() { return readCount.getAsLong(); }
 
       @Override
       public long writes() { return 0; }

@@ -58,6 +58,7 @@ public final class SimulatedCluster {
   private final Map<Long, SimulatedRegion> regions = new LinkedHashMap<>();
   private final Map<Long, Long> capacities = new LinkedHashMap<>();
   private final Map<Long, Long> used = new HashMap<>();
+  private final Map<Long, Integer> led = new HashMap<>();
   private final Map<Long, Long> otherFiles = new HashMap<>();
   private final Map<Long, Integer> slowScores = new HashMap<>();
   private final Set<Long> dead = new HashSet<>();
@@ -140,7 +141,17 @@ public final class SimulatedCluster {
 
   private void put(SimulatedRegion region) {
     regions.put(region.region.id(), region);
+    countLeader(region, 1);
     for (RegionPeer peer : region.region.peers().list()) use(peer.store(), region.bytes);
+  }
+
+  private void countLeader(SimulatedRegion region, int sign) { led.merge(region.leaderStore(), sign, Integer::sum); }
+
+  private void moveLeader(SimulatedRegion region, long peer) {
+    countLeader(region, -1);
+    region.leader = peer;
+    region.term++;
+    countLeader(region, 1);
   }
 
   private void use(long store, long bytes) { used.merge(store, bytes, Long::sum); }
@@ -214,8 +225,7 @@ public final class SimulatedCluster {
     assertTrue(next != 0, "one store was lost, and with it a majority: " + region.region);
     region.generation++;
     region.busy = false;
-    region.leader = next;
-    region.term++;
+    moveLeader(region, next);
     later(2_000, () -> report(region));
   }
 
@@ -274,8 +284,8 @@ public final class SimulatedCluster {
     long capacity = capacities.get(store);
     long full = used.getOrDefault(store, 0L) + otherFiles.getOrDefault(store, 0L);
     int peers = state.stores().get(store).life() == StoreLife.REMOVING ? peersOf(store) : 1;
-    driver.heard(new StoreReport(store, new StoreReport.Disk(capacity, full, Math.max(0, capacity - full)), peers, 0,
-        new StoreReport.Condition(slowScores.getOrDefault(store, 1), 0)), now);
+    driver.heard(new StoreReport(store, new StoreReport.Disk(capacity, full, Math.max(0, capacity - full)), peers,
+        led.getOrDefault(store, 0), new StoreReport.Condition(slowScores.getOrDefault(store, 1), 0)), now);
   }
 
   private int peersOf(long store) {
@@ -389,8 +399,7 @@ public final class SimulatedCluster {
     start(region, TRANSFER_MILLIS, () -> {
       RegionPeer next = region.region.peers().at(region.region.peers().positionOf(to));
       if (!alive(next.store())) return;
-      region.leader = to;
-      region.term++;
+      moveLeader(region, to);
       report(region);
     });
   }
@@ -423,6 +432,7 @@ public final class SimulatedCluster {
       region.writePerSecond /= pieces;
       region.buckets = List.of();
       parts.forEach(part -> regions.put(part.region.id(), part));
+      parts.forEach(part -> countLeader(part, 1));
       if (random.nextBoolean()) report(region);
       parts.forEach(this::report);
       report(region);
@@ -459,6 +469,7 @@ public final class SimulatedCluster {
       boolean moved = generation != target.generation || !regions.containsKey(target.region.id());
       if (moved) return;
       regions.remove(source.region.id());
+      countLeader(source, -1);
       boolean left = source.region.end().equals(target.region.start()) && source.region.end().length() > 0;
       RegionEpoch epoch = new RegionEpoch(
           Math.max(source.region.epoch().version(), target.region.epoch().version()) + 1,

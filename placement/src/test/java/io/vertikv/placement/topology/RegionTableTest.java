@@ -134,7 +134,13 @@ class RegionTableTest {
       SplittableRandom random = new SplittableRandom(seed);
       for (int i = 0; i < 2_000; i++) regions.admit(anyReport(random), 0, i);
       Map<Long, long[]> counted = new HashMap<>();
-      for (RegionEntry region : regions.all()) {
+      List<RegionEntry> all = new ArrayList<>();
+      regions.overlapping(Bytes.EMPTY, Bytes.EMPTY, all::add);
+      int gaps = 2;
+      for (int i = 1; i < all.size(); i++) if (!all.get(i - 1).region().end().equals(all.get(i).region().start())) gaps++;
+      assertEquals(gaps, regions.gaps(), "seed " + seed);
+      assertEquals(new RegionSize(all.stream().mapToLong(RegionEntry::bytes).sum(), all.size()), regions.total(), "seed " + seed);
+      for (RegionEntry region : all) {
         for (RegionPeer peer : region.peers().list()) {
           long[] sum = counted.computeIfAbsent(peer.store(), absent -> new long[4]);
           sum[region.leader().id() == peer.id() ? 0 : 1]++;

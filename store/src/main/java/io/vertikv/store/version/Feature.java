@@ -36,6 +36,9 @@ public enum Feature {
   /** Stores read the placement leader's log of changed regions, and routes carry their leader's term. */
   STREAMED_ROUTES(23),
 
+  /** A region is reported to placement only when it has changed or has load. */
+  REPORTS_ON_CHANGE(23),
+
   /** Stores promise each other support, on which the leases of their regions rest. */
   STORE_LEASES(23);
 

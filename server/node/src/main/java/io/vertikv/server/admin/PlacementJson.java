@@ -28,10 +28,8 @@ import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** What the placement leader knows, as JSON. */
@@ -43,9 +41,8 @@ public final class PlacementJson {
 
   static JsonObject stores(PlacementQueries overview, ClusterUpgrade upgrade) {
     JsonArray all = new JsonArray();
-    Map<Long, Integer> broken = broken(overview);
     for (StoreStatus store : overview.stores()) {
-      JsonObject json = store(store).put("broken", broken.getOrDefault(store.record().id(), 0));
+      JsonObject json = store(store).put("broken", overview.brokenReplicas(store.record().id()));
       upgrade.versionOf(overview.record(), store.record().id()).ifPresent(version -> json
           .put("version", version.program()).put("clusterVersionMax", version.newest()));
       all.add(json);
@@ -53,16 +50,6 @@ public final class PlacementJson {
     return new JsonObject().put("collecting", overview.collecting())
         .put("clusterVersion", overview.record().versions().cluster())
         .put("heldBackBy", new JsonArray(List.copyOf(upgrade.heldBackBy(overview.record())))).put("stores", all);
-  }
-
-  /** By store: how many of its replicas are to be replaced though it lives. */
-  private static Map<Long, Integer> broken(PlacementQueries overview) {
-    Map<Long, Integer> found = new HashMap<>();
-    for (RegionEntry region : overview.regions(RegionCondition.DOWN_PEER, Integer.MAX_VALUE)) {
-      for (RegionPeer peer : region.peers().list())
-        if (region.health().down().contains(peer.id())) found.merge(peer.store(), 1, Integer::sum);
-    }
-    return found;
   }
 
   private static JsonObject store(StoreStatus status) {
@@ -109,7 +96,7 @@ public final class PlacementJson {
     if (question.parameter("state").isPresent()) {
       String state = question.parameter("state").get();
       for (RegionCondition each : RegionCondition.values())
-        if (word(each).equals(state)) return overview.regions(each, limit);
+        if (word(each).equals(state)) return overview.regions(each, Bytes.EMPTY, limit);
       throw new IllegalArgumentException("there is no state " + state);
     }
     byte[] from = HexFormat.of().parseHex(question.parameter("from").orElse(""));
@@ -180,7 +167,8 @@ public final class PlacementJson {
       all.add(new JsonObject().put("scheduler", status.name().label()).put("runs", status.runs())
           .put("started", status.proposed()).put("notBecause", reasons));
     }
-    return new JsonObject().put("collecting", overview.collecting()).put("schedulers", all);
+    return new JsonObject().put("collecting", overview.collecting()).put("regionVisits", overview.regionVisits())
+        .put("schedulers", all);
   }
 
   static JsonObject config(PlacementQueries overview) {

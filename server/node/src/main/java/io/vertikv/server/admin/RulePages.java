@@ -66,7 +66,7 @@ final class RulePages {
 
   static JsonObject list(PlacementQueries overview) {
     RuleReview review = new RuleReview(overview.record());
-    boolean known = !overview.collecting() && overview.gaps() == 0;
+    boolean known = !overview.collecting() && overview.gaps() == 0 && !overview.isRecounting();
     JsonArray all = new JsonArray();
     for (RuleProgress progress : overview.rules()) {
       Optional<String> unmet = review.unmet(progress.rule());

@@ -10,11 +10,9 @@ import io.vertikv.placement.operator.Step;
 import io.vertikv.placement.report.RegionPeers;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.replica.RegionHost;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,7 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongPredicate;
 
 /** What placement learns of one loop's regions, and what it orders them to do. Used only on that loop, except for {@link #counts}. */
-final class LoopReports implements RegionReporter.Regions {
+final class LoopReports implements RegionReporter.Regions, ReplicaObserver {
 
   /** Replicas that are members of their group, those that lead, and snapshots in transfer. */
   record Counts(int held, int led, int snapshots) {
@@ -43,11 +41,10 @@ final class LoopReports implements RegionReporter.Regions {
   private final RegionSizes sizes;
   private final SplitRunner splits;
   private final RegionReporter reporter;
-  private final Map<Long, Replica> regions = new HashMap<>();
-  /** The regions that have changed, and those whose turn it is. */
-  private final Set<RegionHost.Hosted> due = new LinkedHashSet<>();
+  private final Map<Long, Replica> led = new LinkedHashMap<>();
+  /** The regions whose replicas here are members of their groups. */
+  private final Set<Long> held = new HashSet<>();
   private volatile Counts counts;
-  private boolean countsStale;
   private long term;
 
   /** @param searching shared by the store's loops; see {@link SplitRunner} */
@@ -60,74 +57,80 @@ final class LoopReports implements RegionReporter.Regions {
     this.progresses = progresses;
     loop = ports.links().background(owner.loop());
     StoreStorage storage = ports.storage();
-    sizes = new RegionSizes(loop, storage.workers(), storage::sizes);
+    sizes = new RegionSizes(loop, storage.workers(), storage::sizes, this::measured);
     splits = new SplitRunner(loop, storage.workers(), storage.engine(), ports.config().units(), searching);
-    reporter = new RegionReporter(loop, this, sender);
-    count();
+    reporter = new RegionReporter(loop, this, ports.version(), sender);
+    owner.observeWith(this);
+    changed(owner.regions());
   }
 
   /** As of a second ago. Any thread. */
   Counts counts() { return counts; }
 
-  /** These differ from what placement was told. */
+  /** Something may have changed in these replicas. */
   void changed(Collection<RegionHost.Hosted> some) {
-    due.addAll(some);
-    countsStale = true;
+    some.forEach(this::look);
+    counts = new Counts(held.size(), led.size(), owner.snapshots().underWay());
   }
 
-  /** @param some the regions whose turn it is, changed or not */
-  void everySecond(Collection<RegionHost.Hosted> some, long placementTerm) {
-    if (countsStale || !due.isEmpty()) count();
-    due.addAll(some);
+  @Override
+  public void visit(StoreLoop of, List<RegionHost.Hosted> replicas) { changed(replicas); }
+
+  @Override
+  public void gone(StoreLoop of, RegionHost.Hosted replica) {
+    held.remove(replica.id());
+    notLed(replica.id());
+  }
+
+  void everySecond(long placementTerm) {
+    sizes.everySecond();
     term = placementTerm;
     reporter.everySecond(term);
   }
 
-  /** Once a second, or less often if there are thousands of regions. */
-  void checkAll() {
-    count();
-    sizes.look(owner.regions());
-    regions.keySet().removeIf(id -> !owner.holds(id));
-  }
-
   void obey(List<Order> orders) { reporter.obey(orders); }
 
-  private void count() {
-    countsStale = false;
-    int held = 0;
-    int led = 0;
-    for (RegionHost.Hosted each : owner.regions()) {
-      if (each.group().membership().contains(each.group().peer())) held++;
-      if (each.group().leads()) led++;
+  private void look(RegionHost.Hosted hosted) {
+    long id = hosted.id();
+    // News of a replica may arrive after it has left the loop.
+    if (!owner.holds(hosted)) return;
+    if (hosted.group().membership().contains(hosted.group().peer())) held.add(id);
+    else held.remove(id);
+    if (!hosted.group().leads()) {
+      notLed(id);
+      return;
     }
-    counts = new Counts(held, led, owner.snapshots().underWay());
+    if (!led.containsKey(id)) led.put(id, new Replica(hosted, replica(hosted)));
+    sizes.changed(hosted);
+    reporter.changed(id);
+  }
+
+  private void measured(long region) {
+    look(led.get(region).hosted);
+  }
+
+  private void notLed(long region) {
+    if (led.remove(region) == null) return;
+    sizes.forget(region);
+    reporter.changed(region);
   }
 
   @Override
-  public List<RegionReplica> all() { return replicas(owner.regions()); }
+  public Collection<Long> ids() { return led.keySet(); }
 
   @Override
-  public List<RegionReplica> due() {
-    List<RegionReplica> found = replicas(due);
-    due.clear();
-    return found;
-  }
-
-  private List<RegionReplica> replicas(Collection<RegionHost.Hosted> some) {
-    List<RegionReplica> found = new ArrayList<>();
-    for (RegionHost.Hosted hosted : some) {
-      if (hosted.group().isRetired()) continue;
-      Replica known = regions.get(hosted.id());
-      if (known == null || known.hosted != hosted) regions.put(hosted.id(), new Replica(hosted, replica(hosted)));
-      found.add(regions.get(hosted.id()).region);
-    }
-    return found;
+  public RegionReplica find(long id) {
+    Replica replica = led.get(id);
+    return replica == null ? null : replica.region;
   }
 
   private RegionReplica replica(RegionHost.Hosted hosted) {
     FlowMeter flow = new FlowMeter(
         new HostedLoad(hosted, ports.config().units(), runNanos -> owner.busyTime().dueTo(runNanos)),
         TimeUnit.NANOSECONDS.toMillis(loop.nanoTime()));
+    // Direct reads are no change of the replica, so the traffic itself says when it is worth a look.
+    long id = hosted.id();
+    hosted.executor().runner().traffic().onLoad(() -> loop.execute(() -> reporter.changed(id)));
     return ports.probe().placedRegion(new RaftRegion(hosted::region, hosted.group(), peer.membersOf(hosted),
         hosted.executor().reconfiguration()::transferLeader, progresses, () -> sizes.of(hosted.region()), flow,
         (order, parents) -> split(hosted, order, parents),

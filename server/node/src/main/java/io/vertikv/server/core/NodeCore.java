@@ -206,15 +206,14 @@ public final class NodeCore {
     if (routing != null) frontEnd.tick();
     if (streamedRoutes != null && ports.version().supports(Feature.STREAMED_ROUTES)) streamedRoutes.everySecond();
     if (history != null) history.everySecond();
-    loops.onEach(loop -> everySecond(loop, checksAll, placementTerm));
+    loops.onEach(loop -> everySecond(loop, placementTerm));
     if (routing != null && checksAll) routing.refreshRemoteRoutes();
   }
 
-  private void everySecond(StoreLoop loop, boolean checksAll, long placementTerm) {
-    if (checksAll) checkAllRegions(loop);
+  private void everySecond(StoreLoop loop, long placementTerm) {
     List<RegionHost.Hosted> regions = loop.everySecond();
     loops.balancer().everySecond(loop);
-    if (placement != null) placement.of(loop).everySecond(regions, placementTerm);
+    if (placement != null) placement.of(loop).everySecond(placementTerm);
     if (routing == null) return;
     routing.everySecond(loop, regions);
     frontEnd.visit(regions);
@@ -223,10 +222,6 @@ public final class NodeCore {
   /** How long one pass over all regions takes. Work that visits them all at once runs only this often. */
   public int secondsPerPass() {
     return 1 + store.host().count() / StoreLoop.GROUPS_PER_SECOND;
-  }
-
-  private void checkAllRegions(StoreLoop loop) {
-    if (placement != null) placement.of(loop).checkAll();
   }
 
   /** Drops old request ids and replaced versions. Call it at the interval of garbage collection. */

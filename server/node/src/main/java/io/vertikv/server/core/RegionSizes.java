@@ -6,18 +6,21 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.Region;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 
 /**
- * How much the regions hold that are led here: estimated by the engine, on a worker, each once in ten seconds while it is written to. A key is one of
- * ours: an element of a collection counts as much as a string. Of its loop.
+ * The sizes of the regions that one loop leads, as the engine estimates them on a worker. A region is measured when it is led anew or has a new
+ * range, and every ten seconds while it is written to. An element of a collection counts as a key. Used only on that loop.
  */
 final class RegionSizes {
   /** Estimates how much ranges hold; blocks. */
@@ -28,10 +31,14 @@ final class RegionSizes {
   }
 
   private static final long MEASURE_NANOS = TimeUnit.SECONDS.toNanos(10);
-  /** Of a region that nobody has written to since; the engine's estimate becomes better by itself. */
+  /** The estimate for an idle region changes with compactions, so idle regions are measured in turn, a fixed number in this time. */
   private static final long MEASURE_IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final int IDLE_REGIONS_MAX = 128;
   /** Of many that are due at once, some now and some the next time. */
   private static final int REGIONS_MAX = 1024;
+  /** Each estimate lists all tables of the store. So a loop pauses between two estimates, a second for so many of its regions. */
+  private static final int REGIONS_PER_PAUSE_SECOND = 256;
+  private static final int PAUSE_SECONDS_MAX = 4;
 
   /** @param applied up to which entry, when it was measured */
   private record Measured(RegionSize size, KeyRange range, long applied, long nanos) {}
@@ -39,13 +46,24 @@ final class RegionSizes {
   private final Loop loop;
   private final Executor workers;
   private final Estimator scales;
+  private final LongConsumer listener;
+  /** The regions that are led here, the one with the oldest estimate first. */
+  private final SequencedMap<Long, RegionHost.Hosted> led = new LinkedHashMap<>();
   private final Map<Long, Measured> measured = new HashMap<>();
+  /** The regions that have changed since their estimate, or have none. */
+  private final Set<Long> outdated = new LinkedHashSet<>();
   private boolean measuring;
+  private int pauseSeconds;
+  private int idleRegionsLeft = IDLE_REGIONS_MAX;
+  private long idleSinceNanos;
 
-  RegionSizes(Loop loop, Executor workers, Estimator scales) {
+  /** @param listener gets the id of each region that has a new estimate and is still led here */
+  RegionSizes(Loop loop, Executor workers, Estimator scales, LongConsumer listener) {
     this.loop = loop;
     this.workers = workers;
     this.scales = scales;
+    this.listener = listener;
+    idleSinceNanos = loop.nanoTime();
   }
 
   /** Empty until the present range has been measured, so that placement takes no large region for a small one. */
@@ -59,24 +77,48 @@ final class RegionSizes {
     return new RegionSize(Math.max(1, size.bytes()), size.keys());
   }
 
-  void look(Collection<RegionHost.Hosted> regions) {
-    if (measuring) return;
-    Set<Long> led = new HashSet<>();
+  /** Something may have changed in a region that is led here. */
+  void changed(RegionHost.Hosted region) {
+    led.put(region.id(), region);
+    if (!hasEstimate(region) || region.group().appliedIndex() != measured.get(region.id()).applied) outdated.add(region.id());
+  }
+
+  private boolean hasEstimate(RegionHost.Hosted region) {
+    Measured known = measured.get(region.id());
+    return known != null && known.range.equals(region.region().range());
+  }
+
+  /** The region is not led here any more. */
+  void forget(long region) {
+    led.remove(region);
+    measured.remove(region);
+    outdated.remove(region);
+  }
+
+  void everySecond() {
+    if (measuring || pauseSeconds-- > 0) return;
+    long nowNanos = loop.nanoTime();
     List<RegionHost.Hosted> due = new ArrayList<>();
-    for (RegionHost.Hosted each : regions) {
-      if (!each.group().leads()) continue;
-      led.add(each.id());
-      if (isDue(each) && due.size() < REGIONS_MAX) due.add(each);
+    for (Iterator<Long> each = outdated.iterator(); each.hasNext() && due.size() < REGIONS_MAX;) {
+      RegionHost.Hosted region = led.get(each.next());
+      if (!hasEstimate(region) || nowNanos - measured.get(region.id()).nanos >= MEASURE_NANOS) due.add(region);
     }
-    measured.keySet().retainAll(led);
+    addIdle(due, nowNanos);
+    pauseSeconds = due.isEmpty() ? 0 : Math.min(PAUSE_SECONDS_MAX, led.size() / REGIONS_PER_PAUSE_SECOND);
     if (!due.isEmpty()) measure(due);
   }
 
-  private boolean isDue(RegionHost.Hosted region) {
-    Measured known = measured.get(region.id());
-    if (known == null || !known.range.equals(region.region().range())) return true;
-    boolean written = region.group().appliedIndex() != known.applied;
-    return loop.nanoTime() - known.nanos >= (written ? MEASURE_NANOS : MEASURE_IDLE_NANOS);
+  private void addIdle(List<RegionHost.Hosted> due, long nowNanos) {
+    if (nowNanos - idleSinceNanos >= MEASURE_IDLE_NANOS) {
+      idleSinceNanos = nowNanos;
+      idleRegionsLeft = IDLE_REGIONS_MAX;
+    }
+    for (RegionHost.Hosted region : led.values()) {
+      if (idleRegionsLeft == 0 || outdated.contains(region.id())) return;
+      if (nowNanos - measured.get(region.id()).nanos < MEASURE_IDLE_NANOS) return;
+      idleRegionsLeft--;
+      due.add(region);
+    }
   }
 
   private void measure(List<RegionHost.Hosted> due) {
@@ -84,15 +126,20 @@ final class RegionSizes {
     List<KeyRange> ranges = due.stream().map(each -> each.region().range()).toList();
     List<Long> applied = due.stream().map(each -> each.group().appliedIndex()).toList();
     workers.execute(() -> {
-      Map<Long, Measured> found = new HashMap<>();
       List<RegionSize> sizes = scales.weigh(ranges);
-      for (int i = 0; i < sizes.size(); i++)
-        found.put(due.get(i).id(), new Measured(asMeasured(sizes.get(i)), ranges.get(i),
-            applied.get(i), loop.nanoTime()));
       loop.execute(() -> {
-        measured.putAll(found);
         measuring = false;
+        for (int i = 0; i < sizes.size(); i++)
+          take(due.get(i).id(), new Measured(asMeasured(sizes.get(i)), ranges.get(i), applied.get(i), loop.nanoTime()));
       });
     });
+  }
+
+  private void take(long region, Measured estimate) {
+    if (!led.containsKey(region)) return;
+    led.putLast(region, led.get(region));
+    measured.put(region, estimate);
+    outdated.remove(region);
+    listener.accept(region);
   }
 }

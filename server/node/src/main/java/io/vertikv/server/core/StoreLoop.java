@@ -309,7 +309,7 @@ public final class StoreLoop {
     return ids.stream().map(regions::get).filter(Objects::nonNull).toList();
   }
 
-  boolean holds(long region) { return regions.containsKey(region); }
+  boolean holds(RegionHost.Hosted replica) { return replica.equals(regions.get(replica.id())); }
 
   RequestDispatcher dispatcher() { return dispatcher; }
 

@@ -23,7 +23,7 @@ public record PlacementReadings(List<StoreStatus> stores, int regions, Map<Regio
     Map<OperatorKind, Integer> running, Map<OperatorStatus, Long> ended, PlacementConfig config,
     List<ReplicaWarning> warnings, long removalLeftMillis, List<Obstacle> obstacles) {
 
-  /** On the loop of the placement group. Visits every region. */
+  /** On the loop of the placement group. */
   public static PlacementReadings of(PlacementQueries cluster) {
     Map<OperatorKind, Integer> running = new EnumMap<>(OperatorKind.class);
     for (OperatorKind kind : OperatorKind.values()) running.put(kind, 0);

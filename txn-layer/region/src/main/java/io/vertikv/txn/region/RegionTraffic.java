@@ -24,6 +24,9 @@ public final class RegionTraffic {
   private static final int SAMPLE_MAX = 128;
   /** One of half as many operations, on average, is taken into the sample. */
   private static final int GAP_MAX = 64;
+  /** The listener for load runs once for so many samples, which stand for about 250 operations, and for so much time on the loop. */
+  private static final int SAMPLES_PER_NOTICE = 8;
+  private static final long RUN_NANOS_PER_NOTICE = 50_000_000;
 
   private final RandomGenerator random;
   /** The latest; a ring. Null entries, or no array at all: not so many yet. */
@@ -35,6 +38,7 @@ public final class RegionTraffic {
   private long writes;
   private long writtenBytes;
   private long runNanos;
+  private volatile Runnable loadListener = () -> {};
 
   public RegionTraffic(RandomGenerator random) { this.random = random; }
 
@@ -49,7 +53,15 @@ public final class RegionTraffic {
   /** How long its operations have run on the loop. */
   public long runNanos() { return runNanos; }
 
-  public void ranFor(long nanos) { runNanos += nanos; }
+  public void ranFor(long nanos) {
+    if ((runNanos + nanos) / RUN_NANOS_PER_NOTICE != runNanos / RUN_NANOS_PER_NOTICE) loadListener.run();
+    runNanos += nanos;
+  }
+
+  /** The listener runs now and then while the region has load, on any thread. A few operations do not run it. */
+  public void onLoad(Runnable listener) {
+    loadListener = listener;
+  }
 
   public void ran(RegionOperation operation, long written) {
     if (operation instanceof CanaryWrite) return;
@@ -84,6 +96,7 @@ public final class RegionTraffic {
     sample[next] = new Sample(Collections.min(keys, Arrays::compareUnsigned),
         Collections.max(keys, Arrays::compareUnsigned));
     next = (next + 1) % SAMPLE_MAX;
+    if (next % SAMPLES_PER_NOTICE == 0) loadListener.run();
   }
 
   /** Some recent operations, in no order; they are not kept. */
