@@ -41,6 +41,8 @@ public enum RequestKind {
   GENERATION(31),
   /** How long the sender's clients stay paused, during which no store expires or evicts keys. */
   CLIENT_PAUSE(33),
+  /** The sums of the counters of the regions that a store leads. */
+  COUNTERS(40),
   /** A store's clocks, progress and links. */
   PROBE(27);
 

@@ -39,6 +39,8 @@ public enum Feature {
   /** A region is reported to placement only when it has changed or has load. */
   REPORTS_ON_CHANGE(23),
 
+  /** A store sums up the counters of its regions for DBSIZE and INFO. */
+  STORE_COUNTERS(23),
   /** Stores promise each other support, on which the leases of their regions rest. */
   STORE_LEASES(23);
 

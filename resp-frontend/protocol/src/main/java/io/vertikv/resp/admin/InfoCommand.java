@@ -8,6 +8,7 @@ import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.output.ReplyPromise;
+import io.vertikv.store.loop.LoopPromise;
 import io.vertikv.txn.Tx;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -20,15 +21,25 @@ import org.HdrHistogram.Histogram;
 
 /** INFO: collects what the wanted sections need, some of it from the data and from other loops, then writes them. */
 final class InfoCommand implements SessionCommand {
+  private static final Set<InfoSection> AFTER_EARLIER_COMMANDS = EnumSet.of(InfoSection.MEMORY, InfoSection.REPLICATION,
+      InfoSection.KEYSPACE);
+
   private final ServerFacts facts;
+  private final InfoDeadline librariesDeadline = new InfoDeadline();
+  private final InfoDeadline keysDeadline = new InfoDeadline();
 
   InfoCommand(ServerFacts facts) { this.facts = facts; }
 
   /** A database with keys in it. */
   record Database(int number, long keys, long expires, long averageTtlMillis) {}
 
+  /** @param estimated some region has not answered in time */
+  record KeyTotals(List<Database> databases, boolean estimated) {
+    static final KeyTotals NONE = new KeyTotals(List.of(), false);
+  }
+
   /** Everything that sections are written from. */
-  record Findings(FrontEnd frontEnd, ServerFacts facts, long nowMillis, Port port, List<Database> databases,
+  record Findings(FrontEnd frontEnd, ServerFacts facts, long nowMillis, Port port, KeyTotals keys,
       SortedMap<String, Histogram> latencies, Optional<ReplicationMarker.Progress> feeds) {}
 
   /** The port on which the question came. */
@@ -47,12 +58,9 @@ final class InfoCommand implements SessionCommand {
     Set<InfoSection> wanted = wanted(args);
     if (wanted.isEmpty()) return RespReply.verbatim("");
     ReplyPromise answer = session.later();
-    libraries(session, wanted, () -> databases(session, wanted, databases -> latencies(session, wanted,
-        latencies -> offset(session, wanted,
-            offset -> answer.reply(write(wanted,
-                new Findings(session.frontEnd(), facts, session.loop().wallMillis(), Port.of(session), databases,
-                    latencies, offset))))),
-        answer));
+    Runnable collect = new Collector(session, wanted, answer)::start;
+    if (Collections.disjoint(wanted, AFTER_EARLIER_COMMANDS)) collect.run();
+    else session.whenAnswered(collect);
     return LATER;
   }
 
@@ -63,7 +71,7 @@ final class InfoCommand implements SessionCommand {
     Set<InfoSection> wanted = wanted(args);
     Port port = new Port(Integer.toString(facts.cluster().own().port(false)), false, false);
     return write(wanted, new Findings(frontEnd, facts, tx.nowMillis(), port,
-        wanted.contains(InfoSection.KEYSPACE) ? KeyspaceFigures.of(frontEnd, tx, args) : List.of(),
+        wanted.contains(InfoSection.KEYSPACE) ? new KeyTotals(KeyspaceFigures.of(frontEnd, tx, args), false) : KeyTotals.NONE,
         wanted.contains(InfoSection.LATENCYSTATS) ? frontEnd.latencies() : Collections.emptySortedMap(),
         Optional.empty()));
   }
@@ -75,12 +83,6 @@ final class InfoCommand implements SessionCommand {
       section.write(findings, text);
     }
     return RespReply.verbatim(text.toString());
-  }
-
-  private static void offset(Session session, Set<InfoSection> wanted,
-      Consumer<Optional<ReplicationMarker.Progress>> then) {
-    if (wanted.contains(InfoSection.REPLICATION)) MasterOffset.find(session, then);
-    else then.accept(Optional.empty());
   }
 
   private static Set<InfoSection> wanted(Args args) {
@@ -95,30 +97,72 @@ final class InfoCommand implements SessionCommand {
     return wanted;
   }
 
-  /** Where the data cannot be asked, those count that were known last. */
-  private static void libraries(Session session, Set<InfoSection> wanted, Runnable then) {
-    if (!wanted.contains(InfoSection.MEMORY)) {
-      then.run();
-      return;
-    }
-    session.look(tx -> {
-      session.frontEnd().scripts().look(tx);
-      return RespReply.OK;
-    }, looked -> then.run());
-  }
+  /** Collects the parts of one INFO at the same time, so that their waits do not add up. */
+  private final class Collector {
+    private final Session session;
+    private final Set<InfoSection> wanted;
+    private final ReplyPromise answer;
+    /** A block is how a program asks for exact figures or an error. */
+    private final boolean mayEstimate;
+    private KeyTotals keys = KeyTotals.NONE;
+    private SortedMap<String, Histogram> latencies = Collections.emptySortedMap();
+    private Optional<ReplicationMarker.Progress> feeds = Optional.empty();
+    /** Null: the keys were counted or estimated. */
+    private RespReply failure;
+    private int missing = 1;
 
-  private static void databases(Session session, Set<InfoSection> wanted, Consumer<List<Database>> then,
-      ReplyPromise otherwise) {
-    if (!wanted.contains(InfoSection.KEYSPACE) || session.seesNoKeys()) {
-      then.accept(List.of());
-      return;
+    Collector(Session session, Set<InfoSection> wanted, ReplyPromise answer) {
+      this.session = session;
+      this.wanted = wanted;
+      this.answer = answer;
+      mayEstimate = !session.isInExec();
     }
-    new KeyspaceFigures(session, then, otherwise).start();
-  }
 
-  private static void latencies(Session session, Set<InfoSection> wanted,
-      Consumer<SortedMap<String, Histogram>> then) {
-    if (wanted.contains(InfoSection.LATENCYSTATS)) session.frontEnd().latencies(session.loop(), then);
-    else then.accept(Collections.emptySortedMap());
+    void start() {
+      if (wanted.contains(InfoSection.MEMORY)) lookAtLibraries();
+      if (wanted.contains(InfoSection.KEYSPACE) && !session.seesNoKeys()) countKeys(part(found -> keys = found));
+      if (wanted.contains(InfoSection.LATENCYSTATS))
+        session.frontEnd().latencies(session.loop(), part(found -> latencies = found));
+      if (wanted.contains(InfoSection.REPLICATION)) MasterOffset.findNow(session, part(found -> feeds = found));
+      arrived();
+    }
+
+    /** The reply waits for the result. */
+    private <T> Consumer<T> part(Consumer<T> keep) {
+      missing++;
+      return found -> {
+        keep.accept(found);
+        arrived();
+      };
+    }
+
+    /** Where the data cannot be asked, the libraries count that were known last. */
+    private void lookAtLibraries() {
+      LoopPromise<RespReply, Void> look = (looked, _) -> session.lookOutOfTurn(tx -> {
+        session.frontEnd().scripts().look(tx);
+        return RespReply.OK;
+      }, looked);
+      librariesDeadline.await(session.loop(), look, part(_ -> {}));
+    }
+
+    private void countKeys(Consumer<KeyTotals> then) {
+      if (mayEstimate) {
+        keysDeadline.await(session.loop(), KeyspaceFigures.count(session),
+            counted -> counted.ifPresentOrElse(databases -> then.accept(new KeyTotals(databases, false)),
+                () -> KeyspaceFigures.estimate(session, databases -> then.accept(new KeyTotals(databases, true)))));
+        return;
+      }
+      KeyspaceFigures.count(session).start(databases -> then.accept(new KeyTotals(databases, false)), error -> {
+        failure = error;
+        then.accept(KeyTotals.NONE);
+      });
+    }
+
+    private void arrived() {
+      if (--missing > 0) return;
+      Findings findings = new Findings(session.frontEnd(), facts, session.loop().wallMillis(), Port.of(session), keys,
+          latencies, feeds);
+      answer.reply(failure == null ? write(wanted, findings) : failure);
+    }
   }
 }

@@ -136,7 +136,8 @@ enum InfoSection {
   }
 
   private static void keyspace(Findings findings, Lines lines) {
-    for (Database database : findings.databases()) {
+    if (findings.keys().estimated()) lines.put("vertikv_keyspace_estimated", 1);
+    for (Database database : findings.keys().databases()) {
       lines.put("db" + database.number(),
           "keys=" + database.keys() + ",expires=" + database.expires() + ",avg_ttl=" + database.averageTtlMillis());
     }

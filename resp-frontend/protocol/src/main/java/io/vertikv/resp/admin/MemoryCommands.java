@@ -59,8 +59,8 @@ final class MemoryCommands {
 
   private static RespReply statistics(ServerFacts facts, Session session) {
     ReplyPromise answer = session.later();
-    new KeyspaceFigures(session, databases -> answer.reply(statistics(facts.memory(),
-        databases, session.frontEnd())), answer).start();
+    session.whenAnswered(() -> KeyspaceFigures.count(session)
+        .start(databases -> answer.reply(statistics(facts.memory(), databases, session.frontEnd())), answer::reply));
     return SessionCommand.LATER;
   }
 

@@ -5,9 +5,12 @@ import io.vertikv.resp.cluster.ClusterClients;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.session.stats.MemoryAccount;
 import io.vertikv.resp.session.stats.ScriptReport;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.fanout.StoreCounters;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -20,23 +23,30 @@ import java.util.function.Supplier;
  */
 public record FrontPorts(Predicate<Feature> supported, DiskRoom diskRoom, Supplier<RouteCache> routes,
     ScriptReport scripts, RedisReplication replication, ClusterClients clusterClients,
-    Supplier<List<MemoryAccount>> storeAccounts, Timelines timelines) {
+    Supplier<List<MemoryAccount>> storeAccounts, Timelines timelines, Function<Loop, StoreCounters> counters) {
   /** The ports of a store. Features add theirs with the methods below. */
   public static FrontPorts of(Predicate<Feature> supported, DiskRoom diskRoom, Supplier<RouteCache> routes) {
     return new FrontPorts(supported, diskRoom, routes, ScriptReport.NONE, RedisReplication.NONE, ClusterClients.NONE,
-        List::of, Timelines.NONE);
+        List::of, Timelines.NONE, _ -> StoreCounters.NONE);
   }
 
   public FrontPorts withTimelines(Timelines record) {
-    return new FrontPorts(supported, diskRoom, routes, scripts, replication, clusterClients, storeAccounts, record);
+    return new FrontPorts(supported, diskRoom, routes, scripts, replication, clusterClients, storeAccounts, record,
+        counters);
+  }
+
+  public FrontPorts withCounters(Function<Loop, StoreCounters> ofStores) {
+    return new FrontPorts(supported, diskRoom, routes, scripts, replication, clusterClients, storeAccounts, timelines,
+        ofStores);
   }
 
   public FrontPorts withScripts(ScriptReport report) {
-    return new FrontPorts(supported, diskRoom, routes, report, replication, clusterClients, storeAccounts, timelines);
+    return new FrontPorts(supported, diskRoom, routes, report, replication, clusterClients, storeAccounts, timelines,
+        counters);
   }
 
   /** Adds the ports that only a server process has. */
   public FrontPorts withServer(RedisReplication redis, ClusterClients clients, Supplier<List<MemoryAccount>> accounts) {
-    return new FrontPorts(supported, diskRoom, routes, scripts, redis, clients, accounts, timelines);
+    return new FrontPorts(supported, diskRoom, routes, scripts, redis, clients, accounts, timelines, counters);
   }
 }

@@ -22,12 +22,6 @@ public final class RegionFacts {
   /** One region, for ever. */
   public static RegionFacts one() { return new RegionFacts(null, null); }
 
-  /** The end of the key's region as far as it is known; empty: it is not, or that region is the last. */
-  public byte[] endOf(byte[] key) {
-    RegionRoute route = routes == null ? null : routes.find(key);
-    return (route == null ? KeyRange.ALL : route.range()).end();
-  }
-
   /** The first key of the range that lies in some region, as far as regions of it are known. */
   public byte[] startOfAny(KeyRange range) {
     RegionRoute route = routes == null ? null : routes.any(range, random);

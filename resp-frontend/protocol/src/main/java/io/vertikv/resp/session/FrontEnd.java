@@ -31,6 +31,8 @@ import io.vertikv.resp.trace.TraceSink;
 import io.vertikv.resp.tracking.Tracking;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.fanout.StoreCounters;
+import io.vertikv.txn.route.cache.RouteCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -142,6 +144,12 @@ public final class FrontEnd {
   public ClusterClients clusterClients() { return ports.clusterClients(); }
 
   public Timelines timelines() { return ports.timelines(); }
+
+  /** What the node knows of the regions. */
+  public RouteCache regionRoutes() { return ports.routes().get(); }
+
+  /** Call it on the loop that is to use the result. */
+  public StoreCounters storeCounters(Loop loop) { return ports.counters().apply(loop); }
 
   public ScriptReport scripts() { return ports.scripts(); }
 

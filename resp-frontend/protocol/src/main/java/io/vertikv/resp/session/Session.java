@@ -209,6 +209,11 @@ public final class Session implements ReplicaConnection.Link {
     frontLoop.submit(new WorkOperation(state.lane(), Mode.READ, null, work, then::accept));
   }
 
+  /** As {@link #look}, but later commands of the session do not wait for it, and it does not wait for earlier ones. */
+  public void lookOutOfTurn(Function<Tx, RespReply> work, Consumer<RespReply> then) {
+    frontLoop.submit(new WorkOperation(null, Mode.READ, null, work, then::accept));
+  }
+
   /** The data may have another map of the databases than this node: a swap was not completed. */
   public void reloadDatabases() {
     look(tx -> {

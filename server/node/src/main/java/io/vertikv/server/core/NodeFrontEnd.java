@@ -47,7 +47,7 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
     Map<String, SessionCommand> handlers = new HashMap<>();
     features.forEach(each -> handlers.putAll(each.sessionCommands()));
     FrontPorts frontPorts = FrontPorts.of(ports.version()::supports, routing.room(), routing::routes)
-        .withTimelines(timelines);
+        .withTimelines(timelines).withCounters(routing::storeCounters);
     for (NodeFeature feature : features) frontPorts = feature.addPorts(frontPorts);
     frontEnd = FrontEnds.create(config.resp(), new CommandTable(commands), handlers, databases, frontPorts);
     frontEnd.databases().regionFollowed();
@@ -91,6 +91,7 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
   public void begins(RegionHost.Hosted region) {
     if (DatabaseMap.isIn(region.region().range())) frontEnd.databases().regionLed(region.loop());
     if (probe.performs(CoreProbe.Duty.HOUSEKEEPING)) housekeeping.begins(region);
+    routing.loopCounters(region).begins(region);
     eviction.begins(region, probe.housekeeping(routing.whereLed(region)));
   }
 
@@ -98,6 +99,7 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
   public void ends(RegionHost.Hosted region) {
     if (DatabaseMap.isIn(region.region().range())) frontEnd.databases().regionFollowed();
     housekeeping.ends(region);
+    routing.loopCounters(region).ends(region);
     eviction.ends(region);
   }
 

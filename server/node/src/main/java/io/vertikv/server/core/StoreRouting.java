@@ -17,6 +17,9 @@ import io.vertikv.txn.coordinate.TransactionCleaner;
 import io.vertikv.txn.coordinate.TransactionCounters;
 import io.vertikv.txn.coordinate.UnitClaims;
 import io.vertikv.txn.coordinate.joint.JointCommits;
+import io.vertikv.txn.fanout.CounterServer;
+import io.vertikv.txn.fanout.CounterSurvey;
+import io.vertikv.txn.fanout.StoreCounters;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -56,6 +59,9 @@ public final class StoreRouting {
   private final StoreReplicas replicas;
   /** By loop. */
   private final List<OfLoop> ofLoops = new ArrayList<>();
+  /** By loop. */
+  private final List<LoopCounters> loopCounters = new ArrayList<>();
+  private final CounterServer counterServer;
   private final RemoteRoutes remote;
   private final RelayedLeaders relayedLeaders;
   private Runnable learned = () -> {};
@@ -77,6 +83,9 @@ public final class StoreRouting {
     remote = new RemoteRoutes(ports.store(), routes, replicas, new RouteLookup(loop, transport, this::others), ports.links()::canAsk,
         () -> learned.run());
     relayedLeaders = new RelayedLeaders(loop, transport, replicas::ledRoutes, replicas::ledBehindRelay);
+    for (StoreLoop each : loops.all()) loopCounters.add(new LoopCounters(each));
+    counterServer = new CounterServer(ports.store(), loop, transport, loopCounters);
+    store.handle(RequestKind.COUNTERS, counterServer);
     store.handle(RequestKind.LEADERS, relayedLeaders);
     store.handle(RequestKind.ROOM, ofLoops.getFirst().fullDisk);
     store.handle(RequestKind.ROUTES, RouteLookup.dispatcher(routes, transport));
@@ -113,6 +122,15 @@ public final class StoreRouting {
         new RouteLookup(at, ports.links().transport(at), this::others), told -> timestamp(at, told), ports.version(),
         this::lackingForTikv)), other -> other != ports.store() && servesClients.test(other));
   }
+
+  /** The way from a loop to the sums of all stores. Call it on that loop. */
+  StoreCounters storeCounters(Loop at) {
+    return new CounterSurvey(new CounterSurvey.Environment(at, ports.links().transport(at), routes, ports.version(),
+        this::others, counterServer));
+  }
+
+  /** Those of the region's loop. */
+  LoopCounters loopCounters(RegionHost.Hosted region) { return loopCounters.get(loops.of(region).index()); }
 
   private Coordinator coordinator(Loop at, RegionRouter router) {
     Coordinator coordinator = new Coordinator(

@@ -77,7 +77,7 @@ final class ComparedSide implements Closeable {
       for (ClusterLink master : masters.values()) {
         RUN_ID.matcher(ReplyParts.text(master.call("INFO", "server"))).results()
             .forEach(id -> identities.add(id.group(1)));
-        DATABASE.matcher(ReplyParts.text(master.call("INFO", "keyspace"))).results()
+        DATABASE.matcher(master.keyspace()).results()
             .forEach(line -> databases.add(Integer.parseInt(line.group(1))));
       }
     } catch (Refusal refusal) {

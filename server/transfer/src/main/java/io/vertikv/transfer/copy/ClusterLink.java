@@ -120,13 +120,23 @@ public final class ClusterLink implements Closeable {
 
   public boolean hasRedisKeys() throws IOException {
     // Outside a block, most nodes show no keys on their port for cluster clients.
+    return keyspaceInBlock().contains("keys=");
+  }
+
+  /** The text of INFO keyspace, with exact figures. */
+  public String keyspace() throws IOException {
+    String info = ReplyParts.text(call("INFO", "keyspace"));
+    return info.contains("vertikv_keyspace_estimated:1") ? keyspaceInBlock() : info;
+  }
+
+  private String keyspaceInBlock() throws IOException {
     RespReply info = patiently(() -> {
       List<RespReply> replies = once(
           List.of(WriteCommand.of(0, "MULTI"), WriteCommand.of(0, "INFO", "keyspace"), WriteCommand.of(0, "EXEC")));
       for (RespReply reply : replies) Refusal.unless(reply);
       return Refusal.unless(ReplyParts.items(replies.getLast()).getFirst());
     });
-    return ReplyParts.text(info).contains("keys=");
+    return ReplyParts.text(info);
   }
 
   /** Commands on one that the cluster has not must not be sent: they would run in another. */

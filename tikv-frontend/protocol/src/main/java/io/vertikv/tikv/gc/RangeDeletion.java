@@ -53,7 +53,7 @@ public final class RangeDeletion {
       done.accept(new CallResult.Refused("UnsafeDestroyRange needs a start key, and an end key after it"));
       return;
     }
-    RegionVisits.walk(sender, TxnRows.KEYS.range(start, end),
+    RangeCalls.walk(sender, TxnRows.KEYS.range(start, end),
         part -> sender.call(AddressedCall.within(part, METHOD, new ProtoWriter())))
         .start(response -> done.accept(CallResult.of(new ProtoWriter().fieldsOf(response))),
             failure -> done.accept(new CallResult.Undetermined(failure.reason())));

@@ -68,7 +68,7 @@ public record TidbKeys(RegionSender sender, Consumer<CallResult> failed) {
     int value = 3;
     byte[] end = KeyRange.successorOfPrefix(prefix);
     List<String> found = new ArrayList<>();
-    RegionVisits.walk(sender, TxnRows.KEYS.range(prefix, end), part -> {
+    RangeCalls.walk(sender, TxnRows.KEYS.range(prefix, end), part -> {
       ProtoWriter scan = new ProtoWriter().number(LIMIT, count - found.size()).number(VERSION, NEWEST);
       return sender.call(AddressedCall.within(part, SCAN, scan)).map(page -> {
         found.addAll(page.messages(PAIRS, pair -> pair.text(value)));

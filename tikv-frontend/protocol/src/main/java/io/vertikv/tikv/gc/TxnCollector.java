@@ -146,7 +146,7 @@ public final class TxnCollector {
   }
 
   private LoopPromise<ProtoMessage, CallResult> walk(Function<KeyRange, LoopPromise<ProtoMessage, CallResult>> visit) {
-    return RegionVisits.walk(sender, TikvApi.TXN.rows(),
+    return RangeCalls.walk(sender, TikvApi.TXN.rows(),
         bounds -> stopped ? LoopPromise.failure(STOPPED) : visit.apply(bounds));
   }
 

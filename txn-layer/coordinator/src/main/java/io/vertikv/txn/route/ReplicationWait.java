@@ -2,17 +2,18 @@ package io.vertikv.txn.route;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.loop.LoopPromise;
+import io.vertikv.txn.fanout.FanOut;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
-import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.ReplicationWaitHandle;
 import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
@@ -20,7 +21,7 @@ import java.util.function.IntConsumer;
  * question until it can say yes. A leader that is none any more, or whose region was split, gives it back: then the region is looked for, as any operation does it,
  * and asked again. For the loop of the gateway.
  */
-final class ReplicationWait implements ReplicationWaitHandle {
+final class ReplicationWait implements ReplicationWaitHandle, FanOut.Task<Set<Long>, Void> {
   /** So long after the time is over leaders may yet tell how many copies there are. */
   private static final long LAST_WORD_MILLIS = 100;
   private static final long AGAIN_MILLIS = 50;
@@ -49,17 +50,28 @@ final class ReplicationWait implements ReplicationWaitHandle {
 
   /** @param known where regions are, for asking all of them at once: it may be wrong */
   void begin(List<KeyRange> ranges, RouteCache known) {
-    for (KeyRange range : ranges) {
-      byte[] from = range.start();
-      for (RegionRoute route : known.within(range, Integer.MAX_VALUE)) {
-        byte[] start = route.range().start();
-        if (Arrays.compareUnsigned(start, from) <= 0) continue;
-        open.add(new Part(new KeyRange(from, start)));
-        from = start;
-      }
-      open.add(new Part(new KeyRange(from, range.end())));
-    }
-    List.copyOf(open).forEach(Part::await);
+    FanOut.over(ranges, known, this).start(_ -> end(least), _ -> end(0));
+  }
+
+  @Override
+  public LoopPromise<FanOut.Answer<Set<Long>>, Void> visit(KeyRange range) {
+    return (answered, _) -> {
+      Part part = new Part(range, answered);
+      open.add(part);
+      if (withdrawn) part.look();
+      else part.await();
+    };
+  }
+
+  /** All leaders wait at once, since each must be able to tell its copies when the time is over. */
+  @Override
+  public int window(int taken) { return Integer.MAX_VALUE; }
+
+  @Override
+  public boolean take(Set<Long> stores, KeyRange covered) {
+    least = Math.min(least, stores.size());
+    holders.add(new Holders(covered.start(), stores));
+    return true;
   }
 
   @Override
@@ -73,7 +85,7 @@ final class ReplicationWait implements ReplicationWaitHandle {
   @Override
   public void leave() {
     over = true;
-    for (Part part : open) if (part.waiting != null) part.waiting.withdraw();
+    for (Part part : List.copyOf(open)) if (part.waiting != null) part.waiting.withdraw();
   }
 
   /** Once it is told: the stores that have all of the data, region by region. */
@@ -83,7 +95,7 @@ final class ReplicationWait implements ReplicationWaitHandle {
 
   private void end(int copies) {
     if (over) return;
-    over = true;
+    leave();
     told.accept(copies);
   }
 
@@ -99,12 +111,16 @@ final class ReplicationWait implements ReplicationWaitHandle {
   /** A range that lies in one region, as far as is known. */
   private final class Part {
     private final KeyRange range;
+    private final Consumer<FanOut.Answer<Set<Long>>> then;
     private ReplicationOperation asked;
     /** Null: it stands nowhere. */
     private WaitHandle waiting;
     private int failures;
 
-    Part(KeyRange range) { this.range = range; }
+    Part(KeyRange range, Consumer<FanOut.Answer<Set<Long>>> then) {
+      this.range = range;
+      this.then = then;
+    }
 
     void await() {
       asked = new ReplicationOperation(range.start(), wanted, this::heard);
@@ -135,19 +151,8 @@ final class ReplicationWait implements ReplicationWaitHandle {
     }
 
     private void answered() {
-      least = Math.min(least, asked.stores().size());
-      holders.add(new Holders(range.start(), asked.stores()));
       open.remove(this);
-      byte[] end = asked.rangeEnd();
-      boolean all = end.length == 0 || !range.unbounded() && Arrays.compareUnsigned(end, range.end()) >= 0;
-      if (!all) {
-        Part rest = new Part(new KeyRange(end, range.end()));
-        open.add(rest);
-        if (withdrawn) rest.look();
-        else rest.await();
-      } else if (open.isEmpty()) {
-        end(least);
-      }
+      then.accept(new FanOut.Answer<>(asked.stores(), asked.rangeEnd()));
     }
   }
 }

@@ -22,6 +22,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class ChangeRead {
   private static final long BYTES_MAX = 4 << 20;
+  /** Of regions that are read at a time. Each may answer with as many bytes as the reply holds. */
+  private static final int WINDOW_MAX = 8;
   private static final long PAUSE_MILLIS_MIN = 5;
   private static final long PAUSE_MILLIS_MAX = 100;
 
@@ -60,10 +62,13 @@ final class ChangeRead {
       if (now < afterTs && request.timeline() != Timeline.UNKNOWN) tour.reply(RegionTour.OTHER_TIMELINE);
       else if (now < afterTs) tour.at(afterTs).start(_ -> look(), tour::reply);
       else
-        tour.all(() -> untilTs, new RegionTask.ReadChanges(afterTs, commitsMax, bytesMax),
+        tour.all(() -> untilTs, new RegionTask.ReadChanges(afterTs, commitsMax, bytesMax), this::window,
             (share, range) -> take(share)).start(_ -> end(), tour::reply);
     }, tour::reply);
   }
+
+  /** Once the reply is full, each region lowers the timestamp for the next, which then reads less. */
+  private int window() { return lowered ? 1 : WINDOW_MAX; }
 
   private void take(RespReply share) {
     List<RespReply> items = ((RespReply.Array) share).items();

@@ -27,8 +27,13 @@ public final class MasterOffset {
 
   /** For a session command that answers later. @param then gets an empty value, at once, if no replica is fed */
   public static void find(Session session, Consumer<Optional<ReplicationMarker.Progress>> then) {
-    if (session.frontEnd().replication().feedsReplicas())
-      session.whenAnswered(() -> new MasterOffset(session, then).check());
+    if (session.frontEnd().replication().feedsReplicas()) session.whenAnswered(() -> findNow(session, then));
+    else then.accept(Optional.empty());
+  }
+
+  /** The same when the session's earlier commands are answered. */
+  public static void findNow(Session session, Consumer<Optional<ReplicationMarker.Progress>> then) {
+    if (session.frontEnd().replication().feedsReplicas()) new MasterOffset(session, then).check();
     else then.accept(Optional.empty());
   }
 

@@ -12,11 +12,12 @@ import io.vertikv.resp.session.PendingReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.client.CloseReason;
-import io.vertikv.resp.session.operation.RegionWalk;
 import io.vertikv.resp.session.operation.TaskRun;
+import io.vertikv.resp.session.operation.VisitOperation;
 import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.LoopPromise;
+import io.vertikv.txn.fanout.FanOut;
 import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +39,7 @@ final class RegionTour {
           + "exceeds disk.lease-max), unsafe-recover has given up writes, or a flush, SWAPDB or FUNCTION has ended the "
           + "snapshot. Start over."));
   static final RespReply OTHER_TIMELINE = RespReply.error(ErrorKind.OTHER_TIMELINE.text());
-  private static final byte[] FIRST = new byte[0];
+  private static final int WINDOW_MAX = 64;
 
   private final Session session;
   private final ReplyPromise answer;
@@ -143,10 +145,14 @@ final class RegionTour {
 
   /** Runs the task in the key's region. */
   LoopPromise<TaskRun, RespReply> one(byte[] key, long asOf, RegionTask task) {
-    return (succeeded, failed) -> new TaskWalk(() -> asOf, task, failed, visit -> {
-      succeeded.accept(visit);
-      return null;
-    }).walkFrom(key);
+    return visit(key, asOf, task).map(FanOut.Answer::value);
+  }
+
+  private LoopPromise<FanOut.Answer<TaskRun>, RespReply> visit(byte[] key, long asOf, RegionTask task) {
+    return (succeeded, failed) -> VisitOperation.send(session, new TaskRun(key, asOf, task)).start(visited -> {
+      if (visited.value().reply() instanceof RespReply.Failure refusal) failed.accept(refusal);
+      else succeeded.accept(visited);
+    }, failure -> failed.accept(failure instanceof RegionFailure.TooOld ? TOO_OLD : RespReply.error(Errors.text(failure))));
   }
 
   /** Runs the task on the newest data of all regions, and ignores their replies unless one is an error. */
@@ -154,47 +160,31 @@ final class RegionTour {
     return all(() -> 0, task, (_, _) -> {});
   }
 
-  /** @param each receives a region's reply and its range */
+  /** For a task with short replies. @param each receives a region's reply and its range, from left to right */
   LoopPromise<Void, RespReply> all(LongSupplier asOf, RegionTask task, BiConsumer<RespReply, KeyRange> each) {
-    return (succeeded, failed) -> new TaskWalk(asOf, task, failed, visit -> {
-      each.accept(visit.reply(), new KeyRange(visit.from(), visit.end()));
-      if (visit.end().length > 0) return visit.end();
-      succeeded.accept(null);
-      return null;
-    }).walkFrom(FIRST);
+    return all(asOf, task, () -> WINDOW_MAX, each);
   }
 
-  private final class TaskWalk extends RegionWalk<TaskRun> {
-    private final LongSupplier asOf;
-    private final RegionTask task;
-    private final Consumer<RespReply> failed;
-    private final Function<TaskRun, byte[]> next;
+  /** The first region is asked alone, so it may refuse the task for all. @param windowMax of regions that are asked at a time */
+  LoopPromise<Void, RespReply> all(LongSupplier asOf, RegionTask task, IntSupplier windowMax,
+      BiConsumer<RespReply, KeyRange> each) {
+    return FanOut.over(List.of(KeyRange.ALL), session.frontEnd().regionRoutes(), new FanOut.Task<TaskRun, RespReply>() {
+      @Override
+      public LoopPromise<FanOut.Answer<TaskRun>, RespReply> visit(KeyRange part) {
+        return RegionTour.this.visit(part.start(), asOf.getAsLong(), task);
+      }
 
-    TaskWalk(LongSupplier asOf, RegionTask task, Consumer<RespReply> failed, Function<TaskRun, byte[]> next) {
-      super(RegionTour.this.session, false);
-      this.asOf = asOf;
-      this.task = task;
-      this.failed = failed;
-      this.next = next;
-    }
+      @Override
+      public boolean take(TaskRun visit, KeyRange covered) {
+        each.accept(visit.reply(), covered);
+        return true;
+      }
 
-    @Override
-    protected TaskRun question(byte[] from) { return new TaskRun(from, asOf.getAsLong(), task); }
+      @Override
+      public int window(int taken) { return FanOut.growingWindow(taken, windowMax.getAsInt()); }
 
-    @Override
-    protected byte[] take(TaskRun visit) {
-      if (!(visit.reply() instanceof RespReply.Failure)) return next.apply(visit);
-      failed.accept(visit.reply());
-      return null;
-    }
-
-    /** In a task of its own, because there may be thousands of regions. */
-    @Override
-    protected void moveTo(byte[] key) { session.loop().execute(() -> walkFrom(key)); }
-
-    @Override
-    protected void fail(RegionFailure failure) {
-      failed.accept(failure instanceof RegionFailure.TooOld ? TOO_OLD : RespReply.error(Errors.text(failure)));
-    }
+      @Override
+      public boolean writes() { return task.writes(); }
+    }).map(_ -> null);
   }
 }

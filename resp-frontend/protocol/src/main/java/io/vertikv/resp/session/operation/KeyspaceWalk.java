@@ -1,39 +1,42 @@
 package io.vertikv.resp.session.operation;
 
-import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.output.ReplyMemory;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.loop.LoopPromise;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.fanout.FanOut;
 import io.vertikv.txn.region.RegionFailure;
-import java.util.Arrays;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A command on the whole key space when that is several regions: each runs the command on what it has, and a {@link Shares} joins their
  * replies. It is no snapshot of all regions. But it stays with the stored database that it has found in the first one, so databases that
  * are swapped meanwhile are not mixed.
  */
-final class KeyspaceWalk extends RegionWalk<ShareRun> {
+final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
+  private final Session session;
   private final CommandRun command;
-  private final Args args;
-  /** The database of {@link #args} is stored under that name by these settings. */
+  /** The database of the shares' arguments is stored under that name by these settings. */
   private final SharedSettings settings;
   private final Shares shares;
   private final Runnable over;
-  private Args nextArgs;
   private long nanos;
   /** Of the names that were gathered so far; counted among the node's replies. */
   private long bytes;
+  private boolean sharesAreLong;
   private boolean someDone;
+  /** What has ended the walk before its reply was complete; null: nothing. */
+  private RespReply refusal;
 
-  private KeyspaceWalk(Session session, CommandRun command, Args args, SharedSettings settings, Shares shares,
-      Runnable over) {
-    super(session, false);
+  private KeyspaceWalk(Session session, CommandRun command, SharedSettings settings, Shares shares, Runnable over) {
+    this.session = session;
     this.command = command;
-    this.args = args;
-    this.nextArgs = args;
     this.settings = settings;
     this.shares = shares;
     this.over = over;
@@ -43,65 +46,69 @@ final class KeyspaceWalk extends RegionWalk<ShareRun> {
   static void start(Session session, CommandRun command, Runnable over) {
     SharedSettings settings = session.frontEnd().databases().settings();
     int db = session.frontEnd().databases().of(settings).stored(command.args().db());
-    Args args = command.args().in(db);
     Shares shares;
     try {
-      shares = Shares.of(command.route(), args, db, session.frontLoop().regions());
+      shares = Shares.of(command.route(), command.args().in(db), settings, session.frontLoop());
     } catch (CommandError error) {
       command.walked(RespReply.error(error.text()), 0, 0);
       session.loop().execute(over);
       return;
     }
-    new KeyspaceWalk(session, command, args, settings, shares, over).walkFrom(shares.first);
+    KeyspaceWalk walk = new KeyspaceWalk(session, command, settings, shares, over);
+    FanOut.over(shares.ranges, session.frontEnd().regionRoutes(), walk).start(walk::ended, walk::fail);
   }
 
   @Override
-  protected ShareRun question(byte[] from) {
-    return new ShareRun(from, database(), new CommandRun(command.route(), nextArgs, session.frontEnd().replyMemory()));
+  public LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> visit(KeyRange part) {
+    long database = someDone ? ShareRun.AS_STORED : settings.number() + 1;
+    CommandRun share = new CommandRun(command.route(), shares.args, session.frontEnd().replyMemory());
+    return VisitOperation.send(session, new ShareRun(part.start(), database, share));
   }
 
-  private long database() {
-    return someDone ? ShareRun.AS_STORED : settings.number() + 1;
-  }
+  /** Answers that wait for their turn are not counted among the node's replies, so long ones come one at a time. */
+  @Override
+  public int window(int taken) { return sharesAreLong ? 1 : shares.window(taken); }
 
   @Override
-  protected byte[] take(ShareRun run) {
+  public boolean writes() { return command.mode() != Mode.READ; }
+
+  @Override
+  public void askStores(KeyRange rest, Consumer<List<KeyRange>> gaps) { shares.askStores(rest, gaps); }
+
+  @Override
+  public boolean take(ShareRun run, KeyRange covered) {
     someDone = true;
     nanos += run.command().nanos();
+    refusal = refusalOf(run);
+    return refusal == null && shares.take(run.reply(), covered.end());
+  }
+
+  private RespReply refusalOf(ShareRun run) {
     RespReply reply = run.reply();
-    if (reply.equals(ShareRun.ONLY_AT_ONCE)) {
-      end(reply);
-      return null;
-    }
-    if (reply.equals(ShareRun.MERGED)) {
-      startAgain();
-      return null;
-    }
+    if (reply.equals(ShareRun.ONLY_AT_ONCE) || reply.equals(ShareRun.MERGED)) return reply;
     if (reply instanceof RespReply.Failure) {
       // Where only its own names are in the way, it is of no use to ask again.
       boolean alone = bytes > 0 && session.frontEnd().replyMemory().bytes() == bytes;
-      end(alone && run.command().foundNoRoom() ? RespReply.error(Errors.REPLY_EXCEEDS_MEMORY.text()) : reply);
-      return null;
+      return alone && run.command().foundNoRoom() ? RespReply.error(Errors.REPLY_EXCEEDS_MEMORY.text()) : reply;
     }
-    if (reply instanceof RespReply.Array && !hasRoomFor(run.command().replyBytes())) return null;
-    Shares.Next next = shares.take(reply, run.end());
-    if (next.reply() != null) end(next.reply());
-    nextArgs = next.args() == null ? args : next.args();
-    return next.from();
+    return reply instanceof RespReply.Array ? takeRoom(run.command().replyBytes()) : null;
   }
 
-  /** False: the walk has ended with a refusal. */
-  private boolean hasRoomFor(long share) {
+  /** Returns the refusal if there is no room, else null. */
+  private RespReply takeRoom(long share) {
     ReplyMemory memory = session.frontEnd().replyMemory();
     bytes += share;
+    sharesAreLong |= share > ReplyMemory.SHORT_BYTES;
     memory.use(share);
-    if (bytes <= ReplyMemory.SHORT_BYTES || memory.hasRoom()) return true;
-    end(RespReply.error(memory.refuse(bytes).text()));
-    return false;
+    return bytes <= ReplyMemory.SHORT_BYTES || memory.hasRoom() ? null : RespReply.error(memory.refuse(bytes).text());
   }
 
-  @Override
-  protected void fail(RegionFailure failure) {
+  private void ended(FanOut.End how) {
+    if (how == FanOut.End.OVERLAPPED || ShareRun.MERGED.equals(refusal)) startAgain();
+    else end(refusal == null ? shares.reply() : refusal);
+  }
+
+  private void fail(RegionFailure failure) {
     if (failure instanceof RegionFailure.OtherSettings(SharedSettings current)) {
       session.frontEnd().databases().learn(current);
       startAgain();
@@ -122,10 +129,5 @@ final class KeyspaceWalk extends RegionWalk<ShareRun> {
     session.frontEnd().replyMemory().use(-bytes);
     command.walked(reply, bytes, nanos);
     over.run();
-  }
-
-  /** True when the key is not before the end; an empty end is behind all keys. */
-  static boolean reaches(byte[] key, byte[] end) {
-    return key.length == 0 || end.length > 0 && Arrays.compareUnsigned(key, end) >= 0;
   }
 }

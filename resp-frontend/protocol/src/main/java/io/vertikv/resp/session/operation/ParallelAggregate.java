@@ -8,19 +8,22 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.output.ReplyMemory;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.loop.LoopPromise;
+import io.vertikv.txn.fanout.FanOut;
 import io.vertikv.txn.ordered.OrderedKeys;
-import io.vertikv.txn.region.RegionFailure;
-import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
 
 /**
- * RAW.AGGREGATE outside of a transaction, or in one that only reads. The range is cut into pieces where regions are thought to end. Several pieces
- * are under way at a time, each with one slice, and the slices' replies are merged.
+ * RAW.AGGREGATE outside of a transaction, or in one that only reads. Several parts of the range are under way at a time, each with one slice,
+ * and the slices' replies are merged as they come.
  *
- * <p>The pieces never overlap, and a piece goes on where the reply of its last slice says. So each key is counted once,
- * whether or not the routes were right, and also if a slice is sent again. Runs on the session's loop.
+ * <p>A slice names its end and never reaches beyond its part, so no answer is dropped. Each key is counted once, whether or not the
+ * routes were right, and also if a slice is sent again. Runs on the session's loop.
  */
-final class ParallelAggregate {
+final class ParallelAggregate implements FanOut.Task<Void, RespReply> {
   /** Slices of one command that are under way at a time. */
   static final int SLICES_MAX = 8;
 
@@ -29,8 +32,7 @@ final class ParallelAggregate {
   private final Aggregation aggregation;
   private final long asOf;
   private final Runnable over;
-  private final ArrayDeque<Piece> waiting = new ArrayDeque<>();
-  private int running;
+  private final KeyRange range;
   private long nanos;
   private boolean ended;
 
@@ -40,6 +42,7 @@ final class ParallelAggregate {
     this.command = command;
     this.aggregation = Aggregation.of(command.args());
     this.over = over;
+    range = OrderedKeys.RAW.range(command.args().bytes(1), command.args().bytes(2));
   }
 
   /**
@@ -56,20 +59,21 @@ final class ParallelAggregate {
   }
 
   private void begin() {
-    waiting.add(new Piece(command.args().bytes(1), command.args().bytes(2)));
-    proceed();
+    FanOut.over(List.of(range), session.frontEnd().regionRoutes(), this).start(_ -> end(aggregation.reply(null)), this::end);
   }
 
-  private void proceed() {
-    while (running < SLICES_MAX && !waiting.isEmpty()) {
-      running++;
-      waiting.remove().ask();
-    }
-    if (running == 0) end(aggregation.reply(null));
+  @Override
+  public int window(int taken) { return SLICES_MAX; }
+
+  @Override
+  public boolean take(Void answer, KeyRange covered) { return true; }
+
+  @Override
+  public LoopPromise<FanOut.Answer<Void>, RespReply> visit(KeyRange part) {
+    return (answered, failed) -> new Slices(part, answered, failed).start();
   }
 
   private void end(RespReply reply) {
-    if (ended) return;
     ended = true;
     long bytesMax = session.frontEnd().config().limits().outputBytesMax();
     long bytes = RespEncoder.lengthUpTo(reply, bytesMax);
@@ -77,59 +81,52 @@ final class ParallelAggregate {
     over.run();
   }
 
-  /** Raw keys from one to before another, which is empty for all that follow. */
-  private final class Piece extends RegionWalk<ShareRun> {
-    private byte[] from;
-    private byte[] to;
+  /** The slices of one part, up to the end of its region. */
+  private final class Slices {
+    private final KeyRange part;
+    /** The raw key before which the part ends; empty: it has all that follow. */
+    private final byte[] to;
+    private final Consumer<FanOut.Answer<Void>> answered;
+    private final Consumer<RespReply> failed;
 
-    Piece(byte[] from, byte[] to) {
-      super(ParallelAggregate.this.session, false);
-      this.from = from;
-      this.to = to;
+    Slices(KeyRange part, Consumer<FanOut.Answer<Void>> answered, Consumer<RespReply> failed) {
+      this.part = part;
+      this.answered = answered;
+      this.failed = failed;
+      to = OrderedKeys.RAW.keyAt(part.end());
     }
 
-    void ask() {
-      byte[] place = OrderedKeys.RAW.place(from);
-      cutAt(session.frontLoop().regions().endOf(place));
-      walkFrom(place);
+    void start() {
+      byte[] from = OrderedKeys.RAW.keyOf(part.start());
+      boolean isEmptyCut = !Arrays.equals(part.end(), range.end()) && Arrays.compareUnsigned(to, from) <= 0;
+      if (isEmptyCut) reach(part.end());
+      else ask(from);
     }
 
-    /** What lies beyond the end of a region becomes a piece of its own. */
-    private void cutAt(byte[] regionEnd) {
-      if (!OrderedKeys.RAW.contains(regionEnd)) return;
-      byte[] cut = OrderedKeys.RAW.keyOf(regionEnd);
-      if (Arrays.compareUnsigned(cut, from) <= 0 || KeyspaceWalk.reaches(cut, to)) return;
-      waiting.add(new Piece(cut, to));
-      to = cut;
-    }
-
-    @Override
-    protected ShareRun question(byte[] place) {
+    private void ask(byte[] from) {
       Args args = command.args();
       byte[][] words = new byte[args.count()][];
       Arrays.setAll(words, i -> i == 1 ? from : i == 2 ? to : args.bytes(i));
-      return ShareRun.asOf(place, asOf,
-          new CommandRun(command.route(), Args.of(args.db(), words).by(args.caller()),
-              session.frontEnd().replyMemory()));
+      CommandRun slice = new CommandRun(command.route(), Args.of(args.db(), words).by(args.caller()),
+          session.frontEnd().replyMemory());
+      VisitOperation.send(session, ShareRun.asOf(OrderedKeys.RAW.place(from), asOf, slice))
+          .start(answer -> merge(answer.value()), failure -> failed.accept(RespReply.error(Errors.text(failure))));
     }
 
-    @Override
-    protected byte[] take(ShareRun slice) {
-      running--;
+    private void merge(ShareRun slice) {
       nanos += slice.command().nanos();
-      if (slice.reply() instanceof RespReply.Failure) end(slice.reply());
-      else if (session.isClosed()) end(RespReply.error("ERR the connection was closed"));
-      if (ended) return null;
-      from = aggregation.merge(slice.reply());
-      if (from != null) {
-        waiting.addFirst(this);
-        cutAt(slice.end());
-      }
-      proceed();
-      return null;
+      if (slice.reply() instanceof RespReply.Failure) failed.accept(slice.reply());
+      else if (session.isClosed()) failed.accept(RespReply.error("ERR the connection was closed"));
+      else if (!ended) continueAt(aggregation.merge(slice.reply()), slice.end());
     }
 
-    @Override
-    protected void fail(RegionFailure failure) { end(RespReply.error(Errors.text(failure))); }
+    private void continueAt(byte[] next, byte[] regionEnd) {
+      byte[] place = next == null ? part.end() : OrderedKeys.RAW.place(next);
+      if (FanOut.reaches(place, part.end())) reach(part.end());
+      else if (FanOut.reaches(place, regionEnd)) reach(place);
+      else ask(next);
+    }
+
+    private void reach(byte[] end) { answered.accept(new FanOut.Answer<>(null, end)); }
   }
 }

@@ -8,7 +8,7 @@ import io.vertikv.txn.Tx;
 import java.util.function.Consumer;
 
 /**
- * One step of a {@link RegionWalk}: what the region of a key is asked, its answer, and where that region ends.
+ * One step of a {@link io.vertikv.txn.fanout.FanOut}: what the region of a key is asked, its answer, and where that region ends.
  *
  * <pre>
  * outcome: the region's end sized | answer

@@ -6,6 +6,7 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.KeyScan;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.fanout.FanOut;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,27 +23,28 @@ final class ScanPage extends Shares {
   static final int REGIONS_MAX = 256;
   private static final int REPLY_BYTES_ENOUGH = 1 << 20;
 
-  private final Args args;
+  private final Args command;
   private final Scan scan;
   private final KeyRange database;
   private final boolean beyond;
   private final List<RespReply> shown = new ArrayList<>();
   private int regions;
   private long bytes;
+  private RespReply nextCursor;
 
   /** @param db the stored one */
   ScanPage(Args args, Scan scan, int db) {
-    super(scan.cursor() == 0 || !KeyScan.isPlace(scan.cursor())
-        ? RedisKeys.database(db).start()
-        : KeyScan.startOf(db, scan.cursor()));
-    this.args = args;
+    super(args, scan.cursor() == 0 || !KeyScan.isPlace(scan.cursor())
+        ? RedisKeys.database(db)
+        : new KeyRange(KeyScan.startOf(db, scan.cursor()), RedisKeys.database(db).end()));
+    this.command = args;
     this.scan = scan;
     this.database = RedisKeys.database(db);
     this.beyond = !KeyScan.isPlace(scan.cursor());
   }
 
   @Override
-  Next take(RespReply share, byte[] end) {
+  boolean take(RespReply share, byte[] end) {
     regions++;
     List<RespReply> page = ((RespReply.Array) share).items();
     for (RespReply name : ((RespReply.Array) page.getLast()).items()) {
@@ -51,13 +53,21 @@ final class ScanPage extends Shares {
     }
     RespReply.Bulk cursor = (RespReply.Bulk) page.getFirst();
     boolean regionEnded = cursor.length() == 1 && cursor.array()[cursor.offset()] == '0';
-    if (!regionEnded || beyond || KeyspaceWalk.reaches(end, database.end())) return page(cursor);
+    if (!regionEnded || beyond || FanOut.reaches(end, database.end())) return endPage(cursor);
     long place = KeyScan.placeOf(end);
     long more = more();
     // Cursor 0 would say that this was all.
-    if (more == 0 && KeyScan.beginsPlace(end) && place > 0) return page(RespReply.bulk(Long.toString(place)));
-    return new Next(null, end, from(place, Math.max(1, more)));
+    if (more == 0 && KeyScan.beginsPlace(end) && place > 0) return endPage(RespReply.bulk(Long.toString(place)));
+    args = from(place, Math.max(1, more));
+    return true;
   }
+
+  @Override
+  RespReply reply() { return RespReply.array(nextCursor, RespReply.array(shown)); }
+
+  /** What a region is asked depends on the answer before. */
+  @Override
+  int window(int taken) { return 1; }
 
   /**
    * How many keys the next region may look at. Of those that a filter keeps off the page nobody knows how many they were. So each
@@ -69,16 +79,19 @@ final class ScanPage extends Shares {
     return scan.filtered() ? Math.min(left, Math.ceilDiv(2 * scan.count(), regions + 1)) : left;
   }
 
-  private Next page(RespReply cursor) { return Next.end(RespReply.array(cursor, RespReply.array(shown))); }
+  private boolean endPage(RespReply cursor) {
+    nextCursor = cursor;
+    return false;
+  }
 
   /** The same command from there on; the last COUNT is the one that holds. */
   private Args from(long place, long count) {
-    byte[][] all = new byte[args.count() + 2][];
-    for (int i = 0; i < args.count(); i++) all[i] = args.bytes(i);
+    byte[][] all = new byte[command.count() + 2][];
+    for (int i = 0; i < command.count(); i++) all[i] = command.bytes(i);
     all[1] = ascii(Long.toString(place));
-    all[args.count()] = ascii("COUNT");
-    all[args.count() + 1] = ascii(Long.toString(count));
-    return Args.of(args.db(), all);
+    all[command.count()] = ascii("COUNT");
+    all[command.count() + 1] = ascii(Long.toString(count));
+    return Args.of(command.db(), all);
   }
 
   private static byte[] ascii(String text) { return text.getBytes(StandardCharsets.US_ASCII); }

@@ -6,33 +6,37 @@ import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.command.generic.KeyspaceCommands;
 import io.vertikv.redis.reply.JoinedItems;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.redis.type.Keyspace;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.node.RegionFacts;
+import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.fanout.FanOut;
+import io.vertikv.txn.fanout.StoreCounters;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** What becomes of the regions' shares of one command on the whole key space, or on a slot that is cut. */
 abstract class Shares {
   /** Before all keys that anybody stores. */
-  private static final byte[] LEAST = {0};
+  private static final KeyRange STORED = new KeyRange(new byte[]{0}, new byte[0]);
+  /** Of visits whose answers are short. */
+  private static final int WINDOW_MAX = 32;
 
-  /** The reply, or where to go on; with which arguments, null: those of the command. */
-  record Next(RespReply reply, byte[] from, Args args) {
-    static Next end(RespReply reply) { return new Next(reply, null, null); }
+  /** In the order in which their regions are asked. */
+  final List<KeyRange> ranges;
+  /** What the next region is asked. */
+  Args args;
 
-    static Next from(byte[] key) { return new Next(null, key, null); }
-  }
-
-  /** A key of the first region to ask. */
-  final byte[] first;
-
-  Shares(byte[] first) {
-    this.first = first;
+  Shares(Args args, KeyRange... ranges) {
+    this.args = args;
+    this.ranges = List.of(ranges);
   }
 
   /** True when the command can be done by regions on their own. */
@@ -45,105 +49,141 @@ abstract class Shares {
     return route.scope == Scope.SLOT || route.name.equals("dbsize") || route.name.equals("keys");
   }
 
-  /** @param db the stored one */
-  static Shares of(BoundCommand route, Args args, int db, RegionFacts regions) {
+  /** @param args their database is the stored one, by these settings */
+  static Shares of(BoundCommand route, Args args, SharedSettings settings, FrontLoop frontLoop) {
+    int db = args.db();
     return switch (route.name) {
-      case "cluster|countkeysinslot" -> new Sum(Keyspace.slot(db, args.text(2)));
-      case "cluster|getkeysinslot" -> new Some(Keyspace.slot(db, args.text(2)), args);
-      case "dbsize" -> new Sum(new KeyRange(LEAST, new byte[0]));
-      case "flushall", "flushdb" -> new All();
-      case "keys" -> new Names(RedisKeys.database(db));
-      case "randomkey" -> new Any(RedisKeys.database(db), regions);
+      case "cluster|countkeysinslot" -> new Sum(args, Keyspace.slot(db, args.text(2)));
+      case "cluster|getkeysinslot" -> new Some(args, Keyspace.slot(db, args.text(2)));
+      case "dbsize" -> new Size(args, frontLoop.frontEnd().storeCounters(frontLoop.loop()), settings);
+      case "flushall", "flushdb" -> new All(args);
+      case "keys" -> new Names(args);
+      case "randomkey" -> Any.of(args, frontLoop.regions());
       case "scan" -> new ScanPage(args, KeyspaceCommands.Scan.of(args), db);
       default -> throw new IllegalArgumentException(route.name + " is not done by regions on their own");
     };
   }
 
-  /** @param end of the region that it comes from; empty: nothing is behind it */
-  abstract Next take(RespReply share, byte[] end);
+  /**
+   * @param end of the region that it comes from; empty: nothing is behind it
+   * @return false: the reply is complete
+   */
+  abstract boolean take(RespReply share, byte[] end);
+
+  /** After the last share. */
+  abstract RespReply reply();
+
+  /** See {@link FanOut.Task#window}. */
+  int window(int taken) { return FanOut.growingWindow(taken, WINDOW_MAX); }
+
+  /** See {@link FanOut.Task#askStores}. */
+  void askStores(KeyRange rest, Consumer<List<KeyRange>> gaps) { gaps.accept(List.of(rest)); }
 
   /** Regions count what they have written, and a part that splits off begins at zero: only the sum means something. */
-  private static final class Sum extends Shares {
-    private final KeyRange range;
-    private long sum;
+  private static class Sum extends Shares {
+    long sum;
 
-    Sum(KeyRange range) {
-      super(range.start());
-      this.range = range;
+    Sum(Args args, KeyRange range) { super(args, range); }
+
+    @Override
+    boolean take(RespReply share, byte[] end) {
+      sum += ((RespReply.Int) share).value();
+      return true;
     }
 
     @Override
-    Next take(RespReply share, byte[] end) {
-      sum += ((RespReply.Int) share).value();
-      return KeyspaceWalk.reaches(end, range.end()) ? Next.end(RespReply.integer(Math.max(0, sum))) : Next.from(end);
+    RespReply reply() { return RespReply.integer(Math.max(0, sum)); }
+  }
+
+  /** The first region has confirmed the settings, and that they allow the command. So stores count the regions that have the same. */
+  private static final class Size extends Sum {
+    private final StoreCounters stores;
+    private final SharedSettings settings;
+
+    Size(Args args, StoreCounters stores, SharedSettings settings) {
+      super(args, STORED);
+      this.stores = stores;
+      this.settings = settings;
+    }
+
+    @Override
+    void askStores(KeyRange rest, Consumer<List<KeyRange>> gaps) {
+      stores.sum(rest, settings.number(), sums -> {
+        sum += sums.counter(KeyEntry.keysCounter(args.db()));
+        gaps.accept(sums.gaps());
+      });
     }
   }
 
   /** Each region is asked for as many names as are still missing. */
   private static final class Some extends Shares {
-    private final KeyRange slot;
-    private final Args args;
     private final List<RespReply> names = new ArrayList<>();
 
-    Some(KeyRange slot, Args args) {
-      super(slot.start());
-      this.slot = slot;
-      this.args = args;
+    Some(Args args, KeyRange slot) { super(args, slot); }
+
+    @Override
+    boolean take(RespReply share, byte[] end) {
+      List<RespReply> found = ((RespReply.Array) share).items();
+      names.addAll(found);
+      long missing = args.integer(3) - found.size();
+      byte[] most = Long.toString(missing).getBytes(StandardCharsets.US_ASCII);
+      args = Args.of(args.db(), args.bytes(0), args.bytes(1), args.bytes(2), most);
+      return missing > 0;
     }
 
     @Override
-    Next take(RespReply share, byte[] end) {
-      names.addAll(((RespReply.Array) share).items());
-      long missing = args.integer(3) - names.size();
-      if (missing <= 0 || KeyspaceWalk.reaches(end, slot.end())) return Next.end(RespReply.array(names));
-      byte[] most = Long.toString(missing).getBytes(StandardCharsets.US_ASCII);
-      return new Next(null, end, Args.of(args.db(), args.bytes(0), args.bytes(1), args.bytes(2), most));
-    }
+    RespReply reply() { return RespReply.array(names); }
+
+    @Override
+    int window(int taken) { return 1; }
   }
 
   private static final class All extends Shares {
-    All() {
-      super(LEAST);
-    }
+    All(Args args) { super(args, STORED); }
 
     @Override
-    Next take(RespReply share, byte[] end) { return end.length == 0 ? Next.end(share) : Next.from(end); }
+    boolean take(RespReply share, byte[] end) { return true; }
+
+    @Override
+    RespReply reply() { return RespReply.OK; }
   }
 
   private static final class Names extends Shares {
-    private final KeyRange database;
     private final JoinedItems names = new JoinedItems();
 
-    Names(KeyRange database) {
-      super(database.start());
-      this.database = database;
+    Names(Args args) { super(args, RedisKeys.database(args.db())); }
+
+    @Override
+    boolean take(RespReply share, byte[] end) {
+      names.join(((RespReply.Array) share).items());
+      return true;
     }
 
     @Override
-    Next take(RespReply share, byte[] end) {
-      names.join(((RespReply.Array) share).items());
-      return KeyspaceWalk.reaches(end, database.end()) ? Next.end(RespReply.array(names)) : Next.from(end);
-    }
+    RespReply reply() { return RespReply.array(names); }
   }
 
   /** The first region that has a living key names one; which region is asked first is drawn. */
   private static final class Any extends Shares {
-    private final KeyRange database;
-    private boolean wrapped;
+    private RespReply name;
 
-    Any(KeyRange database, RegionFacts regions) {
-      super(regions.startOfAny(database));
-      this.database = database;
+    private Any(Args args, KeyRange... ranges) { super(args, ranges); }
+
+    static Any of(Args args, RegionFacts regions) {
+      KeyRange database = RedisKeys.database(args.db());
+      byte[] first = regions.startOfAny(database);
+      return Arrays.equals(first, database.start())
+          ? new Any(args, database)
+          : new Any(args, new KeyRange(first, database.end()), new KeyRange(database.start(), first));
     }
 
     @Override
-    Next take(RespReply share, byte[] end) {
-      if (!(share instanceof RespReply.Nil)) return Next.end(share);
-      if (wrapped && KeyspaceWalk.reaches(end, first)) return Next.end(share);
-      if (!KeyspaceWalk.reaches(end, database.end())) return Next.from(end);
-      if (wrapped || Arrays.equals(first, database.start())) return Next.end(share);
-      wrapped = true;
-      return Next.from(database.start());
+    boolean take(RespReply share, byte[] end) {
+      name = share;
+      return share instanceof RespReply.Nil;
     }
+
+    @Override
+    RespReply reply() { return name; }
   }
 }

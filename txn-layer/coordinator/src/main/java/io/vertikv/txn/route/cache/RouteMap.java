@@ -94,6 +94,30 @@ public final class RouteMap {
     return found;
   }
 
+  /** About how many routes have some of the range: a route that ends before it may count. */
+  public int countWithin(KeyRange range) {
+    int last = range.unbounded() ? count() - 1 : lastUpTo(range.end());
+    if (last >= 0 && !at(last).range().overlaps(range)) last--;
+    return Math.max(0, last + 1 - Math.max(0, lastUpTo(range.start())));
+  }
+
+  /** Cuts the range into at most so many parts with about equally many routes, at starts of routes that are not too long. */
+  public List<KeyRange> divide(KeyRange range, int partsMax, int cutBytesMax) {
+    int first = Math.max(0, lastUpTo(range.start()));
+    int routes = countWithin(range);
+    int step = Math.max(1, Math.ceilDiv(routes, partsMax));
+    List<KeyRange> parts = new ArrayList<>();
+    byte[] from = range.start();
+    for (int i = step; i < routes; i += step) {
+      byte[] cut = at(first + i).range().start();
+      if (cut.length > cutBytesMax) continue;
+      parts.add(new KeyRange(from, cut));
+      from = cut;
+    }
+    parts.add(new KeyRange(from, range.end()));
+    return parts;
+  }
+
   /** The range around a key of which nobody has told. */
   public KeyRange gap(byte[] key) {
     int at = lastUpTo(key);

@@ -50,6 +50,9 @@ public final class SharedRows {
     }
   }
 
+  /** See {@link #openSequence}. */
+  public static final long CLOSED = -1;
+
   private final KeyTable table;
   private final RowObjects objects;
   private final RowCache cache;
@@ -83,6 +86,11 @@ public final class SharedRows {
     if (!isOdd(sequence)) return;
     if (region != now) region = now;
     sequence++;
+  }
+
+  /** The region has run nothing between two calls that return the same number, unless that is {@link #CLOSED}. */
+  public long openSequence() {
+    return isOdd(sequence) ? CLOSED : sequence;
   }
 
   public void committed(long batch) { committed = batch; }

@@ -416,6 +416,16 @@ public final class OperationRunner implements MergeIntake {
     table.shared().open(shown);
   }
 
+  /** Between tasks: the counters, if all that they count is committed and no transaction is about to change them; else null. */
+  long[] settledCounters() {
+    openRows();
+    boolean settled = table.shared().openSequence() != SharedRows.CLOSED && quiet() && batches.open().isEmpty()
+        && tx.locks().isIdle();
+    return settled ? tx.state().counters() : null;
+  }
+
+  SharedSettings agreedSettings() { return tx.state().agreed(); }
+
   private void runTurn() {
     if (batches.blocked()) {
       if (batches.propose(clockMillis)) releaseRows();

@@ -17,6 +17,7 @@ import io.vertikv.store.region.Region;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.CommittedChanges;
+import io.vertikv.txn.region.CountedReplica;
 import io.vertikv.txn.region.JointRegion;
 import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionBounds;
@@ -82,6 +83,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
 
   private final Loop loop;
   private final RegionConfig config;
+  private final Engine engine;
   private final RegionBounds bounds;
   private final OperationRunner runner;
   private final AppliedReads appliedReads;
@@ -117,6 +119,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   public RegionExecutor(Parts parts, RegionConfig config, BiConsumer<ApplyTarget, List<LogEntry>> applies) {
     this.loop = parts.loop();
     this.config = config;
+    this.engine = parts.engine();
     this.bounds = new RegionBounds(parts.region());
     this.runner = new OperationRunner(parts, bounds, config, this::flush, this::loseLeadership);
     this.appliedReads = runner.appliedReads();
@@ -157,6 +160,9 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   public Reconfiguration reconfiguration() { return reconfiguration; }
 
   public ReplicaMerges merges() { return merges; }
+
+  /** A view of the counters, which is to be replaced whenever the replica begins to serve. On the loop. */
+  public CountedReplica newCounters() { return new ReplicaCounters(this, group, engine); }
 
   public AppliedReads reads() { return appliedReads; }
 

@@ -1,0 +1,221 @@
+package io.vertikv.txn.fanout;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.loop.LoopPromise;
+import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.route.cache.RouteCache;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Covers ranges of keys with the answers of their regions. For one loop.
+ *
+ * <p>The known routes cut the ranges into parts, and a window of parts is under way at a time. The routes may be wrong, so each answer
+ * says up to which key it reaches. <b>Answers are taken in the order of their keys, and each must begin where the one before has
+ * ended.</b> That is the only rule for splits and merges: the rest of a part whose answer ends early is visited next, and a part that
+ * begins inside an earlier answer is dropped. So a task sees what a walk from region to region would see, whatever its window is.
+ *
+ * <p>After the first answer a task may {@linkplain Task#askStores ask the stores} for the rest. Only the gaps are visited then.
+ *
+ * @param <A> a region's answer
+ * @param <F> a failure
+ */
+public final class FanOut<A, F> {
+  /** What is asked of the regions, and what becomes of their answers. */
+  public interface Task<A, F> {
+    /** Asks the region of the part's first key. The answer may be dropped, and the keys visited again. */
+    LoopPromise<Answer<A>, F> visit(KeyRange part);
+
+    /**
+     * Takes the next answer in the order of the keys.
+     *
+     * @param covered from the key that was asked for to the answer's end. After a merge the region may begin before it.
+     * @return false: no further answer is wanted
+     */
+    boolean take(A answer, KeyRange covered);
+
+    /** How many parts may be under way or waiting for their turn, after so many answers were taken. */
+    default int window(int taken) { return 1; }
+
+    /** True: the end waits for all visits, so that none takes effect after it. */
+    default boolean writes() { return false; }
+
+    /**
+     * Covers what it can of a single range by other means, after the first answer and if no other visit is under way.
+     *
+     * @param gaps gets what is left, in order. Gaps begin and end where regions did.
+     */
+    default void askStores(KeyRange rest, Consumer<List<KeyRange>> gaps) { gaps.accept(List.of(rest)); }
+  }
+
+  /** @param end the key up to which the answer reaches, usually the region's end; empty: beyond all keys */
+  public record Answer<A>(A value, byte[] end) {}
+
+  /** How a fan-out has ended without a failure. */
+  public enum End {
+    /** The answers cover all ranges. */
+    COVERED,
+    /** The task wanted no further answer. */
+    STOPPED,
+    /** A region in a gap has taken over keys that the stores had covered. */
+    OVERLAPPED
+  }
+
+  /** One of the ranges, and the key from which it is not cut into parts yet. */
+  private static final class Target {
+    final byte[] end;
+    /** What follows the range was covered by the stores. */
+    final boolean isGap;
+    byte[] uncut;
+
+    Target(KeyRange range, boolean isGap) {
+      this.end = range.end();
+      this.isGap = isGap;
+      uncut = range.start();
+    }
+  }
+
+  private static final class Part<A> {
+    final Target target;
+    final KeyRange range;
+    /** Null while the visit is under way. */
+    Answer<A> answer;
+
+    Part(Target target, KeyRange range) {
+      this.target = target;
+      this.range = range;
+    }
+  }
+
+  private final RouteCache routes;
+  private final Task<A, F> task;
+  private final Consumer<End> succeeded;
+  private final Consumer<F> failed;
+  /** The ranges that are not wholly cut yet. */
+  private final ArrayDeque<Target> targets = new ArrayDeque<>();
+  private final ArrayDeque<Part<A>> parts = new ArrayDeque<>();
+  /** Includes the visits of dropped parts. */
+  private int underWay;
+  private int taken;
+  private boolean askingStores;
+  private boolean advancing;
+  /** Reports the end; null: the fan-out goes on. */
+  private Runnable ending;
+  private boolean reported;
+
+  private FanOut(RouteCache routes, Task<A, F> task, Consumer<End> succeeded, Consumer<F> failed) {
+    this.routes = routes;
+    this.task = task;
+    this.succeeded = succeeded;
+    this.failed = failed;
+  }
+
+  /** The ranges are covered in the given order, and even an empty one is visited. The first failure of a visit ends the fan-out. */
+  public static <A, F> LoopPromise<End, F> over(List<KeyRange> ranges, RouteCache routes, Task<A, F> task) {
+    return (succeeded, failed) -> {
+      FanOut<A, F> fanOut = new FanOut<>(routes, task, succeeded, failed);
+      for (KeyRange range : ranges) fanOut.targets.add(new Target(range, false));
+      fanOut.advance();
+    };
+  }
+
+  /** A window that doubles with each round trip. The first region is asked alone, and an early stop wastes few visits. */
+  public static int growingWindow(int taken, int max) { return Math.clamp(taken, 1, max); }
+
+  /** True when the first end is not before the second. An empty end lies behind all keys. */
+  public static boolean reaches(byte[] end, byte[] wanted) {
+    return end.length == 0 || wanted.length > 0 && Arrays.compareUnsigned(end, wanted) >= 0;
+  }
+
+  /** A visit may answer within its start, so this must not recurse. */
+  private void advance() {
+    if (advancing) return;
+    advancing = true;
+    try {
+      while (ending == null && !askingStores) {
+        if (!parts.isEmpty() && parts.getFirst().answer != null) take(parts.removeFirst());
+        else if (!targets.isEmpty() && parts.size() < task.window(taken)) visitNextPart();
+        else if (parts.isEmpty()) endWith(End.COVERED);
+        else break;
+      }
+    } finally {
+      advancing = false;
+    }
+    if (ending == null || reported || underWay > 0 && task.writes()) return;
+    reported = true;
+    ending.run();
+  }
+
+  private void endWith(End end) { ending = () -> succeeded.accept(end); }
+
+  private void visitNextPart() {
+    Target target = targets.getFirst();
+    byte[] from = target.uncut;
+    RegionRoute route = routes.find(from);
+    boolean isLast = route == null || reaches(route.range().end(), target.end);
+    if (isLast) targets.removeFirst();
+    else target.uncut = route.range().end();
+    parts.addLast(new Part<>(target, new KeyRange(from, isLast ? target.end : target.uncut)));
+    visit(parts.getLast());
+  }
+
+  private void visit(Part<A> part) {
+    underWay++;
+    task.visit(part.range).start(answer -> {
+      underWay--;
+      part.answer = answer;
+      advance();
+    }, failure -> {
+      underWay--;
+      // A write that failed may still take effect, so its failure also replaces a success that waits for it.
+      if (ending == null || task.writes()) ending = () -> failed.accept(failure);
+      advance();
+    });
+  }
+
+  private void take(Part<A> part) {
+    Target target = part.target;
+    byte[] reached = part.answer.end();
+    if (target.isGap && !reaches(target.end, reached)) {
+      endWith(End.OVERLAPPED);
+      return;
+    }
+    taken++;
+    if (!task.take(part.answer.value(), new KeyRange(part.range.start(), reached))) {
+      endWith(End.STOPPED);
+      return;
+    }
+    while (!parts.isEmpty() && parts.getFirst().target == target && beginsBefore(parts.getFirst(), reached))
+      parts.removeFirst();
+    if (!reaches(reached, target.end)) continueAt(reached, target);
+    else if (targets.peekFirst() == target) targets.removeFirst();
+  }
+
+  private boolean beginsBefore(Part<A> part, byte[] reached) { return !reaches(part.range.start(), reached); }
+
+  private void continueAt(byte[] reached, Target target) {
+    if (parts.isEmpty()) {
+      target.uncut = reached;
+      if (targets.peekFirst() != target) targets.addFirst(target);
+      if (taken == 1 && targets.size() == 1) askStores(target);
+      return;
+    }
+    Part<A> next = parts.getFirst();
+    byte[] end = next.target == target ? next.range.start() : target.end;
+    if (Arrays.equals(reached, end)) return;
+    parts.addFirst(new Part<>(target, new KeyRange(reached, end)));
+    visit(parts.getFirst());
+  }
+
+  private void askStores(Target rest) {
+    askingStores = true;
+    task.askStores(new KeyRange(rest.uncut, rest.end), gaps -> {
+      targets.clear();
+      for (KeyRange gap : gaps) targets.add(new Target(gap, !Arrays.equals(gap.end(), rest.end)));
+      askingStores = false;
+      advance();
+    });
+  }
+}

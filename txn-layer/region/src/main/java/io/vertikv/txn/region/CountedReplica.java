@@ -1,0 +1,34 @@
+package io.vertikv.txn.region;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.ExpiryTime;
+import io.vertikv.txn.SharedSettings;
+import java.util.Set;
+
+/** A replica's {@linkplain io.vertikv.txn.RegionAccess#counter counters}, read without an operation. For the replica's loop. */
+public interface CountedReplica {
+  /** Updates what the methods below return. False: nothing had changed, and the call has cost next to nothing. */
+  boolean refresh();
+
+  KeyRange range();
+
+  /** The {@link RangeDigest} of the range. */
+  long digest();
+
+  SharedSettings settings();
+
+  /**
+   * The counters as an operation would read them at this moment. The array must not be changed.
+   *
+   * @return null: only an operation can tell. The replica has no lease, a write or a transaction is under way, or a key may have expired.
+   */
+  long[] exactCounters(ExpiryTime time, long nowNanos);
+
+  /**
+   * The counters as they were last applied here, without any proof. One of the live stores reports a region: its leader's, or else the
+   * first that has a replica.
+   *
+   * @return null: another store reports the region
+   */
+  long[] lastKnownCounters(long ownStore, Set<Long> liveStores);
+}
