@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * few INFOs, and their reads do not pile up. Any thread.
  */
 final class InfoDeadline {
-  static final long WAIT_MILLIS_MAX = 1_000;
+  private static final long WAIT_MILLIS_MAX = 1_000;
 
   private final AtomicInteger overdue = new AtomicInteger();
 

@@ -66,6 +66,8 @@ class CutLinkTest {
       cluster.links().cutBetween(placement, second.index());
       await("a node without links names no master", () -> master(second) instanceof WireReply.Nil);
       refusesCommands(second);
+      String info = WireReply.text(ask(second, "INFO"));
+      assertTrue(info.contains("vertikv_keyspace_estimated:1\r\ndb0:keys="), info);
       await("it is not ready", () -> !isReady(second));
       await("and reports no relay", () -> figure(second, LINK_DOWN) == 0);
     }

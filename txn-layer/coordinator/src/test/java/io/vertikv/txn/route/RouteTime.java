@@ -32,7 +32,7 @@ public final class RouteTime {
   }
 
   /** All that is due until then. */
-  void pass(long millis) {
+  public void pass(long millis) {
     long until = nanos + millis * 1_000_000;
     settle();
     while (!timers.isEmpty() && timers.peek().dueNanos() <= until) {

@@ -153,6 +153,25 @@ class KeyspaceWalkTest {
   }
 
   @Test
+  void infoAnswersWhenARegionFailsExceptInABlock() {
+    set("a", "b");
+    regions.split(header("b"));
+    regions.failAfter(1, new RegionFailure.Unavailable("gone"));
+    assertTrue(ask("INFO keyspace").contains("# Keyspace\r\nvertikv_keyspace_estimated:1\r\n"));
+    assertTrue(ask("INFO keyspace").contains("# Keyspace\r\ndb0:keys=2,"));
+    ask("MULTI", "INFO keyspace");
+    regions.failAfter(1, new RegionFailure.Unavailable("gone"));
+    assertTrue(ask("EXEC").startsWith("*1\r\n-TRYAGAIN "));
+  }
+
+  @Test
+  void infoCountsWhatWasSentBeforeItAndNothingBehind() {
+    set("a");
+    regions.split(header("b"));
+    assertTrue(ask("SET b v", "INFO keyspace", "SET c v").contains("db0:keys=2,"));
+  }
+
+  @Test
   void keysOfAllRegionsAreNamed() {
     set("a1", "b1", "c2", "d1");
     regions.split(header("b1"));

@@ -317,6 +317,8 @@ public enum Mutation {
       return new BatchSabotage(operation, BatchSabotage.Fault.GUESS_BELIEVED);
     }
   },
+  /** A store counts its busy regions as covered, and does not list them, so that DBSIZE misses their keys. */
+  SKIPPED_REGIONS_NOT_LISTED(REGIONS, PIPELINES),
   /** A key wakes no client that waits on several regions. */
   WAKE_UP_LOST(REGIONS, QUEUES),
   /** A leader wakes a client that waits on several regions, and lets other clients take the element first. */

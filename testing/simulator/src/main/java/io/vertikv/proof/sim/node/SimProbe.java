@@ -23,6 +23,7 @@ import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.coordinate.ReadTimestamps;
+import io.vertikv.txn.fanout.CounterReport;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.Lane;
@@ -124,6 +125,8 @@ final class SimProbe implements CoreProbe {
     if (kind == RequestKind.GENERATION && mutation == Mutation.GENERATIONS_FORGOTTEN)
       return Sabotage.answeringWithZeros(handler);
     if (kind == RequestKind.CHECK && mutation == Mutation.ODD_REPLICA_KEPT) return withoutReplacing(handler);
+    if (kind == RequestKind.COUNTERS && mutation == Mutation.SKIPPED_REGIONS_NOT_LISTED)
+      return withoutSkippedRegions(handler);
     if (kind == RequestKind.HISTORY) return mutation.historyHandler(handler);
     return kind == RequestKind.TIMESTAMPS ? faulty(cluster.timestamps().watch(store.id(), handler)) : handler;
   }
@@ -155,6 +158,14 @@ final class SimProbe implements CoreProbe {
     return (from, payload, answer) -> {
       if (payload[1] != REPLACE_REQUEST) handler.asked(from, payload, answer);
     };
+  }
+
+  private static RequestDispatcher.RequestHandler withoutSkippedRegions(RequestDispatcher.RequestHandler handler) {
+    return (from, payload, answer) -> handler.asked(from, payload, encoded -> {
+      CounterReport report = CounterReport.decode(encoded);
+      report.sections().forEach(section -> section.skipped().clear());
+      answer.accept(report.encode());
+    });
   }
 
   // ---- regions

@@ -1,0 +1,257 @@
+package io.vertikv.txn.fanout;
+
+import static io.vertikv.txn.fanout.FanOutTest.range;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.region.RegionEpoch;
+import io.vertikv.store.rpc.GroupMessage;
+import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
+import io.vertikv.store.version.NodeVersion;
+import io.vertikv.txn.ExpiryTime;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.region.CountedReplica;
+import io.vertikv.txn.region.RangeDigest;
+import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.route.RouteTime;
+import io.vertikv.txn.route.cache.RouteCache;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Three stores with two loops each. Region n has the key n, counts one key, and is led by store n % 3 + 1. */
+class CounterSurveyTest implements Transport {
+  private static final List<Long> STORES = List.of(1L, 2L, 3L);
+
+  private final RouteTime time = new RouteTime();
+  private final Loop loop = time.loop();
+  private final RouteCache routes = new RouteCache();
+  private final List<Leader> leaders = new ArrayList<>();
+  private final Set<Long> silent = new HashSet<>();
+  private ClusterVersion version = ClusterVersion.newest();
+  private int regions;
+  private int requests;
+  private int bytes;
+  private int refreshesInTask;
+  private int refreshesInTaskMax;
+  private StoreCounters.Sums sums;
+
+  private final class Leader implements CountedReplica {
+    private final long store;
+    private final KeyRange range;
+    private SharedSettings settings = SharedSettings.NONE;
+    private boolean busy;
+
+    Leader(long store, KeyRange range) {
+      this.store = store;
+      this.range = range;
+    }
+
+    @Override
+    public boolean refresh() {
+      if (refreshesInTask++ == 0) loop.execute(() -> refreshesInTask = 0);
+      refreshesInTaskMax = Math.max(refreshesInTaskMax, refreshesInTask);
+      return true;
+    }
+
+    @Override
+    public KeyRange range() { return range; }
+
+    @Override
+    public long digest() { return RangeDigest.of(range); }
+
+    @Override
+    public SharedSettings settings() { return settings; }
+
+    @Override
+    public long[] exactCounters(ExpiryTime now, long nowNanos) { return busy ? null : new long[]{1}; }
+
+    @Override
+    public long[] lastKnownCounters(long ownStore, Set<Long> live) {
+      return ownStore == (live.contains(store) ? store : Collections.min(live)) ? new long[]{1} : null;
+    }
+  }
+
+  private record OfLoop(Loop loop, List<CountedReplica> leaders, List<CountedReplica> all)
+      implements CounterServer.LoopReplicas {}
+
+  private void regions(int count) {
+    regions = count;
+    for (int i = 0; i < count; i++) leaders.add(new Leader(i % 3 + 1, range(i, i + 1)));
+    routes.put(IntStream.range(0, count)
+        .mapToObj(i -> new RegionRoute(i + 1, range(i, i + 1), RegionEpoch.FIRST, i % 3 + 1, STORES)).toList());
+  }
+
+  private CounterServer server(long store) {
+    List<OfLoop> loops = new ArrayList<>();
+    for (List<Leader> half : List.of(leaders.subList(0, regions / 2), leaders.subList(regions / 2, leaders.size())))
+      loops.add(new OfLoop(time.loop(), List.copyOf(half.stream().filter(each -> each.store == store).toList()), List.copyOf(half)));
+    return new CounterServer(store, loop, this, loops);
+  }
+
+  private CounterSurvey survey() {
+    return new CounterSurvey(new CounterSurvey.Environment(loop, this, routes, version, () -> List.of(2L, 3L), server(1)));
+  }
+
+  private void sum() {
+    survey().sum(range(0, regions), 0, found -> sums = found);
+    time.settle();
+  }
+
+  @Override
+  public void request(long store, byte[] payload, long deadlineNanos, ReplyTarget reply) {
+    requests++;
+    bytes += payload.length;
+    if (silent.contains(store)) return;
+    server(store).asked(1, payload, answer -> {
+      bytes += answer.length;
+      reply.answered(answer);
+    });
+  }
+
+  @Override
+  public void send(long store, GroupMessage message) { throw new AssertionError("a Raft message"); }
+
+  @Override
+  public void flush() {}
+
+  @ParameterizedTest
+  @ValueSource(ints = {16, 10_000})
+  void oneShortRequestForEachStoreCountsAllRegions(int count) {
+    regions(count);
+    sum();
+    assertEquals(count, sums.counter(0));
+    assertEquals(0, sums.counter(7));
+    assertEquals(List.of(), sums.gaps());
+    assertEquals(2, requests);
+    assertEquals(2 * (15 + 22), bytes);
+  }
+
+  @Test
+  void aLoopLooksIntoFewRegionsInOneTask() {
+    regions(10_000);
+    sum();
+    // The counter is reset after one task of each loop.
+    int bound = 2 * STORES.size() * CounterServer.SLICE_WORK / CounterServer.REFRESH_WORK;
+    assertTrue(refreshesInTaskMax <= bound, refreshesInTaskMax + " regions");
+  }
+
+  @Test
+  void busyRegionsAndThoseWithOtherSettingsAreGapsAfterOneRound() {
+    regions(1_000);
+    for (int region : List.of(5, 6, 999)) leaders.get(region).busy = true;
+    leaders.get(70).settings = SharedSettings.NONE.changedTo(Bytes.EMPTY);
+    sum();
+    assertEquals(List.of(range(5, 7), range(70, 71), range(999, 1_000)), sums.gaps());
+    assertEquals(996, sums.counter(0));
+    assertEquals(2, requests);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {100, 10_000})
+  void aMissingLeaderAndAnOverlapCostOnlyTheirOwnRegions(int count) {
+    regions(count);
+    // Region 61 was merged into 60 after its store had answered.
+    leaders.set(60, new Leader(1, range(60, 62)));
+    leaders.remove(20);
+    sum();
+    assertEquals(List.of(range(20, 21), range(60, 62)), sums.gaps());
+    assertEquals(count - 3, sums.counter(0));
+    assertTrue(requests <= 2 * CounterSurvey.ROUNDS_MAX, requests + " requests");
+  }
+
+  @Test
+  void aRegionThatTwoStoresReportIsNotCounted() {
+    regions(100);
+    leaders.add(new Leader(2, range(30, 31)));
+    sum();
+    assertEquals(List.of(range(30, 31)), sums.gaps());
+    assertEquals(99, sums.counter(0));
+  }
+
+  @Test
+  void answersStayShortWhenAllRegionsAreBusy() {
+    regions(20_000);
+    leaders.forEach(each -> each.busy = true);
+    sum();
+    assertEquals(List.of(range(0, regions)), sums.gaps());
+    assertEquals(0, sums.counter(0));
+    assertTrue(bytes < requests * CounterServer.SKIPPED_BYTES_MAX, bytes + " bytes");
+  }
+
+  @Test
+  void aSilentStoreThatLeadsNothingDelaysNothing() {
+    regions(100);
+    leaders.replaceAll(each -> new Leader(Math.min(each.store, 2), each.range));
+    silent.add(3L);
+    sum();
+    assertEquals(100, sums.counter(0));
+  }
+
+  @Test
+  void aSilentStoreIsAwaitedOnceAndItsRegionsAreGaps() {
+    regions(9);
+    silent.add(3L);
+    sum();
+    assertNull(sums);
+    time.pass(CounterSurvey.ANSWER_MILLIS);
+    assertEquals(List.of(range(2, 3), range(5, 6), range(8, 9)), sums.gaps());
+    assertEquals(6, sums.counter(0));
+  }
+
+  @Test
+  void anEstimateTakesTheRegionsOfASilentStoreFromOtherReplicas() {
+    regions(100);
+    silent.add(3L);
+    survey().estimate(found -> sums = found);
+    time.pass(CounterSurvey.ANSWER_MILLIS);
+    assertNotNull(sums);
+    assertEquals(100, sums.counter(0));
+  }
+
+  @Test
+  void noStoreIsAskedBelowItsClusterVersion() {
+    version = new ClusterVersion(new NodeVersion("", Feature.NEWEST), Feature.STORE_COUNTERS.since() - 1);
+    regions(100);
+    sum();
+    assertEquals(List.of(range(0, 100)), sums.gaps());
+    survey().estimate(found -> sums = found);
+    time.settle();
+    assertEquals(100, sums.counter(0));
+    assertEquals(0, requests);
+  }
+
+  @Test
+  void theBytesOfQueryAndReportArePinned() {
+    regions(3);
+    leaders.get(1).busy = true;
+    leaders.replaceAll(each -> each.busy ? each : new Leader(2, each.range));
+    byte[] query = CounterQuery.exact(0, List.of(range(0, 3))).encode();
+    assertEquals("280100010400000000040000000300", HexFormat.of().formatHex(query));
+    List<byte[]> answers = new ArrayList<>();
+    server(2).asked(1, query, answers::add);
+    time.settle();
+    byte[] report = answers.getFirst();
+    assertEquals("01000001e016f4403de4e48e0100000000000000020104000000010400000002", HexFormat.of().formatHex(report));
+    assertThrows(MalformedBytes.class, () -> CounterQuery.decode(Arrays.copyOf(query, query.length + 1)));
+    assertThrows(MalformedBytes.class, () -> CounterQuery.decode(CounterQuery.exact(0, List.of()).encode()));
+    assertThrows(MalformedBytes.class, () -> CounterReport.decode(Arrays.copyOf(report, report.length - 1)));
+  }
+}
