@@ -168,12 +168,12 @@ class CounterSurveyTest implements Transport {
   @ValueSource(ints = {100, 10_000})
   void aMissingLeaderAndAnOverlapCostOnlyTheirOwnRegions(int count) {
     regions(count);
-    // Region 61 was merged into 60 after its store had answered.
+    // Region 61 was merged into 60 after its store had answered. The visit of the gap finds that out.
     leaders.set(60, new Leader(1, range(60, 62)));
     leaders.remove(20);
     sum();
-    assertEquals(List.of(range(20, 21), range(60, 62)), sums.gaps());
-    assertEquals(count - 3, sums.counter(0));
+    assertEquals(List.of(range(20, 21), range(60, 61)), sums.gaps());
+    assertEquals(count - 2, sums.counter(0));
     assertTrue(requests <= 2 * CounterSurvey.ROUNDS_MAX, requests + " requests");
   }
 
