@@ -4,7 +4,7 @@ import io.vertikv.store.loop.Loop;
 import java.util.Queue;
 import java.util.function.LongSupplier;
 
-/** Puts its tasks into a line that the test runs, by clocks that the test sets. Several may share one line. It has no timers. */
+/** Puts its tasks into a line that the test runs, by clocks that the test sets. Several may share one line. Its timers never fire. */
 public final class TaskLoop implements Loop {
   private final Queue<Runnable> tasks;
   private final LongSupplier nanos;
@@ -20,7 +20,7 @@ public final class TaskLoop implements Loop {
   public void execute(Runnable task) { tasks.add(task); }
 
   @Override
-  public Cancellable schedule(long delayMillis, Runnable task) { throw new UnsupportedOperationException(); }
+  public Cancellable schedule(long delayMillis, Runnable task) { return () -> {}; }
 
   @Override
   public long nanoTime() { return nanos.getAsLong(); }
