@@ -38,7 +38,10 @@ final class Candidate implements Role {
   @Override
   public void onTick(long patienceNanos) {
     replica.timer.advance(patienceNanos);
-    if (replica.timer.isExpired()) transitions.becomePreCandidate();
+    if (!replica.timer.isExpired()) return;
+    // Only the election of a transfer may override a promise.
+    if (replica.keepsPromise()) transitions.becomeFollower(replica.ballot.term(), 0);
+    else transitions.becomePreCandidate();
   }
 
   @Override

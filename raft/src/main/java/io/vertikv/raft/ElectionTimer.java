@@ -45,4 +45,6 @@ final class ElectionTimer {
   void expire() { elapsed = deadline; }
 
   boolean isExpired() { return elapsed >= deadline; }
+
+  long overdueNanos() { return elapsed - deadline; }
 }

@@ -25,10 +25,16 @@ import io.vertikv.raft.ready.RoleName;
  * while it does not know that the membership which made it one is committed.
  */
 final class Follower implements Role {
+  /** How often a silent leader is asked within the election timeout that it has for an answer. */
+  private static final int QUESTIONS_MAX = 4;
+
   private final Replica replica;
   private final Transitions transitions;
   private final FollowerReads reads;
+  /** The leader has said that it sends no heartbeats, and has sent no entry or heartbeat since. */
   private boolean quiesced;
+  /** The host has reported the loss of an idle leader, and the timer is set to this replica's place among the successors. */
+  private boolean succeeds;
 
   Follower(Replica replica, Transitions transitions) {
     this.replica = replica;
@@ -41,15 +47,36 @@ final class Follower implements Role {
 
   @Override
   public void onTick(long patienceNanos) {
-    if (quiesced) return;
+    if (isQuiesced()) return;
     reads.onTick(patienceNanos);
     replica.timer.advance(patienceNanos);
-    if (replica.timer.isExpired() && !replica.isElectable()) loseLeader();
+    if (replica.timer.isExpired()) {
+      expectHeartbeats();
+      if (replica.promise.isOpen()) askSilentLeader(patienceNanos);
+      else if (!replica.isElectable()) loseLeader();
+    }
     if (replica.timer.isExpired() || replica.isOnlyVoter()) tryCampaign();
   }
 
   /**
-   * It can elect nobody, but whoever waits for that leader should learn so, and look elsewhere. The leader may just be asleep, and
+   * The leader's store lives, so the leader may be idle, and its notice lost. If it does not answer either, it is gone or its messages do not
+   * arrive, and only the end of the epoch allows an election.
+   */
+  private void askSilentLeader(long patienceNanos) {
+    long timeoutNanos = replica.config.electionTimeoutNanos();
+    long overdueNanos = replica.timer.overdueNanos();
+    long pauseNanos = timeoutNanos / QUESTIONS_MAX;
+    if (overdueNanos >= timeoutNanos) {
+      replica.promise.endEpoch();
+      replica.timer.reset();
+      replica.timer.hurry(replica.promise.nanosLeft());
+    } else if (Math.floorDiv(overdueNanos, pauseNanos) != Math.floorDiv(overdueNanos - patienceNanos, pauseNanos)) {
+      replica.outbox.send(replica.promise.leader(), new WakeUp(replica.self, replica.ballot.term()));
+    }
+  }
+
+  /**
+   * It can elect nobody, but whoever waits for that leader should learn so, and look elsewhere. The leader may just be idle, and
    * not know that this replica was restarted meanwhile.
    */
   private void loseLeader() {
@@ -59,14 +86,16 @@ final class Follower implements Role {
     replica.ask(replica.membership().voters(), new WakeUp(replica.self, replica.ballot.term()));
   }
 
-  /** Those who slept wake at the same moment, and each has what the others have: they know who of them is first. */
+  /** Idle followers lose their leader at the same moment, and their logs are equal, so they know which of them campaigns first. */
   @Override
   public void campaign() {
-    boolean slept = quiesced;
+    if (succeeds) return;
+    boolean wasIdle = quiesced;
     wake();
-    if ((slept || replica.keepsPromise()) && !replica.isOnlyVoter()) {
-      if (slept) replica.timer.succeed(replica.promiseLeftNanos(), replica.isHeir());
-      else replica.timer.hurry(replica.promiseLeftNanos());
+    if ((wasIdle || replica.keepsPromise()) && !replica.isOnlyVoter()) {
+      succeeds = wasIdle;
+      if (wasIdle) replica.timer.succeed(replica.promise.nanosLeft(), replica.isHeir());
+      else replica.timer.hurry(replica.promise.nanosLeft());
       return;
     }
     replica.timer.expire();
@@ -88,7 +117,8 @@ final class Follower implements Role {
 
   @Override
   public void readIndex(ReadContext context) {
-    rise(); // the question wakes the leader
+    // The timer runs while the read waits, in case the leader does not answer.
+    if (isQuiesced()) replica.timer.reset();
     reads.add(context);
   }
 
@@ -96,9 +126,9 @@ final class Follower implements Role {
   public void retire() { reads.failAll(); }
 
   @Override
-  public boolean isQuiesced() { return quiesced; }
+  public boolean isQuiesced() { return quiesced && reads.isEmpty(); }
 
-  /** The leader may sleep on, so it is told: otherwise our patience would end, and with it a leadership that is well. */
+  /** The leader may stay idle, so it is told: otherwise our patience would end, and with it a leadership that is well. */
   @Override
   public void wake() {
     if (!quiesced) return;
@@ -108,8 +138,16 @@ final class Follower implements Role {
 
   private void rise() {
     if (quiesced) replica.timer.reset();
-    quiesced = false;
+    expectHeartbeats();
   }
+
+  private void expectHeartbeats() {
+    quiesced = false;
+    succeeds = false;
+  }
+
+  @Override
+  public void onReleased() { rise(); }
 
   @Override
   public void flush() { reads.flush(); }
@@ -119,7 +157,7 @@ final class Follower implements Role {
 
   @Override
   public void on(AppendRequest request) {
-    quiesced = false;
+    expectHeartbeats();
     RaftLog log = replica.log;
     // While a snapshot is being put in place there is no log to append to.
     if (replica.restoring() != null) return;
@@ -136,7 +174,7 @@ final class Follower implements Role {
 
   /** Says yes when the entries are durable, which they may already be. */
   private void accepted(long matched, long sentNanos) {
-    AppendAccepted reply = new AppendAccepted(replica.self, replica.ballot.term(), matched, sentNanos);
+    AppendAccepted reply = new AppendAccepted(replica.self, replica.ballot.term(), matched, sentNanos, replica.promise.epoch());
     if (matched <= replica.log.stableIndex()) replica.outbox.send(replica.leader(), reply);
     else replica.outbox.sendAfterSync(replica.leader(), reply);
   }
@@ -152,16 +190,16 @@ final class Follower implements Role {
 
   @Override
   public void on(Heartbeat heartbeat) {
-    quiesced = false;
+    expectHeartbeats();
     if (replica.restoring() == null) replica.commitTo(heartbeat.commit());
     HeartbeatReply reply = new HeartbeatReply(replica.self, replica.ballot.term(), heartbeat.readRound(),
-        heartbeat.sentNanos());
+        heartbeat.sentNanos(), replica.promise.epoch());
     replica.outbox.send(heartbeat.from(), reply);
   }
 
   @Override
   public void on(InstallSnapshot install) {
-    quiesced = false;
+    expectHeartbeats();
     SnapshotMark snapshot = install.snapshot();
     RaftLog log = replica.log;
     if (replica.restoring() != null) return;
@@ -184,16 +222,19 @@ final class Follower implements Role {
   }
 
   @Override
-  public void on(ReadIndexReply reply) { reads.on(reply); }
+  public void on(ReadIndexReply reply) {
+    succeeds = false;
+    reads.on(reply);
+  }
 
-  /** Whoever waits for a read stays awake: the question or its answer may be lost, and is asked again with the time that passes. */
   @Override
   public void on(Quiesce quiesce) {
     RaftLog log = replica.log;
     boolean same = replica.restoring() == null && log.lastMark().equals(quiesce.last())
-        && log.stableIndex() == log.lastIndex() && reads.isEmpty();
+        && log.stableIndex() == log.lastIndex();
     if (same) replica.commitTo(quiesce.last().index());
     else replica.outbox.send(quiesce.from(), new WakeUp(replica.self, replica.ballot.term()));
+    succeeds = false;
     quiesced = same;
   }
 }

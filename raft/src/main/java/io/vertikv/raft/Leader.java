@@ -27,6 +27,7 @@ import io.vertikv.raft.ready.DropReason;
 import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.raft.ready.ReadContext;
 import io.vertikv.raft.ready.RoleName;
+import io.vertikv.raft.support.StoreSupport;
 import java.util.Optional;
 
 /**
@@ -87,7 +88,8 @@ final class Leader implements Role {
 
   @Override
   public ProposeOutcome propose(Payload payload) {
-    wake();
+    // The entry itself tells the followers.
+    becomeActive();
     if (transfer != null) return new ProposeOutcome.Dropped(DropReason.TRANSFERRING);
     if (!replica.isVoter()) return new ProposeOutcome.Dropped(DropReason.LEAVING);
     if (isBacklogFull()) return new ProposeOutcome.Dropped(DropReason.BACKLOG_FULL);
@@ -145,7 +147,11 @@ final class Leader implements Role {
 
   boolean isTransferring() { return transfer != null; }
 
-  long leaseEndNanos() { return hasCommittedInTerm() && transfer == null ? lease.endNanos(quorum) : 0; }
+  long leaseEndNanos() { return mayHaveLease() ? lease.endNanos(quorum) : 0; }
+
+  StoreLease storeLease() { return mayHaveLease() ? lease.onStores(quorum) : StoreLease.NONE; }
+
+  private boolean mayHaveLease() { return hasCommittedInTerm() && transfer == null; }
 
   boolean hasCommittedInTerm() { return log.commitIndex() >= openingIndex; }
 
@@ -159,7 +165,7 @@ final class Leader implements Role {
     if (!isQuorumPresent()) wake();
   }
 
-  /** It may have been restarted while we slept, and look for a leader. */
+  /** The peer may have been restarted while the group was idle, and look for a leader. */
   void reportReachable(long peer) {
     Progress progress = table.of(peer);
     if (progress != null && progress.isAbsent()) wake();
@@ -227,7 +233,7 @@ final class Leader implements Role {
     for (int row = 0; row < table.size(); row++) table.at(row).markActive(false);
   }
 
-  /** Sleeping followers would not notice that the heartbeats have stopped. */
+  /** Idle followers would not notice that the heartbeats have stopped. */
   void resign() {
     wake();
     stepDown();
@@ -236,29 +242,35 @@ final class Leader implements Role {
 
   private void stepDown() { transitions.becomeFollower(replica.ballot.term(), 0); }
 
+  /** Followers that have promised an epoch could otherwise not elect a successor for as long as this store lives. */
   @Override
-  public void retire() { reads.failAll(); }
+  public void retire() {
+    reads.failAll();
+    WakeUp release = new WakeUp(replica.self, replica.ballot.term());
+    for (int row = 0; row < table.size(); row++) {
+      if (table.at(row).promisedEpoch() != StoreSupport.NONE) replica.outbox.send(table.peerAt(row), release);
+    }
+  }
 
-  // ---- sleep
+  // ---- idleness
 
   @Override
   public boolean isQuiesced() { return quiesced; }
 
-  /** Sleeps when nothing is under way and everybody has everything, but for those who are away: the host says when they are back. */
+  /** Becomes idle when nothing is under way and all peers have the whole log, except for absent peers, whose return the host reports. */
   boolean quiesce() {
     if (quiesced) return true;
     if (!isIdle()) return false;
     quiesced = true;
     hasSlept = true;
-    Quiesce sleep = new Quiesce(replica.self, replica.ballot.term(), log.lastMark());
-    for (int row = 0; row < table.size(); row++) replica.outbox.send(table.peerAt(row), sleep);
+    Quiesce notice = new Quiesce(replica.self, replica.ballot.term(), log.lastMark());
+    for (int row = 0; row < table.size(); row++) replica.outbox.send(table.peerAt(row), notice);
     return true;
   }
 
   private boolean isIdle() {
     long last = log.lastIndex();
-    boolean idle = transfer == null && reads.isEmpty() && log.commitIndex() == last && log.appliedIndex() == last
-        && log.isSettled()
+    boolean idle = transfer == null && reads.isEmpty() && log.commitIndex() == last && log.isSettled()
         && !replica.membership().isJoint() && isQuorumPresent();
     for (int row = 0; row < table.size() && idle; row++) {
       Progress progress = table.at(row);
@@ -270,21 +282,27 @@ final class Leader implements Role {
 
   private boolean isQuorumPresent() { return quorum.committedIndex(present) > 0; }
 
-  /** Whoever slept through our sleep gets a whole election timeout to answer. */
   @Override
   public void wake() {
     if (!quiesced) return;
+    becomeActive();
+    sendHeartbeats();
+  }
+
+  /** The peers have had nothing to answer, so they get a whole election timeout for it. */
+  private void becomeActive() {
+    if (!quiesced) return;
     quiesced = false;
     wokeNanos = replica.clock.now();
+    sinceHeartbeat = 0;
     sinceQuorumCheck = 0;
     for (int row = 0; row < table.size(); row++) table.at(row).markActive(!table.at(row).isAbsent());
-    sendHeartbeats();
   }
 
   @Override
   public void on(WakeUp wakeUp) { wake(); }
 
-  /** As {@link RaftStatus.PeerStatus#active} says. Everybody who was not away had answered when sleep began. */
+  /** As {@link RaftStatus.PeerStatus#active} says. Everybody who was not away had answered when the group became idle. */
   boolean trusts(Progress peer) {
     long now = replica.clock.now();
     long patience = 2 * replica.config.electionTimeoutNanos();
@@ -294,7 +312,7 @@ final class Leader implements Role {
 
   // ---- what followers answer
 
-  /** Who was away when sleep began may lack anything, and the host will not say that it is back: it is no longer away. */
+  /** A peer that was away when the group became idle may lack anything, and the host will not say that it is back: it is no longer away. */
   private void heard(Progress peer, long sentNanos) {
     boolean back = peer.isAbsent();
     peer.onAnswer(sentNanos);
@@ -308,6 +326,7 @@ final class Leader implements Role {
     Invariant.check(reply.matched() <= log.lastIndex(), "peer %s accepted %s, but the log ends at %s", reply.from(),
         reply.matched(),
         log.lastIndex());
+    if (progress.onPromise(reply.epoch(), reply.sentNanos())) lease.onPromisesChanged();
     heard(progress, reply.sentNanos());
     boolean news = progress.onAccepted(reply.matched());
     if (progress.state() == ProgressState.SNAPSHOTTING && progress.matched() + 1 >= log.firstIndex())
@@ -329,6 +348,7 @@ final class Leader implements Role {
   public void on(HeartbeatReply reply) {
     Progress progress = table.of(reply.from());
     if (progress == null) return;
+    if (progress.onPromise(reply.epoch(), reply.sentNanos())) lease.onPromisesChanged();
     heard(progress, reply.sentNanos());
     progress.onRound(reply.readRound());
     progress.resume(log.lastIndex());
@@ -340,10 +360,15 @@ final class Leader implements Role {
   public void on(ReadIndexRequest request) {
     Progress progress = table.of(request.from());
     if (progress == null) return;
-    wake();
-    reads.addRemote(request.from(), request.batch());
+    if (!progress.isAbsent() && storeLease().holds(replica.clock.hostNanos())) {
+      reads.answerRemote(request.from(), request.batch(), log.commitIndex());
+    } else {
+      wake();
+      reads.addRemote(request.from(), request.batch());
+    }
     // The follower can answer as soon as it has applied that far, so let it know how far it may.
-    if (progress.sentCommit() < Math.min(log.commitIndex(), progress.matched()))
+    if (quiesced) replica.outbox.send(request.from(), new Quiesce(replica.self, replica.ballot.term(), log.lastMark()));
+    else if (progress.sentCommit() < Math.min(log.commitIndex(), progress.matched()))
       replicator.heartbeat(request.from(), progress, reads.round());
   }
 
@@ -383,6 +408,7 @@ final class Leader implements Role {
   private void reconfigure() {
     quorum = replica.membership().quorum();
     table.reconfigure(replica.membership().peers(), log.lastIndex() + 1);
+    lease.onPromisesChanged();
     unsent = true;
   }
 

@@ -90,6 +90,10 @@ final class LeaderReads {
       replica.outbox.readAt(context, index);
       return;
     }
+    answerRemote(peer, batch, index);
+  }
+
+  void answerRemote(long peer, long batch, long index) {
     replica.outbox.send(peer, new ReadIndexReply(replica.self, replica.ballot.term(), batch, index));
   }
 

@@ -17,6 +17,10 @@ import io.vertikv.raft.quorum.JointQuorum;
  * whole timeout.
  *
  * <p>
+ * An answer also names an epoch of the support that the follower's store gives to this store, and the follower keeps away for as long
+ * as that epoch is extended. So the lease also holds while a quorum of such epochs does ({@link StoreLease}), with no message of the group.
+ *
+ * <p>
  * The one election that does not respect promises is the one that a leader has asked for by TimeoutNow. So the lease
  * is given up when a transfer begins, and after a transfer that failed it returns only when an entry appended after
  * the request (the fence) is committed: the target of a TimeoutNow still under way either holds the fence and refuses,
@@ -25,10 +29,14 @@ import io.vertikv.raft.quorum.JointQuorum;
 final class Lease {
   private final Replica replica;
   private final AckedIndex sentTimes;
+  private final ProgressTable table;
   private long fence;
+  /** Null: the voters or their epochs have changed since it was built. */
+  private StoreLease onStores;
 
   Lease(Replica replica, ProgressTable table) {
     this.replica = replica;
+    this.table = table;
     sentTimes = peer -> {
       if (peer == replica.self) return replica.clock.now();
       Progress progress = table.of(peer);
@@ -39,8 +47,18 @@ final class Lease {
   /** The lease is off until this entry is committed. */
   void fence(long index) { fence = index; }
 
+  void onPromisesChanged() { onStores = null; }
+
+  StoreLease onStores(JointQuorum quorum) {
+    if (isOff()) return StoreLease.NONE;
+    if (onStores == null) onStores = StoreLease.of(replica, quorum, table);
+    return onStores;
+  }
+
+  private boolean isOff() { return replica.log.commitIndex() < fence || !replica.isVoter(); }
+
   long endNanos(JointQuorum quorum) {
-    if (replica.log.commitIndex() < fence || !replica.isVoter()) return 0;
+    if (isOff()) return 0;
     if (quorum.isOnly(replica.self)) return Long.MAX_VALUE;
     long since = quorum.committedIndex(sentTimes);
     return since == Progress.NEVER ? 0 : since + replica.config.leaseNanos();

@@ -19,6 +19,11 @@ final class NodeClock {
 
   long now() { return now; }
 
+  /** {@link #now} as the host's clock has it. */
+  long hostNanos() {
+    return originNanos + now;
+  }
+
   /** Never goes back, whatever the host says. */
   void set(long nanos) { now = read(nanos); }
 

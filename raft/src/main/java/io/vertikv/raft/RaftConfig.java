@@ -6,7 +6,7 @@ package io.vertikv.raft;
  *
  * @param electionTimeoutMillis a follower campaigns after one to two of these without a leader; also how long
  *        it keeps away from elections after it heard from a leader, which is what leases rest on
- * @param heartbeatMillis how often a leader that is awake shows itself
+ * @param heartbeatMillis how often a leader that is not idle shows itself
  * @param clockDriftPermille by how much the rates of two nodes' monotonic clocks may differ; leases are shorter by that
  * @param appendBytesMax entries in one append request, beyond the first
  * @param inflightMax append requests to one follower that are not answered

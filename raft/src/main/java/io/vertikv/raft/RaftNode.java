@@ -32,6 +32,8 @@ import io.vertikv.raft.ready.ReadOutcome;
 import io.vertikv.raft.ready.Ready;
 import io.vertikv.raft.ready.RoleName;
 import io.vertikv.raft.ready.SoftState;
+import io.vertikv.raft.support.PeerSupports;
+import io.vertikv.raft.support.StoreSupport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,13 +60,15 @@ public final class RaftNode {
   private final Voter voter;
   private SoftState reported;
 
-  public RaftNode(RaftConfig config, long self, RestoredState restored, RandomGenerator random, long nowNanos) {
-    this(config, self, restored, random, nowNanos, new Safety());
+  public RaftNode(RaftConfig config, long self, RestoredState restored, RandomGenerator random, long nowNanos,
+      PeerSupports supports) {
+    this(config, self, restored, random, nowNanos, supports, new Safety());
   }
 
-  RaftNode(RaftConfig config, long self, RestoredState restored, RandomGenerator random, long nowNanos, Safety safety) {
+  RaftNode(RaftConfig config, long self, RestoredState restored, RandomGenerator random, long nowNanos,
+      PeerSupports supports, Safety safety) {
     NodeClock clock = new NodeClock(nowNanos, config.electionTimeoutNanos() / 2);
-    replica = new Replica(config, self, restored, random, clock, safety);
+    replica = new Replica(config, self, restored, random, clock, supports, safety);
     transitions = new Transitions(replica);
     termGate = new TermGate(replica, transitions);
     voter = new Voter(replica, transitions);
@@ -75,7 +79,7 @@ public final class RaftNode {
 
   /**
    * Time goes on. Call it a few times per heartbeat interval; a quiesced node needs none, but one before it is woken, or
-   * the first one afterwards would count the time that it slept.
+   * the first one afterwards would count the time that it was idle.
    */
   public void tick(long nowNanos) {
     transitions.role().onTick(replica.clock.advance(nowNanos));
@@ -83,6 +87,7 @@ public final class RaftNode {
 
   public void step(RaftMessage message, long nowNanos) {
     replica.clock.set(nowNanos);
+    if (replica.promise.isReleasedBy(message)) release();
     if (!termGate.admit(message)) return;
     Role role = transitions.role();
     switch (message) {
@@ -113,6 +118,11 @@ public final class RaftNode {
     }
   }
 
+  private void release() {
+    replica.promise.release();
+    transitions.role().onReleased();
+  }
+
   public ProposeOutcome propose(Payload payload) { return transitions.role().propose(payload); }
 
   public ProposeOutcome proposeMembership(MembershipChange change) {
@@ -122,6 +132,7 @@ public final class RaftNode {
   /** This peer takes part no more, and nothing else may be asked of it. Returns what became of the reads that wait here. */
   public List<ReadOutcome> retire() {
     transitions.role().retire();
+    replica.promise.abandon();
     return replica.outbox.takeReads();
   }
 
@@ -164,7 +175,7 @@ public final class RaftNode {
     if (transitions.role() instanceof Leader leader) leader.resign();
   }
 
-  /** Sleep until something happens; false when this node does not lead or something is under way. */
+  /** The group sends no heartbeats and needs no ticks until something happens; false when this node does not lead or something is under way. */
   public boolean quiesce() {
     return transitions.role() instanceof Leader leader && leader.quiesce();
   }
@@ -196,12 +207,17 @@ public final class RaftNode {
 
   public void onApplied(long index) { replica.log.onApplied(index); }
 
-  /** Messages to this peer are lost at the moment: nothing is streamed to it, and the others may sleep without it. */
+  /** Messages to this peer are lost at the moment: nothing is streamed to it, and the others may become idle without it. */
   public void reportUnreachable(long peer) {
     if (transitions.role() instanceof Leader leader) leader.reportUnreachable(peer);
   }
 
-  /** Messages to this peer arrive again; only a sleeping leader needs to be told. */
+  /** This peer's store has closed it for good, so it has no lease, and this replica owes it no promise. */
+  public void reportClosed(long peer) {
+    if (replica.promise.leader() == peer && replica.promise.epoch() != StoreSupport.NONE) release();
+  }
+
+  /** Messages to this peer arrive again; only an idle leader needs to be told. */
   public void reportReachable(long peer) {
     if (transitions.role() instanceof Leader leader) leader.reportReachable(peer);
   }
@@ -284,10 +300,15 @@ public final class RaftNode {
    * {@code nowNanos}, which the caller reads <em>after</em> it has fixed what it is going to answer.
    */
   public boolean leaseValid(long nowNanos) {
-    return replica.clock.read(nowNanos) < leaseEndNanos();
+    return replica.clock.read(nowNanos) < leaseEndNanos() || storeLease().holds(nowNanos);
   }
 
-  /** When the lease ends unless it is renewed or given up, counted from the node's construction; 0: there is none. */
+  /** The part of the lease that rests on the support of stores. The same object until the leader's followers or its right to a lease change. */
+  public StoreLease storeLease() {
+    return transitions.role() instanceof Leader leader ? leader.storeLease() : StoreLease.NONE;
+  }
+
+  /** When the part of the lease ends that rests on the group's own messages, counted from the node's construction; 0: there is none. */
   public long leaseEndNanos() {
     return transitions.role() instanceof Leader leader ? leader.leaseEndNanos() : 0;
   }

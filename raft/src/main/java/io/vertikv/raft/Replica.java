@@ -11,8 +11,9 @@ import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.MembershipLog;
 import io.vertikv.raft.membership.MembershipPayload;
 import io.vertikv.raft.message.RaftMessage;
-import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.raft.message.SnapshotMark;
+import io.vertikv.raft.quorum.PeerSet;
+import io.vertikv.raft.support.PeerSupports;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -33,17 +34,20 @@ final class Replica {
   final Ballot ballot;
   final MembershipLog memberships;
   final Outbox outbox;
+  final PeerSupports supports;
+  final Promise promise;
   private long leader;
-  private long promisedUntil;
   private SnapshotMark restoring;
   private long readBatches;
 
   Replica(RaftConfig config, long self, RestoredState restored, RandomGenerator random, NodeClock clock,
-      Safety safety) {
+      PeerSupports supports, Safety safety) {
     this.config = config;
     this.self = self;
     this.safety = safety;
     this.clock = clock;
+    this.supports = supports;
+    promise = new Promise(clock, safety, supports, config.electionTimeoutNanos());
     timer = new ElectionTimer(config.electionTimeoutNanos(), random);
     log = new RaftLog(restored.log(), restored.hardState().commit(), restored.appliedIndex());
     ballot = new Ballot(restored.hardState());
@@ -57,9 +61,9 @@ final class Replica {
     // Before the restart we may have told a leader that it can rely on us; a peer that never had a term has told
     // nobody.
     if (restored.hardState().equals(HardState.EMPTY)) return;
-    promisedUntil = config.electionTimeoutNanos();
+    promise.waitOutEarlierPromises();
     // All may have been restarted: then whoever led last, by its own vote, leads again.
-    timer.succeed(promisedUntil, restored.hardState().vote() == self);
+    timer.succeed(promise.nanosLeft(), restored.hardState().vote() == self);
   }
 
   long leader() { return leader; }
@@ -86,13 +90,11 @@ final class Replica {
   /** Heard from the leader of this term: wait again, and keep away from elections for a while. */
   void heardFrom(long peer) {
     leader = peer;
-    promisedUntil = clock.now() + config.electionTimeoutNanos();
+    promise.renew(peer, ballot.term());
     timer.reset();
   }
 
-  boolean keepsPromise() { return safety.keepsPromise(clock.now(), promisedUntil); }
-
-  long promiseLeftNanos() { return Math.max(0, promisedUntil - clock.now()); }
+  boolean keepsPromise() { return promise.isKept(); }
 
   /** Whether this peer could lead at all. Its promise to the current leader is another matter. */
   boolean isElectable() {

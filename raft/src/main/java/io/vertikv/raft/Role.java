@@ -41,10 +41,13 @@ sealed interface Role permits Follower, PreCandidate, Candidate, Leader {
   /** The host wants an election as soon as promises allow. */
   default void campaign() {}
 
-  /** Asleep: ticks mean nothing until something happens. */
+  /** Idle: ticks mean nothing until something happens. */
   default boolean isQuiesced() { return false; }
 
   default void wake() {}
+
+  /** The leader that had this replica's promise leads no more. */
+  default void onReleased() {}
 
   /** More of our own log is durable. */
   default void onStable() {}

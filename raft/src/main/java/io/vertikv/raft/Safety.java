@@ -1,6 +1,7 @@
 package io.vertikv.raft;
 
 import io.vertikv.raft.log.LogMark;
+import io.vertikv.raft.support.StoreSupport;
 
 /**
  * The rules whose violation loses data or lies, one line each, in one place. They are methods of an object so that
@@ -44,4 +45,15 @@ class Safety {
   boolean keepsPromise(long nowNanos, long promisedUntilNanos) {
     return nowNanos < promisedUntilNanos;
   }
+
+  /** Nor while the epoch that was promised to a leader may still extend its lease. */
+  boolean keepsPromiseOfEpoch() { return true; }
+
+  /** A lease counts a voter only while the voter's store supports this store in the epoch that the voter has promised. */
+  boolean isSupported(StoreSupport support, long epoch, long nowNanos) {
+    return support.isReceived(epoch, nowNanos);
+  }
+
+  /** Promises are not stored, so a new node must assume that its predecessor has just made one. */
+  boolean waitsOutEarlierPromises() { return true; }
 }

@@ -24,8 +24,8 @@ final class Transitions {
   Role role() { return role; }
 
   /**
-   * Candidates must wait: we lead (and step down by ourselves when the quorum goes), have promised to keep away, or sleep,
-   * which is trust in the leader until somebody knows better; the request wakes us, and the next one finds us awake.
+   * Candidates must wait: we lead (and step down by ourselves when the quorum goes), have promised to keep away, or are
+   * idle. An idle follower has had no reason to doubt its leader; the request wakes it, and the next request finds it awake.
    */
   boolean isInUse() { return role instanceof Leader || role.isQuiesced() || replica.keepsPromise(); }
 
@@ -53,6 +53,7 @@ final class Transitions {
   }
 
   void becomeLeader() {
+    replica.promise.release();
     Leader leader = new Leader(replica, this);
     enter(leader, replica.self);
     leader.start();

@@ -7,7 +7,7 @@
  * host), then behind the door: {@code TermGate} (who is heard), {@code Transitions} (who becomes what), the roles
  * {@code Follower}, {@code PreCandidate}, {@code Candidate}, {@code Leader}, and {@code Safety} (the rules whose
  * violation loses data, each in one line). What the leader needs is beside it: {@code Replicator}, {@code
- * LeaderReads}, {@code Lease}, {@code LeaderTransfer}. The algorithm as implemented, with its departures from the
+ * LeaderReads}, {@code Lease}, {@code LeaderTransfer}. A lease rests on its followers' {@code Promise}. The algorithm as implemented, with its departures from the
  * paper, is in docs/internals/raft.md and raft/README.md.
  *
  * <p>

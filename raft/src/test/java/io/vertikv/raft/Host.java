@@ -8,6 +8,7 @@ import io.vertikv.raft.message.Envelope;
 import io.vertikv.raft.message.SnapshotMark;
 import io.vertikv.raft.ready.LogAppend;
 import io.vertikv.raft.ready.Ready;
+import io.vertikv.raft.support.StoreSupports;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -28,6 +29,8 @@ final class Host {
   private TestState flushed;
   private IndexRange toApply = IndexRange.EMPTY;
   private RaftNode node;
+  private StoreSupports supports;
+  private long starts;
 
   Host(long id, RaftConfig config, Membership membership, RandomGenerator random, Safety safety,
       Consumer<Envelope> network) {
@@ -41,9 +44,28 @@ final class Host {
   }
 
   void start(long nowNanos) {
+    supports = new StoreSupports(++starts << 32);
+    open(nowNanos);
+  }
+
+  /** The replica is closed and opened again, while its store runs on. All that it has written is durable by then. */
+  void reopen(long nowNanos) {
+    node.retire();
+    while (log.unsyncedCount() > 0) log.syncOne();
+    toApply = IndexRange.EMPTY;
+    supports.endAbandonedEpochs();
+    open(nowNanos);
+  }
+
+  /** Each peer has a store of its own, with the peer's id. */
+  StoreSupports supports() {
+    return supports;
+  }
+
+  private void open(long nowNanos) {
     HardState found = log.hardState();
     RestoredState restored = new RestoredState(found, applied.membership(), applied.last().index(), log);
-    node = new RaftNode(config, id, restored, random, nowNanos, safety);
+    node = new RaftNode(config, id, restored, random, nowNanos, supports::of, safety);
   }
 
   boolean isUp() { return node != null; }

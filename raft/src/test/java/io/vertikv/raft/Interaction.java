@@ -49,6 +49,8 @@ final class Interaction {
   private RaftConfig config = new RaftConfig(100, 20, 100, 1 << 20, 16, 1 << 20, 1000, 1 << 20, 100, 10);
   private long nowNanos;
   private boolean quiet;
+  /** Whether the stores exchange heartbeats before each step of time. They take no time, and no store withdraws its support by itself. */
+  private boolean supporting;
 
   private final Safety safety;
 
@@ -79,6 +81,7 @@ final class Interaction {
       }
       case "duplicate" -> network.addAll(List.copyOf(network));
       case "reverse" -> Collections.reverse(network);
+      case "support" -> supporting = args[0].equals("on");
       case "show" -> hosts.values().forEach(this::show);
       default -> onNode(words[0], hosts.get(Long.parseLong(args[0])), Arrays.copyOfRange(args, 1, args.length));
     }
@@ -127,6 +130,9 @@ final class Interaction {
         host.crash();
       }
       case "restart" -> restart(host);
+      case "reopen" -> host.reopen(nowNanos);
+      case "withdraw" -> host.supports().of(Long.parseLong(args[0])).endEpoch();
+      case "resign" -> host.node().resign();
       case "log" -> say("%s", host.log.entries().stream().map(Describe::entry).collect(Collectors.joining(", ")));
       case "status" -> status(host);
       case "active" -> say("active: %s", host.node().status().peers().stream().filter(RaftStatus.PeerStatus::active)
@@ -194,9 +200,20 @@ final class Interaction {
     int millis = Integer.parseInt(args[0].replace("ms", ""));
     Set<String> who = new HashSet<>(Arrays.asList(args).subList(1, args.length));
     for (int step = 0; step < millis; step += 10) {
+      if (supporting) exchangeSupport();
       nowNanos += 10_000_000;
       for (Host host : hosts.values()) {
         if (host.isUp() && (who.isEmpty() || who.contains(Long.toString(host.id)))) host.node().tick(nowNanos);
+      }
+    }
+  }
+
+  private void exchangeSupport() {
+    for (Host asker : hosts.values()) {
+      for (Host other : hosts.values()) {
+        if (asker.id == other.id || !asker.isUp() || !other.isUp() || cuts.contains(asker.id + ">" + other.id)) continue;
+        long epoch = other.supports().of(asker.id).extend(nowNanos + config.electionTimeoutNanos());
+        if (!cuts.contains(other.id + ">" + asker.id)) asker.supports().of(other.id).received(epoch, nowNanos + config.leaseNanos());
       }
     }
   }

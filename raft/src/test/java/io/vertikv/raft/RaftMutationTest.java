@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.vertikv.raft.log.LogMark;
+import io.vertikv.raft.support.StoreSupport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,6 +45,15 @@ class RaftMutationTest {
         }), new Mutation("forgets that a leader relies on it", Simulation.Weather.IMPATIENT, new Safety() {
           @Override
           boolean keepsPromise(long nowNanos, long promisedUntilNanos) { return false; }
+        }), new Mutation("votes although its store supports its leader's store", Simulation.Weather.QUIET, new Safety() {
+          @Override
+          boolean keepsPromiseOfEpoch() { return false; }
+        }), new Mutation("holds a lease beyond its support", Simulation.Weather.QUIET, new Safety() {
+          @Override
+          boolean isSupported(StoreSupport support, long epoch, long nowNanos) { return true; }
+        }), new Mutation("loses its promises at a restart", Simulation.Weather.QUIET, new Safety() {
+          @Override
+          boolean waitsOutEarlierPromises() { return false; }
         }), new Mutation("reads before it has committed in its term", Simulation.Weather.FAIR, new Safety() {
           @Override
           boolean mayServeReads(boolean committedInTerm) { return true; }

@@ -47,7 +47,8 @@ final class Simulation {
     SQUALLS(0.04, 0.12, 0.006, 0.05, 0, 0.02, 80, 40, 0.4), //
     RESHUFFLING(0.003, 0.05, 0.005, 0.015, 0.2, 0.004, 60, 8, 0.2), //
     IMPATIENT(0.002, 0.05, 0.02, 0.03, 0.005, 0.06, 200, 8, 0.2), //
-    BLACKOUTS(0.01, 0.2, 0.003, 0.05, 0.01, 0.01, 60, 8, 0.5);
+    BLACKOUTS(0.01, 0.2, 0.003, 0.05, 0.01, 0.01, 60, 8, 0.5), //
+    QUIET(0.002, 0.5, 0.003, 0.005, 0.001, 0.03, 60, 3, 0.05);
 
     final double crash;
     final double restart;
@@ -83,12 +84,15 @@ final class Simulation {
     long pausedUntil;
     int incarnation;
     double diskSpeed = 0.7;
+    SimulatedSupport support;
   }
 
   private final RandomGenerator random;
   private final Safety safety;
   private final boolean tracing;
   private final Weather weather;
+  /** False: the stores exchange no heartbeats, as in a cluster that is being upgraded. */
+  private final boolean supports;
   private final Map<Long, Host> hosts = new TreeMap<>();
   private final Map<Long, Machine> machines = new HashMap<>();
   private final PriorityQueue<Event> events = new PriorityQueue<>(
@@ -104,6 +108,8 @@ final class Simulation {
   private int readsAnswered;
   private boolean calm;
   private boolean busy;
+  /** The stores' heartbeats use another connection than the group, so a cut may spare them. */
+  private boolean cutsSpareSupport;
 
   static Simulation of(long seed, boolean tracing) {
     return new Simulation(seed, Weather.values()[(int) (seed % Weather.values().length)], new Safety(), tracing);
@@ -114,6 +120,7 @@ final class Simulation {
     this.safety = safety;
     this.tracing = tracing;
     random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
+    supports = random.nextInt(4) > 0;
     long[] voters = random.nextBoolean() ? new long[]{1, 2, 3} : new long[]{1, 2, 3, 4, 5};
     Membership founders = Membership.of(PeerSet.of(voters));
     for (long id : voters) add(id, founders);
@@ -127,6 +134,8 @@ final class Simulation {
     Machine machine = machines.get(host.id);
     return machine.offset + (long) (now * machine.rate);
   }
+
+  SimulatedSupport supportOf(Host host) { return machines.get(host.id).support; }
 
   long committed() { return ledger.highest(); }
 
@@ -164,6 +173,7 @@ final class Simulation {
     if (now < machine.nextTick) return;
     machine.nextTick = now + TICK_MILLIS * MILLI;
     host.node().tick(clockOf(host));
+    if (supports) machine.support.tick();
   }
 
   private void pump(Host host) {
@@ -230,6 +240,14 @@ final class Simulation {
     if (!calm && chance(0.03)) arrive(envelope, delay + random.nextInt(300));
   }
 
+  private void carry(long from, long to, Runnable arrive) {
+    if (!calm && chance(0.05)) return;
+    long delay = calm ? 2 : 1 + random.nextInt(chance(0.05) ? 150 : weather.delayMillis);
+    events.add(new Event(now + delay * MILLI, random.nextLong(), to, () -> {
+      if (hosts.get(to).isUp() && (cutsSpareSupport || !cuts.contains(List.of(from, to)))) arrive.run();
+    }));
+  }
+
   private void arrive(Envelope envelope, long delayMillis) {
     if (!machines.containsKey(envelope.to())) join(envelope.to());
     events.add(new Event(now + delayMillis * MILLI, random.nextLong(), envelope.to(), () -> step(envelope)));
@@ -249,13 +267,17 @@ final class Simulation {
     if (up.size() < hosts.size() && (up.isEmpty() || chance(weather.restart)))
       restart(any(hosts.values().stream().filter(h -> !h.isUp()).toList()));
     if (up.isEmpty()) return;
-    if (chance(0.02)) busy = !busy;
+    if (chance(weather != Weather.QUIET ? 0.02 : busy ? 0.2 : 0.004)) busy = !busy;
     Host one = up.get(random.nextInt(up.size()));
     Host boss = up.stream().filter(host -> host.node().isLeader()).reduce((a, b) -> chance(0.5) ? a : b).orElse(one);
     if (busy && chance(0.7)) boss.node().propose(new TestPayload("c" + ++proposals));
     if (busy && chance(0.1)) ask(one);
     if (chance(weather.partition)) partition(chance(0.5) ? boss : one);
-    if (chance(weather.heal)) cuts.clear();
+    if (chance(weather.partition)) cutLink(boss, one);
+    if (chance(weather.heal)) {
+      cuts.clear();
+      cutsSpareSupport = chance(0.5);
+    }
     if (chance(weather.change)) change(boss);
     if (chance(0.006)) boss.node().transferLeader(any(up).id);
     if (chance(weather.campaign)) one.node().campaign();
@@ -266,6 +288,7 @@ final class Simulation {
     if (chance(0.02)) one.compact(Math.max(one.log.base().index(), one.flushed().last().index() - random.nextInt(3)));
     if (chance(0.02)) one.log.coldReads(chance(0.3));
     if (chance(0.01)) boss.node().reportUnreachable(any(up).id);
+    if (chance(weather == Weather.QUIET && !cuts.isEmpty() && one.id != boss.id ? 0.05 : weather.crash / 2)) reopen(one);
     if (chance(weather.crash))
       (weather == Weather.BLACKOUTS ? up : List.of(chance(0.5) ? boss : one)).forEach(this::crash);
   }
@@ -289,7 +312,26 @@ final class Simulation {
   private void restart(Host host) {
     trace("%s restarts", host.id);
     host.log.coldReads(false);
+    start(host);
+  }
+
+  private void start(Host host) {
     host.start(clockOf(host));
+    machines.get(host.id).support = new SimulatedSupport(this, weather.config(), this::carry, host);
+  }
+
+  private void reopen(Host host) {
+    trace("%s is closed and opened again", host.id);
+    machines.get(host.id).incarnation++;
+    openReads.get(host.id).clear();
+    host.log.coldReads(false);
+    host.reopen(clockOf(host));
+  }
+
+  /** Both ends still reach all other peers, whose promises then decide who leads. */
+  private void cutLink(Host one, Host other) {
+    cuts.add(List.of(one.id, other.id));
+    cuts.add(List.of(other.id, one.id));
   }
 
   private void partition(Host one) {
@@ -333,7 +375,7 @@ final class Simulation {
     RandomGenerator own = RandomGeneratorFactory.of("L64X128MixRandom").create(random.nextLong());
     Host host = new Host(id, weather.config(), membership, own, safety, this::send);
     hosts.put(id, host);
-    host.start(clockOf(host));
+    start(host);
   }
 
   // ---- the end

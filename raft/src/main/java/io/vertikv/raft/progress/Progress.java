@@ -32,6 +32,7 @@ public final class Progress {
   private long ackedSentNanos = NEVER;
   private long ackedRound;
   private long sentCommit;
+  private long promisedEpoch;
 
   Progress(long next, Inflights inflights) {
     this.next = next;
@@ -79,6 +80,18 @@ public final class Progress {
     active = true;
     absent = false;
     ackedSentNanos = Math.max(ackedSentNanos, sentNanos);
+  }
+
+  /** The epoch of its store's support that this peer has promised last; 0: none. */
+  public long promisedEpoch() {
+    return promisedEpoch;
+  }
+
+  /** True when the epoch is news. Call it before {@link #onAnswer}. An answer that was overtaken may name an epoch that has ended. */
+  public boolean onPromise(long epoch, long sentNanos) {
+    if (epoch == promisedEpoch || epoch == 0 || sentNanos < ackedSentNanos) return false;
+    promisedEpoch = epoch;
+    return true;
   }
 
   public void onRound(long round) { ackedRound = Math.max(ackedRound, round); }

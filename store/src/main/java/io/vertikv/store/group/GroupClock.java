@@ -4,7 +4,7 @@ import io.vertikv.store.loop.Loop;
 import java.util.LinkedHashSet;
 
 /**
- * Ticks the groups of one loop that want it. A group that sleeps costs nothing, and while all sleep there is no timer:
+ * Ticks the groups of one loop that want it. An idle group costs nothing, and while all are idle there is no timer:
  * whoever has something for a group wakes it first ({@link RaftGroup#onStir}). When thousands are awake they take turns: a turn is short,
  * and what else the loop has to do, such as to show other stores that this one lives, is never far. Belongs to the loop.
  */

@@ -9,7 +9,8 @@ package io.vertikv.store.group;
  *                           the state machine is behind, and what is durable is read from the log again
  * @param loadBytesMax       entries read from the log at once, to serve a follower that is behind
  * @param laggardEntriesMax  entries kept in the log for peers that are behind; who is further behind gets a snapshot
- * @param quiesceAfterMillis an idle leader, and with it its group, sleeps after this time; 0: never
+ * @param quiesceAfterMillis a group whose lease needs its own heartbeats, as below cluster version 23, becomes idle after this
+ *                           time without a request; 0: no group ever becomes idle
  */
 public record GroupLimits(int applyTasksMax, long applyBytesMax, long heldBytesMax, int loadBytesMax,
     int laggardEntriesMax, int quiesceAfterMillis) {

@@ -13,14 +13,18 @@ public final class GroupWire {
   private final Loop loop;
   private final Transport transport;
   private final ElectionLimiter elections = new ElectionLimiter();
+  private final OtherStores stores;
   private boolean flushing;
 
-  public GroupWire(Loop loop, Transport transport) {
+  public GroupWire(Loop loop, Transport transport, OtherStores stores) {
+    this.stores = stores;
     this.loop = loop;
     this.transport = transport;
   }
 
   ElectionLimiter elections() { return elections; }
+
+  OtherStores stores() { return stores; }
 
   void send(long group, long store, Envelope envelope) {
     transport.send(store, new GroupMessage(group, envelope.to(), envelope.message()));

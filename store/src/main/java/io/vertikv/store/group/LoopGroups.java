@@ -29,8 +29,11 @@ public final class LoopGroups implements Mailbox {
 
   private final RequestDispatcher requests;
   private final UnknownGroups strangers;
+  private final OtherStores stores;
   /** Null: nobody is told who has left. */
   private RemovalNotices notices;
+  /** Null on all loops but the home loop. */
+  private StoreHeartbeats heartbeats;
   private Breakdown breakdown = (group, evidence) -> {
     throw evidence;
   };
@@ -38,7 +41,8 @@ public final class LoopGroups implements Mailbox {
   private final LinkedHashMap<Long, RaftGroup> groups = new LinkedHashMap<>();
   private final Set<RaftGroup> touched = new LinkedHashSet<>();
 
-  public LoopGroups(RequestDispatcher requests, UnknownGroups strangers) {
+  public LoopGroups(RequestDispatcher requests, UnknownGroups strangers, OtherStores stores) {
+    this.stores = stores;
     this.requests = requests;
     this.strangers = strangers;
   }
@@ -46,6 +50,11 @@ public final class LoopGroups implements Mailbox {
   /** From now on peers that have left are told so when they send messages. */
   public void tellDeparted(RemovalNotices told) {
     notices = told;
+  }
+
+  /** On the home loop, before the start. */
+  public void passStoreHeartbeatsTo(StoreHeartbeats receiver) {
+    heartbeats = receiver;
   }
 
   /** From now on what one group throws is told, and the others are not bothered with it. */
@@ -75,6 +84,10 @@ public final class LoopGroups implements Mailbox {
     RaftGroup last = null;
     for (int i = 0; i < messages.size(); i++) {
       GroupMessage message = messages.get(i);
+      if (message.group() == StoreHeartbeats.GROUP && heartbeats != null) {
+        heartbeats.received(fromStore, message.message());
+        continue;
+      }
       RaftGroup group = groupOf(fromStore, message);
       // A peer id is never used again: what was meant for another peer is from another time.
       if (group == null || group.peer() != message.toPeer()) continue;
@@ -113,19 +126,38 @@ public final class LoopGroups implements Mailbox {
     requests.asked(fromStore, payload, answer);
   }
 
-  /** Now and then: none of them sleeps while the store that it relies on is not there. */
-  public void look(Collection<RaftGroup> some, LongPredicate reached) {
-    for (RaftGroup group : some) guard(group, () -> group.liveness().look(reached));
+  /** About once a second: notifies the groups of links that have opened or broken without an event. */
+  public void checkLinks() {
+    for (long store : stores.changed()) {
+      if (stores.reaches(store)) linkLost(store);
+      else connected(store);
+    }
+  }
+
+  /** This store supports that store no more, so the followers of its leaders campaign unless they hear from them. */
+  public void supportWithdrawn(long store) {
+    notifyGroups(liveness -> liveness.leadersLost(store));
   }
 
   @Override
   public void connected(long store) {
-    for (RaftGroup group : List.copyOf(groups.values())) guard(group, () -> group.liveness().storeFound(store));
+    stores.note(store, true);
+    notifyGroups(liveness -> liveness.storeFound(store));
   }
 
   @Override
   public void disconnected(long store) {
     requests.disconnected(store);
-    for (RaftGroup group : List.copyOf(groups.values())) guard(group, () -> group.liveness().storeLost(store));
+    linkLost(store);
+  }
+
+  private void linkLost(long store) {
+    stores.note(store, false);
+    stores.supports().of(store).endEpoch();
+    notifyGroups(liveness -> liveness.storeLost(store));
+  }
+
+  private void notifyGroups(Consumer<PeerLiveness> news) {
+    for (RaftGroup group : List.copyOf(groups.values())) guard(group, () -> news.accept(group.liveness()));
   }
 }

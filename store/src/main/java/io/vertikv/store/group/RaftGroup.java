@@ -3,6 +3,7 @@ package io.vertikv.store.group;
 import io.vertikv.raft.RaftNode;
 import io.vertikv.raft.RaftStatus;
 import io.vertikv.raft.RestoredState;
+import io.vertikv.raft.StoreLease;
 import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.HardState;
 import io.vertikv.raft.log.LogEntry;
@@ -23,6 +24,7 @@ import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.raft.ready.ReadOutcome;
 import io.vertikv.raft.ready.Ready;
 import io.vertikv.raft.ready.SnapshotNeed;
+import io.vertikv.raft.support.StoreSupport;
 import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.group.member.LostPeers;
 import io.vertikv.store.group.member.PeerAddresses;
@@ -99,6 +101,7 @@ public final class RaftGroup implements AckTarget {
   private final long openedNanos;
   /** See {@link RaftNode#leaseEndNanos}. */
   private volatile long leaseEndNanos;
+  private volatile StoreLease storeLease = StoreLease.NONE;
   private boolean awaitsSnapshot;
   private boolean retired;
   /** What to do once nothing of a retired replica is under way; null: nothing. */
@@ -108,7 +111,9 @@ public final class RaftGroup implements AckTarget {
   private long compacted;
   private volatile boolean mayCompact = true;
   private final LogRetention retention = new LogRetention();
-  private long activeNanos;
+  private long usedNanos;
+  /** The group does not become idle before this time. */
+  private long activeUntilNanos;
 
   private long turns;
   private long loggedNanos;
@@ -137,13 +142,20 @@ public final class RaftGroup implements AckTarget {
     Membership membership = GroupRecord.membership(host.engine(), identity.group()).orElse(identity.founders());
     RestoredState restored = new RestoredState(new HardState(state.term(), state.vote(), state.commit()), membership,
         machine.appliedIndex(), reader);
+    if (state.term() != 0) host.wire().stores().supports().endAbandonedEpochs();
     openedNanos = host.loop().nanoTime();
-    node = new RaftNode(host.raft(), identity.peer(), restored, random, openedNanos);
-    liveness = new PeerLiveness(this, node, peers);
+    node = new RaftNode(host.raft(), identity.peer(), restored, random, openedNanos, this::supportOf);
+    liveness = new PeerLiveness(this, node, peers, host.wire().stores());
     restore = new PendingRestore(this, snapshots, logFeed, applyFeed);
     reader.recoveredMemberships().forEach(peers::learn);
     reader.neverBlock(this::entriesLoaded);
-    activeNanos = host.loop().nanoTime() - idleNanosMax();
+    usedNanos = host.loop().nanoTime() - idleNanosMax();
+    activeUntilNanos = openedNanos;
+  }
+
+  private StoreSupport supportOf(long peer) {
+    long store = peers.storeOf(peer);
+    return store == 0 ? null : host.wire().stores().supports().of(store);
   }
 
   public long id() { return identity.group(); }
@@ -207,8 +219,10 @@ public final class RaftGroup implements AckTarget {
       stillIfSettled();
       return;
     }
-    tickNode(host.loop().nanoTime());
-    if (host.limits().quiesceAfterMillis() > 0) quiesceWhenIdle();
+    long nowNanos = host.loop().nanoTime();
+    tickNode(nowNanos);
+    if (node.isLeader()) quiesceWhenIdle(nowNanos);
+    else if (node.isQuiesced()) liveness.checkLeader();
     pump();
   }
 
@@ -221,7 +235,7 @@ public final class RaftGroup implements AckTarget {
   }
 
   /**
-   * False while it sleeps: nothing is under way, and its leader's store is watched instead of its leader. A retired replica wants
+   * False while it is idle: nothing is under way, and its leader's store is watched instead of its leader. A retired replica wants
    * them as long as the log may not have room for the last that it was given.
    */
   public boolean wantsTicks() {
@@ -233,12 +247,22 @@ public final class RaftGroup implements AckTarget {
     stirred = task;
   }
 
-  /** Somebody uses the group without asking it anything: it stays awake a while longer. Nobody has, when it is opened. */
+  /** A request has used the group's lease. If that lease needs the group's own heartbeats, they go on a while longer. */
   public void used() {
-    activeNanos = host.loop().nanoTime();
+    usedNanos = host.loop().nanoTime();
   }
 
-  /** Somebody has something for the group; before it gets it. The time that a node slept is no time without a leader. */
+  /** Whether the group is idle, and no request has used it for a while. */
+  public boolean isUnused() {
+    return node.isQuiesced() && host.loop().nanoTime() - usedNanos > idleNanosMax();
+  }
+
+  /** The group does not become idle for the next election timeout. */
+  public void keepActive() {
+    activeUntilNanos = host.loop().nanoTime() + electionTimeoutNanos();
+  }
+
+  /** Somebody has something for the group; before it gets it. The time that a node was idle is no time without a leader. */
   public void stir() {
     if (node.isQuiesced()) node.tick(host.loop().nanoTime());
     stirred.run();
@@ -259,6 +283,9 @@ public final class RaftGroup implements AckTarget {
     }
     stir();
     used();
+    // Writes that follow each other closely carry the commit index, and share one notice of idleness.
+    long pauseEndNanos = usedNanos + host.raft().heartbeatNanos() / 2;
+    if (pauseEndNanos - activeUntilNanos > 0) activeUntilNanos = pauseEndNanos;
     return node.propose(payload);
   }
 
@@ -410,12 +437,14 @@ public final class RaftGroup implements AckTarget {
 
   /** The same on any thread, as of the last {@link #pump}. The lease ends here before any message leaves that ends it. */
   public boolean leaseHolds(long nowNanos) {
-    return nowNanos - openedNanos < leaseEndNanos;
+    return nowNanos - openedNanos < leaseEndNanos || storeLease.holds(nowNanos);
   }
 
   private void publishLease() {
     long end = retired ? 0 : node.leaseEndNanos();
     if (end != leaseEndNanos) leaseEndNanos = end;
+    StoreLease onStores = retired ? StoreLease.NONE : node.storeLease();
+    if (!onStores.equals(storeLease)) storeLease = onStores;
   }
 
   public boolean leads() { return !retired && node.isLeader(); }
@@ -569,6 +598,8 @@ public final class RaftGroup implements AckTarget {
 
   /** Its store has destroyed it: no need to wait for a timeout. */
   public void peerGone(long peer) {
+    stir();
+    node.reportClosed(peer);
     node.reportUnreachable(peer);
     pump();
   }
@@ -580,7 +611,8 @@ public final class RaftGroup implements AckTarget {
   public void peerBroken(long peer) {
     peers.reportBroken(peer);
     stir();
-    used();
+    keepActive();
+    node.reportClosed(peer);
     node.reportUnreachable(peer);
     if (node.isLeader()) node.wake();
     else if (node.leader() == peer) node.campaign();
@@ -596,7 +628,6 @@ public final class RaftGroup implements AckTarget {
     send(ready.sendNow());
     if (ready.softState().isPresent()) {
       if (!node.isCampaigning()) host.wire().elections().over(this);
-      if (node.isLeader()) liveness.elected();
       listener.roleChanged(ready.softState().get());
     }
     if (ready.append().isPresent()) append(ready.append().get());
@@ -669,9 +700,13 @@ public final class RaftGroup implements AckTarget {
     pump();
   }
 
-  private void quiesceWhenIdle() {
-    long idleNanos = host.loop().nanoTime() - activeNanos;
-    if (idleNanos > idleNanosMax() && node.isLeader()) node.quiesce();
+  /** A lease that rests on the stores lasts through idleness. Any other lease ends with it, and the next read would need a round trip. */
+  private void quiesceWhenIdle(long nowNanos) {
+    boolean due = node.isQuiesced() || host.limits().quiesceAfterMillis() > 0 && nowNanos - activeUntilNanos >= 0
+        && (nowNanos - usedNanos > idleNanosMax() || node.storeLease().holds(nowNanos));
+    if (!due) return;
+    if (liveness.checkPeers()) node.quiesce();
+    else node.wake();
   }
 
   private long idleNanosMax() { return host.limits().quiesceAfterMillis() * NANOS_PER_MILLI; }

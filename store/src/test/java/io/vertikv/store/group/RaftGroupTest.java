@@ -17,8 +17,10 @@ import io.vertikv.raft.membership.MembershipPayload;
 import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.message.AppendAccepted;
 import io.vertikv.raft.message.AppendRequest;
+import io.vertikv.raft.message.HeartbeatReply;
 import io.vertikv.raft.message.InstallSnapshot;
 import io.vertikv.raft.message.PreVoteReply;
+import io.vertikv.raft.message.Quiesce;
 import io.vertikv.raft.message.RaftMessage;
 import io.vertikv.raft.message.SnapshotMark;
 import io.vertikv.raft.message.VoteReply;
@@ -27,6 +29,7 @@ import io.vertikv.raft.ready.DropReason;
 import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.raft.ready.SnapshotNeed;
 import io.vertikv.raft.ready.SoftState;
+import io.vertikv.raft.support.StoreSupports;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
@@ -63,6 +66,8 @@ class RaftGroupTest {
   private final List<Long> applied = new ArrayList<>();
   private final SegmentedLog log = SegmentedLog.open(new SimLogDevice(new SplittableRandom(1)),
       RaftLogConfig.defaults());
+  private final StoreSupports supports = new StoreSupports(1);
+  private final OtherStores stores = new OtherStores(_ -> true, supports);
   private GroupLimits limits = SMALL;
   private SnapshotPort snapshots = SnapshotPort.NONE;
   private boolean diskFull;
@@ -80,7 +85,7 @@ class RaftGroupTest {
     LogSink sink = (operation, asker, target) -> refusesAll || diskFull && operation.payloadBytes() > 0
         ? LogAdmission.DISK_FULL
         : writer.append(operation, asker, target);
-    GroupHost host = new GroupHost(loop, sink, apply, engine, new GroupWire(loop, new Wire()), Runnable::run,
+    GroupHost host = new GroupHost(loop, sink, apply, engine, new GroupWire(loop, new Wire(), stores), Runnable::run,
         RaftConfig.defaults(), limits);
     PeerAddresses homes = PeerAddresses.NONE;
     for (int i = 0; i < founders.voters().size(); i++)
@@ -157,7 +162,7 @@ class RaftGroupTest {
   void whoLooksAtASleepingGroupCanTellThatSomethingHasHappened() {
     fallAsleep();
     long before = group.turns();
-    group.liveness().look(store -> true);
+    group.liveness().storeFound(14);
     assertEquals(before, group.turns());
     group.snapshotSent(3, true);
     group.tick();
@@ -168,12 +173,57 @@ class RaftGroupTest {
   @Test
   void aLeaderSleepsOnWhenOneStoreIsLostAndWakesWhenItIsFound() {
     fallAsleep();
+    stores.note(13, false);
     group.liveness().storeLost(13);
     assertTrue(group.sleeps());
     assertTrue(sent.isEmpty());
-    group.liveness().look(store -> store != 13);
+    group.tick();
     assertTrue(group.sleeps());
-    group.liveness().look(store -> true);
+    stores.note(13, true);
+    group.liveness().storeFound(13);
+    assertFalse(group.sleeps());
+    group.tick();
+    assertFalse(group.sleeps(), "heartbeats go on until the peer answers");
+  }
+
+  @Test
+  void anIdleLeaderKeepsItsLeaseWhileAFollowersStoreSupportsIt() {
+    limits = GroupLimits.defaults();
+    open(THREE);
+    becomeLeader();
+    long epoch = 7;
+    supports.of(12).received(epoch, loop.nanoTime() + TimeUnit.SECONDS.toNanos(20));
+    step(12, new HeartbeatReply(2, 1, 0, loop.nanoTime(), epoch));
+    group.used();
+    group.tick();
+    assertTrue(group.sleeps(), "reads do not keep it active");
+    loop.run();
+    sent.clear();
+    loop.advance(19_000);
+    assertTrue(group.leaseValid() && group.leaseHolds(loop.nanoTime()));
+    assertEquals(List.of(), sent);
+    supports.of(12).received(epoch + 1, loop.nanoTime() + TimeUnit.SECONDS.toNanos(20));
+    assertFalse(group.leaseValid() || group.leaseHolds(loop.nanoTime()), "the follower has promised another epoch");
+  }
+
+  @Test
+  void aLeaderWithoutSupportStaysActiveWhileItIsRead() {
+    limits = GroupLimits.defaults();
+    open(THREE);
+    becomeLeader();
+    group.used();
+    group.tick();
+    assertFalse(group.sleeps());
+  }
+
+  @Test
+  void aFollowerThatBecomesIdleAfterItsLeadersStoreWasLostCampaigns() {
+    open(THREE);
+    stores.note(13, false);
+    step(13, new Quiesce(3, 1, LogMark.ZERO));
+    disk();
+    assertTrue(group.sleeps());
+    group.tick();
     assertFalse(group.sleeps());
   }
 
@@ -184,6 +234,7 @@ class RaftGroupTest {
     step(13, new AppendRequest(3, 1, LogMark.ZERO, List.of(), 0, 0));
     disk();
     sent.clear();
+    stores.note(13, false);
     group.liveness().storeLost(13);
     awaitVoteRequest();
     step(12, new PreVoteReply(2, 2, true));

@@ -6,7 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
 /** One thread, its own time: tasks run in order of time and age; when there is nothing to do, time jumps. */
-final class VirtualLoop implements Loop {
+public final class VirtualLoop implements Loop {
   private static final int STEPS_MAX = 1_000_000;
 
   private final PriorityQueue<Timer> timers = new PriorityQueue<>();
@@ -32,7 +32,7 @@ final class VirtualLoop implements Loop {
     }
   }
 
-  void runForMillis(long millis) {
+  public void runForMillis(long millis) {
     long end = nanos + millis * 1_000_000;
     while (!timers.isEmpty() && timers.peek().at <= end) step();
     nanos = end;

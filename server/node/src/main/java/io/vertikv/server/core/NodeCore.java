@@ -4,6 +4,7 @@ import io.vertikv.placement.timeline.Timelines;
 import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.server.feature.NodeFeature;
+import io.vertikv.store.group.StoreHeartbeats;
 import io.vertikv.store.health.ClockComparison;
 import io.vertikv.store.health.PeerProbes;
 import io.vertikv.store.health.StoreCondition;
@@ -47,6 +48,7 @@ public final class NodeCore {
   private final RelayRoutes relays;
   private final PlacementPeer peer;
   private final StoreHealth health;
+  private final StoreHeartbeats heartbeats;
   private final StorePlacement placement;
   private final StoreRouting routing;
   /** Null if the node has no use for routes of other stores. */
@@ -74,6 +76,7 @@ public final class NodeCore {
     serveRelays(direct);
     peer = external.isEmpty() ? new PlacementPeer(store, loops.home()) : null;
     health = new StoreHealth(store, loops, probes, peer);
+    heartbeats = openHeartbeats();
     Function<Loop, TimestampSource> timestamps = external.orElseGet(() -> peer::timestampsFor);
     for (StoreLoop each : loops.all()) each.takeTimestampsFrom(timestamps.apply(each.loop()));
     routing = ports.config().frontEnd().map(front -> new StoreRouting(store, loops, front.route(), reads)).orElse(null);
@@ -90,6 +93,19 @@ public final class NodeCore {
     if (routing == null) return;
     routing.replicas().onNews(this::changed);
     routing.replicas().look(store.host().all());
+  }
+
+  private StoreHeartbeats openHeartbeats() {
+    StoreHeartbeats opened = new StoreHeartbeats(new StoreHeartbeats.Environment(ports.store(),
+        ports.member().identity().incarnation(), ports.links().loops(), loops.home().newWire(), ports.config().raft(),
+        ports.member()::otherStores, () -> ports.version().supports(Feature.STORE_LEASES) && !health.evacuates(),
+        this::supportWithdrawn), store.supports());
+    loops.home().groups().passStoreHeartbeatsTo(opened);
+    return opened;
+  }
+
+  private void supportWithdrawn(long other) {
+    if (ports.probe().performs(CoreProbe.Duty.CHECK_LIVENESS)) loops.onEach(each -> each.groups().supportWithdrawn(other));
   }
 
   private PeerProbes openProbes() {
@@ -177,6 +193,7 @@ public final class NodeCore {
   public void start() {
     if (placement != null && routing != null && !ports.member().isAlone()) store.dispatcher().requireAllKinds();
     clocks.start();
+    if (!ports.member().isAlone()) heartbeats.start();
     loops.onEach(StoreLoop::start);
     loops.onEach(each -> {
       if (each != loops.home()) health.watchHomeFrom(each);
@@ -239,6 +256,7 @@ public final class NodeCore {
     if (frontEnd != null) stopHousekeeping();
     checks.stop();
     health.stop();
+    heartbeats.stop();
     loops.onEach(StoreLoop::stop);
     if (peer != null) peer.stop();
     if (placement != null) placement.stop();

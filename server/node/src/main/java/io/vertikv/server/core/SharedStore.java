@@ -1,6 +1,7 @@
 package io.vertikv.server.core;
 
 import io.vertikv.placement.tso.PlacementState;
+import io.vertikv.raft.support.StoreSupports;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.ApplyMarks;
@@ -35,6 +36,7 @@ public final class SharedStore {
   private final StoreGroups groups;
   private final RegionHost host;
   private final RollbackCheck rollbackCheck;
+  private final StoreSupports supports;
   private final RequestDispatcher dispatcher = new RequestDispatcher();
   private final StoreConditions conditions = new StoreConditions();
 
@@ -45,6 +47,7 @@ public final class SharedStore {
     Engine engine = storage.engine();
     CoreConfig config = ports.config();
     rollbackCheck = openRollbackCheck();
+    supports = new StoreSupports(ports.secureRandom().get().nextLong());
     ReplicaAbsorber.removeCovered(engine);
     tombstones = Tombstones.read(engine);
     groups = new StoreGroups(ports, tombstones);
@@ -109,6 +112,8 @@ public final class SharedStore {
   public StoreConditions conditions() { return conditions; }
 
   RollbackCheck rollbackCheck() { return rollbackCheck; }
+
+  StoreSupports supports() { return supports; }
 
   Tombstones tombstones() { return tombstones; }
 

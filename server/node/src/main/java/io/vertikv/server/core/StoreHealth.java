@@ -236,6 +236,11 @@ public final class StoreHealth {
     return pace;
   }
 
+  /** Whether this store is stalled and gives up its leaders. Any thread. */
+  boolean evacuates() {
+    return evacuates;
+  }
+
   /** From 1 to 100. The highest while a stalled store gives up its leaders, so that placement returns none. Any thread. */
   public int slowScore() {
     return evacuates ? SlowScore.MAX : score.score();

@@ -7,6 +7,7 @@ import io.vertikv.store.group.GroupWire;
 import io.vertikv.store.group.LogCompactor;
 import io.vertikv.store.group.LoopGroups;
 import io.vertikv.store.group.NewPeers;
+import io.vertikv.store.group.OtherStores;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.RemovalNotices;
 import io.vertikv.store.group.SnapshotPort;
@@ -65,6 +66,7 @@ public final class StoreLoop {
   private final MergedReplicas merged;
   private final RequestDispatcher dispatcher;
   private final Transport raftTransport;
+  private final OtherStores otherStores;
   private final GroupWire wire;
   private final LoopGroups groups;
   private final SnapshotTransfer snapshots;
@@ -100,8 +102,9 @@ public final class StoreLoop {
     Transport transport = ports.links().transport(loop);
     boolean awaitsGenerations = ports.probe().performs(CoreProbe.Duty.AWAIT_GENERATIONS);
     raftTransport = ports.probe().raftTransport(awaitsGenerations ? store.rollbackCheck().guard(transport) : transport);
+    otherStores = new OtherStores(other -> ports.links().reaches(loop, other), store.supports());
     wire = newWire();
-    groups = new LoopGroups(dispatcher, this::unknownGroup);
+    groups = new LoopGroups(dispatcher, this::unknownGroup, otherStores);
     groups.onBreakdown(this::broke);
     if (awaitsGenerations) groups.admit(store.rollbackCheck()::admits);
     snapshots = ports.snapshots().open(loop, groups, this::region);
@@ -240,7 +243,7 @@ public final class StoreLoop {
         .toList();
     LongPredicate reaches = other -> ports.links().reaches(loop, other);
     snapshots.tick();
-    if (ports.probe().performs(CoreProbe.Duty.CHECK_LIVENESS)) groups.look(some, reaches);
+    if (ports.probe().performs(CoreProbe.Duty.CHECK_LIVENESS)) groups.checkLinks();
     if (ports.probe().performs(CoreProbe.Duty.NOTIFY_REMOVED_PEERS)) notices.tick(some);
     if (ports.probe().performs(CoreProbe.Duty.CREATE_PEERS)) newPeers.tick(some, reaches);
     if (ports.probe().performs(CoreProbe.Duty.REMOVE_MERGED_REPLICAS)) merged.look(due);
@@ -323,7 +326,7 @@ public final class StoreLoop {
 
   TimestampSource timestamps() { return timestamps; }
 
-  GroupWire newWire() { return new GroupWire(loop, raftTransport); }
+  GroupWire newWire() { return new GroupWire(loop, raftTransport, otherStores); }
 
   private final class Removal implements RemovalNotices.Retirement {
 

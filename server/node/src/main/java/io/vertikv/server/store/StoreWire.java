@@ -10,6 +10,7 @@ import io.vertikv.server.node.Certificates;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.Ports;
 import io.vertikv.store.group.LoopGroups;
+import io.vertikv.store.group.OtherStores;
 import io.vertikv.store.health.ClusterClock;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.VertxLoop;
@@ -122,7 +123,7 @@ final class StoreWire implements StoreLinks {
   Future<Void> start(NodeCore core) {
     if (network.isEmpty()) return Future.succeededFuture();
     delivery.to = core.loops();
-    Mailbox unused = new LoopGroups(new RequestDispatcher(), (fromStore, message) -> null);
+    Mailbox unused = new LoopGroups(new RequestDispatcher(), (fromStore, message) -> null, OtherStores.alwaysReached());
     List<Mailbox> mailboxes = IntStream.range(0, loops.size())
         .mapToObj(i -> i < regionLoops.size() ? core.mailbox(i) : unused).toList();
     return Ports.explain(network.get().start(mailboxes), "node-port", listen.bind(), listen.nodePort())

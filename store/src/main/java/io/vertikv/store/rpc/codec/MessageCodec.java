@@ -22,6 +22,7 @@ import io.vertikv.raft.message.TimeoutNow;
 import io.vertikv.raft.message.VoteReply;
 import io.vertikv.raft.message.VoteRequest;
 import io.vertikv.raft.message.WakeUp;
+import io.vertikv.raft.support.StoreSupport;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.GroupMessage;
 
@@ -31,19 +32,19 @@ import io.vertikv.store.rpc.GroupMessage;
  * <pre>
  *   size u32 of what follows | version u8 = 1 | type u8 | group u64 | to peer u64 | from peer u64 | term u64 | fields
  *
- *    1 VoteRequest       last mark, transfer u8           9 HeartbeatReply    read round u64, sent u64
+ *    1 VoteRequest       last mark, transfer u8           9 HeartbeatReply    read round u64, sent u64, [epoch]
  *    2 VoteReply         granted u8                      10 InstallSnapshot   last mark, membership: length u32, bytes
  *    3 PreVoteRequest    last mark                       11 ReadIndexRequest  batch u64
  *    4 PreVoteReply      granted u8                      12 ReadIndexReply    batch u64, index u64
  *    5 AppendRequest     previous mark, commit u64,      13 TimeoutNow        last index u64
  *                        sent u64, entries               14 Quiesce           last mark
- *    6 AppendAccepted    matched u64, sent u64           15 WakeUp
+ *    6 AppendAccepted    matched u64, sent u64, [epoch]  15 WakeUp
  *    7 AppendRejected    rejected u64, hint mark,        16 StaleTerm
  *                        sent u64
  *    8 Heartbeat         commit u64, read round u64, sent u64
  * </pre>
  *
- * <p>Fields may be added at the end of a message: readers skip what they do not know. Any other change is a new version,
+ * <p>An epoch is a u64, and is left out if there is none. Fields may be added at the end of a message: readers skip what they do not know. Any other change is a new version,
  * which older readers refuse.
  */
 public final class MessageCodec {
@@ -66,10 +67,10 @@ public final class MessageCodec {
       case PreVoteRequest _ -> MARK_BYTES;
       case PreVoteReply _ -> 1;
       case AppendRequest m -> MARK_BYTES + 16 + EntriesCodec.sizeBytes(m.entries());
-      case AppendAccepted _ -> 16;
+      case AppendAccepted m -> 16 + epochBytes(m.epoch());
       case AppendRejected _ -> 8 + MARK_BYTES + 8;
       case Heartbeat _ -> 24;
-      case HeartbeatReply _ -> 16;
+      case HeartbeatReply m -> 16 + epochBytes(m.epoch());
       case InstallSnapshot m -> MARK_BYTES + 4 + snapshotMembership(m).sizeBytes();
       case ReadIndexRequest _ -> 8;
       case ReadIndexReply _ -> 16;
@@ -94,10 +95,10 @@ public final class MessageCodec {
         mark(out, m.previous()).writeLong(m.commit()).writeLong(m.sentNanos());
         EntriesCodec.write(out, m.previous(), m.entries());
       }
-      case AppendAccepted m -> out.writeLong(m.matched()).writeLong(m.sentNanos());
+      case AppendAccepted m -> epoch(out.writeLong(m.matched()).writeLong(m.sentNanos()), m.epoch());
       case AppendRejected m -> mark(out.writeLong(m.rejected()), m.hint()).writeLong(m.sentNanos());
       case Heartbeat m -> out.writeLong(m.commit()).writeLong(m.readRound()).writeLong(m.sentNanos());
-      case HeartbeatReply m -> out.writeLong(m.readRound()).writeLong(m.sentNanos());
+      case HeartbeatReply m -> epoch(out.writeLong(m.readRound()).writeLong(m.sentNanos()), m.epoch());
       case InstallSnapshot m -> {
         byte[] membership = EntriesCodec.membership(m.snapshot().membership());
         mark(out, m.snapshot().last()).writeInt(membership.length).writeBytes(membership);
@@ -128,10 +129,10 @@ public final class MessageCodec {
       case 3 -> new PreVoteRequest(from, term, mark(in));
       case 4 -> new PreVoteReply(from, term, in.flag());
       case 5 -> appendRequest(in, from, term);
-      case 6 -> new AppendAccepted(from, term, in.u64(), in.u64());
+      case 6 -> new AppendAccepted(from, term, in.u64(), in.u64(), epoch(in));
       case 7 -> new AppendRejected(from, term, in.u64(), mark(in), in.u64());
       case 8 -> new Heartbeat(from, term, in.u64(), in.u64(), in.u64());
-      case 9 -> new HeartbeatReply(from, term, in.u64(), in.u64());
+      case 9 -> new HeartbeatReply(from, term, in.u64(), in.u64(), epoch(in));
       case 10 -> new InstallSnapshot(from, term,
           new SnapshotMark(mark(in), EntriesCodec.membershipPayload(in.sized()).membership()));
       case 11 -> new ReadIndexRequest(from, term, in.u64());
@@ -175,6 +176,14 @@ public final class MessageCodec {
   private static MembershipPayload snapshotMembership(InstallSnapshot message) {
     return new MembershipPayload(message.snapshot().membership(), Attachment.NONE);
   }
+
+  private static int epochBytes(long epoch) { return epoch == StoreSupport.NONE ? 0 : Long.BYTES; }
+
+  private static void epoch(ByteBuf out, long epoch) {
+    if (epoch != StoreSupport.NONE) out.writeLong(epoch);
+  }
+
+  private static long epoch(WireReader in) { return in.remaining() < Long.BYTES ? StoreSupport.NONE : in.u64(); }
 
   private static ByteBuf mark(ByteBuf out, LogMark mark) {
     return out.writeLong(mark.index()).writeLong(mark.term());

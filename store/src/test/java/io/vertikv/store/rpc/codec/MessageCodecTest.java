@@ -55,6 +55,8 @@ class MessageCodecTest {
         new AppendRejected(3, 4, 0x13, MARK, -1));
     golden("08 0000000000000013 0000000000000014 0000000000000015", new Heartbeat(3, 4, 0x13, 0x14, 0x15));
     golden("09 0000000000000014 0000000000000015", new HeartbeatReply(3, 4, 0x14, 0x15));
+    golden("06 0000000000000013 0000000000000014 0000000000000016", new AppendAccepted(3, 4, 0x13, 0x14, 0x16));
+    golden("09 0000000000000014 0000000000000015 0000000000000016", new HeartbeatReply(3, 4, 0x14, 0x15, 0x16));
     golden("0b 0000000000000016", new ReadIndexRequest(3, 4, 0x16));
     golden("0c 0000000000000016 0000000000000017", new ReadIndexReply(3, 4, 0x16, 0x17));
     golden("0d 0000000000000011", new TimeoutNow(3, 4, 0x11));

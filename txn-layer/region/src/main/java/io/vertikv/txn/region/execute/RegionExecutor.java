@@ -95,8 +95,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   private Runnable onChange = () -> {};
   private RaftGroup group;
   private boolean drainScheduled;
-  /** At the last tick. */
-  private long directReadsSeen;
+    private long directReadsSeen;
 
   /**
    * What an executor is made of.
@@ -363,9 +362,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   /** A few times per heartbeat interval, for as long as it {@link #wantsTicks}. */
   @Override
   public void tick() {
-    long directReads = runner.traffic().directReads();
-    if (merges.mergeState().isFrozen() || directReads != directReadsSeen) group.used();
-    directReadsSeen = directReads;
+    noteDirectReads();
+    if (merges.mergeState().isFrozen()) group.keepActive();
     group.tick();
     if (role.serving()) {
       reconfiguration.advance();
@@ -404,7 +402,15 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
 
   /** About once a second, while memory is tight: a region that nobody uses gives back what it remembers of keys. */
   public void trim() {
-    if (group.sleeps()) runner.trim();
+    noteDirectReads();
+    if (group.isUnused()) runner.trim();
+  }
+
+  /** Direct reads run on other loops, and leave only a count. */
+  private void noteDirectReads() {
+    long directReads = runner.traffic().directReads();
+    if (directReads != directReadsSeen) group.used();
+    directReadsSeen = directReads;
   }
 
   /** Rises when reminders are written or moved; negative while the engine lacks some of that. For its loop. */

@@ -17,6 +17,7 @@ import io.vertikv.store.group.GroupWire;
 import io.vertikv.store.group.LogAdoption;
 import io.vertikv.store.group.LoopGroups;
 import io.vertikv.store.group.NewPeers;
+import io.vertikv.store.group.OtherStores;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.RemovalNotices;
 import io.vertikv.store.group.WriteBehind;
@@ -194,7 +195,7 @@ final class PeerStore {
     private final MergedReplicas merged;
     private final RemovalNotices notices;
     private final NewPeers newPeers;
-    private final GroupWire wire = new GroupWire(this, this);
+    private final GroupWire wire = new GroupWire(this, this, OtherStores.alwaysReached());
     boolean dead;
 
     Life() throws IOException {
@@ -224,7 +225,7 @@ final class PeerStore {
         if (quarantine.holds(message.group(), message.toPeer()))
           notices().broken(from, message.group(), message.toPeer());
         return null;
-      });
+      }, OtherStores.alwaysReached());
       snapshots = new GroupSnapshots(new GroupSnapshots.Environment(this, workers(), this, engine, files),
           new SnapshotBudget(SNAPSHOTS),
           groups,
