@@ -41,6 +41,10 @@ public enum Feature {
 
   /** A store sums up the counters of its regions for DBSIZE and INFO. */
   STORE_COUNTERS(23),
+
+  /** A sender of operations begins a new attempt whenever it has all answers, so a leader may forget the order of an idle stream. */
+  IDLE_ATTEMPTS_END(23),
+
   /** Stores promise each other support, on which the leases of their regions rest. */
   STORE_LEASES(23);
 

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * They begin again at the next key's time, or with {@link #wake}.
  *
  * <p>One node's work is enough: give it a gateway that refuses where the region is not led
- * ({@link io.vertikv.txn.route.RoutedGateway#whereLed}). A refused round is over and the next one tries again.
+ * ({@link io.vertikv.txn.route.RegionRouter#whereLed}). A refused round is over and the next one tries again.
  */
 public final class Housekeeping {
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);

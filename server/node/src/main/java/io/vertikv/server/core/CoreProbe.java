@@ -21,8 +21,8 @@ import io.vertikv.txn.region.merge.MergeHost;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.replica.ReplicaGuard;
 import io.vertikv.txn.route.CrossRegionExecutor;
+import io.vertikv.txn.route.LocalReplica;
 import io.vertikv.txn.route.RegionLeader;
-import io.vertikv.txn.route.RoutedGateway;
 import io.vertikv.txn.route.wire.OperationReader;
 import java.util.List;
 import java.util.Optional;
@@ -98,7 +98,7 @@ public interface CoreProbe {
 
   default CommandSpec command(CommandSpec command) { return command; }
 
-  default RoutedGateway.Replica localReplica(RegionHost.Hosted hosted, RoutedGateway.Replica replica,
+  default LocalReplica localReplica(RegionHost.Hosted hosted, LocalReplica replica,
       RegionLeader leader) {
     return replica;
   }

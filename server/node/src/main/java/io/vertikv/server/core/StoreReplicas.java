@@ -7,9 +7,9 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RegionWatcher;
 import io.vertikv.txn.region.replica.RegionHost;
+import io.vertikv.txn.route.LocalReplica;
 import io.vertikv.txn.route.RegionLeader;
 import io.vertikv.txn.route.Replicas;
-import io.vertikv.txn.route.RoutedGateway;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteMap;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ public final class StoreReplicas implements Replicas {
 
   /** How a front end gets at a replica, whose leader this view knows. */
   interface Access {
-    RoutedGateway.Replica of(RegionHost.Hosted hosted, RegionLeader leader);
+    LocalReplica of(RegionHost.Hosted hosted, RegionLeader leader);
   }
 
   private static final int REGIONS_PER_MILLI = 100;
@@ -61,7 +61,6 @@ public final class StoreReplicas implements Replicas {
   private final SequencedMap<Long, RegionFailure> successors = new LinkedHashMap<>();
   private Listener listener = NOBODY;
   private Consumer<List<RegionHost.Hosted>> heard = changed -> {};
-  private Consumer<RegionHost.Hosted> leaves = region -> {};
   /** By loop: the replicas that have changed. They are announced together, since a store that dies takes thousands of leaders with it. */
   private final Map<Loop, Set<Held>> newsByLoop = new ConcurrentHashMap<>();
 
@@ -82,11 +81,6 @@ public final class StoreReplicas implements Replicas {
     heard = told;
   }
 
-  /** Before anything starts; told on its loop which replica has left. */
-  void onLeaving(Consumer<RegionHost.Hosted> told) {
-    leaves = told;
-  }
-
   /** Before its group starts. */
   void add(RegionHost.Hosted hosted) {
     Held replica = new Held(hosted);
@@ -98,7 +92,6 @@ public final class StoreReplicas implements Replicas {
     Held replica = held.remove(region);
     if (replica == null) return;
     replica.hosted.executor().merges().successor().ifPresent(successor -> remember(region, successor));
-    leaves.accept(replica.hosted);
   }
 
   private synchronized void remember(long region, RegionFailure successor) {
@@ -112,7 +105,7 @@ public final class StoreReplicas implements Replicas {
   }
 
   @Override
-  public RoutedGateway.Replica find(long region) {
+  public LocalReplica find(long region) {
     Held replica = held.get(region);
     return replica == null ? null : replica.replica;
   }
@@ -197,7 +190,7 @@ public final class StoreReplicas implements Replicas {
   private final class Held implements RegionWatcher {
     private final RegionHost.Hosted hosted;
     private final RegionLeader leader = new RegionLeader();
-    private final RoutedGateway.Replica replica;
+    private final LocalReplica replica;
     private final Set<Held> news;
     private volatile RegionRoute told;
     private long knownLeader;

@@ -7,6 +7,7 @@ import io.vertikv.resp.node.DiskRoom;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.version.Feature;
 import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.pushdown.LongPlanGate;
 import io.vertikv.tikv.service.TikvCalls;
@@ -24,14 +25,14 @@ import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.route.CrossRegionExecutor;
+import io.vertikv.txn.route.LocalReplica;
 import io.vertikv.txn.route.RegionRouter;
 import io.vertikv.txn.route.RouteConfig;
-import io.vertikv.txn.route.RoutedGateway;
 import io.vertikv.txn.route.StoreSyncs;
 import io.vertikv.txn.route.cache.RelayedLeaders;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteLookup;
-import io.vertikv.txn.route.remote.OperationDispatcher;
+import io.vertikv.txn.route.remote.OperationServer;
 import io.vertikv.txn.route.wire.OperationReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +77,7 @@ public final class StoreRouting {
     tikv = new TikvMethods(loop::nanoTime);
     Transport transport = ports.links().transport(loop);
     replicas = new StoreReplicas(ports.store(), ports.version(), routes, (hosted, leader) -> ports.probe().localReplica(hosted,
-        new RoutedGateway.Replica(hosted.id(), ports.store(), hosted.loop(), hosted.executor(),
+        new LocalReplica(hosted.id(), ports.store(), hosted.loop(), hosted.executor(),
             hosted.executor().reads()::read, hosted.executor().runner().sharedRows(), leader),
         leader));
     for (StoreLoop each : loops.all()) ofLoops.add(ofLoop(each));
@@ -148,7 +149,7 @@ public final class StoreRouting {
 
   private boolean leads(byte[] key) {
     RegionRoute route = routes.find(key);
-    RoutedGateway.Replica replica = route == null ? null : replicas.find(route.region());
+    LocalReplica replica = route == null ? null : replicas.find(route.region());
     return replica != null && replica.leader().leaderStore() == ports.store();
   }
 
@@ -165,15 +166,13 @@ public final class StoreRouting {
 
   /** Runs the operations that other stores send, as decoded by these readers. Before the start. */
   void serve(Function<Loop, OperationReader> readers) {
-    List<OperationDispatcher> dispatchers = new ArrayList<>();
     for (StoreLoop each : loops.all()) {
       Loop at = each.loop();
-      dispatchers.add(new OperationDispatcher(at, ports.links().transport(at), replicas,
-          () -> tikv.reader(readers.apply(at), this::lackingForTikv),
-          KeySpaces.UNITS, config.limits(), ofLoops.get(each.index()).coordinator));
-      each.handle(RequestKind.OPERATIONS, dispatchers.getLast());
+      OperationServer.Environment environment = new OperationServer.Environment(at, ports.links().transport(at), replicas,
+          ofLoops.get(each.index()).coordinator, () -> ports.version().supports(Feature.IDLE_ATTEMPTS_END));
+      each.handle(RequestKind.OPERATIONS,
+          new OperationServer(environment, tikv.reader(readers.apply(at), this::lackingForTikv), KeySpaces.UNITS, config.limits()));
     }
-    replicas.onLeaving(replica -> dispatchers.get(loops.of(replica).index()).forget(replica.id()));
   }
 
   List<Long> others() { return ports.member().otherStores(); }

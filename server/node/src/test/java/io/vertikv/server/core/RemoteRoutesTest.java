@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.region.RegionRoute;
-import io.vertikv.txn.route.RoutedGateway;
+import io.vertikv.txn.route.LocalReplica;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -31,9 +31,9 @@ class RemoteRoutesTest {
   }, reached::contains, () -> {});
   private int visited;
 
-  private RoutedGateway.Replica replica(long region) {
+  private LocalReplica replica(long region) {
     visited++;
-    return held.contains(region) ? new RoutedGateway.Replica(region, 4, null, null, null, null, null) : null;
+    return held.contains(region) ? new LocalReplica(region, 4, null, null, null, null, null) : null;
   }
 
   private static byte[] key(int number) {

@@ -17,7 +17,7 @@ import io.vertikv.txn.split.KeyUnits;
 import java.util.function.Consumer;
 
 /**
- * One step of a transaction over several regions as an operation: it goes where its keys are, by {@link StepSender}, and stands in no lane: nothing else
+ * One step of a transaction over several regions as an operation: it goes where its keys are, unordered ({@link LeaderChannel}), and stands in no lane: nothing else
  * of its client's is under way.
  *
  * <pre>

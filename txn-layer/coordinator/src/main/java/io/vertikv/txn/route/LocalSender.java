@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  * once must not run the second before the first.
  */
 final class LocalSender {
-  private final RoutedGateway.Replica replica;
+  private final LocalReplica replica;
   /** Null: the region is on the home loop. */
   private final LoopLink link;
   private final Consumer<PendingOperation> cameBack;
@@ -19,7 +19,7 @@ final class LocalSender {
   private boolean touched;
 
   /** @param cameBack told at home of each operation that is over */
-  LocalSender(RoutedGateway.Environment home, RoutedGateway.Replica replica, Consumer<PendingOperation> cameBack) {
+  LocalSender(ChannelContext home, LocalReplica replica, Consumer<PendingOperation> cameBack) {
     this.replica = replica;
     this.link = home.linkTo(replica.loop());
     this.cameBack = cameBack;
@@ -56,7 +56,7 @@ final class LocalSender {
   /** On the region's loop. */
   void comeBack(PendingOperation pending, RegionFailure failure) {
     pending.failure = failure;
-    if (!pending.here && RoutedGateway.bounces(failure)) bouncedAttempt = pending.attempt;
+    if (!pending.here && LeaderChannel.bounces(failure)) bouncedAttempt = pending.attempt;
     if (!pending.here) sentBack.refused(pending, pending.attempt, failure);
     if (link == null) deliver(pending);
     else link.sendBack(this, pending);

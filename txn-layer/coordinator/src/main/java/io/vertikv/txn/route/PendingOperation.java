@@ -12,8 +12,8 @@ import io.vertikv.txn.route.wire.OperationRequest;
 import io.vertikv.txn.route.wire.PortableOperation;
 
 /**
- * An operation between its submission and its outcome: in the gateway's line, and perhaps on its way. At the region of this
- * process it stands for the operation. Its fields belong to the gateway's loop; while it is at the region, to the region's.
+ * An operation between its submission and its outcome: in its channel, and perhaps on its way. At the region of this
+ * process it stands for the operation. Its fields belong to the channel's loop; while it is at the region, to the region's.
  */
 public final class PendingOperation extends ForwardingOperation implements RequestContext {
   private static final int FORM_START_BYTES = 32;
@@ -44,6 +44,8 @@ public final class PendingOperation extends ForwardingOperation implements Reque
   RemoteSender.RemoteCall flight;
   /** The attempt that it set out with. */
   long attempt;
+  /** It needs no order with other operations, and stands in no line. */
+  boolean unordered;
   /** The number of the settings by which it was placed. */
   long settings;
   /** A region has said that it needs keys elsewhere. */
@@ -136,6 +138,12 @@ public final class PendingOperation extends ForwardingOperation implements Reque
     if (sequence != 0 && (request == null || request.again() != uncertain)) {
       request = new RequestId(stream, sequence, uncertain);
     }
+  }
+
+  /** It has come back from a leader, or its answer is no longer awaited. */
+  void lands() {
+    flying = false;
+    flight = null;
   }
 
   // ---- its end

@@ -17,13 +17,14 @@ import java.util.Set;
  * back too. For the region's loop.
  */
 public final class RedirectedOperations {
-  private final Set<Lane> lanes = Collections.newSetFromMap(new IdentityHashMap<>());
+  /** Null: none was sent back in the attempt. */
+  private Set<Lane> lanes;
   private long attempt;
 
   /** One was refused, whatever the reason. Where its keys lie by the region's settings only the region has seen. */
   public void refused(RegionOperation operation, long ofAttempt, RegionFailure why) {
     if (operation.lane() == null || !comesAgain(operation, why)) return;
-    if (ofAttempt != attempt) lanes.clear();
+    if (lanes == null || ofAttempt != attempt) lanes = Collections.newSetFromMap(new IdentityHashMap<>());
     attempt = ofAttempt;
     lanes.add(operation.lane());
   }
@@ -44,8 +45,7 @@ public final class RedirectedOperations {
 
   /** True when one of the same lane and attempt was sent back. */
   public boolean has(Lane lane, long ofAttempt) {
-    if (lanes.isEmpty()) return false;
-    if (ofAttempt > attempt) lanes.clear();
-    return ofAttempt == attempt && lanes.contains(lane);
+    if (lanes != null && ofAttempt > attempt) lanes = null;
+    return lanes != null && ofAttempt == attempt && lanes.contains(lane);
   }
 }

@@ -46,6 +46,6 @@ public final class RegionLeader {
   public Runnable listen(Loop loop, Runnable changed) {
     Listener listener = new Listener(loop, changed);
     listeners.add(listener);
-    return () -> listeners.removeIf(each -> each == listener);
+    return () -> listeners.remove(listener);
   }
 }

@@ -25,20 +25,17 @@ import io.vertikv.txn.route.cache.RouteSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
 
 /**
- * A front-end loop's gateway to all regions: each operation goes to the gateway of the one that its keys lie in. Regions split
+ * A front-end loop's gateway to all regions: each operation goes to the {@link LeaderChannel} of the one that its keys lie in. Regions split
  * and move meanwhile, and nobody who submits is bothered with it.
  *
  * <p><b>When a region is not what was thought</b>, because a store said so or another loop of this process learned it, its
- * gateway leaves: what is under way comes back, and what has no outcome then is placed again by its keys, in its order and
+ * line leaves: what is under way comes back, and what has no outcome then is placed again by its keys, in its order and
  * under its names. As long as that takes, operations on any key of the <em>old</em> range join the leaving line. So at any time
  * there is one line for each key, and operations on one key set out in the order in which they were submitted. What has set
  * out under a name keeps it: a region that was split off knows the requests of the one that it was part of.
@@ -56,41 +53,37 @@ import java.util.random.RandomGenerator;
  * leader. Those with keys in several regions are run by {@link CrossRegionExecutor}, or go through them by themselves
  * ({@link WalkingOperation}). Those that cannot be are refused with {@link RegionFailure.SeveralRegions}.
  *
- * <p>While one region is all there is, its gateway gets everything and no key is looked at.
+ * <p>While one region is all there is, its channel gets everything and no key is looked at.
  */
 public final class RegionRouter implements RegionGateway {
   /** After so long an unanswered question for routes is asked again. */
   private static final long LOAD_NANOS_MAX = 1_000_000_000;
 
   private final Loop loop;
-  private final RoutedGateway.Environment environment;
+  private final Transport transport;
+  private final ChannelContext context;
   private final RouteCache cache;
   private final RouteSource source;
-  private final Moves moves = new Moves();
+  private final Events events = new Events();
   private final Placement placement = new Placement();
-  /** By region. */
-  private final Map<Long, RoutedGateway> gateways = new HashMap<>();
-  /** Those that still have what was placed by an old range. */
-  private final List<RoutedGateway> leaving = new ArrayList<>();
-  /** Got something since the last flush. */
-  private final List<RoutedGateway> touched = new ArrayList<>();
+  private final OpenChannels channels;
+  /** The channels whose lines still have what was placed by an old range. */
+  private final List<LeaderChannel> leaving = new ArrayList<>();
+  /** The channels that got something since the last flush. */
+  private final List<LeaderChannel> touched = new ArrayList<>();
   /** Of keys that no known region has, in the order of submission. */
   private ArrayDeque<PendingOperation> homeless = new ArrayDeque<>();
   private final LaneOrder order = new LaneOrder(new LaneSink());
-  private final WaitSender waits;
-  private final StepSender steps;
+  private final RegionGateway steps = new Steps();
   private final DirectReader directReader;
   /** Null: there is nobody who could. */
   private CrossRegionExecutor wide;
   /** Null: no store is asked for its disk. */
   private StoreSyncs syncs;
   private RouteMap map = RouteMap.EMPTY;
-  /** The gateways of the map's routes, as far as they were needed. A lookup in {@link #gateways} would box the id. */
-  private final Map<RegionRoute, RoutedGateway> placed = new IdentityHashMap<>();
-  private long gatewaysOpened;
-  private long gatewaysUpdated;
-  /** Of the region that is all there is; null: look at the keys. */
-  private RoutedGateway sole;
+  private long channelsUpdated;
+  /** The channel of the region that is all there is; null: look at the keys. */
+  private LeaderChannel sole;
   private long loadedNanos;
   private boolean loading;
   private Loop.Cancellable timer;
@@ -104,11 +97,11 @@ public final class RegionRouter implements RegionGateway {
     this.loop = loop;
     this.cache = cache;
     this.source = source;
-    this.environment = new RoutedGateway.Environment(loop, transport, replicas, config, random,
-        new InFlightOperations(loop, config, this::ended), new HashMap<>());
+    this.transport = transport;
+    this.context = new ChannelContext(loop, replicas, config, new InFlightOperations(loop, config, this::ended),
+        new RemoteSender(transport, config.limits().windowBytes()), events, random);
+    this.channels = new OpenChannels(context);
     this.directReader = new DirectReader(loop, this::sharedRows, random);
-    this.waits = new WaitSender(environment);
-    this.steps = new StepSender(environment, cache, moves::learned, this::ask);
   }
 
   /** Before anything is submitted: who runs operations whose keys lie in several regions. */
@@ -123,19 +116,18 @@ public final class RegionRouter implements RegionGateway {
 
   @Override
   public void submit(RegionOperation operation) {
-    if (sole != null && map == cache.map()) {
-      sole.submit(operation);
-      return;
-    }
     adopt();
-    PendingOperation pending = environment.intake().take(operation);
-    if (pending != null) place(pending);
+    PendingOperation pending = context.intake.take(operation);
+    if (pending == null) return;
+    if (sole != null && sole.isClosed()) settle();
+    if (sole == null) place(pending);
+    else sole.line().take(pending);
   }
 
   @Override
   public void submitWalk(RegionOperation operation) {
     adopt();
-    PendingOperation pending = environment.intake().take(operation);
+    PendingOperation pending = context.intake.take(operation);
     if (pending == null) return;
     pending.spreads = true;
     place(pending);
@@ -149,19 +141,22 @@ public final class RegionRouter implements RegionGateway {
   @Override
   public KeyRange ledHere(byte[] key) {
     RegionRoute route = cache.map().find(key);
-    RoutedGateway.Replica own = route == null ? null : environment.replicas().find(route.region());
-    return own != null && own.leader().leaderStore() == own.store() ? route.range() : null;
+    LocalReplica own = route == null ? null : context.replicas.find(route.region());
+    return own != null && own.leads() ? route.range() : null;
   }
 
+  /** Null: the key's region is not led in this process, as far as is known. A direct read opens no channel. */
   private SharedRows sharedRows(byte[] key) {
-    RoutedGateway owner = sole != null ? sole : owner(key);
-    return owner == null ? null : owner.sharedRows();
+    RegionRoute route = sole != null ? sole.route() : owner(key);
+    if (route == null || !leaving.isEmpty() && leaving.contains(channels.find(route.region()))) return null;
+    LocalReplica own = context.replicas.find(route.region());
+    return own != null && own.leads() ? own.rows() : null;
   }
 
   @Override
   public void submitAgain(RegionOperation operation, RequestId name) {
     adopt();
-    PendingOperation pending = environment.intake().take(operation);
+    PendingOperation pending = context.intake.take(operation);
     if (pending == null) return;
     pending.name(name.stream(), name.sequence());
     pending.uncertain = true;
@@ -171,15 +166,10 @@ public final class RegionRouter implements RegionGateway {
   @Override
   public WaitHandle await(WaitingOperation operation) {
     adopt();
-    RoutedGateway[] its = new RoutedGateway[1];
-    boolean[] several = new boolean[1];
-    operation.routingKeys(key -> {
-      RoutedGateway owner = owner(key);
-      several[0] |= its[0] != null && owner != its[0];
-      its[0] = owner;
-    });
-    if (several[0]) return waits.refuse(operation, new RegionFailure.SeveralRegions());
-    return its[0] == null ? waits.refuse(operation, new RegionFailure.NotLeader(0)) : its[0].await(operation, waits);
+    placement.lookAtKeys(operation);
+    if (placement.several) return RefusedWait.of(loop, operation, new RegionFailure.SeveralRegions());
+    if (placement.owner == null) return RefusedWait.of(loop, operation, new RegionFailure.NotLeader(0));
+    return channels.of(placement.owner).await(operation);
   }
 
   @Override
@@ -219,19 +209,27 @@ public final class RegionRouter implements RegionGateway {
   @Override
   public void flush() {
     flushTouched();
-    if (sole != null) sole.flush();
-    waits.flush();
-    environment.intake().turnEnds();
+    if (sole != null) {
+      LeaderChannel only = sole;
+      only.line().pump();
+      only.flushLocal();
+    }
+    context.remote.flush();
+    context.intake.turnEnds();
   }
 
   private void flushTouched() {
     if (touched.isEmpty()) return;
     // All first, so that each other loop gets one task.
-    for (int i = 0; i < touched.size(); i++) touched.get(i).pump();
+    for (int i = 0; i < touched.size(); i++) touched.get(i).line().pump();
     // Whoever is answered at once may submit more.
-    for (int i = 0; i < touched.size(); i++) touched.get(i).setOut();
+    for (int i = 0; i < touched.size(); i++) {
+      LeaderChannel channel = touched.get(i);
+      channel.line().pump();
+      channel.flushLocal();
+    }
     touched.clear();
-    environment.transport().flush();
+    transport.flush();
   }
 
   /** For what is only done where this region is led: elsewhere it is refused with {@link RegionFailure.NotLeader}. */
@@ -240,10 +238,10 @@ public final class RegionRouter implements RegionGateway {
       @Override
       public void submit(RegionOperation operation) {
         adopt();
-        RegionRoute route = gateways.containsKey(region) ? null : map.region(region);
-        RoutedGateway gateway = route == null ? gateways.get(region) : gatewayOf(route);
-        if (gateway == null) loop.execute(() -> operation.failed(new RegionFailure.NotLeader(0)));
-        else touch(gateway).whereLed().submit(operation);
+        RegionRoute route = map.region(region);
+        LeaderChannel channel = route == null ? channels.find(region) : channels.of(route);
+        if (channel == null) loop.execute(() -> operation.failed(new RegionFailure.NotLeader(0)));
+        else submitWhereLed(channel, operation);
       }
 
       @Override
@@ -251,9 +249,56 @@ public final class RegionRouter implements RegionGateway {
     };
   }
 
+  private void submitWhereLed(LeaderChannel channel, RegionOperation operation) {
+    channel.line().submitWhereLed(operation);
+    touch(channel);
+  }
+
+  // ---- steps of transactions, which need no order
+
+  private final class Steps implements RegionGateway {
+    @Override
+    public void submit(RegionOperation step) {
+      adopt();
+      PendingOperation pending = context.intake.take(step);
+      if (pending == null) return;
+      pending.unordered = true;
+      place(pending);
+    }
+
+    @Override
+    public void flush() { RegionRouter.this.flush(); }
+  }
+
+  /** An unordered operation waits for no leaving line, so it goes by the newest routes. */
+  private void placeUnordered(PendingOperation pending) {
+    RegionRoute[] last = new RegionRoute[1];
+    boolean[] unknown = new boolean[1];
+    boolean[] several = new boolean[1];
+    pending.routingKeys(key -> {
+      RegionRoute route = map.find(key);
+      unknown[0] |= route == null;
+      several[0] |= last[0] != null && !isSameRegion(route, last[0]);
+      last[0] = route;
+    });
+    if (unknown[0]) {
+      awaitRoutes(pending);
+    } else if (several[0]) {
+      loop.execute(() -> pending.fail(new RegionFailure.SeveralRegions()));
+    } else {
+      LeaderChannel channel = channels.of(last[0]);
+      channel.sendUnordered(pending);
+      touch(channel);
+    }
+  }
+
   // ---- one line for each key
 
   private void place(PendingOperation pending) {
+    if (pending.unordered) {
+      placeUnordered(pending);
+      return;
+    }
     placement.look(pending);
     if (!order.keeps(pending, placement.alone)) open(pending);
     if (order.isEmpty() || sole == null) return;
@@ -268,10 +313,11 @@ public final class RegionRouter implements RegionGateway {
     if (placement.several) {
       spread(pending);
     } else if (placement.owner == null) {
-      homeless.add(pending);
-      load();
+      awaitRoutes(pending);
     } else {
-      touch(placement.owner).take(pending);
+      LeaderChannel channel = channels.of(placement.owner);
+      channel.line().take(pending);
+      touch(channel);
     }
   }
 
@@ -291,7 +337,7 @@ public final class RegionRouter implements RegionGateway {
 
     @Override
     public void open(PendingOperation pending) {
-      environment.intake().beginsLate(pending);
+      context.intake.beginsLate(pending);
       RegionRouter.this.open(pending);
     }
   }
@@ -340,7 +386,7 @@ public final class RegionRouter implements RegionGateway {
   /** By other settings its keys may lie elsewhere, and even in one region. */
   private void placeAnew(PendingOperation pending) {
     pending.spreads = false;
-    environment.intake().beginsLate(pending);
+    context.intake.beginsLate(pending);
     place(pending);
     flush();
   }
@@ -356,18 +402,22 @@ public final class RegionRouter implements RegionGateway {
     boolean several;
     /** Nothing else of its lane may be under way. */
     boolean alone;
-    /** Null: nobody's. */
-    RoutedGateway owner;
+    /** The route by which the last key belongs to a line; null: its region is not known. */
+    RegionRoute owner;
 
-    void look(PendingOperation pending) {
+    void lookAtKeys(RegionOperation operation) {
       none = true;
       many = false;
-      several = pending.spreads;
+      several = false;
       owner = null;
+      operation.routingKeys(this);
+    }
+
+    void look(PendingOperation pending) {
       pending.settings = cache.settings().number();
-      pending.routingKeys(this);
-      if (none && map.only() == null) several = true;
-      else if (none) owner = gatewayOf(map.only());
+      lookAtKeys(pending);
+      if (none) owner = map.only();
+      several |= pending.spreads || none && owner == null;
       // A key that lies elsewhere since has a line of its own there: what is before it in its lane may still be in the old one.
       Lane lane = pending.lane();
       boolean resettled = lane != null && lane.underWay() > 1 && lane.settings() != pending.settings;
@@ -380,53 +430,49 @@ public final class RegionRouter implements RegionGateway {
 
     @Override
     public void accept(byte[] key) {
-      RoutedGateway its = owner(key);
-      several |= !none && its != owner;
+      RegionRoute its = owner(key);
+      several |= !none && !isSameRegion(its, owner);
       many |= !none;
       none = false;
       owner = its;
     }
   }
 
-  private RoutedGateway owner(byte[] key) {
+  /** The route of the region whose line has the key: a leaving line keeps the keys of its old range. Null: none is known. */
+  private RegionRoute owner(byte[] key) {
     for (int i = 0; i < leaving.size(); i++) {
-      if (leaving.get(i).route().range().contains(key)) return leaving.get(i);
+      if (leaving.get(i).route().range().contains(key)) return leaving.get(i).route();
     }
-    RegionRoute route = map.find(key);
-    return route == null ? null : gatewayOf(route);
+    return map.find(key);
   }
 
-  /** @param route of the map */
-  private RoutedGateway gatewayOf(RegionRoute route) {
-    RoutedGateway gateway = placed.get(route);
-    if (gateway != null) return gateway;
-    gateway = gateways.computeIfAbsent(route.region(),
-        _ -> new RoutedGateway(environment, route, moves, ++gatewaysOpened));
-    placed.put(route, gateway);
-    return gateway;
+  /** Null stands for an unknown region. */
+  private static boolean isSameRegion(RegionRoute one, RegionRoute other) {
+    return one == null ? other == null : other != null && one.region() == other.region();
   }
 
-  private RoutedGateway touch(RoutedGateway gateway) {
-    if (touched.isEmpty() || touched.getLast() != gateway) touched.add(gateway);
-    return gateway;
+  /** Call it after the channel has its operation: an outcome that is reported meanwhile may lead to a flush. */
+  private void touch(LeaderChannel channel) {
+    if (touched.isEmpty() || touched.getLast() != channel) touched.add(channel);
   }
 
   // ---- what changes
 
   /** Takes up what this process has learned. */
   private void adopt() {
-    RouteMap now = cache.map();
-    if (now == map) return;
-    List<RoutedGateway> changed = new ArrayList<>();
+    if (cache.map() != map) adopt(cache.map());
+  }
+
+  private void adopt(RouteMap now) {
+    List<LeaderChannel> changed = new ArrayList<>();
     for (RegionRoute old : now.changesSince(map).removed()) {
-      placed.remove(old);
-      RoutedGateway gateway = gateways.get(old.region());
-      if (gateway != null) changed.add(gateway);
+      LeaderChannel channel = channels.find(old.region());
+      if (channel != null) changed.add(channel);
     }
     map = now;
-    changed.sort(Comparator.comparingLong(RoutedGateway::serial));
-    for (RoutedGateway gateway : changed) {
-      if (!gateway.isLeaving() && !follows(gateway)) gateways.remove(gateway.route().region(), gateway);
+    changed.sort(Comparator.comparingLong(LeaderChannel::serial));
+    for (LeaderChannel channel : changed) {
+      if (!channel.line().isLeaving()) update(channel);
     }
     ArrayDeque<PendingOperation> waiting = homeless;
     homeless = new ArrayDeque<>();
@@ -434,34 +480,33 @@ public final class RegionRouter implements RegionGateway {
     settle();
   }
 
-  /** The gateway is told what its region is now; false: it is closed, for there is none. */
-  private boolean follows(RoutedGateway gateway) {
-    gatewaysUpdated++;
-    RegionRoute now = map.region(gateway.route().region());
-    if (now != null && now.range().equals(gateway.route().range())) {
-      gateway.route(now);
-    } else if (!gateway.isIdle()) {
-      leaving.add(gateway);
-      gateway.leave();
-    } else if (now != null) {
-      gateway.route(now);
-    } else {
-      gateway.close();
-      return false;
-    }
-    return true;
+  /** The route of the channel's region was replaced or removed. */
+  private void update(LeaderChannel channel) {
+    channelsUpdated++;
+    RegionRoute now = map.region(channel.route().region());
+    boolean keepsRange = now != null && now.range().equals(channel.route().range());
+    if (!keepsRange && !channel.line().isIdle()) leave(channel);
+    else if (now == null) channels.close(channel);
+    else channel.route(now);
   }
 
-  /** How often a gateway was visited because routes had changed. */
-  long gatewaysUpdated() { return gatewaysUpdated; }
+  private void leave(LeaderChannel channel) {
+    leaving.add(channel);
+    channel.leave();
+  }
+
+  /** How often a channel was visited because routes had changed. */
+  long channelsUpdated() { return channelsUpdated; }
+
+  int channelsOpen() { return channels.count(); }
 
   private void settle() {
     boolean nobodyWaits = leaving.isEmpty() && homeless.isEmpty() && order.isEmpty();
-    sole = map.only() != null && nobodyWaits ? gatewayOf(map.only()) : null;
+    sole = map.only() != null && nobodyWaits ? channels.of(map.only()) : null;
   }
 
-  /** What the gateways tell. */
-  private final class Moves implements RegionMoves {
+  /** What the channels report. */
+  private final class Events implements ChannelEvents {
     @Override
     public void learned(List<RegionRoute> routes) {
       cache.put(routes);
@@ -470,10 +515,9 @@ public final class RegionRouter implements RegionGateway {
     }
 
     @Override
-    public void settled(RoutedGateway gateway, SharedSettings current) {
+    public void settled(LeaderChannel channel, SharedSettings current) {
       cache.learn(current);
-      leaving.add(gateway);
-      gateway.leave();
+      leave(channel);
     }
 
     @Override
@@ -486,25 +530,40 @@ public final class RegionRouter implements RegionGateway {
     }
 
     @Override
-    public void left(RoutedGateway gateway, List<PendingOperation> operations) {
-      leaving.remove(gateway);
-      RegionRoute now = map.region(gateway.route().region());
-      if (now == null) {
-        gateways.remove(gateway.route().region());
-        gateway.close();
-      } else {
-        gateway.arrive(now);
-      }
+    public void left(LeaderChannel channel, List<PendingOperation> operations) {
+      leaving.remove(channel);
+      RegionRoute now = map.region(channel.route().region());
+      if (now == null) channels.close(channel);
+      else channel.arrive(now);
       operations.forEach(RegionRouter.this::place);
       settle();
       flushTouched();
     }
+
+    @Override
+    public void returned(List<PendingOperation> operations) {
+      adopt();
+      long nowNanos = loop.nanoTime();
+      for (PendingOperation each : operations) {
+        if (each.deadlineNanos - nowNanos <= 0) each.fail(new RegionFailure.Unavailable("no leader was reached in time"));
+        else placeUnordered(each);
+      }
+      flush();
+    }
+
+    @Override
+    public void released(LeaderChannel channel) { channels.release(channel); }
   }
 
   // ---- what nobody has told of
 
+  private void awaitRoutes(PendingOperation pending) {
+    homeless.add(pending);
+    load();
+  }
+
   private void load() {
-    if (timer == null) timer = loop.schedule(environment.config().retryMillis(), this::tick);
+    if (timer == null) timer = loop.schedule(context.config.retryMillis(), this::tick);
     if (asksStill()) return;
     homeless.getFirst().routingKeys(key -> {
       if (map.find(key) == null) source.load(map.gap(key), routes -> loop.execute(() -> loaded(routes)));
@@ -526,7 +585,7 @@ public final class RegionRouter implements RegionGateway {
 
   private void loaded(List<RegionRoute> routes) {
     loading = false;
-    moves.learned(routes);
+    events.learned(routes);
     flush();
   }
 

@@ -4,60 +4,71 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.Transport.RequestFailure;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.route.wire.OperationResponse;
+import java.util.HashMap;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The way of one gateway's operations to leaders in other stores, so many bytes of them at a time. */
+/**
+ * The way of a front-end loop's operations to leaders in other stores. All regions of a store share one window of bytes, and what is
+ * sent to the store in one turn of the loop leaves in one write.
+ */
 final class RemoteSender {
   private static final Logger LOG = LoggerFactory.getLogger(RemoteSender.class);
 
-  /** Who is told of each that is back; after it has landed. */
+  /** The operation was sent and has no answer, so it may have been done. */
+  static final RegionFailure LOST = new RegionFailure.Unknown("the connection to the leader was lost");
+  static final RegionFailure GARBLED = new RegionFailure.Unknown("the leader's answer was not understood");
+  /** A region may always use this fraction of the window, so that a stuck region, which fills the window, does not stop the others. */
+  private static final int RESERVED_PART = 16;
+
+  /** Receives the operations that have come back from another store. */
   interface Listener {
-    /** @param failure null: it is done, and has its outcome */
-    void told(PendingOperation pending, RegionFailure failure);
+    /** @param failure null: the operation is done, and has its outcome */
+    void answered(PendingOperation pending, RegionFailure failure);
+  }
 
-    /** It may have been done. */
-    void lost(PendingOperation pending);
+  /** One store, and the bytes that were sent there and have no answer. */
+  static final class Window {
+    private final long store;
+    private long bytes;
 
-    /** It has an answer that nobody understands. */
-    void garbled(PendingOperation pending);
-
-    /** A journey is over that nobody waits for any more, and leaves room for others. */
-    void madeRoom();
+    private Window(long store) { this.store = store; }
   }
 
   private final Transport transport;
   private final long windowBytes;
-  private final long stream;
-  private final Listener home;
-  private long position;
-  private long flyingBytes;
+  private final Map<Long, Window> windows = new HashMap<>();
   private boolean unsent;
 
-  /** @param stream tells these operations from those of other senders, so that whoever runs them keeps their order */
-  RemoteSender(Transport transport, long windowBytes, long stream, Listener home) {
+  RemoteSender(Transport transport, long windowBytes) {
     this.transport = transport;
     this.windowBytes = windowBytes;
-    this.stream = stream;
-    this.home = home;
   }
 
-  /** An attempt begins. */
-  void begin() { position = 0; }
+  Window windowOf(long store) { return windows.computeIfAbsent(store, Window::new); }
 
-  boolean hasRoom(PendingOperation pending) {
-    return flyingBytes == 0 || flyingBytes + pending.formBytes() <= windowBytes;
+  /** @param regionBytes of the operations that the same region has in this window */
+  boolean hasRoom(Window window, long regionBytes, PendingOperation pending) {
+    int bytes = pending.formBytes();
+    return window.bytes + bytes <= windowBytes || regionBytes + bytes <= windowBytes / RESERVED_PART;
   }
 
-  /** Sends one that is encoded. */
-  void submit(PendingOperation pending, long region, long store, long answerBy) {
-    byte[] head = pending.head(region, stream, position++);
+  /** Sends an operation that is encoded. */
+  void submit(PendingOperation pending, byte[] head, Window window, long answerBy, Listener listener) {
     int bytes = head.length + pending.rest().length();
-    flyingBytes += bytes;
-    pending.flight = new RemoteCall(pending, store, bytes);
+    window.bytes += bytes;
+    pending.flight = new RemoteCall(pending, window, bytes, listener);
     unsent = true;
-    transport.request(store, head, pending.rest(), answerBy, pending.flight);
+    transport.request(window.store, head, pending.rest(), answerBy, pending.flight);
+  }
+
+  /** Sends a request outside the window, since its answer may take any time. */
+  void request(long store, byte[] payload, long answerBy, Transport.ReplyTarget reply) {
+    unsent = true;
+    transport.request(store, payload, answerBy, reply);
   }
 
   void flush() {
@@ -66,46 +77,47 @@ final class RemoteSender {
     transport.flush();
   }
 
-  /** One journey; only the last one of an operation counts. */
-  final class RemoteCall implements Transport.ReplyTarget {
-    private final PendingOperation pending;
-    private final long store;
-    private final int bytes;
+  /** Gives the operation the outcome in a leader's answer, and returns null; or returns why there is no outcome. */
+  static RegionFailure read(long store, byte[] answer, RegionOperation operation) {
+    try {
+      OperationResponse response = OperationResponse.decode(answer);
+      if (response.failure() == null) operation.codec().recall(response.outcome());
+      return response.failure();
+    } catch (MalformedBytes malformed) {
+      LOG.warn("store {} has answered {} with a reply that cannot be decoded: {}", store, operation,
+          malformed.getMessage());
+      return GARBLED;
+    }
+  }
 
-    private RemoteCall(PendingOperation pending, long store, int bytes) {
+  static RegionFailure failureOf(RequestFailure failure) {
+    return failure == RequestFailure.NOT_SENT ? new RegionFailure.NotLeader(0) : LOST;
+  }
+
+  /** One sending of an operation; only its last sending counts. */
+  static final class RemoteCall implements Transport.ReplyTarget {
+    private final PendingOperation pending;
+    private final Window window;
+    private final int bytes;
+    private final Listener listener;
+
+    private RemoteCall(PendingOperation pending, Window window, int bytes, Listener listener) {
       this.pending = pending;
-      this.store = store;
+      this.window = window;
       this.bytes = bytes;
+      this.listener = listener;
     }
 
     @Override
     public void answered(byte[] payload) {
-      if (!lands()) return;
-      OperationResponse told;
-      try {
-        told = OperationResponse.decode(payload);
-        if (told.failure() == null) pending.operation().codec().recall(told.outcome());
-      } catch (MalformedBytes malformed) {
-        LOG.warn("store {} has answered {} with a reply that cannot be decoded: {}", store, pending,
-            malformed.getMessage());
-        home.garbled(pending);
-        return;
-      }
-      home.told(pending, told.failure());
+      window.bytes -= bytes;
+      if (pending.flight == this) listener.answered(pending, read(window.store, payload, pending.operation()));
     }
 
     @Override
     public void failed(RequestFailure failure) {
-      if (!lands()) return;
-      if (failure == RequestFailure.NOT_SENT) home.told(pending, new RegionFailure.NotLeader(0));
-      else home.lost(pending);
-    }
-
-    private boolean lands() {
-      flyingBytes -= bytes;
-      if (pending.flight == this) return true;
-      home.madeRoom();
-      return false;
+      window.bytes -= bytes;
+      if (pending.flight == this) listener.answered(pending, failureOf(failure));
     }
   }
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The reads of a gateway that this store's replica answers while another store leads. Of each lane there is one at a time, and
+ * The reads of a line that this store's replica answers while another store leads. Of each lane there is one at a time, and
  * what comes after it in its lane waits, since it might run at the leader before the read ran here. A read of which it is not
  * known that nothing of its lane is on its way to the leader waits for everything that was submitted before it.
  */
@@ -22,8 +22,8 @@ final class ReplicaReads {
     boolean reading;
   }
 
-  private final Map<Lane, Held> behind = new IdentityHashMap<>();
-  private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+  private final Map<Lane, Held> behind = new IdentityHashMap<>(0);
+  private final ArrayDeque<Waiting> waiting = new ArrayDeque<>(0);
   private int underWay;
 
   /** Reads that set out and are not released. */
@@ -50,7 +50,7 @@ final class ReplicaReads {
     settled(first, sender);
   }
 
-  /** @param first in the gateway's line, or null */
+  /** @param first in the line, or null */
   void settled(PendingOperation first, LocalSender sender) {
     while (!waiting.isEmpty() && (first == null || first.number > waiting.peek().after())) {
       setOut(waiting.poll().pending(), sender);

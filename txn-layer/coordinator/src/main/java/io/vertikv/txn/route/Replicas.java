@@ -5,7 +5,7 @@ import io.vertikv.txn.region.RegionFailure;
 /** This store's replicas of regions. Any thread. */
 public interface Replicas {
   /** Null: there is none of the region here, at the moment. */
-  RoutedGateway.Replica find(long region);
+  LocalReplica find(long region);
 
   /** The answer to an operation for a region that is not found: where its keys have gone, if it was merged a short while ago. */
   default RegionFailure absence(long region) {

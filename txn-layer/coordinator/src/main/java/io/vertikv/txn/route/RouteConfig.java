@@ -13,21 +13,23 @@ package io.vertikv.txn.route;
 public record RouteConfig(boolean requestIds, long leaderWaitNanos, long answerWaitNanos, long retryMillis,
     Limits limits) {
   /**
-   * @param operationsMax operations of one gateway without an outcome
+   * @param operationsMax operations of one loop without an outcome
    * @param waitingBytesMax their encoded bytes; those bound for this process are not encoded
-   * @param windowBytes of these, on their way to another store; an operation always sets out when it is alone
+   * @param windowBytes of these, on their way to one other store; an operation always sets out when it is its region's only one
    * @param operationBytesMax the longest operation that travels
    * @param outcomeBytesMax the longest outcome that travels
    * @param servedOperationsMax operations of other stores under way at one region
    * @param servedBytesMax their bytes
-   * @param streamsMax gateways of other stores whose order is remembered; if more are busy, they refuse each other without end
+   * @param streamsMax channels of other stores whose order one loop remembers while they are idle
+   * @param idleChannelsMax unused channels that one loop keeps open
    */
   public record Limits(int operationsMax, long waitingBytesMax, long windowBytes, int operationBytesMax,
-      int outcomeBytesMax, int servedOperationsMax, long servedBytesMax, int streamsMax) {
+      int outcomeBytesMax, int servedOperationsMax, long servedBytesMax, int streamsMax, int idleChannelsMax) {
     public Limits {
       if (operationsMax <= 0 || servedOperationsMax <= 0 || streamsMax <= 0) {
         throw new IllegalArgumentException("operationsMax, servedOperationsMax and streamsMax must be positive");
       }
+      if (idleChannelsMax < 0) throw new IllegalArgumentException("idleChannelsMax must not be negative");
       if (operationBytesMax <= 0 || outcomeBytesMax <= 0 || windowBytes <= 0) {
         throw new IllegalArgumentException("operationBytesMax, outcomeBytesMax and windowBytes must be positive");
       }
@@ -46,7 +48,7 @@ public record RouteConfig(boolean requestIds, long leaderWaitNanos, long answerW
 
   public static RouteConfig defaults() {
     return new RouteConfig(true, 5_000_000_000L, 60_000_000_000L, 20,
-        new Limits(1 << 15, 256L << 20, 8L << 20, 66 << 20, 66 << 20, 1 << 17, 512L << 20, 4096));
+        new Limits(1 << 15, 256L << 20, 8L << 20, 66 << 20, 66 << 20, 1 << 17, 512L << 20, 4096, 256));
   }
 
   public RouteConfig withRequestIds(boolean wanted) {

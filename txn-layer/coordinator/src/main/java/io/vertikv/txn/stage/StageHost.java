@@ -4,7 +4,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.Action;
 import io.vertikv.txn.region.RegionFailure;
-import io.vertikv.txn.route.RoutedGateway;
+import io.vertikv.txn.route.LeaderChannel;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -39,7 +39,7 @@ public record StageHost(Loop loop, KeyUnits units, RandomGenerator random, Trans
   }
 
   private static boolean isTemporary(RegionFailure failure) {
-    return RoutedGateway.bounces(failure) || failure instanceof RegionFailure.EpochNotMatch
+    return LeaderChannel.bounces(failure) || failure instanceof RegionFailure.EpochNotMatch
         || failure instanceof RegionFailure.SeveralRegions || failure instanceof RegionFailure.Busy;
   }
 }

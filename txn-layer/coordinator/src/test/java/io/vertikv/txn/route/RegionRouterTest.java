@@ -101,15 +101,12 @@ class RegionRouterTest {
   }
 
   @Test
-  void aStoreForgetsWhoAskedForAReplicaThatHasLeft() {
+  void aStoreKeepsNothingForARegionThatItHasNoReplicaOf() {
+    cluster.destroy(FIRST, 2);
     cluster.run(write("a.1"));
     cluster.time.pass(10);
-    assertEquals(1, cluster.dispatchers.get(2L).serves());
-    cluster.destroy(FIRST, 2);
-    assertEquals(0, cluster.dispatchers.get(2L).serves());
-    cluster.run(write("a.2"));
-    cluster.time.pass(10);
-    assertEquals(0, cluster.dispatchers.get(2L).serves(), "whoever has not heard of it and asks");
+    assertTrue(cluster.wire.requests > 0);
+    assertEquals(0, cluster.servers.get(2L).rememberedOrders());
   }
 
   @Test
@@ -660,7 +657,8 @@ class RegionRouterTest {
     RouteConfig.Limits limits = config.limits();
     RegionsCluster small = new RegionsCluster(RouteCluster.withLimits(config,
         new RouteConfig.Limits(3, limits.waitingBytesMax(), limits.windowBytes(), limits.operationBytesMax(),
-            limits.outcomeBytesMax(), limits.servedOperationsMax(), limits.servedBytesMax(), limits.streamsMax())));
+            limits.outcomeBytesMax(), limits.servedOperationsMax(), limits.servedBytesMax(), limits.streamsMax(),
+            limits.idleChannelsMax())));
     small.runWide();
     small.split("m");
     small.hear("a");

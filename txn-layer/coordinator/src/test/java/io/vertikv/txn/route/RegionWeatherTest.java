@@ -21,20 +21,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Regions that split, leaders that move, connections that break, answers that are lost and news that come by other ways, in a
  * random order: every write is run once, those of one lane and key in the order of their submission, and all are told so; also those on
- * several keys, wherever they lie by then.
+ * several keys, wherever they lie by then. With odd seeds, each channel is closed as soon as it is unused.
  */
 class RegionWeatherTest {
   private static final int LANES = 3;
   private static final String KEYS = "abcdefgh";
   private static final int STEPS = 400;
 
-  static LongStream seeds() { return LongStream.rangeClosed(1, 60); }
+  static LongStream seeds() { return LongStream.rangeClosed(1, 120); }
 
   @ParameterizedTest
   @MethodSource("seeds")
   void everyWriteIsRunOnceAndInTheOrderOfItsKey(long seed) {
     Random random = new Random(seed);
-    RegionsCluster cluster = new RegionsCluster();
+    RegionsCluster cluster = new RegionsCluster(seed % 2 == 0 ? RouteConfig.defaults() : RouteCluster.keeping(1, 0));
     cluster.forgetful = random.nextBoolean();
     cluster.runWide();
     Lane[] lanes = new Lane[LANES + 1];

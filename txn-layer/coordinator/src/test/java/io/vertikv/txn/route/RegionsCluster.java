@@ -2,7 +2,6 @@ package io.vertikv.txn.route;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
@@ -12,7 +11,7 @@ import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteSource;
-import io.vertikv.txn.route.remote.OperationDispatcher;
+import io.vertikv.txn.route.remote.OperationServer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,11 +36,12 @@ final class RegionsCluster implements Replicas, RouteSource {
   boolean silent;
   /** Parents do not know where their children are. */
   boolean forgetful;
+  /** The cluster version has {@link io.vertikv.store.version.Feature#IDLE_ATTEMPTS_END}. */
+  boolean idleAttemptsEnd = true;
   int loads;
-  private final Map<Place, RoutedGateway.Replica> replicas = new HashMap<>();
+  private final Map<Place, LocalReplica> replicas = new HashMap<>();
   private final Map<Place, Notebook.Replica> books = new HashMap<>();
-  private final Map<Long, RequestDispatcher.RequestHandler> handlers = new HashMap<>();
-  final Map<Long, OperationDispatcher> dispatchers = new HashMap<>();
+  final Map<Long, OperationServer> servers = new HashMap<>();
   private final Loop home = time.loop();
   private final Loop regionLoop = time.loop();
   private long lastRegion = RouteCluster.REGION;
@@ -49,13 +49,12 @@ final class RegionsCluster implements Replicas, RouteSource {
   RegionsCluster() { this(RouteConfig.defaults()); }
 
   RegionsCluster(RouteConfig config) {
-    wire = new RouteNetwork(time, handlers::get);
+    wire = new RouteNetwork(time, servers::get);
     for (long store = 1; store <= 3; store++) {
       long here = store;
-      OperationDispatcher dispatcher = new OperationDispatcher(regionLoop, wire,
-          region -> replicas.get(new Place(region, here)), () -> Note::decode, new SingleKeys(), config.limits(), null);
-      dispatchers.put(store, dispatcher);
-      handlers.put(store, dispatcher);
+      OperationServer.Environment environment = new OperationServer.Environment(regionLoop, wire,
+          region -> replicas.get(new Place(region, here)), null, () -> idleAttemptsEnd);
+      servers.put(store, new OperationServer(environment, Note::decode, new SingleKeys(), config.limits()));
     }
     router = new RegionRouter(home, wire, this, cache, this, config, new Random(7));
     Notebook first = new Notebook();
@@ -72,7 +71,7 @@ final class RegionsCluster implements Replicas, RouteSource {
       books.put(place, book);
       RegionLeader view = new RegionLeader();
       view.is(notebook.leader);
-      replicas.put(place, new RoutedGateway.Replica(notebook.region, store, regionLoop, book, book, null, view));
+      replicas.put(place, new LocalReplica(notebook.region, store, regionLoop, book, book, null, view));
     }
   }
 
@@ -112,8 +111,8 @@ final class RegionsCluster implements Replicas, RouteSource {
   /** Another replica takes its place on the store; of the one that was there somebody may still hear who leads. */
   RegionLeader replace(long region, long store) {
     Place place = new Place(region, store);
-    RoutedGateway.Replica before = replicas.get(place);
-    replicas.put(place, new RoutedGateway.Replica(region, store, time.loop(), books.get(place), books.get(place), null,
+    LocalReplica before = replicas.get(place);
+    replicas.put(place, new LocalReplica(region, store, time.loop(), books.get(place), books.get(place), null,
         new RegionLeader()));
     return before.leader();
   }
@@ -121,7 +120,6 @@ final class RegionsCluster implements Replicas, RouteSource {
   /** The replica is destroyed. */
   void destroy(long region, long store) {
     replicas.remove(new Place(region, store));
-    dispatchers.get(store).forget(region);
   }
 
   void lead(long region, long store) {
@@ -156,7 +154,7 @@ final class RegionsCluster implements Replicas, RouteSource {
   List<String> lines() { return regions.get(RouteCluster.REGION).lines; }
 
   @Override
-  public RoutedGateway.Replica find(long region) {
+  public LocalReplica find(long region) {
     return away.contains(region) ? null : replicas.get(new Place(region, 1));
   }
 

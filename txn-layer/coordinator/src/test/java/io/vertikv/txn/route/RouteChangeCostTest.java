@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * they visit, so the allocated bytes bound the visited nodes.
  */
 class RouteChangeCostTest {
-  private static final int GATEWAYS = 2_500;
+  private static final int CHANNELS = 2_500;
   private static final int CHANGES = 20;
   private static final int LOOKUPS = 20_000;
   /** An array of 5,000 routes with the heads of their bounds would be 100,000 bytes. */
@@ -29,7 +29,7 @@ class RouteChangeCostTest {
   private static final List<Long> STORES = List.of(1L, 2L, 3L);
 
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-  private final RegionsCluster cluster = new RegionsCluster();
+  private final RegionsCluster cluster = new RegionsCluster(RouteCluster.keeping(1, 2 * CHANNELS));
   private int regions;
 
   private RegionRoute route(long region, int from, int to, long version, long leader) {
@@ -40,27 +40,27 @@ class RouteChangeCostTest {
     return number == 0 || number == 2 * regions ? new byte[0] : ByteBuffer.allocate(Long.BYTES).putLong(number).array();
   }
 
-  /** The router adopts the routes, and opens a gateway to the region. */
+  /** The router adopts the routes, and opens a channel to the region. */
   private void use(long region) {
     cluster.router.whereLed(region).submit(Note.read(""));
   }
 
   @Test
-  void aChangeAmong5000RoutesVisitsOnlyItsGatewaysAndNodes() { countChanges(5_000); }
+  void aChangeAmong5000RoutesVisitsOnlyItsChannelsAndNodes() { countChanges(5_000); }
 
   @Test
   @Tag("slow")
-  void aChangeAmong500000RoutesVisitsOnlyItsGatewaysAndNodes() { countChanges(500_000); }
+  void aChangeAmong500000RoutesVisitsOnlyItsChannelsAndNodes() { countChanges(500_000); }
 
   private void countChanges(int count) {
     regions = count;
     // Region n has the keys 2n and 2n + 1.
     cluster.cache.put(IntStream.range(0, count).mapToObj(n -> route(n, 2 * n, 2 * n + 2, 2, 2)).toList());
-    for (int i = 0; i < GATEWAYS; i++) use((long) i * count / GATEWAYS);
+    for (int i = 0; i < CHANNELS; i++) use((long) i * count / CHANNELS);
     long bytes = 0;
     // The first round links lambdas and streams.
     for (int i = 0; i <= CHANGES; i++) {
-      int n = i * 100 * (count / GATEWAYS);
+      int n = i * 100 * (count / CHANNELS);
       long newLeader = bytesOf(route(n, 2 * n, 2 * n + 2, 2, 3));
       long split = bytesOf(route(n, 2 * n, 2 * n + 1, 3, 3), route(count + i, 2 * n + 1, 2 * n + 2, 3, 3));
       long merge = bytesOf(route(n, 2 * n, 2 * n + 2, 4, 3));
@@ -70,14 +70,14 @@ class RouteChangeCostTest {
     assertLookupsAllocateNothing(cluster.cache.map());
   }
 
-  /** @param told routes of which only the first has a gateway */
+  /** @param told routes of which only the first has a channel */
   private long bytesOf(RegionRoute... told) {
-    long updated = cluster.router.gatewaysUpdated();
+    long updated = cluster.router.channelsUpdated();
     long before = threads.getCurrentThreadAllocatedBytes();
     cluster.cache.put(List.of(told));
     use(told[0].region());
     long bytes = threads.getCurrentThreadAllocatedBytes() - before;
-    assertEquals(1, cluster.router.gatewaysUpdated() - updated);
+    assertEquals(1, cluster.router.channelsUpdated() - updated);
     assertNull(cluster.cache.unknown());
     return bytes;
   }

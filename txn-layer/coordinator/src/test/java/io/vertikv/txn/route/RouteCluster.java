@@ -6,13 +6,14 @@ import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.SingleKeys;
+import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.remote.OperationServer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Three stores with a replica of one region each, and a gateway on store 1. */
+/** Three stores with a replica of one region each, and a router on store 1. */
 public final class RouteCluster {
   static final long REGION = 2;
 
@@ -22,26 +23,25 @@ public final class RouteCluster {
   final Map<Long, RegionLeader> views = new HashMap<>();
   public final Map<Long, OperationServer> servers = new HashMap<>();
   public final RouteNetwork wire = new RouteNetwork(time, store -> servers.get(store));
-  final RoutedGateway gateway;
+  final RegionRouter gateway;
 
   RouteCluster(boolean sameLoop, RouteConfig config) {
     Loop home = time.loop();
     Loop region = sameLoop ? home : time.loop();
+    Map<Long, Replicas> locals = new HashMap<>();
     for (long store = 1; store <= 3; store++) {
       Notebook.Replica replica = notebook.new Replica(store);
       RegionLeader view = new RegionLeader();
       replicas.put(store, replica);
       views.put(store, view);
-      servers.put(store,
-          new OperationServer(new RoutedGateway.Replica(REGION, store, region, replica, replica, null, view),
-              Note::decode, new SingleKeys(), wire, config.limits(), null));
+      LocalReplica local = new LocalReplica(REGION, store, region, replica, replica, null, view);
+      locals.put(store, id -> id == REGION ? local : null);
+      servers.put(store, new OperationServer(new OperationServer.Environment(region, wire, locals.get(store), null, () -> true),
+          Note::decode, new SingleKeys(), config.limits()));
     }
-    RoutedGateway.Replica own = new RoutedGateway.Replica(REGION, 1, region, replicas.get(1L), replicas.get(1L), null,
-        views.get(1L));
-    gateway = new RoutedGateway(
-        new RoutedGateway.Environment(home, wire, _ -> own, config, new Random(7),
-            new InFlightOperations(home, config, _ -> {}), new HashMap<>()),
-        new RegionRoute(REGION, KeyRange.ALL, RegionEpoch.FIRST, 0, List.of()), null, 1);
+    RouteCache cache = new RouteCache();
+    cache.put(List.of(new RegionRoute(REGION, KeyRange.ALL, RegionEpoch.FIRST, 0, List.of())));
+    gateway = new RegionRouter(home, wire, locals.get(1L), cache, (_, done) -> done.accept(List.of()), config, new Random(7));
   }
 
   public static RouteCluster ledBy(long store) { return ledBy(store, RouteConfig.defaults()); }
@@ -56,6 +56,14 @@ public final class RouteCluster {
   static RouteConfig withLimits(RouteConfig config, RouteConfig.Limits limits) {
     return new RouteConfig(config.requestIds(), config.leaderWaitNanos(), config.answerWaitNanos(),
         config.retryMillis(), limits);
+  }
+
+  /** The default configuration, with other numbers of remembered streams and of idle channels. */
+  static RouteConfig keeping(int streamsMax, int idleChannelsMax) {
+    RouteConfig.Limits usual = RouteConfig.defaults().limits();
+    return withLimits(RouteConfig.defaults(),
+        new RouteConfig.Limits(usual.operationsMax(), usual.waitingBytesMax(), usual.windowBytes(), usual.operationBytesMax(),
+            usual.outcomeBytesMax(), usual.servedOperationsMax(), usual.servedBytesMax(), streamsMax, idleChannelsMax));
   }
 
   /** Everybody knows. */

@@ -13,7 +13,7 @@ public final class RouteTime {
   private final PriorityQueue<Timer> timers = new PriorityQueue<>(
       Comparator.comparingLong(Timer::dueNanos).thenComparingLong(Timer::number));
   private long nanos = 1_000_000_000L;
-  private long timersMade;
+  long timersMade;
   private Loop running;
   /** Tasks that were not given to a loop by one of its own. */
   int crossings;

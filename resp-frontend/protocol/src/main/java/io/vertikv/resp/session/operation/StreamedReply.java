@@ -18,7 +18,7 @@ import io.vertikv.txn.ExpiryTime;
 import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
-import io.vertikv.txn.route.RoutedGateway;
+import io.vertikv.txn.route.LeaderChannel;
 import io.vertikv.txn.route.wire.PortableOperation;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -222,7 +222,7 @@ final class StreamedReply {
     @Override
     public void failed(RegionFailure failure) {
       if (isOver()) return;
-      if (RoutedGateway.bounces(failure) || failure instanceof RegionFailure.Busy) retry();
+      if (LeaderChannel.bounces(failure) || failure instanceof RegionFailure.Busy) retry();
       else fail(Errors.text(failure));
     }
   }

@@ -43,8 +43,8 @@ import io.vertikv.txn.region.replica.ReplicaGuard;
 import io.vertikv.txn.region.replica.SafeQuarantine;
 import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.Handover;
+import io.vertikv.txn.route.LocalReplica;
 import io.vertikv.txn.route.RegionLeader;
-import io.vertikv.txn.route.RoutedGateway;
 import io.vertikv.txn.route.wire.OperationReader;
 import java.util.List;
 import java.util.Optional;
@@ -256,10 +256,10 @@ final class SimProbe implements CoreProbe {
   }
 
   @Override
-  public RoutedGateway.Replica localReplica(RegionHost.Hosted hosted, RoutedGateway.Replica replica,
+  public LocalReplica localReplica(RegionHost.Hosted hosted, LocalReplica replica,
       RegionLeader leader) {
     boolean stale = mutation.freshness() == Freshness.STALE;
-    return new RoutedGateway.Replica(hosted.id(), store.id(), hosted.loop(), new Checked(hosted),
+    return new LocalReplica(hosted.id(), store.id(), hosted.loop(), new Checked(hosted),
         (read, staleNanosMax) -> hosted.executor().reads().read(read, stale ? Long.MAX_VALUE : staleNanosMax),
         mutation == Mutation.READS_WAIT_FOR_TIMESTAMPS ? null : replica.rows(), leader);
   }

@@ -377,7 +377,8 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
     return new RouteConfig(requestIds, (leaderMillis + draw.nextInt(2_000)) * SimScheduler.MILLI,
         (answerMillis + draw.nextInt(2_000)) * SimScheduler.MILLI, 1 + draw.nextInt(20),
         new RouteConfig.Limits(operations + draw.nextInt(100), 1 << 20, 1 + draw.nextInt(2_000), 1 << 16,
-            outcomeBytesMax(), operations + draw.nextInt(100), 1 << 20, Math.max(stores - 1, 1 + draw.nextInt(10))));
+            outcomeBytesMax(), operations + draw.nextInt(100), 1 << 20, Math.max(stores - 1, 1 + draw.nextInt(10)),
+            draw.nextBoolean() ? 0 : draw.nextInt(8)));
   }
 
   public PlacementProfile placement() { return placement; }

@@ -1,30 +1,39 @@
 package io.vertikv.txn.route.remote;
 
+import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RequestId;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Requests of one lane, in one attempt, that were answered while no replica remembers them. Their answers may be lost yet, and then they are asked for
- * again: no harm is in that as long as nothing behind them in the lane was done.
+ * Requests of one attempt that were answered while no replica remembers them. Their answers may be lost yet, and then they are asked for
+ * again: no harm is in that as long as nothing behind them in their lane was done.
  */
 final class ForgottenRequests {
   /** Then the next of the lane begins a new attempt, and with it nobody asks for these any more. */
   private static final int COUNT_MAX = 1 << 10;
 
-  private final List<RequestId> requests = new ArrayList<>(0);
+  /** Null: there are none, as in nearly all attempts. */
+  private Map<Lane, List<RequestId>> byLane;
 
-  /** @param request null: it has no name, and so it is not asked for again */
-  void add(RequestId request) {
-    if (request != null) requests.add(request);
+  /**
+   * @param lane    null: the request is in none, so nothing is behind it
+   * @param request null: it has no name, and so it is not asked for again
+   */
+  void add(Lane lane, RequestId request) {
+    if (lane == null || request == null) return;
+    if (byLane == null) byLane = new IdentityHashMap<>();
+    byLane.computeIfAbsent(lane, _ -> new ArrayList<>()).add(request);
   }
 
-  boolean isFull() { return requests.size() >= COUNT_MAX; }
+  boolean isFull(Lane lane) { return byLane != null && byLane.getOrDefault(lane, List.of()).size() >= COUNT_MAX; }
 
-  /** One of the lane is about to be remembered, and these with it. */
-  void tell(Consumer<RequestId> each) {
-    requests.forEach(each);
-    requests.clear();
+  /** A request of the lane is about to be remembered, and the lane's forgotten requests with it. */
+  void tell(Lane lane, Consumer<RequestId> each) {
+    List<RequestId> requests = byLane == null ? null : byLane.remove(lane);
+    if (requests != null) requests.forEach(each);
   }
 }

@@ -2,6 +2,7 @@ package io.vertikv.txn.route.remote;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.region.Lane;
@@ -13,56 +14,86 @@ import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.route.ActionOperation;
 import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.Handover;
+import io.vertikv.txn.route.LeaderChannel;
+import io.vertikv.txn.route.LocalReplica;
+import io.vertikv.txn.route.Replicas;
 import io.vertikv.txn.route.ReplicationOperation;
 import io.vertikv.txn.route.RouteConfig;
-import io.vertikv.txn.route.RoutedGateway;
 import io.vertikv.txn.route.wire.OperationReader;
 import io.vertikv.txn.route.wire.OperationRequest;
 import io.vertikv.txn.route.wire.OperationResponse;
 import io.vertikv.txn.route.wire.TracedOperation;
 import io.vertikv.txn.route.wire.WaitRequest;
 import io.vertikv.txn.split.KeyUnits;
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the operations of other stores' front ends at this store's replica of a region, when it leads; on the region's loop. The
- * other half of {@link RoutedGateway}. Each is answered when it has its outcome; the answers of a turn leave together.
+ * Runs the operations of other stores' front ends at the regions of one loop, where this store leads them; on that loop. The other half
+ * of {@link LeaderChannel}. Each operation is answered when it has its outcome; the answers of a turn leave together. The server keeps
+ * state for a region only while other stores use it.
  */
 public final class OperationServer implements RequestDispatcher.RequestHandler {
   private static final Logger LOG = LoggerFactory.getLogger(OperationServer.class);
 
-  private final RoutedGateway.Replica replica;
+  /**
+   * What a server needs of its loop and its store.
+   *
+   * @param transport       of the loop, through which the requests come
+   * @param coordinator     of the loop
+   * @param idleAttemptsEnd whether the cluster supports {@link io.vertikv.store.version.Feature#IDLE_ATTEMPTS_END}
+   */
+  public record Environment(Loop loop, Transport transport, Replicas replicas, CrossRegionExecutor coordinator,
+      BooleanSupplier idleAttemptsEnd) {}
+
+  /** The operations of one region that have no outcome. Limits are for each region, so that a stuck region leaves room for others. */
+  private static final class Load {
+    int operations;
+    long bytes;
+  }
+
+  private final Loop loop;
+  private final Transport transport;
+  private final Replicas replicas;
+  private final CrossRegionExecutor coordinator;
   private final OperationReader reader;
   private final KeyUnits units;
-  private final Transport transport;
   private final RouteConfig.Limits limits;
-  private final CrossRegionExecutor coordinator;
   private final WaitServer waits;
-  private final SequencedMap<Long, StreamOrder> streams = new LinkedHashMap<>(16, 0.75f, true);
-  private int underWay;
-  private long underWayBytes;
+  private final StreamOrders orders;
+  /** By region; only of those with operations under way. */
+  private final Map<Long, Load> loads = new HashMap<>();
 
-  /** @param transport of the region's loop, through which the requests came */
-  public OperationServer(RoutedGateway.Replica replica, OperationReader reader, KeyUnits units, Transport transport,
-      RouteConfig.Limits limits, CrossRegionExecutor coordinator) {
-    this.coordinator = coordinator;
-    this.replica = replica;
+  public OperationServer(Environment environment, OperationReader reader, KeyUnits units, RouteConfig.Limits limits) {
+    this.loop = environment.loop;
+    this.transport = environment.transport;
+    this.replicas = environment.replicas;
+    this.coordinator = environment.coordinator;
     this.reader = reader;
     this.units = units;
     this.limits = limits;
-    this.transport = transport;
-    this.waits = new WaitServer(replica, reader);
+    this.waits = new WaitServer(reader);
+    this.orders = new StreamOrders(limits.streamsMax(), environment.idleAttemptsEnd);
   }
 
-  boolean serves(RoutedGateway.Replica asked) { return replica == asked; }
+  /** The number of regions with operations that have no outcome. */
+  public int busyRegions() { return loads.size(); }
 
-  /** Operations without an outcome. */
-  public int underWay() {
-    return underWay;
+  /** The number of pairs of a region and a stream whose order is remembered. */
+  public int rememberedOrders() { return orders.count(); }
+
+  /** 0 for a payload that is too short, which the home loop then refuses. */
+  @Override
+  public long groupOf(byte[] payload) {
+    try {
+      return OperationRequest.regionOf(payload);
+    } catch (MalformedBytes tooShort) {
+      return 0;
+    }
   }
 
   /** Whoever waits here for clients of that store may wait for nobody. */
@@ -74,7 +105,7 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
   @Override
   public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
     try {
-      if (WaitRequest.isOne(payload)) waits.asked(fromStore, WaitRequest.decode(payload), told -> tell(answer, told));
+      if (WaitRequest.isOne(payload)) asked(fromStore, WaitRequest.decode(payload), answer);
       else asked(fromStore, OperationRequest.decode(payload), payload.length, answer);
     } catch (MalformedBytes malformed) {
       LOG.warn("store {} sent an operation of {} bytes that cannot be decoded: {}", fromStore, payload.length,
@@ -84,21 +115,37 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
     }
   }
 
+  /** Null: the region is not on this loop, and the request is answered. */
+  private LocalReplica replicaOrRefuse(long region, Consumer<byte[]> answer) {
+    LocalReplica replica = replicas.find(region);
+    // The replica may have opened on another loop after this request was routed. Passing it on could reorder a stream.
+    if (replica != null && replica.loop().equals(loop)) return replica;
+    tell(answer, OperationResponse.failed(replicas.absence(region)));
+    return null;
+  }
+
+  private void asked(long fromStore, WaitRequest ask, Consumer<byte[]> answer) {
+    LocalReplica replica = replicaOrRefuse(ask.region(), answer);
+    if (replica != null) waits.asked(fromStore, ask, replica, told -> tell(answer, told));
+  }
+
   private void asked(long fromStore, OperationRequest ask, int bytes, Consumer<byte[]> answer) {
-    StreamOrder order = order(ask.stream());
-    if (ask.region() != replica.region() || !order.admits(ask.attempt(), ask.position(), ask.lane())) {
-      tell(answer, OperationResponse.failed(elsewhere()));
+    LocalReplica replica = replicaOrRefuse(ask.region(), answer);
+    if (replica == null) return;
+    StreamOrder order = orders.of(ask.region(), ask.stream(), loop.nanoTime());
+    if (!order.admits(ask.attempt(), ask.position(), ask.lane())) {
+      tell(answer, OperationResponse.failed(elsewhere(replica)));
       return;
     }
     // A replica that is cut off from its leader would keep the operation for as long as it waits for one.
     if (replica.leader().isRelayed()) {
       order.refuse(ask.attempt());
-      tell(answer, OperationResponse.failed(elsewhere()));
+      tell(answer, OperationResponse.failed(elsewhere(replica)));
       return;
     }
-    RegionFailure refused = refused(bytes, ActionOperation.isNext(ask.operation()));
+    RegionFailure refused = refused(loads.get(ask.region()), bytes, ActionOperation.isNext(ask.operation()));
     if (refused != null) {
-      refuse(ask, refused, answer);
+      refuse(ask, order, refused, answer);
       return;
     }
     RegionOperation own = ownOperation(ask.operation());
@@ -108,13 +155,12 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
     RegionOperation ofClient = own instanceof Handover handover ? handover.operation() : own == null ? operation : null;
     RegionFailure unwanted = again || ofClient == null ? null : reader.refusal(ofClient);
     if (unwanted != null) {
-      refuse(ask, unwanted, answer);
+      refuse(ask, order, unwanted, answer);
       return;
     }
-    underWay++;
-    underWayBytes += bytes;
     ServedOperation served = new ServedOperation(operation, fromStore, ask, order, bytes, answer);
-    if (own instanceof Handover handover && !again && replica.leader().leaderStore() == replica.store()) {
+    served.begin();
+    if (own instanceof Handover handover && !again && replica.leads()) {
       handover.cameFrom(fromStore);
       coordinator.takeOver(handover, ask.request(), failure -> {
         if (failure == null) served.completed();
@@ -133,32 +179,26 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
     return ReplicationOperation.isNext(in) ? ReplicationOperation.read(in) : null;
   }
 
-  private void refuse(OperationRequest ask, RegionFailure why, Consumer<byte[]> answer) {
-    ForgottenRequests forgotten = order(ask.stream()).forgotten(ask.lane());
-    if (forgotten != null) forgotten.add(ask.request());
+  private void refuse(OperationRequest ask, StreamOrder order, RegionFailure why, Consumer<byte[]> answer) {
+    order.forgotten().add(order.lane(ask.lane()), ask.request());
     tell(answer, OperationResponse.failed(why));
   }
 
-  /** @param step of a transaction: whoever asks for it was let in somewhere, and only its bytes count */
-  private RegionFailure refused(int bytes, boolean step) {
+  /**
+   * @param load null: the region has no operation under way
+   * @param step of a transaction: whoever asks for it was let in somewhere, and only its bytes count
+   */
+  private RegionFailure refused(Load load, int bytes, boolean step) {
     if (bytes > limits.operationBytesMax()) return new RegionFailure.TooLarge(bytes, limits.operationBytesMax());
-    boolean room = step || underWay < limits.servedOperationsMax();
-    if (room && underWayBytes + bytes <= limits.servedBytesMax()) return null;
+    if (load == null) return null;
+    boolean room = step || load.operations < limits.servedOperationsMax();
+    if (room && load.bytes + bytes <= limits.servedBytesMax()) return null;
     return new RegionFailure.Busy("the leader of the data has too many operations of other stores");
   }
 
-  private RegionFailure elsewhere() {
+  private static RegionFailure elsewhere(LocalReplica replica) {
     long leader = replica.leader().leaderStore();
     return new RegionFailure.NotLeader(leader == replica.store() ? 0 : leader);
-  }
-
-  private StreamOrder order(long stream) {
-    StreamOrder order = streams.get(stream);
-    if (order != null) return order;
-    order = new StreamOrder();
-    streams.put(stream, order);
-    if (streams.size() > limits.streamsMax()) streams.pollFirstEntry();
-    return order;
   }
 
   private void tell(Consumer<byte[]> answer, byte[] told) {
@@ -168,12 +208,12 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
 
   private final class ServedOperation extends RemoteOperation {
     private final long fromStore;
+    private final Long region;
     private final long client;
     private final RequestId request;
     private final long attempt;
     private final StreamOrder order;
     private final Lane lane;
-    /** Null with the lane. */
     private final ForgottenRequests forgotten;
     private final int bytes;
     private final Consumer<byte[]> answer;
@@ -182,14 +222,22 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
         Consumer<byte[]> answer) {
       super(operation);
       this.fromStore = fromStore;
+      this.region = ask.region();
       this.client = ask.lane();
       this.request = ask.request();
       this.attempt = ask.attempt();
       this.order = order;
       this.lane = order.lane(ask.lane());
-      this.forgotten = order.forgotten(ask.lane());
+      this.forgotten = order.forgotten();
       this.bytes = bytes;
       this.answer = answer;
+    }
+
+    void begin() {
+      Load load = loads.computeIfAbsent(region, _ -> new Load());
+      load.operations++;
+      load.bytes += bytes;
+      order.underWay++;
     }
 
     @Override
@@ -208,9 +256,9 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
 
     @Override
     public void forgottenBefore(Consumer<RequestId> each) {
-      if (forgotten == null) return;
-      forgotten.tell(each);
-      if (outcome().length > RegionConfig.OUTCOME_BYTES_MAX) forgotten.add(request);
+      if (lane == null) return;
+      forgotten.tell(lane, each);
+      if (outcome().length > RegionConfig.OUTCOME_BYTES_MAX) forgotten.add(lane, request);
     }
 
     @Override
@@ -231,15 +279,17 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
     @Override
     public void failed(RegionFailure failure) {
       boolean moves = failure instanceof RegionFailure.EpochNotMatch || failure instanceof RegionFailure.SeveralRegions;
-      if (RoutedGateway.bounces(failure)) order.refuse(attempt);
-      else if (!moves && forgotten != null) forgotten.add(request);
+      if (LeaderChannel.bounces(failure)) order.refuse(attempt);
+      else if (!moves) forgotten.add(lane, request);
       order.sentBack().refused(this, attempt, failure);
       end(null, failure);
     }
 
     private void end(byte[] done, RegionFailure failure) {
-      underWay--;
-      underWayBytes -= bytes;
+      Load load = loads.get(region);
+      load.bytes -= bytes;
+      if (--load.operations == 0) loads.remove(region);
+      if (--order.underWay == 0) order.usedNanos = loop.nanoTime();
       if (operation instanceof TracedOperation traced) traced.answered(failure);
       tell(answer, failure == null ? done : OperationResponse.failed(failure));
     }

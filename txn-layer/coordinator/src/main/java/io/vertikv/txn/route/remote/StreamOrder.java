@@ -2,23 +2,35 @@ package io.vertikv.txn.route.remote;
 
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.route.RedirectedOperations;
-import java.util.Arrays;
 
 /**
- * What a leader remembers of one gateway of another store, so that its operations are run in the order of their submission or
- * not at all: once one of an attempt was refused, or is missing, all later ones of that attempt are refused. The gateway then
- * sends them again in a new attempt, and what an older one still brings is refused too.
+ * What a leader remembers of one stream of another store in one region, so that its operations are run in the order of their
+ * submission or not at all: once one of an attempt was refused, or is missing, all later ones of that attempt are refused. The sender
+ * then sends them again in a new attempt, and what an older one still brings is refused too.
  */
 final class StreamOrder {
-  /** Lanes of a stream are told apart by that many: those that share one keep their order without need. */
-  private static final int LANES = 256;
+  /** The lanes of one stream, which all its regions on a loop share. */
+  static final class Lanes {
+    /** Lanes of a stream are told apart by that many: those that share one keep their order without need. */
+    private static final int COUNT = 256;
 
-  private final Lane[] lanes = new Lane[LANES];
-  private final ForgottenRequests[] forgotten = new ForgottenRequests[LANES];
+    private final Lane[] byNumber = new Lane[COUNT];
+    /** For {@link StreamOrders}: the number of orders that use these lanes. */
+    int users;
+  }
+
+  private final Lanes lanes;
   private final RedirectedOperations sentBack = new RedirectedOperations();
+  private ForgottenRequests forgotten = new ForgottenRequests();
   private long attempt = -1;
   private long expected;
   private boolean refused;
+  /** Admitted operations without an answer. */
+  int underWay;
+  /** When the last operation arrived or was answered. */
+  long usedNanos;
+
+  StreamOrder(Lanes lanes) { this.lanes = lanes; }
 
   /** True when the operation may run: asked once for each that arrives. */
   boolean admits(long ofAttempt, long position, long lane) {
@@ -28,10 +40,9 @@ final class StreamOrder {
       expected = 0;
       refused = false;
       // Whoever sends it has heard every answer of the attempt before, or asks again in the old order. What still waits here of that attempt keeps its own.
-      Arrays.fill(forgotten, null);
+      forgotten = new ForgottenRequests();
     }
-    ForgottenRequests before = forgotten[(int) (lane & LANES - 1)];
-    refused |= position != expected || before != null && before.isFull();
+    refused |= position != expected || forgotten.isFull(lane(lane));
     if (!refused) expected++;
     return !refused;
   }
@@ -42,19 +53,16 @@ final class StreamOrder {
   /** Whose keys do not lie in the region any more. */
   RedirectedOperations sentBack() { return sentBack; }
 
-  /** Of the lane and the attempt; null for number 0. */
-  ForgottenRequests forgotten(long lane) {
-    if (lane == 0) return null;
-    int at = (int) (lane & LANES - 1);
-    if (forgotten[at] == null) forgotten[at] = new ForgottenRequests();
-    return forgotten[at];
-  }
+  /** Of the latest attempt. */
+  ForgottenRequests forgotten() { return forgotten; }
+
+  Lanes lanes() { return lanes; }
 
   /** Null for number 0: an operation in no lane. */
   Lane lane(long number) {
     if (number == 0) return null;
-    int at = (int) (number & LANES - 1);
-    if (lanes[at] == null) lanes[at] = new Lane();
-    return lanes[at];
+    int at = (int) (number & Lanes.COUNT - 1);
+    if (lanes.byNumber[at] == null) lanes.byNumber[at] = new Lane();
+    return lanes.byNumber[at];
   }
 }

@@ -7,8 +7,8 @@ import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.region.role.OperationTrait;
+import io.vertikv.txn.route.LocalReplica;
 import io.vertikv.txn.route.ReplicationOperation;
-import io.vertikv.txn.route.RoutedGateway;
 import io.vertikv.txn.route.wire.OperationReader;
 import io.vertikv.txn.route.wire.OperationResponse;
 import io.vertikv.txn.route.wire.WaitRequest;
@@ -18,25 +18,21 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Operations of other stores' front ends that wait at this store's replica of a region; on the region's loop. The other half of {@code WaitSender}. They
+ * Operations of other stores' front ends that wait at the regions of one loop; on that loop. The other half of {@code RemoteWait}. They
  * stand in no order with others, and take no place of the operations under way; the region bounds how many there are.
  */
 final class WaitServer {
   private static final byte[] WITHDRAWN = OperationResponse.done(new byte[0]);
 
-  private final RoutedGateway.Replica replica;
   private final OperationReader reader;
   /** By their names, in the order of their arrival. */
   private final Map<Name, ServedWait> waiting = new LinkedHashMap<>();
 
   private record Name(long stream, long sequence) {}
 
-  WaitServer(RoutedGateway.Replica replica, OperationReader reader) {
-    this.replica = replica;
-    this.reader = reader;
-  }
+  WaitServer(OperationReader reader) { this.reader = reader; }
 
-  void asked(long fromStore, WaitRequest ask, Consumer<byte[]> answer) {
+  void asked(long fromStore, WaitRequest ask, LocalReplica replica, Consumer<byte[]> answer) {
     Name name = new Name(ask.stream(), ask.sequence());
     if (ask.withdraws()) {
       ServedWait served = waiting.get(name);

@@ -15,8 +15,8 @@ import io.vertikv.txn.region.RequestId;
  * flags: 1 named, 2 may have been done before; version 2: 4 named by another stream
  * </pre>
  *
- * @param stream the gateway that asks: one loop of one life of a front end
- * @param attempt rises whenever the stream begins anew, because something of it has bounced
+ * @param stream the sender: one loop of one life of a front end
+ * @param attempt rises whenever the stream begins anew in this region, because something has bounced or nothing was under way
  * @param position counts the operations of the attempt from 0, so that one that did not arrive is missed
  * @param lane those of one lane keep their order at the leader, those of others need not
  * @param request under which it is done once; null: a read, or a stream without names
@@ -29,7 +29,7 @@ public record OperationRequest(long region, long stream, long attempt, long posi
   private static final int VERSION_FOREIGN = 2;
   private static final int NAMED = 1;
   private static final int AGAIN = 2;
-  /** It has moved here from another region's line. */
+  /** Another stream has named it. */
   private static final int FOREIGN = 4;
   private static final int HEADER_BYTES_MAX = 2 + 8 + 8 + 10 + 10 + 10 + 1 + 10 + 8;
 

@@ -21,7 +21,7 @@ public interface PortableOperation extends RegionOperation, OutcomeCodec {
   }
 
   /**
-   * Operations of one number and one gateway run in the order of their submission: the number of their
+   * Operations of one number and one channel run in the order of their submission: the number of their
    * {@link #lane}, since lanes do not travel.
    */
   default long laneNumber() {

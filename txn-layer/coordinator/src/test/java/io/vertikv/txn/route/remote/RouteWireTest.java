@@ -205,7 +205,7 @@ class RouteWireTest {
 
   @Test
   void anAttemptEndsWithItsFirstGap() {
-    StreamOrder order = new StreamOrder();
+    StreamOrder order = new StreamOrder(new StreamOrder.Lanes());
     assertTrue(order.admits(3, 0, 1));
     assertTrue(order.admits(3, 1, 1));
     assertFalse(order.admits(3, 3, 1));

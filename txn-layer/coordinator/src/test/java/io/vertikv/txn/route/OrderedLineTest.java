@@ -12,10 +12,10 @@ import io.vertikv.txn.region.RequestId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class RoutedGatewayTest {
+class OrderedLineTest {
   private static RouteConfig limited(int operationsMax, long windowBytes) {
     return RouteCluster.withLimits(RouteConfig.defaults(),
-        new RouteConfig.Limits(operationsMax, 1000, windowBytes, 100, 100, 4, 1000, 8));
+        new RouteConfig.Limits(operationsMax, 1000, windowBytes, 100, 100, 4, 1000, 8, 0));
   }
 
   private static Note[] writes(String... texts) {
@@ -331,14 +331,14 @@ class RoutedGatewayTest {
 
   /** Found by the simulator, seed 2019108429: it waited for ever. */
   @Test
-  void aReadThatTurnedAwayFillsTheWindowOnlyUntilItsFirstJourneyIsOver() {
+  void aReadThatTurnedAwayDoesNotWaitForItsFirstSendingToLeaveTheWindow() {
     RouteCluster cluster = RouteCluster.ledBy(2, limited(100, 60));
     cluster.replica(2).held = true;
     Note read = Note.read("x".repeat(50));
     cluster.run(read);
     cluster.lead(3);
     cluster.time.pass(100);
-    assertFalse(read.over);
+    assertEquals("x".repeat(50) + " at 3 after 0 read", read.result);
     cluster.replica(2).held = false;
     cluster.replica(2).flush();
     cluster.time.pass(100);
@@ -356,7 +356,7 @@ class RoutedGatewayTest {
     cluster.replica(2).flush();
     cluster.time.settle();
     assertEquals(List.of("a", "b", "c", "d"), cluster.notebook.lines);
-    assertEquals(0, cluster.servers.get(2L).underWay());
+    assertEquals(0, cluster.servers.get(2L).busyRegions());
   }
 
   @Test
@@ -378,8 +378,8 @@ class RoutedGatewayTest {
   void whatIsForTheLeaderOnlyIsRefusedElsewhere() {
     RouteCluster cluster = RouteCluster.ledBy(2);
     Note read = Note.bound(Mode.READ, "r");
-    cluster.gateway.whereLed().submit(read);
-    cluster.gateway.whereLed().flush();
+    cluster.gateway.whereLed(RouteCluster.REGION).submit(read);
+    cluster.gateway.whereLed(RouteCluster.REGION).flush();
     cluster.time.settle();
     assertEquals(new RegionFailure.NotLeader(2), read.failure);
   }

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Texts stand for the steps of transactions. */
-class StepSenderTest {
+class UnorderedStepsTest {
   private static final long FIRST = RouteCluster.REGION;
   private final RegionsCluster cluster = new RegionsCluster();
 
