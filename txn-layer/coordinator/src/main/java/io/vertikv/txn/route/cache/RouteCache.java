@@ -46,7 +46,7 @@ public final class RouteCache {
     return map.get().within(range, max);
   }
 
-  /** The first range of which nobody has told; null: there is none. */
+  /** The first range for which neither this store's replicas nor other stores have reported a route; null: there is none. */
   public KeyRange unknown() {
     return map.get().unknown();
   }

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  * number of routes that were ever inserted (Sen and Tarjan, "Deletion without rebalancing in multiway search trees").
  */
 final class RouteTree {
+  /** {@link #slotOf} and {@link #adjoining} are written for this number. */
   static final int ENTRIES_MAX = 32;
   private static final VarHandle U64 = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
@@ -43,10 +44,16 @@ final class RouteTree {
   private final int height;
   /** The routes of a leaf, or the first route of each child. */
   private final RegionRoute[] routes;
-  /** For each of {@link #routes}, the region's id or the {@link #headOf} its start, which decides most comparisons. */
+  /**
+   * For each of {@link #routes}, the region's id or the {@link #headOf} its start, which decides most comparisons. The array is filled
+   * up to {@link #ENTRIES_MAX} with the greatest value, so that every search takes the same steps.
+   */
   private final long[] heads;
-  /** The {@link #headOf} each route's end. Only a leaf of a tree by start has them. */
-  private final long[] ends;
+  private final int entries;
+  /** In a leaf of a tree by start, bit n says that route n ends where route n + 1 starts. A lookup then need not read the route. */
+  private final int adjoining;
+  /** In a leaf of a tree by start, the {@link #headOf} the last route's end. */
+  private final long lastEnd;
   /** Null in a leaf. */
   private final RouteTree[] children;
   /** The number of routes before each child. Null in a leaf. */
@@ -61,12 +68,15 @@ final class RouteTree {
     this.order = order;
     height = 0;
     routes = sorted.toArray(RegionRoute[]::new);
-    heads = new long[routes.length];
-    ends = order == Order.START ? new long[routes.length] : null;
-    for (int i = 0; i < routes.length; i++) {
+    entries = routes.length;
+    heads = unusedHeads();
+    int bits = 0;
+    for (int i = 0; i < entries; i++) {
       heads[i] = order.head(routes[i]);
-      if (ends != null) ends[i] = routes[i].range().unbounded() ? Long.MAX_VALUE : headOf(routes[i].range().end());
+      if (order == Order.START && i > 0 && Arrays.equals(routes[i - 1].range().end(), routes[i].range().start())) bits |= 1 << (i - 1);
     }
+    adjoining = bits;
+    lastEnd = entries == 0 || routes[entries - 1].range().unbounded() ? Long.MAX_VALUE : headOf(routes[entries - 1].range().end());
     children = null;
     offsets = null;
     count = routes.length;
@@ -77,8 +87,10 @@ final class RouteTree {
     order = children[0].order;
     height = children[0].height + 1;
     routes = new RegionRoute[children.length];
-    heads = new long[children.length];
-    ends = null;
+    entries = children.length;
+    heads = unusedHeads();
+    adjoining = 0;
+    lastEnd = 0;
     offsets = new int[children.length];
     int sum = 0;
     for (int i = 0; i < children.length; i++) {
@@ -98,7 +110,9 @@ final class RouteTree {
     routes[slot] = child.routes[0];
     heads = old.heads.clone();
     heads[slot] = child.heads[0];
-    ends = null;
+    entries = old.entries;
+    adjoining = 0;
+    lastEnd = 0;
     children = old.children.clone();
     children[slot] = child;
     int growth = child.count - old.children[slot].count;
@@ -107,12 +121,18 @@ final class RouteTree {
     count = old.count + growth;
   }
 
-  /** The first eight bytes of a key, as a signed number that is ordered like them. */
+  private static long[] unusedHeads() {
+    long[] heads = new long[ENTRIES_MAX];
+    Arrays.fill(heads, Long.MAX_VALUE);
+    return heads;
+  }
+
+  /** The first 63 bits of a key, as a number that is ordered like them and is not negative. */
   private static long headOf(byte[] key) {
-    if (key.length >= Long.BYTES) return (long) U64.get(key, 0) ^ Long.MIN_VALUE;
+    if (key.length >= Long.BYTES) return (long) U64.get(key, 0) >>> 1;
     long head = 0;
     for (int i = 0; i < Long.BYTES; i++) head = head << Byte.SIZE | (i < key.length ? key[i] & 0xFF : 0);
-    return head ^ Long.MIN_VALUE;
+    return head >>> 1;
   }
 
   // ---- lookups
@@ -133,7 +153,9 @@ final class RouteTree {
     long head = headOf(key);
     RouteTree leaf = leafOf(head, key);
     int slot = leaf.slotOf(head, key);
-    return slot >= 0 && (head < leaf.ends[slot] || leaf.routes[slot].range().contains(key)) ? leaf.routes[slot] : null;
+    if (slot < 0) return null;
+    boolean certain = (leaf.adjoining >>> slot & 1) != 0 || slot == leaf.entries - 1 && head < leaf.lastEnd;
+    return certain || leaf.routes[slot].range().contains(key) ? leaf.routes[slot] : null;
   }
 
   /** The region's route, in a tree by region; null: there is none. */
@@ -157,13 +179,25 @@ final class RouteTree {
 
   /** The last entry that is not after the head and key; -1: there is none. A tree by region needs no key. */
   private int slotOf(long head, byte[] key) {
-    if (heads.length == 0) return -1;
-    // Keys are random, so this compiles to conditional moves; a branch would be mispredicted at every other step.
-    int at = 0;
-    for (int left = heads.length; left > 1; left -= left / 2) at = heads[at + left / 2] <= head ? at + left / 2 : at;
-    if (heads[at] != head || order == Order.REGION) return heads[at] <= head ? at : -1;
+    // Three steps find one of 32 entries. The loads within a step do not wait for each other.
+    int at = 8 * (isAtMost(heads[8], head) + isAtMost(heads[16], head) + isAtMost(heads[24], head));
+    at += 2 * (isAtMost(heads[at + 2], head) + isAtMost(heads[at + 4], head) + isAtMost(heads[at + 6], head));
+    at += isAtMost(heads[at + 1], head);
+    if (heads[at] < head) return at;
+    return heads[at] > head ? -1 : slotAmongEqualHeads(Math.min(at, entries - 1), key);
+  }
+
+  /**
+   * Returns 1 if a is at most b, else 0, for numbers that are not negative. The compiler may turn a comparison into a branch, which random
+   * keys would mispredict half of the time.
+   */
+  private static int isAtMost(long a, long b) { return (int) (~(b - a) >>> 63); }
+
+  /** @param last the last entry whose head is not after the key's; -1: the node is empty */
+  private int slotAmongEqualHeads(int last, byte[] key) {
+    if (order == Order.REGION) return last;
     int low = 0;
-    for (int high = at + 1; low < high;) {
+    for (int high = last + 1; low < high;) {
       int middle = (low + high) >>> 1;
       if (Arrays.compareUnsigned(routes[middle].range().start(), key) <= 0) low = middle + 1;
       else high = middle;

@@ -1,6 +1,7 @@
 package io.vertikv.txn.route.cache;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the map with a sorted list, which is searched from end to end. Keys are numbers from 0 to {@link #KEYS}. */
 class RouteMapTest {
@@ -71,6 +73,17 @@ class RouteMapTest {
   void aRouteWithoutKeysIsIgnored() {
     RouteMap map = RouteMap.EMPTY.with(List.of(route(1, 5, 9, 1)));
     assertSame(map, map.with(List.of(route(2, 5, 5, 2), route(3, 7, 6, 2))));
+  }
+
+  /** The head of such a key equals that of a node's unused entries. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 9, 32, 33})
+  void theGreatestKeysAndIdsAreLookedUpLikeOthers(int regions) {
+    RouteMap map = RouteMap.EMPTY.with(regions == 0 ? List.of() : pieces(0, KEYS, regions));
+    byte[] greatest = new byte[12];
+    Arrays.fill(greatest, (byte) 0xFF);
+    assertSame(regions == 0 ? null : map.all().getLast(), map.find(greatest));
+    for (long id : new long[]{Long.MAX_VALUE, Long.MIN_VALUE, -1}) assertNull(map.region(id));
   }
 
   private List<RegionRoute> event() {
