@@ -45,6 +45,9 @@ public enum Feature {
   /** A sender of operations begins a new attempt whenever it has all answers, so a leader may forget the order of an idle stream. */
   IDLE_ATTEMPTS_END(23),
 
+  /** The answer to a read over several regions says for how long the region has had no write. */
+  QUIET_READS(23),
+
   /** Stores promise each other support, on which the leases of their regions rest. */
   STORE_LEASES(23);
 

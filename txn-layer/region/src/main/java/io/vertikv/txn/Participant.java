@@ -79,6 +79,12 @@ public interface Participant {
   /** True if this version of a unit was committed before the coordinator learned the mark. */
   boolean isCommittedBefore(ReadMark mark, long commitTs);
 
+  /**
+   * For how long before this run the region has been in its era, with all its writes committed. Every committed version that the run
+   * sees has been the newest for so long.
+   */
+  long quietNanos();
+
   /** False while the region waits to be rid of transactions, to be split or to run an operation alone, and while another transaction has closed it. */
   boolean admits();
 

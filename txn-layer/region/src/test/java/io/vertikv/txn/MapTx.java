@@ -165,6 +165,9 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
       public void endEra() {}
 
       @Override
+      public long quietNanos() { return 0; }
+
+      @Override
       public boolean isCommittedBefore(ReadMark mark, long commitTs) { return commitTs <= mark.commitTs(); }
 
       @Override

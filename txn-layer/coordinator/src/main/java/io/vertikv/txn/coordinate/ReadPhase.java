@@ -1,5 +1,6 @@
 package io.vertikv.txn.coordinate;
 
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.ReadUnits;
@@ -119,6 +120,7 @@ final class ReadPhase {
     parts = home.byRegion(wanted, ReadUnits.Wanted::unit);
     open = parts.size();
     if (open == 0) told.gathered(true);
+    long beganNanos = marked ? home.loop().nanoTime() : 0;
     // Steps are answered in later turns, so all marks were learned before the first step is sent.
     for (List<ReadUnits.Wanted> part : parts) {
       // A read of the past brings no unique id, which a new collection needs.
@@ -127,17 +129,23 @@ final class ReadPhase {
         askClock(part, reader);
       }
       long region = marked ? home.regionOf(part.getFirst().unit()) : 0;
-      ReadUnits reading = marked
-          ? ReadUnits.marked(reader, part, home.marks().of(region))
-          : new ReadUnits(reader, tx.clock().asOf(), part);
+      ReadUnits reading = marked ? markedReading(reader, part, region) : new ReadUnits(reader, tx.clock().asOf(), part);
       askInTurn(part, () -> {
         unanswered.add(part);
         home.steps().ask(reading, tx.settingsNumber(), failure -> {
-          if (marked && failure == null) home.marks().learn(region, reading.newMark());
-          read(reading, part, failure);
+          boolean quiet = marked && failure == null && reading.wasQuietSince(home.loop().nanoTime() - beganNanos);
+          // Only regions that are being written need a mark, and a large cluster has few of them.
+          if (marked && failure == null && !quiet) home.marks().learn(region, reading.newMark());
+          read(reading, part, quiet, failure);
         });
       });
     }
+  }
+
+  private ReadUnits markedReading(TransactionId reader, List<ReadUnits.Wanted> part, long region) {
+    return home.supports(Feature.QUIET_READS)
+        ? ReadUnits.timed(reader, part, home.marks().of(region))
+        : ReadUnits.marked(reader, part, home.marks().of(region));
   }
 
   private static long answerBytesMax(List<ReadUnits.Wanted> part) {
@@ -159,10 +167,10 @@ final class ReadPhase {
     }
   }
 
-  private void read(ReadUnits reading, List<ReadUnits.Wanted> part, RegionFailure failure) {
+  private void read(ReadUnits reading, List<ReadUnits.Wanted> part, boolean quiet, RegionFailure failure) {
     if (failure != null) refusal = failure;
     else if (reading.tooLarge()) refusal = new RegionFailure.TooLarge(ReadUnits.BYTES_MAX + 1, ReadUnits.BYTES_MAX);
-    else same &= tx.known().learn(reading);
+    else same &= tx.known().learn(reading, quiet);
     if (tx.known().largestBytes() > ReadUnits.BYTES_MAX)
       refusal = new RegionFailure.TooLarge(tx.known().largestBytes(), ReadUnits.BYTES_MAX);
     if (tx.known().heldBytes() > bytesMax) refusal = new RegionFailure.TooLarge(tx.known().heldBytes(), bytesMax);

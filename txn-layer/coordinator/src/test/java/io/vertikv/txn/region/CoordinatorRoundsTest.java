@@ -228,6 +228,34 @@ class CoordinatorRoundsTest {
   }
 
   @Test
+  void theFirstReadOfQuietRegionsTakesOneRound() {
+    regions.replicas.loop.elapse(20);
+    regions.replicas.loop.elapse(200);
+
+    assertEquals("[0, 0]", run(getAll("a", "n")));
+
+    assertEquals(2, sent("ReadUnits"));
+  }
+
+  /** The second region has been quiet for a long time when it is read, but not since the first one was read. */
+  @Test
+  void aWriteBetweenTwoReadingsIsNotMissedHoweverLongAgoItWas() {
+    regions.replicas.loop.elapse(200);
+    regions.silence("n");
+    TestOperation both = getAll("a", "n");
+    start(both);
+    regions.replicas.loop.elapse(1);
+    at("a", put("a", "1"));
+    at("n", put("n", "1"));
+    regions.replicas.loop.elapse(50);
+
+    regions.deliverDelayed();
+    await(both);
+
+    assertEquals("[1, 1]", both.result);
+  }
+
+  @Test
   void aReadTakesOneRoundUnlessAKeyIsNewAbsentOrMayHaveExpired() {
     at("o", put("o", "!"));
     run(getAll("a", "n", "o"));

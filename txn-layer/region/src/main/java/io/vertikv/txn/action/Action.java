@@ -41,6 +41,8 @@ public abstract sealed class Action
   /** A prewrite with predecessors, or with requests of other nodes. */
   static final int PREWRITE_AFTER = 16;
   static final int NAMED_LOCKS = 17;
+  /** A reading with a mark, whose outcome has {@link Participant#quietNanos}. */
+  static final int READ_TIMED = 18;
 
   /** False: it only reads. */
   public abstract boolean writes();
@@ -73,7 +75,8 @@ public abstract sealed class Action
     int kind = in.u8();
     return switch (kind) {
       case READ_UNITS -> ReadUnits.readFrom(in, false);
-      case READ_MARKED -> ReadUnits.readMarkedFrom(in);
+      case READ_MARKED -> ReadUnits.readMarkedFrom(in, false);
+      case READ_TIMED -> ReadUnits.readMarkedFrom(in, true);
       case READ_PAGES -> ReadUnits.readFrom(in, true);
       case PREWRITE -> Prewrite.readFrom(in, false);
       case PREWRITE_BLIND -> Prewrite.readBlindFrom(in, units);

@@ -31,12 +31,17 @@ import java.util.function.Consumer;
  * flags: 1 there is a first key, 2 rows follow
  * with pages: each unit of the body is followed by from sized | bytes varint, and its rows by until sized
  * with a mark: the body begins with era u64 | commit_ts u64, and the outcome with era u64 | stable u8
+ * timed: as with a mark, and stable is followed by quiet nanoseconds varint
  * </pre>
  */
 public final class ReadUnits extends Action {
   /** What the units of one reading may hold together: they are kept in memory twice, and travel in one frame. */
   public static final long BYTES_MAX = 32L << 20;
 
+  /** The clocks of two stores may differ in their rates by 10 %. */
+  private static final int CLOCK_RATE_MARGIN = 2;
+  /** Far above the resolution of any clock. */
+  private static final long CLOCK_RESOLUTION_NANOS = 1_000_000;
   private static final byte[] NO_END = new byte[0];
   private static final int PRESENT = 1;
   private static final int ROWS = 2;
@@ -81,6 +86,10 @@ public final class ReadUnits extends Action {
   private ReadMark mark;
   private long era;
   private boolean stable;
+  /** The coordinator asks for {@link #quietNanos} too. */
+  private boolean timed;
+  /** For so long before they were read, the units that exist had their values; 0: that is not known. */
+  private long quietNanos;
 
   /** @param reader may hold them */
   public ReadUnits(TransactionId reader, List<Wanted> wanted) {
@@ -98,6 +107,13 @@ public final class ReadUnits extends Action {
   public static ReadUnits marked(TransactionId reader, List<Wanted> wanted, ReadMark mark) {
     ReadUnits reading = new ReadUnits(reader, wanted);
     reading.mark = mark;
+    return reading;
+  }
+
+  /** As {@link #marked}, and the region also reports how long it has had no write. Needs {@link Feature#QUIET_READS}. */
+  public static ReadUnits timed(TransactionId reader, List<Wanted> wanted, ReadMark mark) {
+    ReadUnits reading = marked(reader, wanted, mark);
+    reading.timed = true;
     return reading;
   }
 
@@ -152,6 +168,21 @@ public final class ReadUnits extends Action {
     stable = !tooLarge;
     // An absent unit has no version that says when it was deleted.
     for (Seen unit : seen) stable &= unit.value() != null && region.isCommittedBefore(mark, unit.version().commitTs());
+    quietNanos = timed ? Math.max(0, region.quietNanos()) : 0;
+    for (Seen unit : seen) {
+      // An earlier operation of this run may have written the unit.
+      long commitTs = unit.version().commitTs();
+      if (unit.value() != null && (commitTs <= 0 || commitTs == Version.UNDECIDED)) quietNanos = 0;
+    }
+  }
+
+  /**
+   * True if the units that exist had their present values already at a moment of the coordinator; once the reading has its outcome.
+   *
+   * @param agoNanos the time from that moment until now, by the coordinator's clock
+   */
+  public boolean wasQuietSince(long agoNanos) {
+    return quietNanos > CLOCK_RATE_MARGIN * agoNanos + CLOCK_RESOLUTION_NANOS;
   }
 
   /** True if all units had their present values already when the coordinator learned the mark. */
@@ -239,7 +270,7 @@ public final class ReadUnits extends Action {
   public void writeTo(ByteWriter out) {
     boolean pages = hasPages();
     if (mark == null) out.u8(pages ? READ_PAGES : READ_UNITS);
-    else out.u8(READ_MARKED).u64(mark.era()).u64(mark.commitTs());
+    else out.u8(timed ? READ_TIMED : READ_MARKED).u64(mark.era()).u64(mark.commitTs());
     out.raw(reader.toByteArray()).u64(asOf).varint(wanted.size());
     for (Wanted unit : wanted) {
       out.sized(unit.unit()).sized(unit.end());
@@ -247,13 +278,14 @@ public final class ReadUnits extends Action {
     }
   }
 
-  static ReadUnits readMarkedFrom(ByteReader in) {
+  static ReadUnits readMarkedFrom(ByteReader in, boolean timed) {
     ReadMark mark = new ReadMark(in.u64(), in.u64());
     ReadUnits reading = readFrom(in, false);
     boolean firstKeys = reading.asOf == 0;
     for (Wanted unit : reading.wanted) firstKeys &= !unit.hasRows();
     if (!firstKeys) throw new MalformedBytes("a reading with a mark wants more than the newest first keys");
     reading.mark = mark;
+    reading.timed = timed;
     return reading;
   }
 
@@ -270,6 +302,7 @@ public final class ReadUnits extends Action {
   public void writeOutcome(ByteWriter out) {
     boolean pages = hasPages();
     if (mark != null) out.u64(era).u8(stable ? 1 : 0);
+    if (timed) out.varint(quietNanos);
     out.u64(clockMillis).u64(uniqueId).u8(tooLarge ? 1 : 0);
     for (Seen unit : seen) {
       out.u8((unit.value() == null ? 0 : PRESENT) | (unit.rows() == null ? 0 : ROWS) | (isAwaited(unit) ? AWAITED : 0));
@@ -287,6 +320,7 @@ public final class ReadUnits extends Action {
       era = in.u64();
       stable = in.u8() != 0;
     }
+    if (timed) quietNanos = in.varint();
     clockMillis = in.u64();
     uniqueId = in.u64();
     tooLarge = in.u8() != 0;

@@ -171,6 +171,23 @@ class ActionCodecTest {
     assertEquals(new Participant.ReadMark(3, 2), reading.newMark());
   }
 
+  @Test
+  void aTimedReadingIsWrittenLikeThis() {
+    byte[] step = hex("12 0000000000000003 0000000000000004" + ID_HEX + "0000000000000000 01 01 6b 00");
+    ReadUnits reading = ReadUnits.timed(ID, List.of(ReadUnits.Wanted.first(new byte[]{'k'})), new Participant.ReadMark(3, 4));
+    assertArrayEquals(step, written(reading));
+    assertArrayEquals(step, written(read(step)));
+
+    // The region was quiet for 2,097,152 ns.
+    byte[] outcome = hex("0000000000000003 00 80808001 0000000000000009 0000000000000008 00 01 0000000000000002 01 76");
+    reading.readOutcome(new ByteReader(outcome));
+    ByteWriter out = new ByteWriter();
+    reading.writeOutcome(out);
+    assertArrayEquals(outcome, out.toByteArray());
+    assertTrue(reading.wasQuietSince(500_000));
+    assertFalse(reading.wasQuietSince(600_000));
+  }
+
   /** Only these two are of a new kind: what clears nothing is written as ever. */
   @Test
   void whatClearsARegionIsWrittenLikeThis() {

@@ -128,8 +128,12 @@ public final class KnownUnits {
     guessed.clear();
   }
 
-  /** Takes up what was read. False: something that was known before has changed since. */
-  public boolean learn(ReadUnits reading) {
+  /**
+   * Takes up what was read. False: something that was known before has changed since.
+   *
+   * @param quiet the region has had no write since before the first reading of this round was sent
+   */
+  public boolean learn(ReadUnits reading, boolean quiet) {
     boolean same = true;
     readings++;
     for (ReadUnits.Seen seen : reading.seen()) {
@@ -156,7 +160,7 @@ public final class KnownUnits {
       unit.setValue(seen.value());
       if (!staysAbsent) unit.setVersion(seen.version().commitTs());
       unit.reading = readings;
-      unit.stable = reading.isStable(seen);
+      unit.stable = quiet && seen.value() != null || reading.isStable(seen);
       if (unit.rows == null && unit.there() && recentRows != null) unit.rows = recentRows.take(start, unit.commitTs());
       if (seen.rows() == null) continue;
       if (unit.rows == null) unit.rows = new UnitRows();

@@ -29,15 +29,15 @@ class GatheredTxTest {
 
   @Test
   void aWorkerThatDoesNotKnowWhenAKeyWasDeletedTellsOfNoChange() {
-    assertTrue(tx.known().learn(absent(DELETED_TS, false)));
-    assertTrue(tx.known().learn(absent(0, true)));
-    assertTrue(tx.known().learn(absent(DELETED_TS, false)));
+    assertTrue(tx.known().learn(absent(DELETED_TS, false), false));
+    assertTrue(tx.known().learn(absent(0, true), false));
+    assertTrue(tx.known().learn(absent(DELETED_TS, false), false));
   }
 
   @Test
   void aKeyThatWasMadeAndDeletedMeanwhileIsNoticedAtTheEnd() {
-    assertTrue(tx.known().learn(absent(DELETED_TS, false)));
-    assertTrue(tx.known().learn(absent(0, true)));
-    assertFalse(tx.known().learn(absent(DELETED_TS + 1, false)));
+    assertTrue(tx.known().learn(absent(DELETED_TS, false), false));
+    assertTrue(tx.known().learn(absent(0, true), false));
+    assertFalse(tx.known().learn(absent(DELETED_TS + 1, false), false));
   }
 }

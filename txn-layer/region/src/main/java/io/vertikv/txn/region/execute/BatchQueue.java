@@ -91,6 +91,7 @@ public final class BatchQueue {
     this.reads = reads;
     this.flush = flush;
     this.open = new Batch(++sequence);
+    this.progressNanos = loop.nanoTime();
   }
 
   void bind(RaftGroup proposals) { group = proposals; }
@@ -289,6 +290,11 @@ public final class BatchQueue {
   /** For how long batches have waited while none was committed; 0: none waits. */
   long stuckNanos() {
     return youngestUncommitted() == null ? 0 : loop.nanoTime() - progressNanos;
+  }
+
+  /** A time since which all batches have been committed; the present time if one is not. */
+  long committedSince(long nowNanos) {
+    return youngestUncommitted() == null && open.isEmpty() ? progressNanos : nowNanos;
   }
 
   boolean lacksTimestamp() { return held != null && held.commitTs == 0; }

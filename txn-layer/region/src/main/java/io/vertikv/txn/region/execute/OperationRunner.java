@@ -481,7 +481,7 @@ public final class OperationRunner implements MergeIntake {
     clockMillis = table.shared().advanceClock(ExpiryTime.of(loop));
     batches.open().startedNanos = nowNanos;
     tx.run().begin(batches.open(), batches.youngestUncommitted(), clockMillis);
-    tx.locks().beginRun(nowNanos);
+    tx.locks().beginRun(nowNanos, batches.committedSince(nowNanos));
   }
 
   /** Proposes what was written, proves what was read, and sends both. */

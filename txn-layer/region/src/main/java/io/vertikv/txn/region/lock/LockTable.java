@@ -74,6 +74,10 @@ public final class LockTable implements Participant {
 
   /** 0: none has begun. */
   private long era;
+  /** The era has ended, and {@link #eraBeganNanos} is set by the next run. */
+  private boolean eraEnded = true;
+  private long eraBeganNanos;
+  private long quietNanos;
   private long nowNanos;
   /** For whom the operation acts that runs now; null: for nobody. */
   private Bytes actor;
@@ -101,7 +105,13 @@ public final class LockTable implements Participant {
 
   // ---- what an operation meets
 
-  public void beginRun(long nanos) { nowNanos = nanos; }
+  /** @param committedNanos since when all writes of the region are committed; the present time if some are not */
+  public void beginRun(long nanos, long committedNanos) {
+    nowNanos = nanos;
+    if (eraEnded) eraBeganNanos = nanos;
+    eraEnded = false;
+    quietNanos = Math.min(nanos - committedNanos, nanos - eraBeganNanos);
+  }
 
   public void beginOperation() {
     actor = null;
@@ -272,7 +282,14 @@ public final class LockTable implements Participant {
   }
 
   @Override
-  public void endEra() { era = 0; }
+  public void endEra() {
+    era = 0;
+    eraEnded = true;
+    quietNanos = 0;
+  }
+
+  @Override
+  public long quietNanos() { return quietNanos; }
 
   @Override
   public boolean isCommittedBefore(ReadMark mark, long commitTs) {
@@ -659,6 +676,8 @@ public final class LockTable implements Participant {
   public void restore(List<Found> found, long term, long nanos, long clockMillis) {
     named = new NamedLocks<>(term, nanos);
     nowNanos = nanos;
+    eraEnded = false;
+    eraBeganNanos = nanos;
     for (Found each : found) {
       LockHolder hold = remember(each.key(), each.record().held(), each.record().reach());
       ranges.add(hold, each.record().ranges());

@@ -240,6 +240,34 @@ class HistoricalReadsTest {
     assertFalse(reading.stable());
   }
 
+  @Test
+  void aRegionIsQuietOnlySinceItsLastCommit() {
+    leader.run(TestOperation.put("a", "old"));
+    replicas.loop.elapse(100);
+    assertTrue(run(timed("a")).wasQuietSince(40_000_000));
+    assertFalse(run(timed("a")).wasQuietSince(100_000_000));
+
+    leader.run(TestOperation.put("z", "other"));
+
+    assertFalse(run(timed("a")).wasQuietSince(40_000_000));
+  }
+
+  @Test
+  void aRegionIsNotQuietForAReadOfAWriteInTheSameRun() {
+    leader.run(TestOperation.put("a", "old"));
+    replicas.loop.elapse(100);
+
+    leader.region.submit(TestOperation.put("a", "new"));
+    ReadUnits reading = run(timed("a"));
+
+    assertEquals("new", text(reading.seen().getFirst().value()));
+    assertFalse(reading.wasQuietSince(0));
+  }
+
+  private static ReadUnits timed(String key) {
+    return ReadUnits.timed(new TransactionId(1, 1), List.of(ReadUnits.Wanted.first(bytes(key))), Participant.ReadMark.NONE);
+  }
+
   private ReadUnits readMarked(String key, Participant.ReadMark mark) {
     return run(ReadUnits.marked(new TransactionId(1, 1), List.of(ReadUnits.Wanted.first(bytes(key))), mark));
   }
