@@ -19,7 +19,9 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code vertikv trial scale routes}. */
 @Command(name = "routes", header = "Measure the CPU time of a lookup and of a change in a node's routes.",
@@ -38,10 +40,14 @@ public final class RouteScaleCommand extends TrialCommand {
       description = "The numbers of routes. Default: ${DEFAULT-VALUE}.")
   private List<Integer> sizes;
 
+  @Spec
+  private CommandSpec command;
+
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
 
   @Override
   protected boolean run(PrintWriter out) {
+    check(command.parent().commandLine().getParseResult().matchedOptions().isEmpty(), "options must follow the word routes");
     for (int regions : sizes) checkRange("--regions", regions, 1, REGIONS_MAX);
     boolean quick = true;
     out.printf(Locale.ROOT, "%9s %10s %15s %19s%n", "routes", "lookup, ns", "new leader, us", "split or merge, us");

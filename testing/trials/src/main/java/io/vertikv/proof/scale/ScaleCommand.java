@@ -14,7 +14,8 @@ import picocli.CommandLine.Option;
 @Command(name = "scale", header = "Measure how a node uses several processors, or how costs grow with a cluster.",
     description = "Without a subcommand, prints each thread's share of the CPU under SET and GET, and estimates the speed-up on 16 and 32 processors. "
         + "Then compares a node on one processor with a node on two. Needs Linux and taskset. A missed goal is not a failure.",
-    commandListHeading = "%nCommands:%n", subcommands = {RegionScaleCommand.class, NodeScaleCommand.class})
+    commandListHeading = "%nCommands:%n",
+    subcommands = {RegionScaleCommand.class, NodeScaleCommand.class, RouteScaleCommand.class})
 public final class ScaleCommand extends TrialCommand {
   private static final List<String> PARTS = List.of("threads", "pinned");
   private static final int KEYS_MIN = 1_000;

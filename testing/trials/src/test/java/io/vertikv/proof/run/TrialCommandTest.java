@@ -71,6 +71,7 @@ class TrialCommandTest {
         nodes --regions 84                    | --regions = 84: must be from 1 to 83
         nodes --clients 0                     | --clients = 0: must be from 1 to 100
         nodes --keys 1000 --clients 100       | --keys = 1000: must be at least 1200, one for each client
+        routes --regions 16,0                 | --regions = 0: must be from 1 to 1000000
         --keys 5000 regions --rounds 0        | options must follow the word regions
         """.lines().map(line -> line.split(" +\\| ")).forEach(row -> {
       String said = run(ExitCode.USAGE, "trial scale " + row[0]);
