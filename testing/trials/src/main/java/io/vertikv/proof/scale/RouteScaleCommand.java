@@ -97,7 +97,7 @@ public final class RouteScaleCommand extends TrialCommand {
 
     private byte[] bound(int half) {
       if (half == 0 || half == 2 * regions) return new byte[0];
-      long place = KeyHash.SLOTS * POSITIONS / (2 * regions) * half;
+      long place = KeyHash.SLOTS * POSITIONS / (2L * regions) * half;
       return RedisKeys.databaseFrom(0, (int) (place / POSITIONS), place % POSITIONS).start();
     }
 

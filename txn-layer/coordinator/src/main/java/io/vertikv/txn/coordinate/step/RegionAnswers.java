@@ -3,10 +3,10 @@ package io.vertikv.txn.coordinate.step;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Loop;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,8 +30,8 @@ public final class RegionAnswers {
 
   private final Loop loop;
   private final StepBatcher steps;
-  /** By region. */
-  private final Map<Long, Prewritten> prewritten = new HashMap<>();
+  /** By region, the oldest answer first. Answers that no longer count are dropped when others come. */
+  private final SequencedMap<Long, Prewritten> prewritten = new LinkedHashMap<>();
   /** Regions that have not answered since a round was late there. */
   private final Set<Long> silent = new HashSet<>();
   /** Units for which a batch is late, and which all its members need. */
@@ -96,7 +96,8 @@ public final class RegionAnswers {
     long nowNanos = loop.nanoTime();
     Prewritten last = prewritten.get(region);
     if (!prepared || last == null || last.prepared || nowNanos - last.nanos > ANSWER_NANOS_MAX)
-      prewritten.put(region, new Prewritten(prepared, nowNanos));
+      prewritten.putLast(region, new Prewritten(prepared, nowNanos));
+    while (nowNanos - prewritten.firstEntry().getValue().nanos > ANSWER_NANOS_MAX) prewritten.pollFirstEntry();
   }
 
   /**

@@ -14,9 +14,9 @@ import java.util.function.BooleanSupplier;
  */
 final class StreamOrders {
   /** After so long the sender has received the last answer. */
-  static final long IDLE_NANOS = 1_000_000_000;
+  private static final long IDLE_NANOS = 1_000_000_000;
   /** With so many times the orders that are kept anyway, the oldest are forgotten even if they are in use. */
-  static final int HARD_LIMIT_FACTOR = 64;
+  private static final int HARD_LIMIT_FACTOR = 64;
   /** More than one, so that the table shrinks after a burst. */
   private static final int VISITS_PER_NEW_ORDER = 2;
 
