@@ -19,6 +19,7 @@ import io.vertikv.placement.scheduler.ClusterView;
 import io.vertikv.placement.scheduler.ObstacleSurvey;
 import io.vertikv.placement.scheduler.SlowStores;
 import io.vertikv.placement.topology.RegionEntry;
+import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.placement.topology.RegionTable;
 import io.vertikv.placement.topology.ReportOutcome;
 import io.vertikv.placement.topology.RouteLog;
@@ -49,7 +50,7 @@ public final class PlacementDriver {
   private static final long FIRST_HEARTBEAT_MILLIS_MAX = 3_000;
 
   private final StoreTable stores = new StoreTable();
-  private final RegionTable regions = new RegionTable(stores);
+  private final RegionTable regions;
   private final OperatorTable operators;
   private final StoreTransitions housekeeping = new StoreTransitions();
   private final ManualSplits manualSplits = new ManualSplits();
@@ -68,7 +69,8 @@ public final class PlacementDriver {
   /** The last tick at which all ranges were known, or the start. */
   private long wholeMillis;
 
-  public PlacementDriver(ClusterState record, RandomGenerator random, long now) {
+  public PlacementDriver(ClusterState record, RegionSlots slots, RandomGenerator random, long now) {
+    this.regions = new RegionTable(stores, slots);
     this.operators = new OperatorTable(stores, regions, new IdPool(), this::leaderCost);
     this.record = record;
     this.random = random;

@@ -20,6 +20,7 @@ import io.vertikv.placement.operator.AddOutcome;
 import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.Order;
 import io.vertikv.placement.report.RegionReport;
+import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.store.version.ClusterVersion;
@@ -54,6 +55,7 @@ public final class PlacementHost implements ClusterWatcher {
   private final RandomGenerator random;
   private final ClusterVersion version;
   private final PlacementVoters voters;
+  private final RegionSlots slots;
   /** Null: the group is not led here. */
   private PlacementDriver driver;
   private RouteStream routes;
@@ -63,8 +65,9 @@ public final class PlacementHost implements ClusterWatcher {
   private long term;
 
   /** @param log of the placement group's replica here */
-  public PlacementHost(Loop loop, ClusterLog log, PlacementVoters voters, ClusterVersion version,
+  public PlacementHost(Loop loop, ClusterLog log, PlacementVoters voters, ClusterVersion version, RegionSlots slots,
       RandomGenerator random) {
+    this.slots = slots;
     this.loop = loop;
     this.log = log;
     this.voters = voters;
@@ -78,7 +81,7 @@ public final class PlacementHost implements ClusterWatcher {
     ended();
     term = newTerm;
     record = state;
-    driver = new PlacementDriver(state, random, nowMillis());
+    driver = new PlacementDriver(state, slots, random, nowMillis());
     routes = new RouteStream(newTerm, driver.routeLog());
     warnings = new WarningLog(nowMillis());
     reads.begin(nowMillis());

@@ -8,11 +8,14 @@ import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
 import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionPeer;
+import io.vertikv.placement.scheduler.SlotLeaderMoves.Move;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.StoreEntry;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Queue;
 
 /**
  * Makes the number of leaders even. From the stores with the most, downwards, a leader goes to a follower with fewer; if none of
@@ -21,10 +24,18 @@ import java.util.List;
  * <p>A transfer happens only between stores that differ by two or more, counting what is under way, so each makes the cluster more
  * even and none is ever taken back. Of a hot region it happens only when the load gets no less even by it: there is no war with
  * {@link HotRegions}.
+ *
+ * <p>The leaders of one slot's regions move together. When balancing has no move, the leaders of divided slots are gathered; see
+ * {@link SlotLeaderMoves}.
  */
 public final class BalanceLeaders implements Scheduler {
   private static final int STORES_TRIED = 5;
   private static final int REGIONS_TRIED = 10;
+
+  private final DividedSlots divided = new DividedSlots();
+  /** The rest of one slot's transfers. They come before any other decision, which so sees them in the stores' figures. */
+  private final Queue<Proposal> decided = new ArrayDeque<>();
+  private long decidedStore;
 
   @Override
   public SchedulerName name() { return SchedulerName.BALANCE_LEADERS; }
@@ -32,6 +43,8 @@ public final class BalanceLeaders implements Scheduler {
   @Override
   public Proposal propose(ClusterView view, SchedulerCounts tally) {
     if (view.operators().full(OperatorKind.LEADER, view.config())) return tally.none(name(), Reason.OPERATOR_LIMIT);
+    Proposal next = nextDecided(view);
+    if (next != null) return next;
     List<StoreEntry> stores = new ArrayList<>();
     long sum = 0;
     for (StoreEntry store : view.stores()) {
@@ -42,15 +55,38 @@ public final class BalanceLeaders implements Scheduler {
     if (stores.size() < 2) return tally.none(name(), Reason.NO_TARGET);
     stores.sort(Comparator.comparingLong(view::leaders));
     long least = gapMin(sum / stores.size(), view);
-    if (view.leaders(stores.getLast()) - view.leaders(stores.getFirst()) < least)
-      return tally.none(name(), Reason.BALANCED);
-    Balance balance = new Balance(view, tally, least);
-    for (int i = 0; i < Math.min(STORES_TRIED, stores.size()); i++) {
-      Proposal proposal = balance.giveAway(stores.get(stores.size() - 1 - i));
-      if (proposal == null) proposal = balance.takeOver(stores.get(i));
-      if (proposal != null) return proposal;
+    SlotLeaderMoves slots = new SlotLeaderMoves(view, stores);
+    boolean balanced = view.leaders(stores.getLast()) - view.leaders(stores.getFirst()) < least;
+    Move move = balanced ? null : new Balance(view, tally, slots, least).move(stores);
+    if (move != null) return decide(move, balanceReason(move, view));
+    for (List<RegionEntry> slot = divided.next(view); !slot.isEmpty(); slot = divided.next(view)) {
+      move = slots.gathering(slot);
+      if (move != null) return decide(move, "store " + move.to().id() + " is to lead the regions of one slot");
     }
-    return tally.none(name(), Reason.NO_REGION);
+    return tally.none(name(), balanced ? Reason.BALANCED : Reason.NO_REGION);
+  }
+
+  private static String balanceReason(Move move, ClusterView view) {
+    StoreEntry from = view.store(move.regions().getFirst().leader().store());
+    return "store " + from.id() + " leads " + view.leaders(from) + " regions, store " + move.to().id() + " leads "
+        + view.leaders(move.to());
+  }
+
+  private Proposal decide(Move move, String reason) {
+    for (RegionEntry region : move.regions())
+      decided.add(new Proposal(region.id(), OperatorKind.LEADER, new OperatorGoal.MoveLeader(move.to().id()), reason));
+    decidedStore = move.to().id();
+    return decided.remove();
+  }
+
+  /** The rest of a move may have waited for the limit on operators, or for the end of a pause. Null: nothing is left of it. */
+  private Proposal nextDecided(ClusterView view) {
+    StoreEntry to = view.store(decidedStore);
+    for (Proposal next = decided.poll(); next != null; next = decided.poll()) {
+      RegionEntry region = view.regions().get(next.region());
+      if (region != null && to != null && view.hasRoomForLeader(to) && view.mayLead(region, to)) return next;
+    }
+    return null;
   }
 
   /** The least difference in leaders between two stores for which one is moved. */
@@ -59,8 +95,18 @@ public final class BalanceLeaders implements Scheduler {
   }
 
   /** @param least the difference below which nothing happens */
-  private record Balance(ClusterView view, SchedulerCounts tally, long least) {
-    Proposal giveAway(StoreEntry from) {
+  private record Balance(ClusterView view, SchedulerCounts tally, SlotLeaderMoves slots, long least) {
+    /** @param stores by ascending number of leaders */
+    Move move(List<StoreEntry> stores) {
+      for (int i = 0; i < Math.min(STORES_TRIED, stores.size()); i++) {
+        Move move = giveAway(stores.get(stores.size() - 1 - i));
+        if (move == null) move = takeOver(stores.get(i));
+        if (move != null) return move;
+      }
+      return null;
+    }
+
+    private Move giveAway(StoreEntry from) {
       for (int i = 0; i < REGIONS_TRIED; i++) {
         RegionEntry region = from.leaders().pick(view.random());
         if (region == null) return null;
@@ -71,17 +117,19 @@ public final class BalanceLeaders implements Scheduler {
           if (!may(region, peer, from, to)) continue;
           if (best == null || view.leaders(to) < view.leaders(best)) best = to;
         }
-        if (best != null) return move(region, from, best);
+        Move move = best == null ? null : move(region, from, best);
+        if (move != null) return move;
       }
       return null;
     }
 
-    Proposal takeOver(StoreEntry to) {
+    private Move takeOver(StoreEntry to) {
       for (int i = 0; i < REGIONS_TRIED; i++) {
         RegionEntry region = to.followers().pick(view.random());
         if (region == null) return null;
         StoreEntry from = view.store(region.leader().store());
-        if (free(region) && may(region, region.peers().onStore(to.id()), from, to)) return move(region, from, to);
+        Move move = free(region) && may(region, region.peers().onStore(to.id()), from, to) ? move(region, from, to) : null;
+        if (move != null) return move;
       }
       return null;
     }
@@ -100,10 +148,9 @@ public final class BalanceLeaders implements Scheduler {
       return cools && view.hasRoomForLeader(to) && view.mayLead(region, to);
     }
 
-    private Proposal move(RegionEntry region, StoreEntry from, StoreEntry to) {
-      return new Proposal(region.id(), OperatorKind.LEADER, new OperatorGoal.MoveLeader(to.id()),
-          "store " + from.id() + " leads "
-              + view.leaders(from) + " regions, store " + to.id() + " leads " + view.leaders(to));
+    private Move move(RegionEntry region, StoreEntry from, StoreEntry to) {
+      List<RegionEntry> regions = slots.forBalance(region, from, to);
+      return regions.isEmpty() ? null : new Move(regions, to);
     }
   }
 }

@@ -35,6 +35,11 @@ public final class HotRegions implements Scheduler {
     return leader != null ? leader : new Pass(view, tally, false).propose();
   }
 
+  /** The load up to which nothing is moved off a store. */
+  static long bearable(long meanLoad, ClusterView view) {
+    return meanLoad + meanLoad * view.get(PlacementSetting.HOT_TOLERANCE_PERMILLE) / 1000;
+  }
+
   /** @param leaders the load of leaders; else that of replicas */
   private record Pass(ClusterView view, SchedulerCounts tally, boolean leaders) {
     private long loadOf(StoreEntry store) { return leaders ? view.leaderLoad(store) : view.peerWriteLoad(store); }
@@ -54,8 +59,7 @@ public final class HotRegions implements Scheduler {
         if (coolest == null || loadOf(store) < loadOf(coolest)) coolest = store;
       }
       if (count < 2) return tally.none(SchedulerName.HOT_REGIONS, Reason.NO_TARGET);
-      long bearable = sum / count + sum / count * view.get(PlacementSetting.HOT_TOLERANCE_PERMILLE) / 1000;
-      if (loadOf(hottest) <= bearable) return tally.none(SchedulerName.HOT_REGIONS, Reason.BALANCED);
+      if (loadOf(hottest) <= bearable(sum / count, view)) return tally.none(SchedulerName.HOT_REGIONS, Reason.BALANCED);
       return cool(hottest, coolest);
     }
 

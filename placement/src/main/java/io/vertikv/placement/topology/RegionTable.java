@@ -10,6 +10,7 @@ import io.vertikv.store.region.RegionEpoch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -29,6 +30,10 @@ import java.util.function.Consumer;
  * <p>Ranges that nobody has reported stay empty: there are no gaps to fill here, only leaders to wait for.
  */
 public final class RegionTable {
+  /** More regions are too many for one store to lead, and to visit for one decision. */
+  private static final int SLOT_REGIONS_MAX = 256;
+
+  private final RegionSlots slots;
   private final StoreTable stores;
   private final RegionsById byId = new RegionsById();
   private final TreeMap<Bytes, RegionEntry> byStart = new TreeMap<>();
@@ -39,7 +44,12 @@ public final class RegionTable {
   private long keys;
   private long visits;
 
-  public RegionTable(StoreTable stores) { this.stores = stores; }
+  public RegionTable(StoreTable stores) { this(stores, RegionSlots.NONE); }
+
+  public RegionTable(StoreTable stores, RegionSlots slots) {
+    this.stores = stores;
+    this.slots = slots;
+  }
 
   /** @param queryCostBytes what a command adds to a load */
   public ReportOutcome admit(RegionReport report, long queryCostBytes, long now) {
@@ -192,6 +202,25 @@ public final class RegionTable {
   private RegionEntry visit(RegionEntry entry) {
     visits++;
     return entry;
+  }
+
+  /** See {@link RegionSlots#of}. */
+  public int slotOf(RegionEntry region) { return slots.of(region.region); }
+
+  /** The regions of the region's slot, itself included. The region alone if it has no slot, or if the slot has too many regions. */
+  public List<RegionEntry> ofSameSlot(RegionEntry region) {
+    int slot = slotOf(region);
+    if (slot == RegionSlots.NO_SLOT) return List.of(region);
+    List<RegionEntry> found = new ArrayList<>(List.of(region));
+    for (NavigableMap<Bytes, RegionEntry> side : List.of(byStart.headMap(region.region.start(), false).descendingMap(),
+        byStart.tailMap(region.region.start(), false))) {
+      for (RegionEntry next : side.values()) {
+        if (slotOf(visit(next)) != slot) break;
+        if (found.size() == SLOT_REGIONS_MAX) return List.of(region);
+        found.add(next);
+      }
+    }
+    return found;
   }
 
   /** Null when it is not known. */

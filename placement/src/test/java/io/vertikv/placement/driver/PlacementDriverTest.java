@@ -29,6 +29,7 @@ import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.report.RegionSize;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.rule.StoreLabels;
+import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.placement.topology.StoreState;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.region.RegionEpoch;
@@ -46,7 +47,7 @@ class PlacementDriverTest {
   private long now = 5_000_000;
   private PlacementDriver driver = newLeader();
 
-  private PlacementDriver newLeader() { return new PlacementDriver(state, new SplittableRandom(3), now); }
+  private PlacementDriver newLeader() { return new PlacementDriver(state, RegionSlots.NONE, new SplittableRandom(3), now); }
 
   private CommandResult apply(ClusterCommand command) {
     ClusterState.Applied applied = state.apply(command);

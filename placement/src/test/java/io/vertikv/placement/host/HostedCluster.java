@@ -20,6 +20,7 @@ import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.report.RegionSize;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.rule.StoreLabels;
+import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.placement.topology.StoreState;
 import io.vertikv.placement.tso.ScriptedGroup;
 import io.vertikv.store.bytes.Bytes;
@@ -206,7 +207,7 @@ final class HostedCluster {
     }
 
     void boot() {
-      host = new PlacementHost(loop, replica.oracle.commands(), this, version, new SplittableRandom(store));
+      host = new PlacementHost(loop, replica.oracle.commands(), this, version, RegionSlots.NONE, new SplittableRandom(store));
       replica.oracle.watch(host);
       handler = new PlacementHandler(host, replica::leaderStore, orders -> regionReporter.obey(orders),
           (text, answer) -> answer.accept(text + " from store " + store), replica.oracle::confirm, this);

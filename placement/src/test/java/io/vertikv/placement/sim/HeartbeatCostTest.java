@@ -16,6 +16,7 @@ import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.report.RegionSize;
 import io.vertikv.placement.report.ReportCodec;
 import io.vertikv.placement.report.Traffic;
+import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.store.region.RegionEpoch;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -53,7 +54,7 @@ class HeartbeatCostTest {
     SplittableRandom random = new SplittableRandom(1);
     byte[][] wire = new byte[REGIONS][];
     for (int i = 0; i < REGIONS; i++) wire[i] = ReportCodec.encode(report(i, random));
-    PlacementDriver driver = new PlacementDriver(ClusterState.EMPTY, random, 0);
+    PlacementDriver driver = new PlacementDriver(ClusterState.EMPTY, RegionSlots.NONE, random, 0);
     long before = heapAfterCollection();
     for (byte[] each : wire) driver.heard(ReportCodec.regionReport(each), 0);
     long bytes = (heapAfterCollection() - before) / REGIONS;

@@ -21,6 +21,7 @@ import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.report.RegionPeers;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.rule.StoreLabels;
+import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
@@ -71,6 +72,8 @@ public final class SimulatedCluster {
   private int regionReportMillis;
   private boolean ignoresOrders;
   private List<SimulatedRegion> inOrder = List.of();
+  /** Set before {@link #lead}. */
+  RegionSlots slots = RegionSlots.NONE;
   long transfers;
   long adds;
   long removes;
@@ -169,7 +172,7 @@ public final class SimulatedCluster {
 
   /** A placement leader begins, and everybody reports. */
   public void lead() {
-    driver = new PlacementDriver(state, random, now);
+    driver = new PlacementDriver(state, slots, random, now);
     capacities.keySet().forEach(this::reportStore);
     List.copyOf(regions.values()).forEach(this::report);
   }

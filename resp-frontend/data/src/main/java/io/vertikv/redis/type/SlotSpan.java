@@ -2,6 +2,7 @@ package io.vertikv.redis.type;
 
 import io.vertikv.store.bytes.KeyRange;
 import java.util.Arrays;
+import java.util.OptionalInt;
 
 /**
  * The part of database 0 that a range of stored keys covers. Its bounds are numbers: a slot times {@link #POSITIONS}, plus a position in
@@ -34,6 +35,12 @@ public record SlotSpan(long start, long end) {
 
   /** Of a span that is not empty. */
   public int lastSlot() { return (int) ((end - 1) / POSITIONS); }
+
+  /** The slot that has most of this span. Empty if the span is larger than a slot, or lies outside database 0. */
+  public OptionalInt mainSlot() {
+    if (end == 0 || start == END || end - start > POSITIONS) return OptionalInt.empty();
+    return OptionalInt.of((int) ((start + end) / 2 / POSITIONS));
+  }
 
   /** How many positions of the slot lie in this span. */
   public long positionsIn(int slot) {

@@ -11,9 +11,11 @@ import io.vertikv.placement.host.StoreReporter;
 import io.vertikv.placement.host.StoreStanding;
 import io.vertikv.placement.operator.Order;
 import io.vertikv.placement.report.StoreReport;
+import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.placement.tso.PlacementGroup;
 import io.vertikv.placement.version.ClusterUpgrade;
 import io.vertikv.placement.version.StoreVersion;
+import io.vertikv.redis.type.SlotSpan;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.health.PeerProbes;
 import io.vertikv.store.loop.Loop;
@@ -74,7 +76,8 @@ public final class StorePlacement {
     PlacementGroup oracle = peer.oracle();
     repair = new PlacementRepair(peer.group(), store.groups()::placementPeerOn);
     leadership = new PlacementLeadership(ports.store(), peer.group(), probes, store.conditions());
-    host = new PlacementHost(loop, oracle.commands(), repair, ports.version(), ports.secureRandom().get());
+    host = new PlacementHost(loop, oracle.commands(), repair, ports.version(),
+        region -> SlotSpan.of(region.range()).mainSlot().orElse(RegionSlots.NO_SLOT), ports.secureRandom().get());
     oracle.watch(host);
     version = new StoreVersion(ports.version(), storage.folderFormat(), storage.versions(),
         storage.workers(), loop, transport);

@@ -1,0 +1,123 @@
+package io.vertikv.placement.scheduler;
+
+import io.vertikv.placement.cluster.PlacementSetting;
+import io.vertikv.placement.report.PeerRole;
+import io.vertikv.placement.report.RegionPeer;
+import io.vertikv.placement.topology.RegionEntry;
+import io.vertikv.placement.topology.StoreEntry;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Decides, at one moment, which leaders of a slot's regions move together. A cluster client sends all commands of a slot to one node,
+ * which forwards those for the regions that it does not lead.
+ *
+ * <p>A slot's <em>core</em> is the largest number of its regions that one store leads. The <em>cost</em> of a transfer is how many more
+ * leaders its target has afterwards than its source had before. Gathering pays up to a tenth of the mean number of leaders for each
+ * region that a core gains. Balancing takes a region from a core only if that saves more. So every move lowers one sum, half the squares
+ * of the stores' leaders less that price for all cores, and the moves come to rest. Gathering also stays within the load that
+ * {@link HotRegions} tolerates.
+ */
+final class SlotLeaderMoves {
+  private static final int PRICE_PART = 10;
+
+  /** Regions whose leaders go to one store. */
+  record Move(List<RegionEntry> regions, StoreEntry to) {}
+
+  private final ClusterView view;
+  private final long price;
+  private final long loadMax;
+
+  /** @param stores those that want leaders; at least one */
+  SlotLeaderMoves(ClusterView view, List<StoreEntry> stores) {
+    this.view = view;
+    long leaders = 0;
+    long load = 0;
+    for (StoreEntry store : stores) {
+      leaders += view.leaders(store);
+      load += view.leaderLoad(store);
+    }
+    price = leaders / stores.size() / PRICE_PART;
+    loadMax = HotRegions.bearable(load / stores.size(), view);
+  }
+
+  /** The regions that must move if balancing moves this region's leader; none: the region stays. */
+  List<RegionEntry> forBalance(RegionEntry region, StoreEntry from, StoreEntry to) {
+    List<RegionEntry> slot = view.regions().ofSameSlot(region);
+    Map<Long, Integer> led = ledByStore(slot);
+    if (led.get(from.id()) == 1 || led.get(from.id()) < core(led)) return List.of(region);
+    List<RegionEntry> together = slot.stream().filter(each -> each.leader().store() == from.id()).toList();
+    long gap = view.leaders(from) - view.leaders(to);
+    boolean cools = isCold(together) || view.leaderLoad(to) + load(together) <= view.leaderLoad(from);
+    if (together.size() < gap && cools && together.stream().allMatch(each -> !view.busy(each) && canLead(to, each))) return together;
+    return gap - 1 > price ? List.of(region) : List.of();
+  }
+
+  /** The move that makes the slot's core the largest; of equals, the shortest. Null: no move enlarges the core. */
+  Move gathering(List<RegionEntry> slot) {
+    if (slot.stream().anyMatch(view::busy)) return null;
+    Map<Long, Integer> led = ledByStore(slot);
+    Map<Long, List<RegionEntry>> followed = new TreeMap<>();
+    for (RegionEntry region : slot) {
+      for (RegionPeer peer : region.peers().list()) {
+        if (peer.store() != region.leader().store()) followed.computeIfAbsent(peer.store(), _ -> new ArrayList<>()).add(region);
+      }
+    }
+    List<Move> moves = new ArrayList<>();
+    int core = core(led);
+    followed.forEach((store, regions) -> {
+      int lacking = core - led.getOrDefault(store, 0);
+      if (regions.size() > lacking) takeOver(view.store(store), regions, lacking).ifPresent(moves::add);
+    });
+    return moves.stream().max(Comparator.comparingInt((Move move) -> led.getOrDefault(move.to.id(), 0) + move.regions.size())
+        .thenComparingInt(move -> -move.regions.size()).thenComparingLong(move -> -view.leaders(move.to))).orElse(null);
+  }
+
+  /**
+   * As many of the regions as the store can take at the price. Empty: the core would gain nothing, or too little for the cost.
+   *
+   * @param lacking so many regions the store must take only to draw level with the core
+   */
+  private Optional<Move> takeOver(StoreEntry to, List<RegionEntry> regions, int lacking) {
+    if (!view.hasRoomForLeader(to)) return Optional.empty();
+    List<RegionEntry> taken = new ArrayList<>();
+    Map<Long, Integer> given = new HashMap<>();
+    long load = 0;
+    long costs = 0;
+    for (RegionEntry region : regions) {
+      StoreEntry from = view.store(region.leader().store());
+      long cost = view.leaders(to) + taken.size() + 1 - (view.leaders(from) - given.getOrDefault(from.id(), 0));
+      boolean bearable = load + region.load() < view.get(PlacementSetting.HOT_LOAD_MIN)
+          || view.leaderLoad(to) + load + region.load() <= loadMax;
+      if (cost > price || !bearable || !canLead(to, region)) continue;
+      taken.add(region);
+      given.merge(from.id(), 1, Integer::sum);
+      load += region.load();
+      costs += cost;
+    }
+    int gain = taken.size() - lacking;
+    return gain > 0 && costs <= gain * price ? Optional.of(new Move(taken, to)) : Optional.empty();
+  }
+
+  private boolean canLead(StoreEntry store, RegionEntry region) {
+    RegionPeer peer = region.peers().onStore(store.id());
+    return peer != null && peer.role() == PeerRole.VOTER && region.health().good() && view.mayLead(region, store);
+  }
+
+  private boolean isCold(List<RegionEntry> regions) { return load(regions) < view.get(PlacementSetting.HOT_LOAD_MIN); }
+
+  private static long load(List<RegionEntry> regions) { return regions.stream().mapToLong(RegionEntry::load).sum(); }
+
+  private static Map<Long, Integer> ledByStore(List<RegionEntry> slot) {
+    Map<Long, Integer> led = new HashMap<>();
+    for (RegionEntry region : slot) led.merge(region.leader().store(), 1, Integer::sum);
+    return led;
+  }
+
+  private static int core(Map<Long, Integer> led) { return led.values().stream().max(Integer::compare).orElse(0); }
+}
