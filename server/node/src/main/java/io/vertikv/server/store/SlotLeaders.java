@@ -4,6 +4,7 @@ import io.vertikv.raft.RaftStatus;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.resp.cluster.ClusterMap.Node;
 import io.vertikv.server.cluster.ClientAddress;
+import io.vertikv.server.core.ReplicaObserver;
 import io.vertikv.server.core.StoreLoop;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.store.bytes.Digest;
@@ -18,15 +19,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 
 /**
  * Who leads which slots, as cluster-aware clients are told by this node. Looked at on the home loop, once a second and with
  * every change of a leader; read by all loops.
  */
-final class SlotLeaders {
-  /** Of one loop's replicas: the sum of their terms, and the highest index of each store. */
-  private record Positions(long terms, Map<Long, Long> offsets) {}
+final class SlotLeaders implements ReplicaObserver {
+  /** What one loop's replicas know. Only that loop writes it. */
+  private static final class Positions {
+    /** The highest index that each store has been seen to reach. */
+    final Map<Long, Long> offsets = new ConcurrentHashMap<>();
+    final AtomicLong terms = new AtomicLong();
+    private final Map<Long, Long> termByRegion = new HashMap<>();
+
+    /** @param term 0: the replica has left */
+    void setTerm(long region, long term) {
+      Long former = term == 0 ? termByRegion.remove(region) : termByRegion.put(region, term);
+      terms.addAndGet(former == null ? term : term - former);
+    }
+  }
 
   /** Longer than the stall that moves leaders, because a new senior makes clients reconnect. */
   static final int STALL_SECONDS = 5;
@@ -71,15 +84,18 @@ final class SlotLeaders {
 
   ClusterMap map() { return map; }
 
-  /** On that loop: takes a reading for the next {@link #look}. */
-  void read(StoreLoop loop) {
-    Map<Long, Long> offsets = new HashMap<>();
-    long terms = 0;
-    for (RegionHost.Hosted region : loop.regions()) {
-      offsets(region.group(), region.group().leaderStore(), offsets);
-      terms += region.group().term();
+  @Override
+  public void visit(StoreLoop loop, List<RegionHost.Hosted> replicas) {
+    Positions ofLoop = positions.computeIfAbsent(loop, _ -> new Positions());
+    for (RegionHost.Hosted region : replicas) {
+      offsets(region.group(), region.group().leaderStore(), ofLoop.offsets);
+      ofLoop.setTerm(region.id(), region.group().term());
     }
-    positions.put(loop, new Positions(terms, offsets));
+  }
+
+  @Override
+  public void gone(StoreLoop loop, RegionHost.Hosted replica) {
+    positions.computeIfAbsent(loop, _ -> new Positions()).setTerm(replica.id(), 0);
   }
 
   void look(RouteMap known, LongPredicate reaches) {
@@ -88,7 +104,7 @@ final class SlotLeaders {
     long terms = 0;
     for (Positions each : positions.values()) {
       each.offsets.forEach((store, index) -> offsets.merge(store, index, Long::max));
-      terms += each.terms;
+      terms += each.terms.get();
     }
     // Below cluster version 23 routes have no terms, and only the replicas here tell of new leaders.
     long epoch = slots.versions() + Math.max(terms, slots.terms());

@@ -133,7 +133,7 @@ public final class StoreService implements Service {
     placement.answerWith(new PlacementAdmin(placement.host(), member.store(), placement.clusterUpgrade(),
         host.holds(), loop::wallMillis, placement::sendOrders));
     core.onRegionsChanged(this::regionsChanged);
-    core.routing().onRoutesLearned(this::lookAtRoutes);
+    core.routing().onRoutesLearned(this::lookAtSlots);
     dataCheck = new DataCheck(routes(), core.routing().replicas(), core.routing()::remoteLeadersReached, wire::troubles,
         new LastingFaults<>());
     memberCheck = new MemberCheck(context, member, core, wire);
@@ -142,7 +142,7 @@ public final class StoreService implements Service {
     context.readiness().check("replicas", this::whole);
     context.readiness().check("progress",
         () -> core.health().stall().map(Readiness.Check::fail).orElseGet(() -> Readiness.Check.pass("not stalled")));
-    core.loops().all().forEach(slots::read);
+    core.loops().all().forEach(each -> each.observeWith(slots));
     slots.look(routes().map(), servingStores());
   }
 
@@ -256,7 +256,7 @@ public final class StoreService implements Service {
   private void regionsChanged() {
     if (slotsMoved) return;
     slotsMoved = true;
-    loop.schedule(SLOTS_PAUSE_MILLIS, this::lookAtRoutes);
+    loop.schedule(SLOTS_PAUSE_MILLIS, this::lookAtSlots);
   }
 
   private LongPredicate servingStores() {
@@ -265,13 +265,7 @@ public final class StoreService implements Service {
     return SlotLeaders.unstalled(stalls, core.probes().stores()).and(core.store().ports().links()::canAsk);
   }
 
-  /** Also reads the log positions of all replicas here. */
   private void lookAtSlots() {
-    core.loops().onEach(slots::read);
-    lookAtRoutes();
-  }
-
-  private void lookAtRoutes() {
     slotsMoved = false;
     slots.look(routes().map(), servingStores());
   }
@@ -313,10 +307,10 @@ public final class StoreService implements Service {
     dataCheck.everySecond();
     if (!member.isAlone()) memberCheck.everySecond();
     disk.check();
+    lookAtSlots();
     if (seconds++ % core.secondsPerPass() != 0) return;
     gauges.readHome();
     leases.look(loop.wallMillis());
-    lookAtSlots();
   }
 
   /** For metrics; any thread. */
