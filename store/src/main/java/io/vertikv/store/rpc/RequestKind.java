@@ -17,6 +17,8 @@ public enum RequestKind {
   SCRIPTS(14),
   /** Keys that were changed, for clients who cache them. */
   TRACKING(15),
+  /** Subscriptions to keys that clients cache, and changes of keys, for the store that matches the two. */
+  KEY_DIRECTORY(47),
   /** Whether all that a store has acknowledged is on its disk. */
   SYNCED(16),
   /** Who the users are. */

@@ -48,6 +48,9 @@ public enum Feature {
   /** The answer to a read over several regions says for how long the region has had no write. */
   QUIET_READS(23),
 
+  /** Stores subscribe to the keys that their clients cache, and an invalidation goes only to the subscribers. */
+  KEY_DIRECTORIES(23),
+
   /** Stores promise each other support, on which the leases of their regions rest. */
   STORE_LEASES(23);
 

@@ -366,6 +366,18 @@ public final class RedisKeys {
     return new KeyRange(start, database(db).end());
   }
 
+  /** The number that orders a key within its database; keys may share one. */
+  public static long placeInDatabase(int slot, int position) { return (long) slot << Integer.SIZE | Integer.toUnsignedLong(position); }
+
+  /** The {@link #placeInDatabase} at a bound within a database, which may be shorter than a key. */
+  public static long placeAt(byte[] bound) {
+    ByteReader in = new ByteReader(Arrays.copyOf(bound, FIXED), SLOT_AT, FIXED - SLOT_AT);
+    return placeInDatabase(in.u16(), in.u32());
+  }
+
+  /** The first database that ends behind a bound within {@link #databases}, which may be shorter than a key. */
+  public static int databaseAt(byte[] bound) { return new ByteReader(Arrays.copyOf(bound, SLOT_AT), 1, 2).u16(); }
+
   public static int slotOf(byte[] bytes) { return new ByteReader(bytes, 3, 2).u16(); }
 
   /** Where the Redis key of this header lies in its slot, 0 to 2^32 - 1. */

@@ -126,8 +126,8 @@ public final class SessionTracking implements Tracker {
         ? NEVER
         : hearsPrefixes()
             ? before
-            : loop.reads(this, reads.keys());
-    return new TrackedOperation(this, reads, before, submittedAt, loop.changes(), writes);
+            : loop.reads(this, reads.keys(), reads.scope());
+    return new TrackedOperation(this, reads, before, submittedAt, loop.changes(), loop.nanoTime(), writes);
   }
 
   /** Its reply has left. @param changed by itself */
@@ -156,7 +156,7 @@ public final class SessionTracking implements Tracker {
     if (operation.submittedAt() == NEVER || !Tracking.announces(key)
         || loop.mayHaveChanged(key, operation.changesBefore()))
       to.tell(List.of(key));
-    else if (!hearsPrefixes()) loop.hasRead(this, key, operation.submittedAt());
+    else if (!hearsPrefixes()) loop.hasRead(this, key, operation.reads().scope(), operation.submittedAt(), operation.startedNanos());
   }
 
   /** Whether he will be told when the key changes again, if it has not since the operation has read it. */

@@ -12,6 +12,7 @@ public final class TrackedOperation {
   private final long before;
   private final long submittedAt;
   private final long changesBefore;
+  private final long startedNanos;
   private final boolean writes;
   private final List<ScriptReads> scriptReads = new ArrayList<>(0);
   private boolean left;
@@ -21,9 +22,11 @@ public final class TrackedOperation {
    * @param before      the moment before its reads were entered
    * @param submittedAt the moment after
    * @param changesBefore the loop's count of changes when it set out
+   * @param startedNanos the clock of subscriptions at that moment
    */
   public TrackedOperation(SessionTracking tracking, CachedReads reads, long before, long submittedAt,
-      long changesBefore, boolean writes) {
+      long changesBefore, long startedNanos, boolean writes) {
+    this.startedNanos = startedNanos;
     this.changesBefore = changesBefore;
     this.tracking = tracking;
     this.reads = reads;
@@ -35,6 +38,8 @@ public final class TrackedOperation {
   public CachedReads reads() { return reads; }
 
   long changesBefore() { return changesBefore; }
+
+  long startedNanos() { return startedNanos; }
 
   /** Of its scripts and scans, once it has completed. */
   public List<ScriptReads> scriptReads() { return scriptReads; }

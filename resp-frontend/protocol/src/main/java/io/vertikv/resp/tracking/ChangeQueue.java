@@ -11,18 +11,18 @@ final class ChangeQueue {
   static final int QUEUED_MAX = 1 << 14;
 
   private final Loop loop;
-  private final Consumer<ChangedKeys> receiver;
+  private final Consumer<Invalidation> receiver;
   private final AtomicInteger queued = new AtomicInteger();
   private final AtomicBoolean overflowed = new AtomicBoolean();
 
   /** @param receiver is called on the loop */
-  ChangeQueue(Loop loop, Consumer<ChangedKeys> receiver) {
+  ChangeQueue(Loop loop, Consumer<Invalidation> receiver) {
     this.loop = loop;
     this.receiver = receiver;
   }
 
   /** Any thread. */
-  void add(ChangedKeys change) {
+  void add(Invalidation change) {
     if (loop.inLoop()) {
       receiver.accept(change);
     } else if (queued.incrementAndGet() <= QUEUED_MAX) {

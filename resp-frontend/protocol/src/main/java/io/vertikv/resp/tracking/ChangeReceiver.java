@@ -1,6 +1,8 @@
 package io.vertikv.resp.tracking;
 
 import io.vertikv.resp.tracking.TrackingWire.Continuity;
+import io.vertikv.resp.tracking.TrackingWire.Listen;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Latch;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.Transport;
@@ -18,30 +20,50 @@ import java.util.function.LongPredicate;
  * nothing was left out since the last one. Without it, all that clients have cached is invalid, each time anew. Only for the home loop.
  */
 final class ChangeReceiver {
-  private static final long ANSWER_NANOS = 1_000_000_000L;
+  /** The most that the prefixes take in a request. With more, this store listens to all keys. */
+  static final int PREFIX_BYTES_MAX = 64 << 10;
 
   private final Loop home;
   private final Transport transport;
-  private final byte[] question;
   private final LongPredicate reaches;
   private final Runnable doubt;
   private final Map<Long, SourceStore> tellers = new HashMap<>();
+  private Listen wanted;
+  private byte[] question;
 
   /** @param doubt something may have been changed of which this store has not heard */
   ChangeReceiver(Loop home, Transport transport, long life, LongPredicate reaches, Runnable doubt) {
     this.home = home;
     this.transport = transport;
-    this.question = TrackingWire.ask(life);
+    wanted = Listen.toAllKeys(life);
+    question = TrackingWire.ask(wanted);
     this.reaches = reaches;
     this.doubt = doubt;
   }
 
-  /** Now and then. @param wanted somebody here caches */
-  void look(Collection<Long> stores, boolean wanted) {
-    tellers.keySet().retainAll(stores);
+  /** Sets what the next requests ask for. */
+  void listenTo(Directories directories, Collection<Bytes> prefixes) {
+    if (!directories.exist()) return;
+    boolean tooMany = prefixes.stream().mapToLong(prefix -> 1 + prefix.length()).sum() > PREFIX_BYTES_MAX;
+    List<Bytes> sorted = tooMany ? Listen.ALL_KEYS : prefixes.stream().sorted().toList();
+    long digest = directories.digest();
+    if (digest == wanted.digest() && sorted.equals(wanted.prefixes())) return;
+    wanted = new Listen(wanted.life(), wanted.sequence() + 1, digest, sorted);
+    question = TrackingWire.ask(wanted);
+  }
+
+  /** True if the store has failed to answer. Its next answer invalidates all keys. */
+  boolean isLost(long store) {
+    SourceStore teller = tellers.get(store);
+    return teller != null && teller.lost;
+  }
+
+  /** Now and then. @param caches somebody here caches */
+  void look(Collection<Long> stores, boolean caches) {
+    for (long store : List.copyOf(tellers.keySet())) if (!stores.contains(store)) tellers.remove(store).heard();
     for (long store : stores) tellers.computeIfAbsent(store, SourceStore::new);
     for (SourceStore each : tellers.values()) {
-      if (wanted) each.ask();
+      if (caches) each.ask();
       else each.last = null;
     }
     transport.flush();
@@ -55,11 +77,11 @@ final class ChangeReceiver {
     transport.flush();
   }
 
-  /** Runs the task on the loop once all tell who answer. */
+  /** Runs the task on the loop once all stores that answer report to this one, and know its prefixes. */
   void announce(Loop loop, Runnable then) {
     Latch latch = new Latch(loop, then);
     for (SourceStore each : tellers.values()) {
-      if (each.last != null || each.lost) continue;
+      if (each.last != null && each.knownSequence == wanted.sequence() || each.lost) continue;
       latch.expect();
       each.waiting.add(latch);
       each.ask();
@@ -82,6 +104,9 @@ final class ChangeReceiver {
     /** Null: it has not said that it tells. */
     private Continuity last;
     private boolean underWay;
+    /** The sequences of the last request, and of the last request that was answered. */
+    private long askedSequence;
+    private long knownSequence;
     /** It did not answer: nobody waits for it. */
     private boolean lost;
     private boolean doubted;
@@ -94,7 +119,8 @@ final class ChangeReceiver {
     void ask() {
       if (underWay) return;
       underWay = true;
-      transport.request(store, question, home.nanoTime() + ANSWER_NANOS, this);
+      askedSequence = wanted.sequence();
+      transport.request(store, question, home.nanoTime() + Requests.ANSWER_NANOS, this);
     }
 
     @Override
@@ -105,8 +131,14 @@ final class ChangeReceiver {
       Continuity now = TrackingWire.vouched(payload);
       boolean continues = now.continues(last);
       last = now;
+      knownSequence = askedSequence;
       if (!continues) doubt.run();
-      heard();
+      if (knownSequence == wanted.sequence() || waiting.isEmpty()) {
+        heard();
+      } else {
+        ask();
+        transport.flush();
+      }
     }
 
     @Override

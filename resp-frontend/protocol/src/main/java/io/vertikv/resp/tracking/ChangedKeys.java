@@ -10,11 +10,11 @@ import java.util.List;
  * @param origin null: nobody's in particular; store 0 is this one
  * @param names  in the order of the changes; null: all there are
  */
-record ChangedKeys(Origin origin, List<Bytes> names) {
+record ChangedKeys(Origin origin, List<Bytes> names) implements Invalidation {
   /** Something may have been changed of which nobody tells: told to those who have anything. */
   static final ChangedKeys PERHAPS = new ChangedKeys(null, null);
   /** What a name takes beside its bytes, while it is on its way. */
-  private static final int OVERHEAD = 64;
+  static final int OVERHEAD = 64;
 
   /** FLUSHALL, FLUSHDB: told to everybody, as in Redis. */
   static ChangedKeys all(Origin origin) {
@@ -23,10 +23,12 @@ record ChangedKeys(Origin origin, List<Bytes> names) {
 
   boolean isAll() { return names == null; }
 
-  /** What it takes in memory. */
-  long weight() {
+  @Override
+  public long weight() { return weightOf(names == null ? List.of() : names); }
+
+  static long weightOf(List<Bytes> names) {
     long weight = OVERHEAD;
-    if (names != null) for (Bytes each : names) weight += OVERHEAD + each.length();
+    for (Bytes each : names) weight += OVERHEAD + each.length();
     return weight;
   }
 

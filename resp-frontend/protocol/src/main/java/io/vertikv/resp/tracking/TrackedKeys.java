@@ -3,6 +3,7 @@ package io.vertikv.resp.tracking;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.region.Origin;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +32,7 @@ final class TrackedKeys {
     final Reading reading;
     /** Null: there is only the first. */
     Map<Tracker, Reading> others;
+    KeyScope scope = KeyScope.NONE;
 
     Readers(Tracker first, Reading reading) {
       this.first = first;
@@ -59,6 +61,7 @@ final class TrackedKeys {
 
   private final TrackingFigures figures;
   private final Map<Bytes, Readers> keys = new LinkedHashMap<>();
+  private final KeysByPlace places = new KeysByPlace();
   private long now;
 
   /** @param figures of the whole node */
@@ -69,42 +72,50 @@ final class TrackedKeys {
     return now;
   }
 
-  /** He is about to read it. */
-  void reads(Tracker tracker, Bytes key) {
-    now++;
-    Readers readers = keys.get(key);
-    Reading reading = readers == null ? null : readers.of(tracker);
-    if (reading == null) {
-      reading = new Reading();
-      reading.since = now;
-      enter(tracker, key, reading);
-    }
-    reading.last = now;
+  /** The client is about to read the key. Returns true if the key was not tracked for this client. */
+  boolean reads(Tracker tracker, Bytes key, KeyScope scope) {
+    return hasRead(tracker, key, scope, ++now);
   }
 
-  /** The client has read the key at or after that moment, and no change of it was heard since. Its own later changes count as later. */
-  void hasRead(Tracker tracker, Bytes key, long then) {
+  /**
+   * The client has read the key at or after that moment, and no change of it was heard since. Its own later changes count as later.
+   * Returns true if the key was not tracked for this client at that moment.
+   */
+  boolean hasRead(Tracker tracker, Bytes key, KeyScope scope, long then) {
     Readers readers = keys.get(key);
     Reading reading = readers == null ? null : readers.of(tracker);
+    boolean isNew = reading == null || reading.since > then;
     if (reading == null) {
       reading = new Reading();
-      reading.since = then;
-      enter(tracker, key, reading);
+      readers = enter(tracker, key, reading);
     }
-    reading.since = Math.min(reading.since, then);
+    if (isNew) reading.since = then;
     reading.last = Math.max(reading.last, then);
+    widen(key, readers, scope);
+    return isNew;
   }
 
-  private void enter(Tracker tracker, Bytes key, Reading reading) {
+  private void widen(Bytes key, Readers readers, KeyScope scope) {
+    KeyScope wider = readers.scope.or(scope);
+    if (wider.equals(readers.scope)) return;
+    places.remove(key, readers.scope);
+    places.add(key, wider);
+    figures.bytes(KeysByPlace.bytesOf(wider) - KeysByPlace.bytesOf(readers.scope));
+    readers.scope = wider;
+  }
+
+  private Readers enter(Tracker tracker, Bytes key, Reading reading) {
     Readers readers = keys.get(key);
     if (readers == null) {
-      keys.put(key, new Readers(tracker, reading));
+      readers = new Readers(tracker, reading);
+      keys.put(key, readers);
       figures.keys(1, OVERHEAD + key.length());
     } else {
       readers.add(tracker, reading);
       figures.bytes(OVERHEAD);
     }
     figures.items(1);
+    return readers;
   }
 
   /** Whether all that he has read since then is what it was. */
@@ -119,11 +130,11 @@ final class TrackedKeys {
     if (readers == null) return;
     now++;
     forget(key, readers);
-    tell(readers.first, readers.reading, key, change);
-    if (readers.others != null) readers.others.forEach((each, reading) -> tell(each, reading, key, change));
+    tell(readers.first, readers.reading, key, readers.scope, change);
+    if (readers.others != null) readers.others.forEach((each, reading) -> tell(each, reading, key, readers.scope, change));
   }
 
-  private void tell(Tracker tracker, Reading reading, Bytes key, ChangedKeys change) {
+  private void tell(Tracker tracker, Reading reading, Bytes key, KeyScope scope, ChangedKeys change) {
     Origin own = change.own(tracker);
     boolean knows = own != null && tracker.knowsOwn();
     long then = own == null ? Tracker.UNKNOWN : tracker.submittedAt(own, key);
@@ -132,12 +143,17 @@ final class TrackedKeys {
     if (!knows && reading.since <= then) tracker.stale(List.of(key), own);
     if (!knows && !readSince) return;
     if (!knows && reading.since <= then) reading.since = reading.last;
-    enter(tracker, key, reading);
+    widen(key, enter(tracker, key, reading), scope);
   }
 
   private void forget(Bytes key, Readers readers) {
     keys.remove(key);
-    figures.keys(-1, -OVERHEAD * readers.count() - key.length());
+    places.remove(key, readers.scope);
+    uncount(key, readers);
+  }
+
+  private void uncount(Bytes key, Readers readers) {
+    figures.keys(-1, -OVERHEAD * readers.count() - key.length() - KeysByPlace.bytesOf(readers.scope));
     figures.items(-readers.count());
   }
 
@@ -146,13 +162,29 @@ final class TrackedKeys {
     now++;
     Map<Tracker, List<Bytes>> all = new LinkedHashMap<>();
     keys.forEach((key, readers) -> {
-      figures.keys(-1, -OVERHEAD * readers.count() - key.length());
-      figures.items(-readers.count());
+      uncount(key, readers);
       for (Tracker each : readers.all()) all.computeIfAbsent(each, first -> new ArrayList<>()).add(key);
     });
     keys.clear();
+    places.clear();
     return all;
   }
+
+  /** Stops tracking these keys. Returns the clients that have read any of them, each with its keys. */
+  Map<Tracker, List<Bytes>> drop(Collection<Bytes> names) {
+    now++;
+    Map<Tracker, List<Bytes>> all = new LinkedHashMap<>();
+    for (Bytes key : names) {
+      Readers readers = keys.get(key);
+      if (readers == null) continue;
+      forget(key, readers);
+      for (Tracker each : readers.all()) all.computeIfAbsent(each, first -> new ArrayList<>()).add(key);
+    }
+    return all;
+  }
+
+  /** As {@link #drop(Collection)}, for the keys that the range may hold. */
+  Map<Tracker, List<Bytes>> drop(UncertainRange range) { return drop(places.within(range)); }
 
   /** While the node has too many, the eldest of this loop leave. */
   void shrink() {

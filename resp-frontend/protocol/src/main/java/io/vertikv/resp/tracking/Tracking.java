@@ -2,13 +2,16 @@ package io.vertikv.resp.tracking;
 
 import io.vertikv.redis.keyspace.KeySpace;
 import io.vertikv.redis.keyspace.KeySpaces;
+import io.vertikv.redis.type.DatabaseNumbers;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.ordered.SqlRange;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Origin;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -61,11 +64,36 @@ public final class Tracking {
 
   void add(TrackingLoop loop) { loops.add(loop); }
 
-  void join(Loop loop, Runnable then) {
+  void join() {
     figures.clients(1);
     listen();
-    if (cluster == null) then.run();
-    else cluster.announce(loop, then);
+  }
+
+  /** Runs the task on the loop once the other stores report to this one, also the keys with these prefixes. On a single node it runs at once. */
+  void announce(Loop loop, Collection<Bytes> prefixes, Runnable then) {
+    if (cluster == null) {
+      then.run();
+      return;
+    }
+    // The prefixes count from here on, though their client comes only with the task.
+    prefixes.forEach(prefix -> figures.prefix(prefix, 1));
+    cluster.announce(loop, () -> {
+      then.run();
+      prefixes.forEach(prefix -> figures.prefix(prefix, -1));
+    });
+  }
+
+  /** Null on a single node. */
+  ClusterTracking cluster() { return cluster; }
+
+  /** Makes the loops give up the memory that the directory has taken since their last reads. */
+  void shrink() {
+    if (figures.isFull()) loops.forEach(TrackingLoop::shrinkLater);
+  }
+
+  /** True if the range may hold keys that BCAST clients hear of. */
+  static boolean announcesKeysOf(KeyRange range) {
+    return RedisKeys.chosenDatabases().overlaps(range) || ANNOUNCED_RANGES.stream().anyMatch(range::overlaps);
   }
 
   void leave() {
@@ -84,11 +112,11 @@ public final class Tracking {
   }
 
   /** To the clients of this node. */
-  void tellHere(ChangedKeys change) {
+  void tellHere(Invalidation change) {
     for (TrackingLoop each : loops) each.tell(change);
   }
 
-  private void tell(ChangedKeys change) {
+  private void tell(Invalidation change) {
     tellHere(change);
     if (cluster != null) cluster.tell(change);
   }
@@ -97,7 +125,7 @@ public final class Tracking {
     @Override
     public void changed(Origin origin, List<byte[]> keys, List<KeyRange> ranges) {
       if (keys.isEmpty() && origin != null && origin.store() != 0 && cluster != null)
-        cluster.steppedHere(origin.store());
+        cluster.reliesOn(origin.store());
       // As in Redis, each flush of a block or script is one null.
       long flushes = ranges.isEmpty() ? 0 : ranges.stream().filter(RedisKeys.databases()::overlaps).count();
       for (long i = 0; i < flushes; i++) tell(ChangedKeys.all(origin));
@@ -119,6 +147,8 @@ public final class Tracking {
 
     /** A single node misses nothing: a region that moves to another loop has told all its changes before. */
     @Override
-    public void unsure() { if (cluster != null) tell(ChangedKeys.PERHAPS); }
+    public void unsure(KeyRange range, SharedSettings settings) {
+      if (cluster != null) tell(new UncertainRange(range, !DatabaseNumbers.noSwapBetween(SharedSettings.NONE, settings)));
+    }
   }
 }

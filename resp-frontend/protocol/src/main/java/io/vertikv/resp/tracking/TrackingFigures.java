@@ -1,6 +1,7 @@
 package io.vertikv.resp.tracking;
 
 import io.vertikv.store.bytes.Bytes;
+import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,6 +37,9 @@ public final class TrackingFigures {
 
   boolean isFull() { return keysMax > 0 && keys.get() > keysMax || bytes.get() > bytesMax.getAsLong(); }
 
+  /** The part of the memory that a {@link KeyDirectory} may take from this node's own clients. */
+  long directoryBytesMax() { return bytesMax.getAsLong() / 2; }
+
   void keys(int change, long bytesChange) {
     keys.addAndGet(change);
     bytes(bytesChange);
@@ -69,6 +73,8 @@ public final class TrackingFigures {
   public long bytes() {
     return bytes.get();
   }
+
+  Collection<Bytes> allPrefixes() { return prefixes.keySet(); }
 
   public int prefixes() { return prefixes.size(); }
 

@@ -2,6 +2,7 @@ package io.vertikv.resp.tracking;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Loop;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,6 +24,8 @@ public final class TrackingLoop {
   /** There is anybody to tell. */
   private volatile boolean listens;
   private final ChangeQueue changes;
+  /** The reads of this turn that need a subscription. */
+  private List<KeySubscriber.Read> unsubscribed = new ArrayList<>();
 
   public TrackingLoop(Tracking node, Loop loop) {
     this.node = node;
@@ -33,11 +36,15 @@ public final class TrackingLoop {
     node.add(this);
   }
 
-  /** Runs the task on this loop once everybody who may change keys tells this node of it; {@link #leave} must follow once. */
-  public void join(Runnable then) {
+  /** Like {@link #announce}, for a client that begins to track keys; {@link #leave} must follow once. */
+  public void join(Collection<Bytes> wanted, Runnable then) {
     listens = true;
-    node.join(loop, then);
+    node.join();
+    announce(wanted, then);
   }
+
+  /** Runs the task on this loop once all stores report changes to this node, also those of keys with the wanted prefixes. */
+  public void announce(Collection<Bytes> wanted, Runnable then) { node.announce(loop, wanted, then); }
 
   /** He has joined. @param told prefixes of which he hears everything; more may come later */
   public void add(Tracker tracker, Collection<Bytes> told) {
@@ -60,9 +67,10 @@ public final class TrackingLoop {
   }
 
   /** His read is about to set out. Returns a moment for {@link #isValid}. */
-  public long reads(Tracker tracker, Collection<Bytes> some) {
+  public long reads(Tracker tracker, Collection<Bytes> some, KeyScope scope) {
+    long startedNanos = nanoTime();
     for (Bytes each : some) {
-      keys.reads(tracker, each);
+      if (keys.reads(tracker, each, indexed(scope))) subscribe(each, startedNanos);
       // One command may name more keys than the table holds.
       keys.shrink();
     }
@@ -74,11 +82,39 @@ public final class TrackingLoop {
     return keys.isValid(tracker, key, then);
   }
 
-  /** Enters a key after its read. @param then what {@link #reads} returned when the read set out */
-  public void hasRead(Tracker tracker, Bytes key, long then) {
-    keys.hasRead(tracker, key, then);
+  /**
+   * Enters a key after its read.
+   *
+   * @param then         what {@link #reads} returned when the read set out
+   * @param startedNanos what {@link #nanoTime} returned then
+   */
+  public void hasRead(Tracker tracker, Bytes key, KeyScope scope, long then, long startedNanos) {
+    if (keys.hasRead(tracker, key, indexed(scope), then)) subscribe(key, startedNanos);
     keys.shrink();
   }
+
+  /** The clock of subscriptions; 0 on a single node, which has none. */
+  public long nanoTime() { return node.cluster() == null ? 0 : node.cluster().nanoTime(); }
+
+  private KeyScope indexed(KeyScope scope) {
+    if (node.cluster() == null) return KeyScope.NONE;
+    return scope.equals(KeyScope.NONE) ? KeyScope.ANY : scope;
+  }
+
+  private void subscribe(Bytes key, long startedNanos) {
+    if (node.cluster() == null || !node.cluster().hasDirectories()) return;
+    if (unsubscribed.isEmpty()) loop.execute(this::sendSubscriptions);
+    unsubscribed.add(new KeySubscriber.Read(key, startedNanos));
+  }
+
+  private void sendSubscriptions() {
+    List<KeySubscriber.Read> reads = unsubscribed;
+    unsubscribed = new ArrayList<>();
+    node.cluster().subscriber().subscribe(reads, this::tell);
+  }
+
+  /** Any thread. */
+  void shrinkLater() { loop.execute(keys::shrink); }
 
   /** A moment for {@link #mayHaveChanged}. */
   public long changes() { return recent.now(); }
@@ -89,11 +125,19 @@ public final class TrackingLoop {
   }
 
   /** Any thread. */
-  void tell(ChangedKeys change) {
+  void tell(Invalidation change) {
     if (listens) changes.add(change);
   }
 
-  private void hear(ChangedKeys change) {
+  private void hear(Invalidation invalidation) {
+    switch (invalidation) {
+      case ChangedKeys change -> changed(change);
+      case DroppedKeys(List<Bytes> names) -> invalidate(keys.drop(names));
+      case UncertainRange range -> doubt(range);
+    }
+  }
+
+  private void changed(ChangedKeys change) {
     if (change == ChangedKeys.PERHAPS || change.isAll()) recent.allChanged();
     if (change == ChangedKeys.PERHAPS) {
       doubt();
@@ -110,13 +154,30 @@ public final class TrackingLoop {
     }
   }
 
-  /** Who has read something is told what: not all clients understand that it is everything. */
   private void doubt() {
     Map<Tracker, List<Bytes>> read = keys.clear();
+    boolean hasPrefixClients = invalidatePrefixes();
+    if (hasPrefixClients || !read.isEmpty()) node.figures().doubted();
+    invalidate(read);
+  }
+
+  /** Nobody knows which keys a BCAST client has cached, so such a client must drop them all. */
+  private void doubt(UncertainRange uncertain) {
+    recent.allChanged();
+    if (Tracking.announcesKeysOf(uncertain.range()) && invalidatePrefixes()) node.figures().doubted();
+    invalidate(keys.drop(uncertain));
+  }
+
+  /** Returns false if this loop has no BCAST clients. */
+  private boolean invalidatePrefixes() {
     prefixes.clear();
     List<Tracker> all = trackers.stream().filter(Tracker::hearsPrefixes).toList();
-    if (!read.isEmpty() || !all.isEmpty()) node.figures().doubted();
     all.forEach(each -> each.stale(null, null));
+    return !all.isEmpty();
+  }
+
+  /** Keys are always named, because not all clients understand that null stands for all keys. */
+  private static void invalidate(Map<Tracker, List<Bytes>> read) {
     read.forEach((tracker, each) -> {
       for (int from = 0; from < each.size(); from += KEYS_TOGETHER)
         tracker.stale(each.subList(from, Math.min(from + KEYS_TOGETHER, each.size())), null);

@@ -13,7 +13,7 @@ class ChangeQueueTest {
   @Test
   void aLoopThatFallsBehindIsToldOnceThatAnythingMayHaveChanged() {
     BusyLoop loop = new BusyLoop();
-    List<ChangedKeys> told = new ArrayList<>();
+    List<Invalidation> told = new ArrayList<>();
     ChangeQueue queue = new ChangeQueue(loop, told::add);
     for (int i = 0; i < 2 * ChangeQueue.QUEUED_MAX; i++) queue.add(new ChangedKeys(null, List.of(Bytes.utf8("k"))));
     loop.runAll();

@@ -4,6 +4,7 @@ import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.tracking.ClusterTracking;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.store.version.Feature;
 import java.util.Map;
 
 /** Sends invalidations to clients that cache keys, on whichever node the keys change. */
@@ -24,12 +25,12 @@ final class TrackingFeature implements NodeFeature {
 
   @Override
   public Map<RequestKind, RequestDispatcher.RequestHandler> handlers() {
-    return tracking == null ? Map.of() : Map.of(RequestKind.TRACKING, tracking);
+    return tracking == null ? Map.of() : Map.of(RequestKind.TRACKING, tracking, RequestKind.KEY_DIRECTORY, tracking);
   }
 
   @Override
   public void tick() {
-    if (tracking != null) tracking.look(host.others().get());
+    if (tracking != null) tracking.look(host.others().get(), host.version().supports(Feature.KEY_DIRECTORIES));
   }
 
   @Override

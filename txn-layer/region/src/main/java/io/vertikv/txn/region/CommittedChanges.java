@@ -1,6 +1,7 @@
 package io.vertikv.txn.region;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.SharedSettings;
 import java.util.List;
 
 /**
@@ -23,8 +24,8 @@ public final class CommittedChanges {
     /** Names stand for other keys from here on. */
     void renamed();
 
-    /** A region's leadership has come here or has gone: something may have been committed of which nobody tells. */
-    void unsure();
+    /** A region's leadership has come here or has gone: something may have been committed in its range of which nobody tells. */
+    void unsure(KeyRange range, SharedSettings settings);
   }
 
   private volatile Listener listener;
@@ -39,8 +40,8 @@ public final class CommittedChanges {
     return listener;
   }
 
-  public void unsure() {
+  public void unsure(KeyRange range, SharedSettings settings) {
     Listener told = listener;
-    if (told != null) told.unsure();
+    if (told != null) told.unsure(range, settings);
   }
 }

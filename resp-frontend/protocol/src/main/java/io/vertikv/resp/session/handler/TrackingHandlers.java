@@ -84,6 +84,9 @@ public final class TrackingHandlers {
   private record Options(Long redirect, boolean bcast, boolean optIn, boolean optOut, boolean noLoop,
       List<Bytes> prefixes) {
     Choice choice() { return bcast ? Choice.BCAST : optIn ? Choice.OPTIN : optOut ? Choice.OPTOUT : Choice.ALL; }
+
+    /** BCAST without a prefix hears of all keys. */
+    List<Bytes> heardPrefixes() { return bcast && prefixes.isEmpty() ? List.of(Bytes.EMPTY) : prefixes; }
   }
 
   /** Whether there is the client to redirect to is found out behind this. */
@@ -147,12 +150,20 @@ public final class TrackingHandlers {
     if (!session.intake().mayKeep(SessionTracking.bytesOf(options.prefixes))) throw Errors.OVERLOADED;
     if (!session.frontEnd().tracking().isKnown()) throw Errors.UNKNOWN_TO_SOME;
     Invalidations to = new Invalidations(session, there == null ? 0 : options.redirect, there);
-    if (present != null) {
+    if (present != null && !options.bcast) {
       turnOn(present, options, to);
       return RespReply.OK;
     }
     ReplyPromise answer = session.later();
-    session.frontLoop().tracking().join(() -> {
+    if (present != null) {
+      session.frontLoop().tracking().announce(options.heardPrefixes(), () -> {
+        // The connection may have ended meanwhile.
+        if (session.state().tracking() == present) turnOn(present, options, to);
+        answer.reply(RespReply.OK);
+      });
+      return SessionCommand.LATER;
+    }
+    session.frontLoop().tracking().join(options.heardPrefixes(), () -> {
       SessionTracking tracking = new SessionTracking(session);
       turnOn(tracking, options, to);
       // The connection may have ended meanwhile.
@@ -164,8 +175,7 @@ public final class TrackingHandlers {
   }
 
   private static void turnOn(SessionTracking tracking, Options options, Invalidations to) {
-    boolean all = options.bcast && options.prefixes.isEmpty();
-    tracking.turnOn(options.choice(), options.noLoop, to, all ? List.of(Bytes.EMPTY) : options.prefixes);
+    tracking.turnOn(options.choice(), options.noLoop, to, options.heardPrefixes());
   }
 
   private static void check(Options options, SessionTracking present) {

@@ -8,7 +8,9 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.rpc.GroupMessage;
+import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.route.wire.OperationReader;
@@ -173,6 +175,18 @@ final class FrontSabotage {
     public void flush() { transport.flush(); }
   }
 
+  /** A key directory whose answers name no earlier change; {@code DirectoryWire} has the format. */
+  static RequestDispatcher.RequestHandler withoutEarlierChanges(RequestDispatcher.RequestHandler directory) {
+    return (fromStore, payload, answer) -> directory.asked(fromStore, payload, real -> answer.accept(new byte[]{real[0], 0}));
+  }
+
+  /** A key directory that finds every report empty. */
+  static RequestDispatcher.RequestHandler withoutReports(RequestDispatcher.RequestHandler directory) {
+    byte report = 2;
+    return (fromStore, payload, answer) -> directory.asked(fromStore,
+        payload[2] == report ? new byte[]{payload[0], payload[1], report, 0} : payload, answer);
+  }
+
   /** Leaders come and go, and nobody says so. */
   static CommittedChanges withoutDoubts(CommittedChanges changes) {
     CommittedChanges told = new CommittedChanges();
@@ -186,7 +200,7 @@ final class FrontSabotage {
       public void renamed() { if (told.listener() != null) told.listener().renamed(); }
 
       @Override
-      public void unsure() {}
+      public void unsure(KeyRange range, SharedSettings settings) {}
     });
     return told;
   }

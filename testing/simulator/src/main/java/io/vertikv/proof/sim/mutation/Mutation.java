@@ -220,6 +220,20 @@ public enum Mutation {
     @Override
     public CommittedChanges changes(CommittedChanges changes) { return FrontSabotage.withoutDoubts(changes); }
   },
+  /** A key directory confirms the changes that other stores report, and forwards none. */
+  CHANGES_NOT_FORWARDED_TO_READERS(Focus.STEADY_NODES, CLIENT_CACHES) {
+    @Override
+    public RequestDispatcher.RequestHandler directoryHandler(RequestDispatcher.RequestHandler handler) {
+      return FrontSabotage.withoutReports(handler);
+    }
+  },
+  /** A key directory does not tell a subscriber of the writes that have overtaken its subscription. */
+  OVERTAKEN_SUBSCRIPTIONS_TRUSTED(Focus.STEADY_NODES, CLIENT_CACHES) {
+    @Override
+    public RequestDispatcher.RequestHandler directoryHandler(RequestDispatcher.RequestHandler handler) {
+      return FrontSabotage.withoutEarlierChanges(handler);
+    }
+  },
   /** A snapshot does not carry which requests were done. */
   SNAPSHOT_WITHOUT_REQUESTS(PARTITIONS),
   /** A log is used as far as it can be read. */
@@ -636,6 +650,8 @@ public enum Mutation {
   public RequestDispatcher.RequestHandler historyHandler(RequestDispatcher.RequestHandler handler) { return handler; }
 
   public RequestDispatcher.RequestHandler relayHandler(RequestDispatcher.RequestHandler handler) { return handler; }
+
+  public RequestDispatcher.RequestHandler directoryHandler(RequestDispatcher.RequestHandler handler) { return handler; }
 
   /** As a front end knows it. */
   public CommandSpec command(CommandSpec command) {

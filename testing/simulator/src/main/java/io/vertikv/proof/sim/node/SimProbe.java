@@ -127,6 +127,7 @@ final class SimProbe implements CoreProbe {
     if (kind == RequestKind.CHECK && mutation == Mutation.ODD_REPLICA_KEPT) return withoutReplacing(handler);
     if (kind == RequestKind.COUNTERS && mutation == Mutation.SKIPPED_REGIONS_NOT_LISTED)
       return withoutSkippedRegions(handler);
+    if (kind == RequestKind.KEY_DIRECTORY) return mutation.directoryHandler(handler);
     if (kind == RequestKind.HISTORY) return mutation.historyHandler(handler);
     return kind == RequestKind.TIMESTAMPS ? faulty(cluster.timestamps().watch(store.id(), handler)) : handler;
   }

@@ -2,6 +2,7 @@ package io.vertikv.txn.region.execute;
 
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.message.SnapshotMark;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.group.ApplyTarget;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.lease.RetentionLeases;
@@ -73,6 +74,8 @@ public final class AppliedReplica {
       if (!RegionApplier.isWrite(entries.get(i))) neededIndex = entries.get(i).index();
     applies.accept(machine, entries);
   }
+
+  KeyRange range() { return bounds.range(); }
 
   long neededIndex() { return neededIndex; }
 

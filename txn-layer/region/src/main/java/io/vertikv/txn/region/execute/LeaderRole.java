@@ -68,7 +68,7 @@ final class LeaderRole {
     serving = false;
     heldTerm = 0;
     watcher.ends();
-    parts.changes().unsure();
+    warnCaches();
   }
 
   /** False: something is missing, and the runner was not touched. */
@@ -99,7 +99,7 @@ final class LeaderRole {
   private void serve() {
     runner.takeRows(replica.appliedTs());
     watcher.begins();
-    parts.changes().unsure();
+    warnCaches();
     serving = true;
     List<Runnable> awaiting = List.copyOf(awaitingService);
     awaitingService.clear();
@@ -120,9 +120,11 @@ final class LeaderRole {
     runner.begin(replica.applier().state(), fresh, replica.applier().ended());
     watcher.begins();
     // The right leader may have died before it told of its last writes, and a frozen region's next leader never serves.
-    parts.changes().unsure();
+    warnCaches();
     then.run();
   }
+
+  private void warnCaches() { parts.changes().unsure(replica.range(), replica.settings()); }
 
   private void readLocks(DuePartitions partitions) {
     if (readsLocks) return;

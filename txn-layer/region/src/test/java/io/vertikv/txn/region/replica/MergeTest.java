@@ -25,6 +25,7 @@ import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Waiter;
 import io.vertikv.txn.lease.RetentionLease;
@@ -336,7 +337,7 @@ class MergeTest {
   @Test
   void cachesAreWarnedThoughTheRightLeaderHasDied() {
     freeze();
-    int[] warnings = {0};
+    List<KeyRange> warnings = new ArrayList<>();
     stores.store(1).changes().listen(new CommittedChanges.Listener() {
       @Override
       public void changed(Origin origin, List<byte[]> keys, List<KeyRange> ranges) {}
@@ -345,12 +346,12 @@ class MergeTest {
       public void renamed() {}
 
       @Override
-      public void unsure() { warnings[0]++; }
+      public void unsure(KeyRange range, SharedSettings settings) { warnings.add(range); }
     });
     stores.store(2).crash();
     stores.release(1);
     awaitMerged(RIGHT, List.of(1L, 3L));
-    assertEquals(1, warnings[0]);
+    assertEquals(List.of(KeyRange.ALL), warnings);
   }
 
   private static TestOperation step(String transaction, Consumer<Participant> action) {
