@@ -159,6 +159,7 @@ public final class ClusterChannels implements RequestDispatcher.RequestHandler {
               @Override
               public void failed(RequestFailure failure) {
                 lost.add(messages);
+                own.check(store);
                 over(false);
               }
             });
@@ -175,8 +176,11 @@ public final class ClusterChannels implements RequestDispatcher.RequestHandler {
   @Override
   public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
     switch (PubSubWire.read(payload)) {
-      case PubSubWire.Interests told ->
+      case PubSubWire.Interests told -> {
+        // A full list follows a start or a lost connection, after which the sender may lack the subscriptions of this store.
+        if (told.form() == PubSubWire.ALL) own.check(fromStore);
         answer.accept(others.take(fromStore, told) ? PubSubWire.TAKEN : PubSubWire.SEND_ALL);
+      }
       case PubSubWire.Messages told -> hear(fromStore, told, answer);
     }
     transport.flush();

@@ -31,6 +31,8 @@ final class LocalInterests {
   static final long WEIGHT_MAX = 16 << 20;
   /** More changes at once are not worth telling one by one. */
   private static final int CHANGES_MAX = 10_000;
+  /** Of the stores that know all, so many are asked each second, in turn. */
+  static final int CHECKS_MAX = 4;
   private static final long ANSWER_NANOS = 1_000_000_000L;
 
   private final Loop home;
@@ -45,6 +47,8 @@ final class LocalInterests {
   private final AtomicInteger unconfirmed = new AtomicInteger();
   private final Map<Long, Listener> listeners = new HashMap<>();
   private boolean everything;
+  /** The position among the stores of the one that was last checked in turn. */
+  private int lastChecked;
 
   /** @param unreachable is told on the home loop of each store that has failed to answer */
   LocalInterests(Loop home, Transport transport, long life, LongConsumer unreachable) {
@@ -89,15 +93,31 @@ final class LocalInterests {
   }
 
   /**
-   * From now on these are the others. Who did not answer is tried again, and who knows all is asked whether it still does: it may have
-   * begun anew.
+   * From now on these are the others. A store that may not know all is told, and a few of the others are asked whether they still do, and still
+   * answer.
    */
   void tellAll(Collection<Long> stores) {
     listeners.keySet().retainAll(stores);
     for (long store : stores) listeners.computeIfAbsent(store, Listener::new);
     collect();
-    listeners.values().forEach(Listener::tellAnyway);
+    List<Listener> all = List.copyOf(listeners.values());
+    for (int i = 0; i < Math.min(CHECKS_MAX, all.size()); i++) {
+      lastChecked = (lastChecked + 1) % all.size();
+      all.get(lastChecked).checkDue = true;
+    }
+    for (Listener each : all) {
+      if (each.checkDue) each.tellAnyway();
+      else each.tell();
+    }
     transport.flush();
+  }
+
+  /** The next {@link #tellAll} asks the store, also out of its turn. Any thread. */
+  void check(long store) {
+    home.execute(() -> {
+      Listener listener = listeners.get(store);
+      if (listener != null) listener.checkDue = true;
+    });
   }
 
   /** There is a new connection with the store, which may have begun anew. */
@@ -141,6 +161,8 @@ final class LocalInterests {
     private boolean knows;
     /** It did not answer: nobody waits for it. */
     private boolean lost;
+    /** The store is to be asked even if there is nothing to tell. */
+    private boolean checkDue;
 
     Listener(long store) { this.store = store; }
 
@@ -169,6 +191,7 @@ final class LocalInterests {
           name -> subscribers.getOrDefault(name, 0));
       news.clear();
       underWay = true;
+      checkDue = false;
       knows = true;
       asked = waiting;
       waiting = new ArrayList<>();

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Messages go to the stores that want them, once, in order; and what a broken link has lost of interests is told again. */
 class ClusterChannelsTest {
@@ -74,6 +76,26 @@ class ClusterChannelsTest {
     anew.publish(ChannelKind.CHANNEL, "a", "heard");
     stores.run();
     assertEquals(List.of("heard"), ear.heard);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {6, 60})
+  void aPublicationAndASecondCostAStoreTheSameRequestsInAnyCluster(int size) {
+    Stores many = new Stores(size);
+    many.store(1).loop.subscribe(ChannelKind.CHANNEL, Bytes.utf8("a"), ear);
+    many.look();
+    many.requests = 0;
+    many.look();
+    assertEquals(size * LocalInterests.CHECKS_MAX, many.requests);
+
+    Store anew = many.restart(size);
+    many.look();
+    many.look();
+    many.requests = 0;
+    assertEquals(1, anew.publish(ChannelKind.CHANNEL, "a", "heard"));
+    many.run();
+    assertEquals(List.of("heard"), ear.heard);
+    assertEquals(1, many.requests);
   }
 
   @Test
