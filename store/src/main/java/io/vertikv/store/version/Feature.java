@@ -51,6 +51,9 @@ public enum Feature {
   /** Stores subscribe to the keys that their clients cache, and an invalidation goes only to the subscribers. */
   KEY_DIRECTORIES(23),
 
+  /** A demand for history may name ranges, and goes only to the stores that have replicas of its keys. */
+  HISTORY_OF_RANGES(23),
+
   /** Stores promise each other support, on which the leases of their regions rest. */
   STORE_LEASES(23);
 

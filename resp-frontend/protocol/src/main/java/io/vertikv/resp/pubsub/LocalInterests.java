@@ -93,8 +93,8 @@ final class LocalInterests {
   }
 
   /**
-   * From now on these are the others. A store that may not know all is told, and a few of the others are asked whether they still do, and still
-   * answer.
+   * From now on these are the others. A store that may not know all is told, and a few of the others are asked whether they still do, and
+   * still answer.
    */
   void tellAll(Collection<Long> stores) {
     listeners.keySet().retainAll(stores);

@@ -16,8 +16,9 @@ import java.util.Set;
 import java.util.SortedSet;
 
 /**
- * The other stores whose clients cache keys, with their prefixes and the invalidations that are on their way to them. What could not be told, or was too much
- * to be told one by one, breaks the line: the next answer to such a store says so, and its clients forget everything. Only for the home loop.
+ * The other stores whose clients cache keys, with their prefixes and the invalidations that are on their way to them. What could not be
+ * told, or was too much to be told one by one, breaks the line: the next answer to such a store says so, and its clients forget
+ * everything. Only for the home loop.
  */
 final class ChangeSender {
   /** Who has not asked for so long wants to hear nothing more. */

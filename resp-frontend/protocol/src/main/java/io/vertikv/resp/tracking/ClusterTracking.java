@@ -17,15 +17,19 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
 /**
- * Client-side caching over all stores: any store may change a key, as its region's leader or as a coordinator. A store whose clients cache keys becomes a
- * listener of all others ({@link ChangeReceiver}), and subscribes to each key that they read ({@link KeySubscriber}) at the key's {@link KeyDirectory}. The store
- * that changes a key reports to that directory ({@link ChangeRouter}), which forwards the change to the readers ({@link ChangeSender}). What got lost is noticed:
- * by who has sent it, and told with the next answer; or because there is none.
+ * Client-side caching over all stores: any store may change a key, as its region's leader or as a coordinator. A store whose clients cache
+ * keys becomes a listener of all others ({@link ChangeReceiver}), and subscribes to each key that they read ({@link KeySubscriber}) at the
+ * key's {@link KeyDirectory}. The store that changes a key reports to that directory ({@link ChangeRouter}), which forwards the change to
+ * the readers ({@link ChangeSender}). What got lost is noticed: by who has sent it, and told with the next answer; or because there is
+ * none.
  *
  * <p>So a write that was acknowledged is hidden by what a client has cached for {@link #HIDDEN_MILLIS_MAX} at most, whatever happens between.
  */
 public final class ClusterTracking implements RequestDispatcher.RequestHandler {
-  /** A lost message: a second each for the way to the directory and from there, for this store's next request and for its answer; the rest for busy machines. */
+  /**
+   * A lost message: a second each for the way to the directory and from there, for this store's next request and for its answer; the rest
+   * for busy machines.
+   */
   public static final long HIDDEN_MILLIS_MAX = 5_000;
 
   /** Long enough for every store that listens to ask this one, and then the coordinator or directory. */
@@ -128,8 +132,9 @@ public final class ClusterTracking implements RequestDispatcher.RequestHandler {
   }
 
   /**
-   * The store must report changes for this one, as the coordinator of a transaction that has written here, or as a directory. So it must count as reachable
-   * for a while, however short its connection was. Listeners then invalidate everything if it does not answer them. Any thread.
+   * The store must report changes for this one, as the coordinator of a transaction that has written here, or as a directory. So it must
+   * count as reachable for a while, however short its connection was. Listeners then invalidate everything if it does not answer them. Any
+   * thread.
    */
   void reliesOn(long store) { newReporters.add(store); }
 

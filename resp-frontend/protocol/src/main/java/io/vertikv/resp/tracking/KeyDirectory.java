@@ -14,7 +14,8 @@ import java.util.stream.LongStream;
 
 /**
  * Knows which stores have read the keys that {@link Directories} assigns to this store, and forwards each change of a key to those stores.
- * As in Redis, a subscription ends with its first invalidation. When the memory is used up, the oldest keys are invalidated. On the home loop.
+ * As in Redis, a subscription ends with its first invalidation. When the memory is used up, the oldest keys are invalidated. On the home
+ * loop.
  */
 final class KeyDirectory {
   /** The memory of a key beside its name and its readers. */

@@ -25,7 +25,7 @@ final class KeySubscriber {
 
   /** @param startedNanos on the home loop's clock, before the read set out */
   record Read(Bytes name, long startedNanos) {
-    long weight() { return ChangedKeys.OVERHEAD + name.length(); }
+    long weight() { return (long) ChangedKeys.OVERHEAD + name.length(); }
   }
 
   private final Loop home;

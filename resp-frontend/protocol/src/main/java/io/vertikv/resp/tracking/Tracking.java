@@ -69,7 +69,10 @@ public final class Tracking {
     listen();
   }
 
-  /** Runs the task on the loop once the other stores report to this one, also the keys with these prefixes. On a single node it runs at once. */
+  /**
+   * Runs the task on the loop once the other stores report to this one, also the keys with these prefixes. On a single node it runs at
+   * once.
+   */
   void announce(Loop loop, Collection<Bytes> prefixes, Runnable then) {
     if (cluster == null) {
       then.run();

@@ -2,11 +2,14 @@ package io.vertikv.server.core;
 
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.tso.TimestampRequest;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.history.HistoryBudget;
 import io.vertikv.txn.history.HistoryDemands;
+import io.vertikv.txn.region.RegionRoute;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -43,6 +46,15 @@ final class StoreHistory implements HistoryDemands.Host {
 
   @Override
   public boolean reaches(long store) { return ports.links().canAsk(store); }
+
+  @Override
+  public boolean knowsRanges() { return ports.version().supports(Feature.HISTORY_OF_RANGES); }
+
+  @Override
+  public List<RegionRoute> routes(KeyRange range, int max) { return routing.routes().within(range, max); }
+
+  @Override
+  public boolean leads(long region) { return routing.replicas().leaderOf(region) == ports.store(); }
 
   @Override
   public boolean keepsInDoubt() { return ports.probe().performs(CoreProbe.Duty.KEEP_HISTORY_IN_DOUBT); }

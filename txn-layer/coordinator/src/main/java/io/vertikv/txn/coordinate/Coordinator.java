@@ -18,7 +18,6 @@ import io.vertikv.txn.coordinate.step.RegionAnswers;
 import io.vertikv.txn.coordinate.step.ReturningClients;
 import io.vertikv.txn.coordinate.step.StepBatcher;
 import io.vertikv.txn.coordinate.step.TransactionResolver;
-import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OpenTransaction;
@@ -315,9 +314,9 @@ public final class Coordinator implements CrossRegionExecutor {
    * @param told   once, on the loop; null: that moment is in the future
    * @param failed is called instead if there is no timestamp in time
    */
-  void snapshot(HistoryScope scope, long moment, Consumer<ReadTimestamps.Snapshot> told,
+  void snapshot(SnapshotKeys keys, long moment, Consumer<ReadTimestamps.Snapshot> told,
       Consumer<RegionFailure> failed) {
-    snapshots.await(taken -> environment.reads.take(this, scope, moment, taken), told, failed);
+    snapshots.await(taken -> environment.reads.take(this, keys, moment, taken), told, failed);
   }
 
   RandomGenerator random() { return random; }

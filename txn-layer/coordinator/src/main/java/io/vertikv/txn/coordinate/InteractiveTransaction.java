@@ -1,7 +1,9 @@
 package io.vertikv.txn.coordinate;
 
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.ExpiryTime;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
@@ -79,7 +81,16 @@ final class InteractiveTransaction implements OpenTransaction {
 
   @Override
   public void readAsOf(HistoryScope scope, long moment, LongConsumer told, Consumer<RegionFailure> failed) {
-    home.snapshot(scope, moment, taken -> {
+    read(SnapshotKeys.of(scope), moment, told, failed);
+  }
+
+  @Override
+  public void readRange(KeyRange range, LongConsumer told, Consumer<RegionFailure> failed) {
+    read(home.supports(Feature.HISTORY_OF_RANGES) ? SnapshotKeys.within(range) : SnapshotKeys.ALL, 0, told, failed);
+  }
+
+  private void read(SnapshotKeys keys, long moment, LongConsumer told, Consumer<RegionFailure> failed) {
+    home.snapshot(keys, moment, taken -> {
       snapshot = taken;
       if (taken != null) tx.readAsOf(taken.ts(), ExpiryTime.of(home.loop()).ofSnapshot(taken.ts()));
       told.accept(taken == null ? 0 : taken.ts());

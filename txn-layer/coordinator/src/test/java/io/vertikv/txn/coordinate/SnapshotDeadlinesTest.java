@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.version.ClusterVersion;
-import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.route.cache.RouteCache;
@@ -28,7 +27,7 @@ class SnapshotDeadlinesTest {
       new Coordinator.Environment(loop, null, new RouteCache(), null, requests::add, reads, ClusterVersion.newest()),
       new SplittableRandom(1), 5_000_000_000L, new TransactionCounters());
 
-  private void ask() { coordinator.snapshot(HistoryScope.ALL, 0, outcomes::add, outcomes::add); }
+  private void ask() { coordinator.snapshot(SnapshotKeys.ALL, 0, outcomes::add, outcomes::add); }
 
   private void giveTimestamps() {
     requests.forEach(request -> request.accept(Timestamps.of(loop.wallMillis(), 0)));

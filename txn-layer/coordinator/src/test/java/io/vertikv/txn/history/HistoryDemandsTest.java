@@ -3,13 +3,16 @@ package io.vertikv.txn.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.mvcc.HistoryHold;
+import io.vertikv.txn.mvcc.HistoryRanges;
 import io.vertikv.txn.mvcc.HistoryScope;
+import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.region.apply.HistoryHolds;
 import java.util.ArrayList;
@@ -32,14 +35,14 @@ class HistoryDemandsTest {
       holds);
 
   private static byte[] demand(long sequence, HistoryScope scope, long fromTs, boolean awaited) {
-    return new DemandMessage(1, sequence, HistoryHold.ofSnapshots(scope, fromTs), 0, awaited).encode();
+    return new DemandMessage(1, sequence, HistoryHold.ofSnapshots(scope, fromTs), 0, awaited, StoresOfRanges.NONE).encode();
   }
 
   private void hear(long sequence, HistoryScope scope, long fromTs) {
     demands.asked(OTHER, demand(sequence, scope, fromTs, false), _ -> {});
   }
 
-  private long safePoint() { return holds.safePoint(RetentionLeases.NONE, NOW_TS, NOW_TS); }
+  private long safePoint() { return holds.safePoint(KeyRange.ALL, RetentionLeases.NONE, NOW_TS, NOW_TS); }
 
   private void pass(long nanos) {
     for (long i = 0; i < TimeUnit.NANOSECONDS.toSeconds(nanos); i++) {
@@ -50,12 +53,23 @@ class HistoryDemandsTest {
 
   @Test
   void theBytesOfADemandAreThese() {
-    DemandMessage message = new DemandMessage(1, 2, HistoryHold.ofSnapshots(HistoryScope.RAW, 3), 4, true);
+    DemandMessage message = new DemandMessage(1, 2, HistoryHold.ofSnapshots(HistoryScope.RAW, 3), 4, true, StoresOfRanges.NONE);
     byte[] bytes = message.encode();
     assertEquals("12 01 0000000000000001 0000000000000002 01 0000000000000003 0000000000000004 01".replace(" ", ""),
         HexFormat.of().formatHex(bytes));
     assertEquals(message, DemandMessage.decode(bytes));
     assertThrows(MalformedBytes.class, () -> DemandMessage.decode(Arrays.copyOf(bytes, bytes.length + 1)));
+  }
+
+  @Test
+  void theBytesOfADemandWithRangesAreThese() {
+    HistoryHold hold = HistoryHold.ofSnapshots(HistoryScope.NONE, HistoryRanges.of(List.of(KeyRange.prefix(new byte[]{5}))), 3);
+    DemandMessage message = new DemandMessage(1, 2, hold, 4, false, new StoresOfRanges(List.of(KeyRange.ALL), List.of(9L)));
+    byte[] bytes = message.encode();
+    String head = "12 02 0000000000000001 0000000000000002 00 0000000000000003 0000000000000004 00";
+    assertEquals((head + "01 0105 0106 01 00 00 01 0000000000000009").replace(" ", ""), HexFormat.of().formatHex(bytes));
+    assertEquals(message, DemandMessage.decode(bytes));
+    assertThrows(MalformedBytes.class, () -> DemandMessage.decode(Arrays.copyOf(bytes, bytes.length - 1)));
   }
 
   @Test
@@ -132,6 +146,15 @@ class HistoryDemandsTest {
 
     @Override
     public boolean reaches(long store) { return true; }
+
+    @Override
+    public boolean knowsRanges() { return true; }
+
+    @Override
+    public List<RegionRoute> routes(KeyRange range, int max) { return List.of(); }
+
+    @Override
+    public boolean leads(long region) { return false; }
 
     @Override
     public boolean keepsInDoubt() { return true; }

@@ -1,5 +1,6 @@
 package io.vertikv.txn.region;
 
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.mvcc.HistoryScope;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -33,6 +34,12 @@ public interface OpenTransaction extends RegionGateway {
    * @param failed is called instead if the cluster gives no timestamp in time
    */
   void readAsOf(HistoryScope scope, long moment, LongConsumer told, Consumer<RegionFailure> failed);
+
+  /**
+   * As {@link #readAsOf} of this moment, for a reader that stays within a range of stored keys. Only the regions of that range keep
+   * history, and only their stores are waited for.
+   */
+  void readRange(KeyRange range, LongConsumer told, Consumer<RegionFailure> failed);
 
   /**
    * Before anything is submitted: snapshot isolation. It reads as after {@link #readAsOf} of this moment, and may write. The commit checks only

@@ -5,6 +5,7 @@ import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.PagedRead;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.protocol.LongReply;
 import io.vertikv.resp.session.PendingReply;
 import io.vertikv.resp.session.Session;
@@ -15,7 +16,6 @@ import io.vertikv.resp.table.MultiBlock.Queued;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.ExpiryTime;
-import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.route.LeaderChannel;
@@ -91,7 +91,7 @@ final class StreamedReply {
     askedNanos = session.loop().nanoTime();
     watch = session.loop().schedule(WATCH_MILLIS, this::watch);
     OpenTransaction begun = session.frontLoop().begin();
-    begun.readAsOf(HistoryScope.ALL, 0, ts -> {
+    begun.readRange(RedisKeys.all(command.args().boundTo(session.frontEnd().databases().latest()).key(1)), ts -> {
       snapshot = begun;
       snapshotMillis = ExpiryTime.of(session.loop()).ofSnapshot(ts);
       if (ended) begun.rollBack();

@@ -1,5 +1,6 @@
 package io.vertikv.proof.sim.mutation;
 
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.history.DemandMessage;
@@ -14,8 +15,8 @@ final class HistorySabotage {
   static ReadTimestamps.Rounds withoutWaiting(ReadTimestamps.Rounds rounds) {
     return new ReadTimestamps.Rounds() {
       @Override
-      public void request(Runnable done) {
-        rounds.request(() -> {});
+      public void request(KeyRange range, Runnable done) {
+        rounds.request(range, () -> {});
         done.run();
       }
 
@@ -30,7 +31,7 @@ final class HistorySabotage {
     return (fromStore, payload, answer) -> {
       DemandMessage sent = DemandMessage.decode(payload);
       handler.asked(fromStore, new DemandMessage(sent.incarnation(), sent.sequence(), change.apply(sent.demand()),
-          sent.abandonedTs(), sent.awaited()).encode(), answer);
+          sent.abandonedTs(), sent.awaited(), sent.location()).encode(), answer);
     };
   }
 }

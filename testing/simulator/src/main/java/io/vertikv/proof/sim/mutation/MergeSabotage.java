@@ -1,10 +1,12 @@
 package io.vertikv.proof.sim.mutation;
 
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.region.merge.MergeAnswer;
 import io.vertikv.txn.region.merge.MergeEntry;
 import io.vertikv.txn.region.merge.MergeHost;
 import io.vertikv.txn.region.merge.MergeQuestion;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -40,4 +42,7 @@ record MergeSabotage(MergeHost host, Fault fault) implements MergeHost {
     if (fault == Fault.RIGHT_LEFT_OPEN) closed.accept(() -> {});
     else host.closeRight(entry, closed);
   }
+
+  @Override
+  public Optional<KeyRange> rangeOf(long region) { return host.rangeOf(region); }
 }

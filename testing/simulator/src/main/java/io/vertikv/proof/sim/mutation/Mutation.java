@@ -453,7 +453,14 @@ public enum Mutation {
   OLDEST_SNAPSHOT_IGNORED(Focus.SNAPSHOTS) {
     @Override
     public RequestDispatcher.RequestHandler historyHandler(RequestDispatcher.RequestHandler handler) {
-      return HistorySabotage.changing(handler, demand -> HistoryHold.ofSnapshots(demand.scope(), Long.MAX_VALUE));
+      return HistorySabotage.changing(handler, demand -> HistoryHold.ofSnapshots(demand.scope(), demand.ranges(), Long.MAX_VALUE));
+    }
+  },
+  /** A store keeps no history for the ranges that a demand names. */
+  RANGES_OF_DEMANDS_IGNORED(Focus.STEADY_NODES, SimFeature.LONG_REPLIES) {
+    @Override
+    public RequestDispatcher.RequestHandler historyHandler(RequestDispatcher.RequestHandler handler) {
+      return HistorySabotage.changing(handler, demand -> HistoryHold.ofSnapshots(demand.scope(), demand.fromTs()));
     }
   },
   /** A store that has restarted keeps no history until it hears of a demand. */

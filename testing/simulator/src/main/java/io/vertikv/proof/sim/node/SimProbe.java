@@ -13,6 +13,7 @@ import io.vertikv.raft.log.LogEntry;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.server.core.CoreProbe;
 import io.vertikv.server.core.StoreGroups;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.PeerAddresses;
@@ -296,6 +297,9 @@ final class SimProbe implements CoreProbe {
         answer.accept(said);
       });
     }
+
+    @Override
+    public Optional<KeyRange> rangeOf(long region) { return host.rangeOf(region); }
 
     @Override
     public void closeRight(MergeEntry.TakeOver entry, Consumer<Runnable> closed) {

@@ -6,8 +6,11 @@ import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.mvcc.HistoryHold;
 import io.vertikv.txn.mvcc.HistoryHold.Reason;
+import io.vertikv.txn.mvcc.HistoryRanges;
 import io.vertikv.txn.mvcc.HistoryScope;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -15,7 +18,7 @@ import java.util.function.LongSupplier;
 /**
  * Combines all holds on a store's history, and decides what an entry keeps and which versions may be collected. A source {@linkplain #put puts}
  * its hold here; leases belong to a region's replicated state, so they come with each question. Unlike in TiKV, every replica has its own safe
- * point, and the region's floor says what can be read. Any thread; only {@link #put} takes a lock.
+ * point, and the region's floor says what can be read. Any thread; questions take no lock.
  */
 public final class HistoryHolds {
   private final Map<Reason, HistoryHold> byReason = new EnumMap<>(Reason.class);
@@ -24,6 +27,9 @@ public final class HistoryHolds {
   private final AtomicLong keptUntilTs = new AtomicLong();
   private volatile HistoryHold combined;
   private volatile boolean onlyOnDemand;
+  /** The ranges of the replicas that have {@linkplain #arrived arrived} and are not confirmed yet, as a list and as a union. */
+  private final List<KeyRange> arrivals = new ArrayList<>();
+  private volatile HistoryRanges unconfirmed = HistoryRanges.NONE;
 
   /** @param retentionMillis 0: history is kept only on demand */
   public HistoryHolds(long retentionMillis) {
@@ -46,13 +52,41 @@ public final class HistoryHolds {
   }
 
   /**
+   * A replica has come from another store. This store may not know the demands for its range, so the replica keeps and holds all history
+   * until {@link #confirmArrivals}.
+   */
+  public synchronized void arrived(KeyRange range) {
+    if (!byReason.containsKey(Reason.SNAPSHOTS)) return;
+    arrivals.add(range);
+    unconfirmed = HistoryRanges.of(arrivals);
+  }
+
+  /** The number of arrivals that are not confirmed. */
+  public synchronized int arrivals() { return arrivals.size(); }
+
+  /** This store has learned the demands for the ranges of so many of the oldest arrivals. */
+  public synchronized void confirmArrivals(int count) {
+    arrivals.subList(0, count).clear();
+    unconfirmed = HistoryRanges.of(arrivals);
+  }
+
+  /**
+   * True if a snapshot of a range may need the history of this region, but not that of its neighbours. The region must not be merged then,
+   * because the merged region's history would begin with the neighbour's last write.
+   */
+  public boolean holdsRangeIn(KeyRange region) { return unconfirmed.overlaps(region) || combined.ranges().overlaps(region); }
+
+  /**
    * What the leader of this range writes into its next entry.
    *
    * @param commitsLate see {@code Batch.commitsLate}: such an entry keeps nothing on demand
    */
   public KeptHistory keptByEntry(KeyRange range, boolean commitsLate) {
+    // The arrivals come first, because their confirmation follows the demands that replace them.
+    boolean isNew = unconfirmed.overlaps(range);
     HistoryHold all = combined;
-    return KeptHistory.of(all.retentionMillis() > 0, commitsLate ? HistoryScope.NONE : all.scope().within(range));
+    HistoryScope demanded = isNew || all.ranges().overlaps(range) ? HistoryScope.ALL : all.scope().within(range);
+    return KeptHistory.of(all.retentionMillis() > 0, commitsLate ? HistoryScope.NONE : demanded);
   }
 
   /**
@@ -75,7 +109,8 @@ public final class HistoryHolds {
    * A replica may collect the versions that were replaced up to this timestamp. Never after its last commit, by which every version in the
    * history was replaced: the clock may be ahead of the timestamps of snapshots and leases that are yet to begin.
    */
-  public long safePoint(RetentionLeases leases, long commitTs, long nowTs) {
+  public long safePoint(KeyRange region, RetentionLeases leases, long commitTs, long nowTs) {
+    if (unconfirmed.overlaps(region)) return 0;
     HistoryHold all = combined;
     long heldTs = Math.min(all.fromTs(), HistoryHold.ofLeases(leases, Timestamps.millis(nowTs)).fromTs());
     // The clock may be behind the timestamps, and would then keep garbage until it has caught up.
@@ -92,8 +127,11 @@ public final class HistoryHolds {
 
   public long retentionMillis() { return combined.retentionMillis(); }
 
-  /** The keys for which leaders keep history on demand. */
-  public HistoryScope demanded() { return combined.scope(); }
+  /** The least scope that includes the keys for which snapshots have demanded history. */
+  public HistoryScope demanded() {
+    HistoryHold all = combined;
+    return all.ranges().isEmpty() ? all.scope() : HistoryScope.ALL;
+  }
 
   /** True if history is kept only while it is demanded or leased. */
   public boolean isOnlyOnDemand() {

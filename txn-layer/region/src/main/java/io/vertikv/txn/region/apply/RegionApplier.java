@@ -63,7 +63,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   private final EngineReader engine;
   private final RequestLimits limits;
   private final ChangeFormat format;
-  private RegionRecord record;
+  private volatile RegionRecord record;
   private MergeState merge;
   /** The region has a {@link MergeState} in the engine, so its children get one too. */
   private volatile boolean tracksMerges;
@@ -168,7 +168,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   /** Any thread: up to here history may go. */
   public long safePoint(long nowTs) {
     Kept now = kept;
-    return holds.safePoint(now.leases, now.commitTs, nowTs);
+    return holds.safePoint(record.range(), now.leases, now.commitTs, nowTs);
   }
 
   public void apply(List<LogEntry> entries, EngineBatch batch) {
@@ -355,7 +355,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   /** Up to here history may go. */
   private long raiseFloor() {
-    long goes = holds.safePoint(state.leases, state.commitTs, clockTs);
+    long goes = holds.safePoint(record.range(), state.leases, state.commitTs, clockTs);
     state.raiseFloors(goes);
     return goes;
   }

@@ -134,6 +134,7 @@ public final class AppliedReplica {
     }
     replacement = null;
     garbage.replacing();
+    parts.holds().arrived(memory.record().range());
     return memory;
   }
 }

@@ -1,6 +1,7 @@
 package io.vertikv.txn.region.execute;
 
 import io.vertikv.raft.log.LogEntry;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.group.ApplyGate;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
@@ -136,6 +137,12 @@ public final class ReplicaMerges implements MergingReplica, ApplyGate {
 
   @Override
   public String obstacle() { return obstacle.get(); }
+
+  @Override
+  public boolean wouldLoseHistory(long right) {
+    KeyRange behind = host.rangeOf(right).orElseGet(() -> new KeyRange(bounds.range().end(), KeyRange.ALL.end()));
+    return parts.holds().holdsRangeIn(bounds.range()) || parts.holds().holdsRangeIn(behind);
+  }
 
   @Override
   public void serveGrown(Runnable then) { role.serveGrown(then); }

@@ -115,6 +115,7 @@ public final class MergeDecider {
     if (obstacle != null) return obstacle;
     if (!group.addresses().stores(group.membership()).equals(question.stores())) return "it is on other stores";
     if (!group.allHave(epochIndex)) return "one of its replicas is behind";
+    if (replica.wouldLoseHistory(question.right())) return "a snapshot may need the history of one of the two";
     return replica.intake().isClosed() ? "a transaction has locked all of it" : null;
   }
 
@@ -152,6 +153,11 @@ public final class MergeDecider {
     if (stage != Stage.FENCED) return;
     if (!replica.intake().nothingRuns()) {
       if (replica.loop().nanoTime() - sinceNanos >= FENCE_NANOS_MAX) cancel();
+      return;
+    }
+    // A demand may have come since the decision. The snapshot of a later demand is after all writes of both regions.
+    if (replica.wouldLoseHistory(entry.right())) {
+      cancel();
       return;
     }
     propose(entry);

@@ -1,5 +1,7 @@
 package io.vertikv.txn.region.merge;
 
+import io.vertikv.store.bytes.KeyRange;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The port through which a replica reaches other regions for a merge. All calls are made, and answered, on the replica's loop. */
@@ -15,6 +17,9 @@ public interface MergeHost {
     public void closeRight(MergeEntry.TakeOver entry, Consumer<Runnable> closed) {
       throw new IllegalStateException("there is no way to close region " + entry.right());
     }
+
+    @Override
+    public Optional<KeyRange> rangeOf(long region) { return Optional.empty(); }
   };
 
   /**
@@ -31,4 +36,7 @@ public interface MergeHost {
    * @param closed receives a task that must be run once the entry is applied, or never will be
    */
   void closeRight(MergeEntry.TakeOver entry, Consumer<Runnable> closed);
+
+  /** The range of this store's replica of a region; empty if the store has none. */
+  Optional<KeyRange> rangeOf(long region);
 }

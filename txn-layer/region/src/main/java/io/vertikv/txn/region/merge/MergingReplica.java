@@ -24,6 +24,9 @@ public interface MergingReplica {
   /** Why this leader cannot begin a merge now; null: it can. */
   String obstacle();
 
+  /** True if an open snapshot may need the history of this region or of the right one, which a merge would lose. */
+  boolean wouldLoseHistory(long right);
+
   /** The region has ended: operations are sent on to this one. */
   void mergedInto(RegionRoute successor);
 

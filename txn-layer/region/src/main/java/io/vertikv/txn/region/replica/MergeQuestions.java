@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.replica;
 
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
@@ -10,6 +11,7 @@ import io.vertikv.txn.region.merge.MergeHost;
 import io.vertikv.txn.region.merge.MergeQuestion;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -54,6 +56,11 @@ public final class MergeQuestions implements RequestDispatcher.RequestHandler {
       @Override
       public void closeRight(MergeEntry.TakeOver entry, Consumer<Runnable> closed) {
         absorber.closeRight(replica, entry, closed);
+      }
+
+      @Override
+      public Optional<KeyRange> rangeOf(long region) {
+        return Optional.ofNullable(host.region(region)).map(found -> found.region().range());
       }
     };
   }

@@ -47,7 +47,7 @@ class HistoryHoldsTest {
 
     boolean keepsHistory() { return holds.keepsHistory(KeyRange.ALL, leases, NOW); }
 
-    long safePoint() { return holds.safePoint(leases, ts(NOW), ts(NOW)); }
+    long safePoint() { return holds.safePoint(KeyRange.ALL, leases, ts(NOW), ts(NOW)); }
 
     void expect(KeptHistory inEntry, HistoryScope atApply, long safePoint) {
       assertEquals(inEntry, holds.keptByEntry(KeyRange.ALL, false));
@@ -142,8 +142,8 @@ class HistoryHoldsTest {
   @Test
   void aWrongClockNeitherPassesTheLastCommitNorKeepsGarbage() {
     HistoryHolds holds = new HistoryHolds(100);
-    assertEquals(ts(NOW), holds.safePoint(RetentionLeases.NONE, ts(NOW), ts(5 * NOW)));
-    assertEquals(ts(NOW - 100), holds.safePoint(RetentionLeases.NONE, ts(NOW), 0));
+    assertEquals(ts(NOW), holds.safePoint(KeyRange.ALL, RetentionLeases.NONE, ts(NOW), ts(5 * NOW)));
+    assertEquals(ts(NOW - 100), holds.safePoint(KeyRange.ALL, RetentionLeases.NONE, ts(NOW), 0));
   }
 
   @Test

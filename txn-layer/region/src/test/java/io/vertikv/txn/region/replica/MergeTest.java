@@ -30,6 +30,9 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.Waiter;
 import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
+import io.vertikv.txn.mvcc.HistoryHold;
+import io.vertikv.txn.mvcc.HistoryRanges;
+import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.region.RegionFailure;
@@ -38,6 +41,7 @@ import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.SplitOutcome;
 import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.merge.MergeQuestion;
 import io.vertikv.txn.region.split.SplitChild;
@@ -332,6 +336,20 @@ class MergeTest {
   private boolean mayHaveDeleted(String key, long afterTs) {
     return (Boolean) stores.run(LEFT,
         new TestOperation(Mode.READ, null, tx -> LeaderDuties.of(tx).mayHaveDeleted(bytes(key), afterTs))).result;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "x"})
+  void aDemandForTheHistoryOfOneRegionCancelsTheMerge(String key) {
+    freeze();
+    HistoryHolds holds = stores.store(1).holds();
+    holds.put(HistoryHold.ofSnapshots(HistoryScope.NONE, HistoryRanges.of(List.of(KeyRange.prefix(Bytes.utf8(key).array()))), 1));
+    stores.release(1);
+    stores.loop.until(() -> HOLDERS.stream().noneMatch(this::isFrozen));
+
+    holds.put(HistoryHold.NO_SNAPSHOTS);
+    stores.loop.elapse(100);
+    merge(RIGHT);
   }
 
   @Test

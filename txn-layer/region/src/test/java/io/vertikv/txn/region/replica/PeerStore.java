@@ -48,6 +48,7 @@ import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.RegionTimings;
 import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.split.SplitRecovery;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -145,6 +146,8 @@ final class PeerStore {
   boolean hasLog(long region) { return life.host.shared.log().group(region).lastIndex() > 0; }
 
   CommittedChanges changes() { return life.host.changes(); }
+
+  HistoryHolds holds() { return life.host.holds(); }
 
   Tombstones tombstones() { return life.tombstones; }
 
