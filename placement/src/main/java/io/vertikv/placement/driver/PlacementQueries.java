@@ -16,7 +16,6 @@ import io.vertikv.placement.scheduler.RegionCheck;
 import io.vertikv.placement.scheduler.RuleProgress;
 import io.vertikv.placement.scheduler.SchedulerCounts;
 import io.vertikv.placement.topology.InFlight;
-import io.vertikv.placement.topology.RegionBag;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.StoreEntry;
 import io.vertikv.store.bytes.Bytes;
@@ -26,8 +25,11 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** Answers to an operator's questions. No answer passes over all regions: counts are kept, and lists have limits. */
@@ -93,14 +95,18 @@ public final class PlacementQueries {
     return found;
   }
 
-  /** Those that the store has a peer of, the ones that it leads first. */
-  public List<RegionEntry> regionsOf(long store, int limit) {
+  /**
+   * The regions that the store has a replica of, those that it leads first. Their order changes when replicas or leaders move.
+   *
+   * @param skipped so many are left out at the start
+   */
+  public List<RegionEntry> regionsOf(long store, int skipped, int limit) {
     List<RegionEntry> found = new ArrayList<>();
     StoreEntry entry = view.store(store);
     if (entry == null) return found;
-    for (RegionBag bag : List.of(entry.leaders(), entry.followers())) {
-      for (int i = 0; i < bag.size() && found.size() < limit; i++) found.add(bag.at(i));
-    }
+    int led = entry.leaders().size();
+    for (int i = skipped; i < entry.peers() && found.size() < limit; i++)
+      found.add(i < led ? entry.leaders().at(i) : entry.followers().at(i - led));
     return found;
   }
 
@@ -117,9 +123,8 @@ public final class PlacementQueries {
   }
 
   /** The regions with the most load, the busiest first. Idle regions fill the list up in key order. */
-  public List<RegionEntry> hottest(boolean writes, int limit) {
-    Comparator<RegionEntry> byLoad = Comparator
-        .comparingLong(region -> writes ? region.writeLoad() : region.readLoad());
+  public List<RegionEntry> hottest(ToLongFunction<RegionEntry> load, int limit) {
+    Comparator<RegionEntry> byLoad = Comparator.comparingLong(load);
     PriorityQueue<RegionEntry> most = new PriorityQueue<>(byLoad);
     for (StoreEntry store : view.stores()) {
       for (RegionEntry region : store.loaded()) {
@@ -136,7 +141,26 @@ public final class PlacementQueries {
 
   /** The regions in this condition that start at the key or behind it, in key order. */
   public List<RegionEntry> regions(RegionCondition condition, Bytes from, int limit) {
-    return census.in(condition).tailMap(from, true).values().stream().limit(limit).map(view.regions()::get).toList();
+    return first(census.in(condition), from, limit).stream().map(each -> view.regions().get(each.getValue())).toList();
+  }
+
+  /** The same for the regions of some kinds of health other than good. */
+  public List<RegionEntry> regions(Set<RegionHealth> healths, Bytes from, int limit) {
+    return healths.stream().flatMap(health -> first(census.of(health), from, limit).stream())
+        .sorted(Map.Entry.comparingByKey()).limit(limit).map(each -> view.regions().get(each.getValue())).toList();
+  }
+
+  /** A stream of the map's tail would count all its entries first. */
+  private static List<Map.Entry<Bytes, Long>> first(NavigableMap<Bytes, Long> regions, Bytes from, int limit) {
+    List<Map.Entry<Bytes, Long>> found = new ArrayList<>();
+    for (var next = regions.ceilingEntry(from); next != null && found.size() < limit; next = regions.higherEntry(next.getKey()))
+      found.add(next);
+    return found;
+  }
+
+  public int count(RegionHealth health) {
+    if (health != RegionHealth.GOOD) return census.of(health).size();
+    return regionCount() - Stream.of(RegionHealth.values()).mapToInt(each -> census.of(each).size()).sum();
   }
 
   /** The number of regions in each condition, also where it is 0. */

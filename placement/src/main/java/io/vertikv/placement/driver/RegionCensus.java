@@ -43,8 +43,8 @@ final class RegionCensus {
    * @param rule null if none counts for the region
    * @param wakeUp null unless the region needs work at a later time
    */
-  private record Assessment(Bytes start, int conditions, boolean needy, RuleProgress rule, WakeUp wakeUp) {
-    boolean isBlank() { return conditions == 0 && !needy && rule == null && wakeUp == null; }
+  private record Assessment(Bytes start, int conditions, RegionHealth health, boolean needy, RuleProgress rule, WakeUp wakeUp) {
+    boolean isBlank() { return conditions == 0 && health == RegionHealth.GOOD && !needy && rule == null && wakeUp == null; }
   }
 
   private record WakeUp(long millis, long region) {}
@@ -54,6 +54,8 @@ final class RegionCensus {
   /** Without the regions that contribute nothing. */
   private final Map<Long, Assessment> assessments = new HashMap<>();
   private final Map<RegionCondition, NavigableMap<Bytes, Long>> byCondition = new EnumMap<>(RegionCondition.class);
+  /** The map of the good regions stays empty. */
+  private final Map<RegionHealth, NavigableMap<Bytes, Long>> byHealth = new EnumMap<>(RegionHealth.class);
   private final NavigableMap<Bytes, Long> needy = new TreeMap<>();
   private final Map<String, RuleProgress> byRule = new HashMap<>();
   private final NavigableSet<WakeUp> wakeUps = new TreeSet<>(
@@ -65,6 +67,7 @@ final class RegionCensus {
     this.rollCalls = rollCalls;
     affected = new AffectedRegions(view, rollCalls);
     for (RegionCondition condition : CONDITIONS) byCondition.put(condition, new TreeMap<>());
+    for (RegionHealth health : RegionHealth.values()) byHealth.put(health, new TreeMap<>());
     adopt(view);
   }
 
@@ -107,7 +110,8 @@ final class RegionCensus {
     long dueMillis = needs.dueMillis(region);
     boolean isNeedy = dueMillis <= view.now();
     WakeUp wakeUp = isNeedy || dueMillis == Long.MAX_VALUE ? null : new WakeUp(dueMillis, region.id());
-    Assessment next = new Assessment(region.region().start(), conditions, isNeedy, RuleProgress.of(region, view), wakeUp);
+    Assessment next = new Assessment(region.region().start(), conditions, health(region), isNeedy,
+        RuleProgress.of(region, view), wakeUp);
     replace(region.id(), next.isBlank() ? null : next);
     return isNeedy;
   }
@@ -123,6 +127,7 @@ final class RegionCensus {
     Consumer<Map<Bytes, Long>> list = sign > 0 ? all -> all.put(assessment.start, region) : all -> all.remove(assessment.start);
     for (RegionCondition condition : CONDITIONS)
       if ((assessment.conditions & 1 << condition.ordinal()) != 0) list.accept(byCondition.get(condition));
+    if (assessment.health != RegionHealth.GOOD) list.accept(byHealth.get(assessment.health));
     if (assessment.needy) list.accept(needy);
     if (assessment.wakeUp != null && sign > 0) wakeUps.add(assessment.wakeUp);
     if (assessment.wakeUp != null && sign < 0) wakeUps.remove(assessment.wakeUp);
@@ -148,6 +153,22 @@ final class RegionCensus {
     };
   }
 
+  private RegionHealth health(RegionEntry region) {
+    int voters = 0;
+    int silentVoters = 0;
+    boolean degraded = !region.health().down().isEmpty();
+    for (RegionPeer peer : region.peers().list()) {
+      boolean silent = !view.store(peer.store()).alive(view.config(), view.now());
+      degraded |= silent;
+      if (peer.role() == PeerRole.LEARNER) continue;
+      voters++;
+      if (silent) silentVoters++;
+    }
+    if (2 * silentVoters >= voters || rollCalls.isMissing(region)) return RegionHealth.LEADERLESS;
+    if (degraded) return RegionHealth.DEGRADED;
+    return region.health().good() ? RegionHealth.GOOD : RegionHealth.PENDING;
+  }
+
   /** A store that is being removed, or was silent for a moment, still has its copy. */
   private int workingVoters(RegionEntry region) {
     int voters = 0;
@@ -166,6 +187,11 @@ final class RegionCensus {
   /** The ids of the regions in this condition, by their start keys. */
   NavigableMap<Bytes, Long> in(RegionCondition condition) {
     return Collections.unmodifiableNavigableMap(byCondition.get(condition));
+  }
+
+  /** The ids of the regions of this health, by their start keys. Good regions are not listed. */
+  NavigableMap<Bytes, Long> of(RegionHealth health) {
+    return Collections.unmodifiableNavigableMap(byHealth.get(health));
   }
 
   /** The ids of the regions that need work, by their start keys. */

@@ -21,16 +21,16 @@ public final class RegionNeeds {
       PlacementSetting.MERGE_REGION_KEYS, PlacementSetting.MERGE_AFTER_MILLIS, PlacementSetting.HOT_LOAD_MIN);
 
   /**
-   * What the needs and conditions of a store's regions depend on. A store that is only disconnected has the facts of a serving one.
+   * What the needs and conditions of a store's regions depend on.
    *
    * @param lost the store is down, leaving or gone
    * @param evicted its leaders must leave
    * @param leadsByRule there are rules, and they may move leaders to the store
    */
-  public record StoreFacts(boolean lost, boolean lostLongAgo, boolean evicted, boolean leadsByRule, StoreLabels labels) {
+  public record StoreFacts(boolean alive, boolean lost, boolean lostLongAgo, boolean evicted, boolean leadsByRule, StoreLabels labels) {
     public static StoreFacts of(StoreEntry store, ClusterView view) {
-      return new StoreFacts(view.isLost(store), view.lostLongAgo(store), isEvicted(store, view),
-          view.hasRules() && view.wantsLeaders(store), store.labels());
+      return new StoreFacts(store.alive(view.config(), view.now()), view.isLost(store), view.lostLongAgo(store),
+          isEvicted(store, view), view.hasRules() && view.wantsLeaders(store), store.labels());
     }
   }
 

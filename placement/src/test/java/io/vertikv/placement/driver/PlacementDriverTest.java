@@ -29,6 +29,7 @@ import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.report.RegionSize;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.rule.StoreLabels;
+import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.placement.topology.StoreState;
 import io.vertikv.store.bytes.Bytes;
@@ -230,12 +231,12 @@ class PlacementDriverTest {
     PlacementQueries overview = driver.overview(now);
     assertEquals(1, overview.regionAt(Bytes.utf8("a")).orElseThrow().id());
     assertEquals(List.of(1L, 2L), overview.regionsFrom(Bytes.EMPTY, 10).stream().map(region -> region.id()).toList());
-    assertEquals(List.of(2L), overview.regionsOf(3, 10).stream().map(region -> region.id()).toList());
+    assertEquals(List.of(2L), overview.regionsOf(3, 0, 10).stream().map(region -> region.id()).toList());
     assertEquals(List.of(1L),
         overview.regions(RegionCondition.MISSING_PEER, Bytes.EMPTY, 10).stream().map(region -> region.id()).toList());
     for (RegionCondition condition : RegionCondition.values())
       assertEquals(overview.regions(condition, Bytes.EMPTY, 10).size(), overview.regionCounts().get(condition), condition.name());
-    assertEquals(2, overview.hottest(false, 5).size());
+    assertEquals(2, overview.hottest(RegionEntry::load, 5).size());
     assertEquals(2, overview.store(1).orElseThrow().share().leaders());
     assertEquals(1_000, overview.settings().get(PlacementSetting.MERGE_AFTER_MILLIS));
     tick(1_000);

@@ -16,6 +16,9 @@ final class RegionsCommand extends CtlSubcommand {
   @ArgGroup
   private Choice choice;
 
+  @Option(names = "--from", description = "Go on with a list that was cut, at the place that its last line names.")
+  private String from;
+
   /** One of them. */
   static final class Choice {
     @Option(names = "--id", description = "The region with this id.")
@@ -42,7 +45,9 @@ final class RegionsCommand extends CtlSubcommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    return showPlacement("regions" + (choice == null ? "" : choice.query()), RegionsCommand::print);
+    String query = choice == null ? "" : choice.query();
+    if (from != null) query += (query.isEmpty() ? "?" : "&") + "from=" + encoded(from);
+    return showPlacement("regions" + query, RegionsCommand::print);
   }
 
   private static void print(JsonObject said, PrintWriter out) {
@@ -64,6 +69,7 @@ final class RegionsCommand extends CtlSubcommand {
       out.println();
       out.println("there may be more: " + said.getJsonArray("regions").size() + " are shown at most, of "
           + said.getLong("known"));
+      if (said.containsKey("next")) out.println("for the next ones, repeat the command with --from " + said.getString("next"));
     }
     if (said.getLong("gaps") > 0) {
       out.println();

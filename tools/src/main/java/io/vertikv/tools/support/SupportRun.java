@@ -149,10 +149,16 @@ final class SupportRun {
     return Optional.empty();
   }
 
+  /** The node lists only a part of a large cluster, so the regions that are not well are then asked for as well. */
   private static JsonObject regions(AdminClient client, String path) throws InterruptedException {
-    String from = path + "?limit=" + REGIONS_PER_PAGE + "&offset=";
+    JsonObject all = allRows(client, path + "?");
+    return all.getBoolean("cut", false) ? all.put("unwell", allRows(client, path + "?health=unwell&")) : all;
+  }
+
+  private static JsonObject allRows(AdminClient client, String query) throws InterruptedException {
+    String from = query + "limit=" + REGIONS_PER_PAGE + "&offset=";
     JsonObject all = client.get(from + 0);
-    for (int offset = REGIONS_PER_PAGE; offset < all.getInteger("total"); offset += REGIONS_PER_PAGE)
+    for (int offset = REGIONS_PER_PAGE; offset < all.getInteger("matching", 0); offset += REGIONS_PER_PAGE)
       all.getJsonArray("regions").addAll(client.get(from + offset).getJsonArray("regions"));
     all.remove("limit");
     return all;

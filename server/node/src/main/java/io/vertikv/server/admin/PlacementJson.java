@@ -7,6 +7,7 @@ import io.vertikv.placement.cluster.GcBarrier;
 import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.driver.RegionCondition;
+import io.vertikv.placement.driver.RegionHealth;
 import io.vertikv.placement.driver.ReplicaWarning;
 import io.vertikv.placement.driver.SchedulerStatus;
 import io.vertikv.placement.driver.StoreStatus;
@@ -28,9 +29,12 @@ import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** What the placement leader knows, as JSON. */
 public final class PlacementJson {
@@ -72,7 +76,7 @@ public final class PlacementJson {
   }
 
   /** Empty: none with this id, or at this key. */
-  static Optional<JsonObject> regions(PlacementQuestion question, PlacementQueries overview) {
+  public static Optional<JsonObject> regions(PlacementQuestion question, PlacementQueries overview) {
     if (question.parameter("id").isPresent())
       return overview.region(question.number("id")).map(region -> one(region, overview));
     if (question.parameter("key").isPresent()) {
@@ -80,27 +84,75 @@ public final class PlacementJson {
       return overview.regionAt(Bytes.of(RedisKeys.header(0, key))).map(region -> one(region, overview));
     }
     int limit = limit(question, ROWS_MAX);
-    List<RegionEntry> found = some(question, overview, limit);
+    // One more shows whether the list goes on, and where.
+    List<RegionEntry> found = some(question, overview, limit + 1);
     JsonArray rows = new JsonArray();
-    found.forEach(region -> rows.add(region(region, overview).put("replicas", overview.demanded(region))));
-    return Optional.of(new JsonObject().put("known", overview.regionCount()).put("gaps", overview.gaps())
-        .put("collecting", overview.collecting())
-        .put("more", rows.size() == limit && overview.regionCount() > limit)
-        .put("regions", rows));
+    found.stream().limit(limit).forEach(region -> rows.add(region(region, overview).put("replicas", overview.demanded(region))));
+    boolean more = found.size() > limit;
+    JsonObject page = new JsonObject().put("known", overview.regionCount()).put("gaps", overview.gaps())
+        .put("collecting", overview.collecting()).put("more", more).put("totals", totals(overview)).put("regions", rows);
+    if (more && storeOf(question) != null) page.put("next", Long.toString((long) skipped(question) + limit));
+    else if (more && question.parameter("hot").isEmpty()) page.put("next", hex(found.getLast().region().start()));
+    return Optional.of(page);
+  }
+
+  /** Of all regions, whichever are listed. */
+  private static JsonObject totals(PlacementQueries overview) {
+    JsonObject states = new JsonObject();
+    overview.regionCounts().forEach((condition, count) -> states.put(word(condition), count));
+    JsonObject health = new JsonObject();
+    for (RegionHealth each : RegionHealth.values()) health.put(word(each), overview.count(each));
+    return JsonObject.of("bytes", overview.totalSize().bytes(), "keys", overview.totalSize().keys(), "states", states, "health", health);
+  }
+
+  /** The parameter that selects the regions of a store; null if there is none. */
+  private static String storeOf(PlacementQuestion question) {
+    return Stream.of("leader", "store").filter(name -> question.parameter(name).isPresent()).findFirst().orElse(null);
+  }
+
+  /** A store's regions have no order of keys, so {@code from} is a position in their list. */
+  private static int skipped(PlacementQuestion question) {
+    return question.parameter("from").orElse("").isEmpty() ? 0 : question.number("from", 0, Integer.MAX_VALUE);
   }
 
   private static List<RegionEntry> some(PlacementQuestion question, PlacementQueries overview, int limit) {
-    if (question.parameter("store").isPresent()) return overview.regionsOf(question.number("store"), limit);
-    if (question.parameter("hot").isPresent())
-      return overview.hottest(question.parameter("hot").get().equals("write"), limit);
+    if (question.parameter("region").isPresent()) return overview.region(question.number("region")).stream().toList();
+    String ofStore = storeOf(question);
+    if (ofStore != null) {
+      long store = question.number(ofStore);
+      return overview.regionsOf(store, skipped(question), limit).stream()
+          .filter(region -> ofStore.equals("store") || region.leader().store() == store).toList();
+    }
+    if (question.parameter("hot").isPresent()) return overview.hottest(switch (question.parameter("hot").get()) {
+      case "write" -> RegionEntry::writeLoad;
+      case "any" -> RegionEntry::load;
+      default -> RegionEntry::readLoad;
+    }, limit);
+    Bytes from = key(question, "from");
     if (question.parameter("state").isPresent()) {
       String state = question.parameter("state").get();
       for (RegionCondition each : RegionCondition.values())
-        if (word(each).equals(state)) return overview.regions(each, Bytes.EMPTY, limit);
+        if (word(each).equals(state)) return overview.regions(each, from, limit);
       throw new IllegalArgumentException("there is no state " + state);
     }
-    byte[] from = HexFormat.of().parseHex(question.parameter("from").orElse(""));
-    return overview.regionsFrom(Bytes.of(from), limit);
+    if (question.parameter("health").isPresent()) return overview.regions(healths(question.parameter("health").get()), from, limit);
+    Bytes to = key(question, "to");
+    return overview.regionsFrom(from, limit).stream()
+        .filter(region -> to.length() == 0 || region.region().start().compareTo(to) < 0).toList();
+  }
+
+  private static Bytes key(PlacementQuestion question, String name) {
+    String digits = question.parameter(name).orElse("");
+    if (digits.length() % 2 != 0 || !digits.chars().allMatch(HexFormat::isHexDigit))
+      throw new IllegalArgumentException(name + "=" + digits + ": must be a key in hexadecimal digits");
+    return Bytes.of(HexFormat.of().parseHex(digits));
+  }
+
+  private static Set<RegionHealth> healths(String wanted) {
+    Set<RegionHealth> found = EnumSet.complementOf(EnumSet.of(RegionHealth.GOOD));
+    found.removeIf(each -> !wanted.equals("unwell") && !word(each).equals(wanted));
+    if (found.isEmpty()) throw new IllegalArgumentException("health must be one of unwell, pending, degraded, leaderless");
+    return found;
   }
 
   private static int limit(PlacementQuestion question, int most) {

@@ -1,6 +1,7 @@
 package io.vertikv.server.insight;
 
 import io.vertikv.placement.cluster.PlacementSetting;
+import io.vertikv.placement.driver.RegionHealth;
 import io.vertikv.server.admin.NodeQuestions;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertx.core.json.JsonObject;
@@ -17,11 +18,12 @@ import java.util.function.Predicate;
  * The cluster as one node sees it at one moment: the last known state of placement, corrected by what the nodes say now. Immutable.
  *
  * @param canaries the answers to {@link CanaryReport#TOPIC}
+ * @param regions all of a small cluster; of a large one, those that the page has selected
  * @param stores the rows of /placement/stores by id, with one for each store that only this node knows of
  */
 record ClusterSight(long wallMillis, ClusterPulse pulse, NodeQuestions.Answers canaries,
     PlacementCopy.Readings placement, SortedMap<Long, JsonObject> stores,
-    List<RegionRow> regions) {
+    List<RegionRow> regions, RegionTotals totals) {
   /**
    * What a node knows without asking.
    *
@@ -34,8 +36,17 @@ record ClusterSight(long wallMillis, ClusterPulse pulse, NodeQuestions.Answers c
 
   static ClusterSight of(long wallMillis, ClusterPulse pulse, NodeQuestions.Answers canaries,
       PlacementCopy.Readings placement, Local local) {
-    return new ClusterSight(wallMillis, pulse, canaries, placement, stores(placement.stores().value(), local.addresses),
-        regions(placement.regions(), pulse.down(), local));
+    PlacementCopy.Regions told = placement.regions().value();
+    List<RegionRow> regions = regions(placement.regions(), pulse.down(), local);
+    int count = local.routes.size() > PlacementCopy.REGIONS_MAX ? Math.max(regions.size(), local.routes.size()) : regions.size();
+    RegionTotals totals = told != null && told.totals() != null ? told.totals() : RegionTotals.of(regions, count, replicas(placement));
+    return new ClusterSight(wallMillis, pulse, canaries, placement, stores(placement.stores().value(), local.addresses), regions, totals);
+  }
+
+  /** The setting of that name; 0 if it is not known. */
+  private static long replicas(PlacementCopy.Readings placement) {
+    return activity(placement, "settings").stream().filter(each -> each.getString("setting").equals(PlacementSetting.REPLICAS.label()))
+        .mapToLong(each -> each.getLong("value")).findFirst().orElse(0);
   }
 
   /** @param told null if placement has never answered */
@@ -51,26 +62,21 @@ record ClusterSight(long wallMillis, ClusterPulse pulse, NodeQuestions.Answers c
   private static List<RegionRow> regions(LastKnown.Reading<PlacementCopy.Regions> told, Set<Long> down, Local local) {
     Map<Long, RegionRow> all = new LinkedHashMap<>();
     if (told.value() != null) told.value().rows().forEach(row -> all.put(row.id(), row));
-    if (told.value() == null || told.isStale() || !told.value().complete())
-      for (RegionRoute route : local.routes) all.computeIfAbsent(route.region(), _ -> RegionRow.of(route));
+    boolean large = told.value() != null && told.value().totals() != null;
+    boolean lacksRows = large ? told.isStale() && all.isEmpty() : told.value() == null || told.isStale() || !told.value().complete();
+    if (lacksRows)
+      local.routes.stream().limit(PlacementCopy.REGIONS_MAX)
+          .forEach(route -> all.computeIfAbsent(route.region(), _ -> RegionRow.of(route)));
     return all.values().stream()
         .map(row -> row.seen(down, local.leaderless.contains(row.id()), local.leaderOf.applyAsLong(row.id()))).toList();
   }
 
-  long count(RegionRow.Health health) { return regions.stream().filter(row -> row.health() == health).count(); }
+  long count(RegionHealth health) { return totals.byHealth().get(health); }
 
   /** Also those that only the replicas of other nodes have noticed. */
   long leaderless() {
     return pulse.answering().values().stream().mapToLong(node -> node.number("leaderless"))
-        .reduce(count(RegionRow.Health.LEADERLESS), Math::max);
-  }
-
-  /** How many regions have fewer voters than configured. */
-  long underReplicated() {
-    long wanted = activity("settings").stream()
-        .filter(each -> each.getString("setting").equals(PlacementSetting.REPLICAS.label()))
-        .mapToLong(each -> each.getLong("value")).findFirst().orElse(0);
-    return regions.stream().filter(row -> row.lacksVoters(wanted)).count();
+        .reduce(count(RegionHealth.LEADERLESS), Math::max);
   }
 
   /** Placement's last warnings about too few copies and about work that it cannot do; none from an older release. */
@@ -103,6 +109,10 @@ record ClusterSight(long wallMillis, ClusterPulse pulse, NodeQuestions.Answers c
 
   /** A list of the pages operators, schedulers and config; empty if placement has never answered. */
   List<JsonObject> activity(String field) {
+    return activity(placement, field);
+  }
+
+  private static List<JsonObject> activity(PlacementCopy.Readings placement, String field) {
     JsonObject told = placement.activity().value();
     return told == null ? List.of() : NodeQuestions.objects(told, field);
   }

@@ -6,6 +6,7 @@ import static io.vertikv.server.insight.Diagnosis.Severity.WARNING;
 
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
+import io.vertikv.placement.driver.RegionHealth;
 import io.vertikv.placement.driver.ReplicaWarning.Kind;
 import io.vertikv.placement.scheduler.Obstacle;
 import io.vertikv.placement.scheduler.ObstacleCause;
@@ -108,7 +109,7 @@ final class Diagnosis {
   }
 
   private void checkReplicas(List<Long> down) {
-    long degraded = sight.count(RegionRow.Health.DEGRADED);
+    long degraded = sight.count(RegionHealth.DEGRADED);
     String exposed = degraded == 0
         ? ""
         : " " + regions(degraded) + " a replica out of service, so another failure may stop writes.";
@@ -119,12 +120,12 @@ final class Diagnosis {
     else if (degraded > 0)
       add("regions-degraded", WARNING, "regions", List.of(), exposed.strip(),
           "Placement replaces such replicas if a store has room. Check that it makes progress.");
-    long few = sight.underReplicated();
+    long few = sight.totals().underReplicated();
     if (few > 0)
       add("replicas-missing", WARNING, "operators", List.of(),
           regions(few) + " fewer replicas than the setting `replicas` or a placement rule asks for.",
           "Placement adds them if there are enough stores with room. If there are not, start another node.");
-    long pending = sight.count(RegionRow.Health.PENDING);
+    long pending = sight.count(RegionHealth.PENDING);
     if (pending > 0)
       add("regions-pending", INFO, "regions", List.of(), regions(pending) + " a replica that is catching up.",
           "Wait until it has before you restart another node.");
@@ -330,7 +331,7 @@ final class Diagnosis {
 
   /** {@code 3 of 16 regions have}. */
   private String regions(long count) {
-    int all = sight.regions().size();
+    int all = sight.totals().regions();
     if (count >= all) return count == 1 ? "The only region has" : "All " + count + " regions have";
     return count + " of " + all + " regions " + (count == 1 ? "has" : "have");
   }

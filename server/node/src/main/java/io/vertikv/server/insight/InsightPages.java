@@ -117,9 +117,12 @@ final class InsightPages {
     ClusterPulse pulse = service.pulse();
     PageQuery query = request.query;
     switch (request.name) {
-      case OVERVIEW -> withSight(write, sight -> identified(OverviewPage.of(sight)));
-      case REGIONS -> withSight(write, sight -> RegionsPage.of(sight, query));
-      case OPERATORS -> withSight(write, OperatorsPage::of);
+      case OVERVIEW -> withSight(service.placement()::all, write, sight -> identified(OverviewPage.of(sight)));
+      case REGIONS -> {
+        Map<String, String> selection = RegionsPage.selection(query);
+        withSight(then -> service.placement().all(selection, then), write, sight -> RegionsPage.of(sight, query));
+      }
+      case OPERATORS -> withSight(service.placement()::all, write, OperatorsPage::of);
       case STORES -> service.placement()
           .stores(told -> write.accept(() -> StoresPage.of(told, addresses(), pulse, loop.nanoTime())));
       case HISTORY -> write.accept(() -> LoadPages.history(service.history(), pulse, query));
@@ -134,8 +137,9 @@ final class InsightPages {
     }
   }
 
-  private void withSight(Consumer<Supplier<JsonObject>> write, Function<ClusterSight, JsonObject> page) {
-    canaries.get(SHARED_MILLIS, tested -> service.placement().all(told -> {
+  private void withSight(Consumer<Consumer<PlacementCopy.Readings>> placement, Consumer<Supplier<JsonObject>> write,
+      Function<ClusterSight, JsonObject> page) {
+    canaries.get(SHARED_MILLIS, tested -> placement.accept(told -> {
       ClusterPulse pulse = service.pulse();
       ClusterSight.Local local = new ClusterSight.Local(addresses(), core.routing().routes().routes(),
           service.leaderless(),

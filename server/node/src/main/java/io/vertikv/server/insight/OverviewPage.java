@@ -4,8 +4,6 @@ import io.vertikv.server.admin.PageQuery;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.function.ToLongFunction;
-import java.util.stream.LongStream;
 
 /** The page "overview": whether the cluster is well, and its totals. */
 final class OverviewPage {
@@ -24,7 +22,7 @@ final class OverviewPage {
     if (problems == 0)
       return sight.areWritesConfirmed() ? "All is well." : "No problem is known, but not all stores confirm writes.";
     if (sight.leaderless() > 0)
-      return sight.leaderless() >= sight.regions().size() ? "Not serving." : "Some keys are not served.";
+      return sight.leaderless() >= sight.totals().regions() ? "Not serving." : "Some keys are not served.";
     if (symptoms.stream().anyMatch(each -> each.id().equals(Diagnosis.WRITES_STUCK))) return "Writes do not commit.";
     String needed = Diagnosis.counted(problems, "problem") + (problems == 1 ? " needs" : " need") + " attention";
     return status.equals("critical") ? needed + " now." : "Serving, but " + needed + ".";
@@ -34,17 +32,11 @@ final class OverviewPage {
     Rates rates = sight.pulse().rates();
     int stores = sight.storesWith(_ -> true).size();
     return new JsonObject().put("stores", stores).put("storesUp", stores - sight.unreachable().size())
-        .put("regions", sight.regions().size()).put("leaderless", sight.leaderless())
-        .put("bytes", sum(sight, RegionRow::bytes)).put("keys", sum(sight, RegionRow::keys))
+        .put("regions", sight.totals().regions()).put("leaderless", sight.leaderless())
+        .put("bytes", sight.totals().bytes()).put("keys", sight.totals().keys())
         .put("clients", sight.pulse().clients()).put("operators", sight.activity("running").size())
         .put("commands", rates.shown(Rates.Counter.COMMANDS)).put("reads", rates.shown(Rates.Counter.READS))
         .put("writes", rates.shown(Rates.Counter.WRITES)).put("errors", rates.shown(Rates.Counter.ERRORS))
         .put("p50Millis", rates.latencyMillis(0.5)).put("p99Millis", rates.latencyMillis(0.99));
-  }
-
-  /** Null if no region's figure is known. */
-  private static Long sum(ClusterSight sight, ToLongFunction<RegionRow> figure) {
-    long[] known = sight.regions().stream().mapToLong(figure).filter(each -> each != RegionRow.UNKNOWN).toArray();
-    return known.length == 0 ? null : LongStream.of(known).sum();
   }
 }

@@ -1,5 +1,6 @@
 package io.vertikv.server.insight;
 
+import io.vertikv.placement.driver.RegionHealth;
 import io.vertikv.redis.keyspace.KeySpace;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.resp.cluster.ClusterMap;
@@ -21,9 +22,6 @@ import java.util.Set;
 record RegionRow(long id, KeyRange range, long leader, long bytes, long keys, long load, List<Replica> replicas,
     long wanted) {
   static final long UNKNOWN = -1;
-
-  /** Best first. */
-  enum Health { GOOD, PENDING, DEGRADED, LEADERLESS }
 
   /** Role and health are the words of /placement/regions. */
   record Replica(long store, String role, String health) {
@@ -74,10 +72,10 @@ record RegionRow(long id, KeyRange range, long leader, long bytes, long keys, lo
     return replicas.stream().filter(Replica::votes).count() < (wanted == UNKNOWN ? standard : wanted);
   }
 
-  Health health() {
-    if (leader == 0) return Health.LEADERLESS;
-    if (replicas.stream().anyMatch(Replica::isDown)) return Health.DEGRADED;
-    return replicas.stream().allMatch(each -> each.health.equals("good")) ? Health.GOOD : Health.PENDING;
+  RegionHealth health() {
+    if (leader == 0) return RegionHealth.LEADERLESS;
+    if (replicas.stream().anyMatch(Replica::isDown)) return RegionHealth.DEGRADED;
+    return replicas.stream().allMatch(each -> each.health.equals("good")) ? RegionHealth.GOOD : RegionHealth.PENDING;
   }
 
   JsonObject json() {

@@ -139,10 +139,25 @@ final class NodeAsPd implements PdCluster {
     int limit = Math.min(left, PlacementJson.ROWS_MAX);
     return rows("regions", Map.of("from", from, "limit", Integer.toString(limit))).compose(rows -> {
       if (rows.isEmpty()) return Future.succeededFuture(Map.of());
-      for (JsonObject row : rows)
-        found.put(row.getLong("region"), new RegionFigures(row.getLong("bytes"), row.getLong("keys")));
+      addFigures(found, rows);
       String end = rows.getLast().getString("end");
       return left == limit || end.isEmpty() ? Future.succeededFuture(found) : addFigures(found, end, left - limit);
+    });
+  }
+
+  private static void addFigures(Map<Long, RegionFigures> found, List<JsonObject> rows) {
+    for (JsonObject row : rows) found.put(row.getLong("region"), new RegionFigures(row.getLong("bytes"), row.getLong("keys")));
+  }
+
+  @Override
+  public Future<Map<Long, RegionFigures>> regionFiguresOf(long store) { return addFiguresOf(store, new HashMap<>(), ""); }
+
+  private Future<Map<Long, RegionFigures>> addFiguresOf(long store, Map<Long, RegionFigures> found, String from) {
+    return page("regions", Map.of("store", Long.toString(store), "from", from)).compose(page -> {
+      addFigures(found, rows(page, "regions"));
+      if (page.containsKey("next")) return addFiguresOf(store, found, page.getString("next"));
+      // A failure has no such field, and an older leader cuts its list without saying how to go on.
+      return Future.succeededFuture(page.getBoolean("more", true) ? Map.of() : found);
     });
   }
 
@@ -157,10 +172,17 @@ final class NodeAsPd implements PdCluster {
 
   /** Of one of placement's lists; none if it does not answer. */
   private Future<List<JsonObject>> rows(String page, Map<String, String> parameters) {
-    Promise<List<JsonObject>> rows = Promise.promise();
+    return page(page, parameters).map(body -> rows(body, page));
+  }
+
+  private static List<JsonObject> rows(JsonObject body, String list) {
+    return body.getJsonArray(list, new JsonArray()).stream().map(JsonObject.class::cast).toList();
+  }
+
+  private Future<JsonObject> page(String page, Map<String, String> parameters) {
+    Promise<JsonObject> body = Promise.promise();
     home.execute(() -> new PlacementPages(home, core.placement().client()).look(page, parameters, FIGURES_MILLIS_MAX,
-        answer -> rows.complete(
-            answer.body().getJsonArray(page, new JsonArray()).stream().map(JsonObject.class::cast).toList())));
-    return rows.future();
+        answer -> body.complete(answer.body())));
+    return body.future();
   }
 }

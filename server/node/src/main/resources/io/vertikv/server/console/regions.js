@@ -103,11 +103,11 @@ function Pager({ page: { offset, matching, regions }, onOffset }) {
 
 export function Regions({ session, parameters }) {
   const by = SEARCHES.map(([name]) => name).find(name => parameters[name]) ?? 'key';
-  const [view, setView] = useState({ search: { by, text: parameters[by] ?? '' }, health: '', sort: { by: 'slot' }, offset: 0 });
-  const change = part => setView({ ...view, offset: 0, ...part });
+  const [view, setView] = useState({ search: { by, text: parameters[by] ?? '' }, health: '', sort: { by: 'slot' }, offset: 0, from: '' });
+  const change = part => setView({ ...view, offset: 0, from: '', ...part });
   const sortBy = name => change({ sort: { by: name, descending: name === view.sort.by ? !view.sort.descending : /bytes|load/.test(name) } });
   const poll = usePoll(`api/regions?${query({ [view.search.by]: view.search.text, health: view.health, sort: view.sort.by,
-    order: view.sort.descending ? 'desc' : 'asc', offset: view.offset, limit: PAGE_ROWS })}`);
+    order: view.sort.descending ? 'desc' : 'asc', from: view.from, offset: view.offset, limit: PAGE_ROWS })}`);
   const option = (value, label, number) => [value, html`${label} <span class="hint">${count(number)}</span>`];
   const healths = [option('', 'all', poll.data?.total), ...Object.keys(TONES).map(name => option(name, name, poll.data?.counts[name]))];
   return html`
@@ -117,8 +117,12 @@ export function Regions({ session, parameters }) {
       <${Search} initial=${view.search} onSearch=${search => change({ search })} />
     </div>
     <${Loaded} poll=${poll}>${page => html`
+      ${(page.cut || view.from) && html`
+        <${Notice} tone="info">The table holds and sorts only a part of the regions. Narrow it by a search.${' '}
+          ${view.from && html`<button class="small" onClick=${() => change({})}>First part</button>`}${' '}
+          ${page.next && html`<button class="small" onClick=${() => change({ from: page.next })}>Next part</button>`}<//>`}
       <${Card} title="Regions" hint=${page.complete ? 'sizes are estimates; a filled replica leads' : 'some have not been reported yet'}
-        tools=${html`<${Pager} page=${page} onOffset=${offset => change({ offset })} />`}>
+        tools=${html`<${Pager} page=${page} onOffset=${offset => change({ offset, from: view.from })} />`}>
         ${page.regions.length === 0
           ? html`<${Empty} icon="regions" title="No region matches" />`
           : html`<${Table} label="Regions" columns=${columns(session, page.regions)} rows=${page.regions}

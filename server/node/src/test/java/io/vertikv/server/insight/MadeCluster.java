@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Three stores as the first one sees them, with answers that a test makes up. */
 final class MadeCluster {
@@ -40,6 +41,8 @@ final class MadeCluster {
   boolean led = true;
   boolean olderLeader;
   int questions;
+  /** Answers for /placement/regions in place of the made regions; may be null. */
+  Function<Map<String, String>, JsonObject> regionPages;
   private ClusterPulse pulse = ClusterPulse.NONE;
 
   /** Region i + 1 has i keys, and is led by store 1 + i % 3. */
@@ -76,6 +79,7 @@ final class MadeCluster {
   }
 
   private JsonObject page(String page, Map<String, String> parameters) {
+    if (page.equals("regions") && regionPages != null) return regionPages.apply(parameters);
     return switch (page) {
       case "stores" ->
         JsonObject.of("stores", new JsonArray(stores), "placementLeader", 1, "warnings", warnings).copy();
@@ -106,9 +110,13 @@ final class MadeCluster {
 
   /** Fails if the page would have to wait. */
   ClusterSight sight() {
+    return sight(placement::all);
+  }
+
+  ClusterSight sight(Consumer<Consumer<PlacementCopy.Readings>> read) {
     pulse();
     List<PlacementCopy.Readings> told = new ArrayList<>();
-    placement.all(told::add);
+    read.accept(told::add);
     return ClusterSight.of(NOW, pulse, new NodeQuestions.Answers(canaries, missing), told.getFirst(),
         new ClusterSight.Local(Map.of(1L, "node1", 2L, "node2", 3L, "node3"), routes, Set.of(), _ -> 0));
   }

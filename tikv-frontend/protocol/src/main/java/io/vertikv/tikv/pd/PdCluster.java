@@ -65,6 +65,9 @@ public interface PdCluster {
   /** By id, from the last reports to placement, for at most so many regions from the stored row on. Empty if placement does not answer. */
   Future<Map<Long, RegionFigures>> regionFigures(byte[] row, int count);
 
+  /** The same for all regions with a replica on the store; none if placement does not list them. */
+  Future<Map<Long, RegionFigures>> regionFiguresOf(long store);
+
   /** The same for all stores. */
   Future<Map<Long, StoreFigures>> storeFigures();
 

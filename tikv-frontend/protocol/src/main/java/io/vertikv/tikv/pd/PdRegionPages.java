@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** PD's pages on regions: this node's routes, with the sizes that placement knows. Any thread. */
@@ -34,13 +33,13 @@ record PdRegionPages(PdRegions regions, ApiRegions now) {
     }
     if (path.startsWith(BY_STORE)) {
       long store = Long.parseLong(path.substring(BY_STORE.length()));
-      return list(now.all(), route -> route.stores().contains(store));
+      return regions.cluster().regionFiguresOf(store).map(figures -> ofStore(store, figures));
     }
     return switch (path) {
-      case PdPages.API + "regions" -> list(now.all(), _ -> true);
+      case PdPages.API + "regions" -> list(now.all());
       case PdPages.API + "regions/key" -> {
         String limit = request.parameter("limit");
-        yield list(scan(request, "key", limit.isEmpty() ? USUAL_LIMIT : Integer.parseInt(limit)), _ -> true);
+        yield list(scan(request, "key", PdRegions.scanLimit(limit.isEmpty() ? USUAL_LIMIT : Integer.parseInt(limit))));
       }
       case PdPages.API + "stats/region" -> {
         List<RegionRoute> found = scan(request, "start_key", 0);
@@ -63,11 +62,18 @@ record PdRegionPages(PdRegions regions, ApiRegions now) {
     return regions.cluster().regionFigures(neighbours.getFirst().range().start(), neighbours.size());
   }
 
-  private Future<JsonObject> list(List<RegionRoute> neighbours, Predicate<RegionRoute> wanted) {
-    List<RegionRoute> listed = neighbours.stream().filter(wanted).toList();
-    return figures(neighbours).map(
-        figures -> JsonObject.of("count", listed.size(), "regions",
-            PdPages.array(listed, route -> region(route, figures))));
+  private Future<JsonObject> list(List<RegionRoute> neighbours) {
+    return figures(PdRegions.listable(neighbours)).map(figures -> list(neighbours, figures));
+  }
+
+  /** Placement names the store's regions. Only while it does not are all routes searched. */
+  private JsonObject ofStore(long store, Map<Long, RegionFigures> figures) {
+    List<RegionRoute> candidates = figures.isEmpty() ? now.all() : now.withIds(figures.keySet().stream().mapToLong(id -> id).toArray());
+    return list(candidates.stream().filter(route -> route.stores().contains(store)).toList(), figures);
+  }
+
+  private JsonObject list(List<RegionRoute> routes, Map<Long, RegionFigures> figures) {
+    return JsonObject.of("count", routes.size(), "regions", PdPages.array(routes, route -> region(route, figures)));
   }
 
   private JsonObject region(RegionRoute route, Map<Long, RegionFigures> figures) {

@@ -20,6 +20,8 @@ import java.util.function.Consumer;
 record PdRegions(TikvApi api, RouteCache routes, PdCluster cluster, PdHeaders headers, RegionBuckets buckets) {
   /** Keys or ranges of one request. The Go client sends up to 10,000. */
   static final int KEYS_MAX = 16_384;
+  /** Regions in one reply. */
+  static final int REGIONS_MAX = 50_000;
   static final String MISSING = "this node does not know all regions of the range yet";
   private static final int PERCENT = 100;
 
@@ -58,11 +60,11 @@ record PdRegions(TikvApi api, RouteCache routes, PdCluster cluster, PdHeaders he
   private ProtoWriter scan(ProtoMessage request) {
     KeyRange range = new KeyRange(request.bytes(2), request.bytes(4));
     int limit = (int) request.number(3);
-    List<RegionRoute> found = now().scan(List.of(range), limit);
+    List<RegionRoute> found = now().scan(List.of(range), scanLimit(limit));
     if (found == null) return missing();
     ProtoWriter response = headers.response();
     // Older clients read the lists of regions and of leaders, and newer ones the list of both.
-    for (RegionRoute route : found) withLeader(response, 2, route).message(4, region(route));
+    for (RegionRoute route : listable(found)) withLeader(response, 2, route).message(4, region(route));
     return response;
   }
 
@@ -72,11 +74,23 @@ record PdRegions(TikvApi api, RouteCache routes, PdCluster cluster, PdHeaders he
       if (Arrays.compareUnsigned(ranges.get(i - 1).start(), ranges.get(i).start()) > 0)
         return headers.error(PdHeaders.UNKNOWN, "the ranges are not in ascending order");
     int limit = (int) request.number(4);
-    List<RegionRoute> found = now().scan(ranges, limit);
+    List<RegionRoute> found = now().scan(ranges, scanLimit(limit));
     if (found == null) return missing();
     ProtoWriter response = headers.response();
-    for (RegionRoute route : found) response.message(2, region(route));
+    for (RegionRoute route : listable(found)) response.message(2, region(route));
     return response;
+  }
+
+  /** How far a scan goes for a client's limit, of which 0 or less means none: at most far enough to show that the list is too long. */
+  static int scanLimit(int wanted) {
+    return wanted <= 0 || wanted > REGIONS_MAX ? REGIONS_MAX + 1 : wanted;
+  }
+
+  /** A list that is too long is refused, because PD's clients would take a part for the whole. */
+  static List<RegionRoute> listable(List<RegionRoute> found) {
+    if (found.size() <= REGIONS_MAX) return found;
+    throw CallEnded.refused("the list has more than " + REGIONS_MAX
+        + " regions: scan with a limit, by ScanRegions or regions/key, and go on at the last end key");
   }
 
   private ProtoWriter missing() {

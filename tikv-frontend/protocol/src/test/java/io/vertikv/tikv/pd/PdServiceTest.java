@@ -84,6 +84,11 @@ class PdServiceTest implements PdCluster {
   }
 
   @Override
+  public Future<Map<Long, RegionFigures>> regionFiguresOf(long store) {
+    return Future.succeededFuture(cutOff ? Map.of() : Map.of(13L, new RegionFigures(5 << 20, 9)));
+  }
+
+  @Override
   public Future<Map<Long, StoreFigures>> storeFigures() {
     return Future.succeededFuture(Map.of(2L, new StoreFigures(8L << 30, 1 << 29, 1, 3, 0, 0)));
   }
@@ -319,10 +324,29 @@ class PdServiceTest implements PdCluster {
     assertPageHas("regions/key?limit=-1&key=" + p, "'count':1,'regions':[{'id':13");
     assertPageHas("regions/key?limit=2", "'count':2");
     assertPageHas("regions/store/4", "'count':1");
+    assertPageHas("regions/store/4", "'approximate_size':5");
     assertPageHas("region/id/11", "'approximate_size':3,'approximate_keys':50");
     assertPageHas("stores", "[{'key':'zone','value':'z'}]},'status':{'capacity':'8.00GiB','available':'0.50GiB'");
     cutOff = true;
     assertTrue(page("stats/region").failed());
+    assertPageHas("regions/store/1", "'count':2");
+  }
+
+  @Test
+  void aListOfTooManyRegionsIsRefusedAndCanBeReadInParts() {
+    int count = PdRegions.REGIONS_MAX + 1;
+    List<RegionRoute> all = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      KeyRange range = new KeyRange(i == 0 ? new byte[0] : row("k" + (100_000 + i)),
+          i + 1 == count ? new byte[0] : row("k" + (100_001 + i)));
+      all.add(new RegionRoute(100 + i, range, RegionEpoch.FIRST, 2, List.of(1L, 2L, 3L)));
+    }
+    routes.put(all);
+    for (String uri : List.of("regions", "regions/key?limit=-1"))
+      assertThrows(CallEnded.class, () -> page(uri), uri);
+    assertInstanceOf(CallResult.Refused.class, begin("ScanRegions", new ProtoWriter()).getFirst());
+    assertPageHas("regions/key?limit=3", "'count':3");
+    assertPageHas("region/id/" + (99 + count), "'end_key':''");
   }
 
   private Future<?> change(String page, String body) {

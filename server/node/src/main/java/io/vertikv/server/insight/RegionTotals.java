@@ -1,0 +1,50 @@
+package io.vertikv.server.insight;
+
+import io.vertikv.placement.driver.RegionCondition;
+import io.vertikv.placement.driver.RegionHealth;
+import io.vertikv.server.admin.PageQuery;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The sums over all regions of the cluster.
+ *
+ * @param bytes null if no region's size is known, and the same for the keys
+ * @param underReplicated the regions that have fewer replicas than are asked for
+ */
+record RegionTotals(int regions, Long bytes, Long keys, Map<RegionHealth, Long> byHealth, long underReplicated) {
+  /** As placement counts them, from a page of /placement/regions; null if the leader is of an older release. */
+  static RegionTotals of(JsonObject page) {
+    JsonObject totals = page.getJsonObject("totals");
+    if (totals == null) return null;
+    return new RegionTotals(page.getInteger("known"), totals.getLong("bytes"), totals.getLong("keys"),
+        byHealth(health -> totals.getJsonObject("health").getLong(PageQuery.word(health))),
+        totals.getJsonObject("states").getLong(PageQuery.word(RegionCondition.MISSING_PEER)));
+  }
+
+  /**
+   * From the rows, which have this node's newer knowledge of stores and leaders.
+   *
+   * @param regions more than the rows if this node knows more routes than it shows
+   * @param standard the setting {@code replicas}
+   */
+  static RegionTotals of(List<RegionRow> rows, int regions, long standard) {
+    return new RegionTotals(regions, sum(rows, RegionRow::bytes), sum(rows, RegionRow::keys),
+        byHealth(health -> rows.stream().filter(row -> row.health() == health).count()),
+        rows.stream().filter(row -> row.lacksVoters(standard)).count());
+  }
+
+  private static Map<RegionHealth, Long> byHealth(ToLongFunction<RegionHealth> count) {
+    return Stream.of(RegionHealth.values()).collect(Collectors.toUnmodifiableMap(health -> health, count::applyAsLong));
+  }
+
+  private static Long sum(List<RegionRow> rows, ToLongFunction<RegionRow> figure) {
+    long[] known = rows.stream().mapToLong(figure).filter(each -> each != RegionRow.UNKNOWN).toArray();
+    return known.length == 0 ? null : LongStream.of(known).sum();
+  }
+}
