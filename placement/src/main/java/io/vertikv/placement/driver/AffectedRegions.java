@@ -23,8 +23,9 @@ import java.util.SequencedSet;
 import java.util.stream.Stream;
 
 /**
- * Finds the regions that a change of the record or of a store affects, and hands them out in bounded steps. A store affects the regions with a
- * replica there, a rule, a hold or a pin affects its range, and some settings and the labels of stores affect all regions.
+ * Finds the regions that a change of the record or of a store affects, and hands them out in bounded steps. A store affects the
+ * regions with a replica there, a rule, a hold or a pin affects its range, and some settings and the labels of stores affect all
+ * regions.
  */
 final class AffectedRegions {
   /** With more ranges than this waiting, all regions are visited instead. */

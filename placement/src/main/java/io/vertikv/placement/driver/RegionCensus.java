@@ -27,8 +27,9 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
- * Knows which regions are in which condition, which need work, and how far each rule is met. A region is assessed when it is reported and when
- * something changes that it depends on ({@link AffectedRegions}), so no question and no scheduler has to pass over all regions.
+ * Knows which regions are in which condition, which need work, and how far each rule is met. A region is assessed when it is
+ * reported and when something changes that it depends on ({@link AffectedRegions}), so no question and no scheduler has to pass
+ * over all regions.
  */
 final class RegionCensus {
   /** The most regions that are assessed in one step after a change of the record or of a store. */

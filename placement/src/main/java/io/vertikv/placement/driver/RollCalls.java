@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Finds the regions whose leaders are gone although their stores are alive, and repairs lost reports. Idle regions are not reported, but each
- * heartbeat says how many regions its store leads. If that number differs from placement's for a while, the store is asked to report
- * all its regions again. A region that it then leaves out has lost its leader.
+ * Finds the regions whose leaders are gone although their stores are alive, and repairs lost reports. Idle regions are not
+ * reported, but each heartbeat says how many regions its store leads. If that number differs from placement's for a while, the
+ * store is asked to report all its regions again. A region that it then leaves out has lost its leader.
  */
 final class RollCalls {
   /** The numbers differ for a moment whenever a leader moves. */

@@ -8,8 +8,8 @@ import java.util.List;
  * Measures what has gone through a region since its last report, and says when that is worth a report. A busy region is reported every ten
  * seconds, one with a light load every minute, and one with less counts as idle and is reported only to take an earlier load back.
  *
- * <p>The meter starts anew when the region is led here anew, or has another range: time as a follower would count as time without load, and the
- * load of what was split off as that of the rest.
+ * <p>The meter starts anew when the region is led here anew, or has another range: time as a follower would count as time without
+ * load, and the load of what was split off as that of the rest.
  */
 public final class FlowMeter {
   static final long BUSY_MILLIS = 10_000;

@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Reports the regions that one loop leads to placement, and carries out placement's orders. Used only on that loop.
  *
- * <p>A region is reported when its leader, range, peers or health have changed, when its size has changed by a quarter, and while it has load
- * ({@link FlowMeter}). An idle region is neither reported nor looked at. A new placement leader knows nothing, so everything is reported
- * again; a leader can also ask for that. What does not fit into one request follows at once.
+ * <p>A region is reported when its leader, range, peers or health have changed, when its size has changed by a quarter, and while
+ * it has load ({@link FlowMeter}). An idle region is neither reported nor looked at. A new placement leader knows nothing, so
+ * everything is reported again; a leader can also ask for that. What does not fit into one request follows at once.
  */
 public final class RegionReporter {
   /** The interval of the reports of all regions that a placement leader before {@link Feature#REPORTS_ON_CHANGE} expects. */

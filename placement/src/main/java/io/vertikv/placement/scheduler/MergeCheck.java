@@ -58,8 +58,8 @@ public final class MergeCheck implements RegionCheck {
   }
 
   /**
-   * The time from which the region may merge with a neighbour, once both are healthy and have no operator. {@code Long.MAX_VALUE}: not before
-   * one of them, or the record, has changed.
+   * The time from which the region may merge with a neighbour, once both are healthy and have no operator. {@code
+   * Long.MAX_VALUE}: not before one of them, or the record, has changed.
    */
   static long dueMillis(RegionEntry region, ClusterView view) {
     if (!view.config().runs(SchedulerName.MERGE) || !isSmall(region, view)) return Long.MAX_VALUE;

@@ -13,9 +13,9 @@ import java.util.NavigableMap;
 import java.util.function.LongPredicate;
 
 /**
- * Finds what placement wants to do and cannot. A survey visits the regions that need work, a bounded number in each tick, and then the stores and
- * the operators. It runs apart from the schedulers, because a paused scheduler looks at nothing. An obstacle is reported once every survey has
- * found it for its cause's patience, and until a survey does not find it.
+ * Finds what placement wants to do and cannot. A survey visits the regions that need work, a bounded number in each tick, and
+ * then the stores and the operators. It runs apart from the schedulers, because a paused scheduler looks at nothing. An obstacle
+ * is reported once every survey has found it for its cause's patience, and until a survey does not find it.
  */
 public final class ObstacleSurvey {
   private static final int REGIONS_PER_TICK = 1_000;

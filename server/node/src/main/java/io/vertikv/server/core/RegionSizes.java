@@ -19,8 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
- * The sizes of the regions that one loop leads, as the engine estimates them on a worker. A region is measured when it is led anew or has a new
- * range, and every ten seconds while it is written to. An element of a collection counts as a key. Used only on that loop.
+ * The sizes of the regions that one loop leads, as the engine estimates them on a worker. A region is measured when it is led
+ * anew or has a new range, and every ten seconds while it is written to. An element of a collection counts as a key. Used only on
+ * that loop.
  */
 final class RegionSizes {
   /** Estimates how much ranges hold; blocks. */

@@ -12,8 +12,8 @@ import java.util.SequencedMap;
 import java.util.function.Consumer;
 
 /**
- * This node's copy of what the placement leader knows. It is refreshed often while a console is open, and seldom otherwise, so that a console
- * that is opened after the quorum was lost has something to show. Only for the home loop.
+ * This node's copy of what the placement leader knows. It is refreshed often while a console is open, and seldom otherwise, so
+ * that a console that is opened after the quorum was lost has something to show. Only for the home loop.
  *
  * <p>Of a small cluster the copy has all regions. Of a large one it has placement's totals, and the regions that a page has selected.
  */

@@ -5,10 +5,12 @@ import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.rule.PlacementRule;
 import io.vertikv.placement.rule.RuleBook;
+import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.proof.sim.ledger.ReferenceStore;
 import io.vertikv.proof.sim.ledger.RegionLedger;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
+import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.store.bytes.Bytes;
@@ -17,12 +19,14 @@ import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.region.RegionRecord;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
  * In the end, where replicas are repaired, every region has as many voters as it shall have, each on a store of its own that lives and
- * stays, and its leader where a rule wants it; so has the placement group, at least.
+ * stays, and its leader where a rule wants it; so has the placement group, at least. Placement knows each region's leader,
+ * although idle regions are not reported.
  */
 public record ReplicaCount(SimCluster cluster) {
   public static final int REPLICAS = 3;
@@ -50,7 +54,17 @@ public record ReplicaCount(SimCluster cluster) {
       return " region " + region + " on stores " + stores + " is not led where its rule demands";
     boolean right = members.voters().size() == wanted && members.peers().size() == wanted && !members.isJoint()
         && stores.size() == wanted && staying.containsAll(stores);
-    return right ? "" : " region " + region + " has " + members + " on stores " + stores;
+    return right ? unreported(region, stores) : " region " + region + " has " + members + " on stores " + stores;
+  }
+
+  /** Empty if placement knows the region's stores and its leader. */
+  private String unreported(long region, Set<Long> stores) {
+    RegionEntry known = placement().flatMap(overview -> overview.region(region)).orElse(null);
+    if (known == null) return " placement does not know region " + region;
+    SimReplica leader = cluster.replica(known.leader().store(), region);
+    boolean right = leader != null && leader.group().leads() && known.peers().size() == stores.size()
+        && stores.stream().allMatch(store -> known.peers().onStore(store) != null);
+    return right ? "" : " placement takes region " + region + " for " + known.peers() + ", led by " + known.leader();
   }
 
   /** If its zone has a store, a replica is there, and leads unless it is drained. */
@@ -64,9 +78,10 @@ public record ReplicaCount(SimCluster cluster) {
         .map(store -> cluster.replica(store.id(), region)).anyMatch(each -> each != null && each.group().leads());
   }
 
-  private ClusterState record() {
-    return cluster.living().stream().filter(SimNode::up).flatMap(node -> node.store().placement().overview().stream())
-        .map(PlacementQueries::record).findFirst().orElse(ClusterState.EMPTY);
+  private ClusterState record() { return placement().map(PlacementQueries::record).orElse(ClusterState.EMPTY); }
+
+  private Optional<PlacementQueries> placement() {
+    return cluster.living().stream().filter(SimNode::up).flatMap(node -> node.store().placement().overview().stream()).findFirst();
   }
 
   /** Operators may have given it more. */
