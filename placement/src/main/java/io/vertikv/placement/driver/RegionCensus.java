@@ -97,7 +97,10 @@ final class RegionCensus {
   boolean reported(ReportOutcome.Accepted report) {
     report.superseded().forEach(old -> replace(old.id(), null));
     RegionEntry region = report.entry();
-    boolean isNeedy = assess(region);
+    Assessment before = assessments.get(region.id());
+    // New figures seldom end a need, and the patrol finds out if they have.
+    boolean stillNeedy = !report.changed() && before != null && before.needy;
+    boolean isNeedy = assess(region, stillNeedy ? view.now() : needs.dueMillis(region));
     if (view.config().runs(SchedulerName.MERGE))
       Stream.of(view.regions().before(region), view.regions().after(region)).filter(Objects::nonNull).forEach(this::assess);
     return isNeedy;
@@ -105,10 +108,13 @@ final class RegionCensus {
 
   /** Returns whether the region needs work now. */
   boolean assess(RegionEntry region) {
+    return assess(region, needs.dueMillis(region));
+  }
+
+  private boolean assess(RegionEntry region, long dueMillis) {
     int demanded = view.replicasDemanded(region);
     int conditions = 0;
     for (RegionCondition condition : CONDITIONS) if (is(region, condition, demanded)) conditions |= 1 << condition.ordinal();
-    long dueMillis = needs.dueMillis(region);
     boolean isNeedy = dueMillis <= view.now();
     WakeUp wakeUp = isNeedy || dueMillis == Long.MAX_VALUE ? null : new WakeUp(dueMillis, region.id());
     Assessment next = new Assessment(region.region().start(), conditions, health(region), isNeedy,
@@ -117,14 +123,15 @@ final class RegionCensus {
     return isNeedy;
   }
 
-  private void replace(long region, Assessment next) {
+  /** @param region boxed once for all the maps that list it */
+  private void replace(Long region, Assessment next) {
     Assessment before = next == null ? assessments.remove(region) : assessments.put(region, next);
     if (Objects.equals(before, next)) return;
     if (before != null) count(region, before, -1);
     if (next != null) count(region, next, 1);
   }
 
-  private void count(long region, Assessment assessment, int sign) {
+  private void count(Long region, Assessment assessment, int sign) {
     Consumer<Map<Bytes, Long>> list = sign > 0 ? all -> all.put(assessment.start, region) : all -> all.remove(assessment.start);
     for (RegionCondition condition : CONDITIONS)
       if ((assessment.conditions & 1 << condition.ordinal()) != 0) list.accept(byCondition.get(condition));

@@ -111,7 +111,7 @@ public final class RegionTable {
       StoreEntry store = stores.get(peers.get(i).store());
       store.bytes += moreBytes;
       if (wasLoaded && entry.load() == 0) store.loaded.remove(entry);
-      if (!wasLoaded && entry.load() > 0) store.loaded.add(entry);
+      if (!wasLoaded && entry.load() > 0) store.loaded.put(entry);
       store.peerWriteLoad += moreWrite;
       if (i != entry.leaderPosition) continue;
       store.leaderReadLoad += moreRead;
@@ -171,7 +171,7 @@ public final class RegionTable {
       store.bytes += sign * entry.bytes;
       store.peerWriteLoad += sign * entry.writeLoad;
       if (sign < 0) store.loaded.remove(entry);
-      else if (entry.load() > 0) store.loaded.add(entry);
+      else if (entry.load() > 0) store.loaded.put(entry);
       if (!entry.health.good(peers.get(i).id())) countUnhealthy(entry, peers.get(i), store, sign);
       if (!leads) continue;
       store.leaderReadLoad += sign * entry.readLoad;

@@ -1,12 +1,17 @@
 package io.vertikv.placement.topology;
 
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.stream.Stream;
+
 /**
  * Regions by id: an open table with linear probing, since a million map nodes and boxed keys would weigh more than what they lead
  * to. Ids come in strides (a region and its peers draw from one line), so they are spread by Fibonacci hashing.
  */
 final class RegionsById {
+  private static final int SLOTS_MIN = 16;
   private static final long GOLDEN = 0x9E3779B97F4A7C15L;
-  private RegionEntry[] slots = new RegionEntry[16];
+  private RegionEntry[] slots = new RegionEntry[SLOTS_MIN];
   private int size;
 
   int size() { return size; }
@@ -21,7 +26,7 @@ final class RegionsById {
 
   /** There must be none with this id, unless it is this one. */
   void put(RegionEntry entry) {
-    if (2 * (size + 1) > slots.length) grow();
+    if (2 * (size + 1) > slots.length) resize(2 * slots.length);
     if (insert(entry)) size++;
   }
 
@@ -51,11 +56,17 @@ final class RegionsById {
       hole = i;
     }
     slots[hole] = null;
+    if (slots.length > SLOTS_MIN && 8 * size < slots.length) resize(slots.length / 2);
   }
 
-  private void grow() {
+  /** In an order that depends only on the ids and on the calls so far. */
+  Stream<RegionEntry> stream() {
+    return Arrays.stream(slots).filter(Objects::nonNull);
+  }
+
+  private void resize(int length) {
     RegionEntry[] old = slots;
-    slots = new RegionEntry[2 * old.length];
+    slots = new RegionEntry[length];
     for (RegionEntry entry : old) if (entry != null) insert(entry);
   }
 

@@ -7,11 +7,7 @@ import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.rule.Isolation;
 import io.vertikv.placement.rule.StoreLabels;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
 /** A store as it is believed to be. The sums are over the regions that are known; only {@link RegionTable} changes them. */
 public final class StoreEntry {
@@ -26,7 +22,7 @@ public final class StoreEntry {
   int pendingPeers;
   int laggingVoters;
   int brokenPeers;
-  final Set<RegionEntry> loaded = new LinkedHashSet<>();
+  final RegionsById loaded = new RegionsById();
   private StoreRecord record;
   private StoreReport report;
   private long heardMillis;
@@ -158,8 +154,8 @@ public final class StoreEntry {
   }
 
   /** The regions that have a replica on the store and any load. */
-  public Collection<RegionEntry> loaded() {
-    return Collections.unmodifiableSet(loaded);
+  public List<RegionEntry> loaded() {
+    return loaded.stream().toList();
   }
 
   /** What the operators under way are going to change. */
