@@ -52,6 +52,7 @@ final class Follower implements Role {
     replica.timer.advance(patienceNanos);
     if (replica.timer.isExpired()) {
       expectHeartbeats();
+      replica.promise.endEpochIfLapsed();
       if (replica.promise.isOpen()) askSilentLeader(patienceNanos);
       else if (!replica.isElectable()) loseLeader();
     }

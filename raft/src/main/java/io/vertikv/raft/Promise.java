@@ -86,6 +86,11 @@ final class Promise {
     support.endEpoch();
   }
 
+  /** For a follower whose leader is silent. If the leader's store is silent too, there is no reason to wait until the host finds that out. */
+  void endEpochIfLapsed() {
+    if (isOpen() && epochNanosLeft() == 0) support.endEpoch();
+  }
+
   /** The node is closed while its store runs on. */
   void abandon() {
     if (epoch != StoreSupport.NONE && safety.waitsOutEarlierPromises()) support.abandon(epoch);

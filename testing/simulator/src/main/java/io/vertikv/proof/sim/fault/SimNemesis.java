@@ -313,6 +313,13 @@ public final class SimNemesis {
         if (!oneWay || deaf) cluster.network().cut(other.id(), side.id());
       }
     }
+    if (profile.resetsConnectionsAtCuts() && chance(0.5)) resetConnectionsTo(one, friend);
+  }
+
+  /** The other stores notice the cut at once, so only their promises stand between the cut-off leaders' leases and an election. */
+  private void resetConnectionsTo(SimNode one, SimNode friend) {
+    for (SimNode other : cluster.nodes())
+      if (other.up() && other != one && other != friend) other.store().disconnected(one.id());
   }
 
   /** Cuts off the newest leader, and lets the one before it back. */

@@ -204,6 +204,8 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
         && !has(PLACEMENT);
   }
 
+  public boolean resetsConnectionsAtCuts() { return focus == Focus.ISOLATED_LEADERS; }
+
   public boolean hasShortTerms() { return focus == Focus.SHORT_TERMS; }
 
   private double between(String knob, double least, double most) { return random.of(knob).nextDouble(least, most); }
