@@ -20,7 +20,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.slf4j.LoggerFactory;
 
 @ExtendWith(VertxExtension.class)
 @Isolated("the loops of other tests use the same logger")
@@ -85,7 +84,7 @@ class VertxLoopTest {
 
   /** The messages of the exceptions that the loop logs until the scenario runs its argument. */
   private List<String> logged(Consumer<Runnable> scenario) throws InterruptedException {
-    Logger logger = (Logger) LoggerFactory.getLogger(VertxLoop.class);
+    Logger logger = (Logger) Loggers.factory().getLogger(VertxLoop.class.getName());
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
     logger.addAppender(lines);

@@ -4,12 +4,12 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import io.vertikv.server.config.choice.LogLevel;
+import io.vertikv.store.loop.Loggers;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.slf4j.LoggerFactory;
 
 /** Changes the levels of a running node's log, until the process ends. Not for an embedded node, which may have no Logback. Any thread. */
 public final class LogLevels {
@@ -22,7 +22,7 @@ public final class LogLevels {
 
   LogLevels(LoggerContext logging) { this.logging = logging; }
 
-  public static LogLevels ofThisProcess() { return new LogLevels((LoggerContext) LoggerFactory.getILoggerFactory()); }
+  public static LogLevels ofThisProcess() { return new LogLevels((LoggerContext) Loggers.factory()); }
 
   /** The loggers that have a level of their own. */
   public SortedMap<String, String> all() {

@@ -4,13 +4,13 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.vertikv.store.loop.Loggers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.slf4j.LoggerFactory;
 
 /** The newest events of the process's log, redacted. Warnings and errors have their own room, so routine lines cannot replace them. Any thread. */
 public final class RecentLog extends AppenderBase<ILoggingEvent> {
@@ -37,13 +37,8 @@ public final class RecentLog extends AppenderBase<ILoggingEvent> {
   RecentLog() {}
 
   /** The first call begins to keep events. Not for an embedded node, whose program may have no Logback. */
-  @SuppressWarnings("LockOnNonEnclosingClassLiteral")
   public static synchronized RecentLog ofThisProcess() {
-    Logger root;
-    // Another thread may be initializing SLF4J. That thread holds this lock, and others get substitute loggers meanwhile.
-    synchronized (LoggerFactory.class) {
-      root = (Logger) LoggerFactory.getLogger("ROOT");
-    }
+    Logger root = (Logger) Loggers.factory().getLogger("ROOT");
     if (root.getAppender(NAME) instanceof RecentLog known) return known;
     RecentLog log = new RecentLog();
     log.setName(NAME);

@@ -8,14 +8,15 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.vertikv.store.loop.Loggers;
 import io.vertikv.store.rpc.StoreIdentity;
-import io.vertikv.store.version.Feature;
-import io.vertikv.store.version.NodeVersion;
 import io.vertikv.store.rpc.codec.FrameKind;
 import io.vertikv.store.rpc.codec.HandshakeCodec;
 import io.vertikv.store.rpc.codec.Hello;
 import io.vertikv.store.rpc.codec.WireReader;
 import io.vertikv.store.rpc.link.LoopTransport;
+import io.vertikv.store.version.Feature;
+import io.vertikv.store.version.NodeVersion;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.DataInputStream;
@@ -34,7 +35,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.slf4j.LoggerFactory;
 
 /** Over sockets of this machine: each refusal is one line of the log and one closed connection, and nobody else's business. */
 @Isolated("the stores of other tests use the same logger")
@@ -50,7 +50,7 @@ class SocketRefusalTest {
       if (event.getFormattedMessage().startsWith("refused the connection")) lines.add(event.getFormattedMessage());
     }
   };
-  private final Logger log = (Logger) LoggerFactory.getLogger(LoopTransport.class);
+  private final Logger log = (Logger) Loggers.factory().getLogger(LoopTransport.class.getName());
   @TempDir
   private Path folder;
   private SocketStore host;

@@ -5,25 +5,21 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
+import io.vertikv.store.loop.Loggers;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
 /**
  * Drops what a thread logs while it plays stores that do not exist: a simulated crash is nobody's business. It joins the logging of
  * the process when something is simulated for the first time; a server's is spared it.
  */
-@SuppressWarnings("LockOnNonEnclosingClassLiteral")
 final class SilentLog extends TurboFilter {
   /** Null outside a run. The threads of simulated scripts inherit it. */
   private static final ThreadLocal<Consumer<Throwable>> DEFECTS = new InheritableThreadLocal<>();
 
   static {
-    // SLF4J starts under this lock, and meanwhile gives other threads a substitute.
-    synchronized (LoggerFactory.class) {
-      ((LoggerContext) LoggerFactory.getILoggerFactory()).addTurboFilter(new SilentLog());
-    }
+    ((LoggerContext) Loggers.factory()).addTurboFilter(new SilentLog());
   }
 
   /** @param defects gets each exception that is logged as an error */

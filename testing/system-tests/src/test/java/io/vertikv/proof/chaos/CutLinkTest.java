@@ -11,8 +11,6 @@ import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.tools.Main;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -49,8 +47,6 @@ class CutLinkTest {
     try (ChaosCluster started = ChaosCluster.of(3, Main.class, folder, List.of())) {
       cluster = started;
       cluster.start();
-      // A new store is ready once it has caught up, which needs its links to the leaders.
-      for (ChaosNode node : cluster.nodes()) await("all nodes are ready", () -> isReady(node));
       int placement = placementLeader();
       ChaosNode second = cluster.node((placement + 1) % 3);
       ChaosNode third = cluster.node((placement + 2) % 3);
@@ -168,13 +164,9 @@ class CutLinkTest {
     }
   }
 
-  private static boolean isReady(ChaosNode node) throws IOException {
-    HttpURLConnection request = (HttpURLConnection) URI.create("http://" + node.adminAddress() + "/readyz").toURL()
-        .openConnection();
-    try {
-      return request.getResponseCode() == HttpURLConnection.HTTP_OK;
-    } finally {
-      request.disconnect();
+  private static boolean isReady(ChaosNode node) throws IOException, InterruptedException {
+    try (AdminPort admin = node.admin()) {
+      return admin.isReady();
     }
   }
 

@@ -28,9 +28,8 @@ class RedisProgramsTest {
   void redisCliTalksBothProtocols() throws Exception {
     assertEquals("OK\n", run("", "redis-cli", "SET", "k", "a value"));
     assertEquals("\"a value\"\n", run("", "redis-cli", "--no-raw", "GET", "k"));
-    // With --no-raw and commands from its input, redis-cli adds a line with the time of a slow reply.
     assertEquals("(integer) 1\n1# \"a\" => \"1\"\n",
-        run("HSET h a 1\nHGETALL h\n", "redis-cli", "-3", "--no-raw").replaceAll("\\(\\d+\\.\\d\\ds\\)\n", ""));
+        RedisCliOutput.withoutTimes(run("HSET h a 1\nHGETALL h\n", "redis-cli", "-3", "--no-raw")));
     assertEquals("OK\nQUEUED\nQUEUED\n1\n2\n", run("MULTI\nINCR n\nINCR n\nEXEC\n", "redis-cli"));
   }
 

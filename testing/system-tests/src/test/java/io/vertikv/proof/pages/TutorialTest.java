@@ -3,6 +3,7 @@ package io.vertikv.proof.pages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.clients.RedisCliOutput;
 import io.vertikv.proof.pages.Page.Step;
 import io.vertikv.proof.pages.Terminal.Job;
 import io.vertikv.proof.run.ChaosPorts;
@@ -56,7 +57,7 @@ class TutorialTest {
   /** Of the table of regions only the slots are the same in every run. redis-cli adds a line with the time of a slow reply. */
   private static List<String> stablePart(Step step, String output) {
     boolean regions = step.command().startsWith("vertikv ctl regions");
-    return output.lines().filter(line -> !line.matches("\\(\\d+\\.\\d\\ds\\)"))
+    return RedisCliOutput.withoutTimes(output).lines()
         .map(line -> regions ? line.split(" +")[1] : line).toList();
   }
 }

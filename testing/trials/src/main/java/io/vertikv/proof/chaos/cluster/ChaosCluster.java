@@ -27,6 +27,7 @@ public final class ChaosCluster implements AutoCloseable {
   /** Where the settings have it, the cluster's own requests to its nodes carry the password. */
   public static final String PASSWORD_FLAG = "--server-requirepass";
   private static final long LEADER_SECONDS = 60;
+  private static final Duration READY_PATIENCE = Duration.ofMinutes(2);
   private static final int LOOK_MILLIS = 20;
 
   private final Shape shape;
@@ -90,10 +91,18 @@ public final class ChaosCluster implements AutoCloseable {
     return ports;
   }
 
-  /** Starts all and waits until they serve and have a leader. */
+  /** Starts all and waits until they are ready, so that a fault meets no store that is still catching up. */
   public void start() throws IOException, InterruptedException {
     startFounders();
     startSpares();
+    for (ChaosNode node : nodes) awaitReadiness(node);
+  }
+
+  private static void awaitReadiness(ChaosNode node) throws IOException, InterruptedException {
+    try (AdminPort admin = node.admin()) {
+      if (!Poll.until(READY_PATIENCE, LOOK_MILLIS, admin::isReady))
+        throw new ChaosFailed(node.name() + " is " + admin.page("/readyz"));
+    }
   }
 
   /** Until they serve, have a leader, and have their shape. */
