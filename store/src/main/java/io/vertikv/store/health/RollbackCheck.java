@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * and votes, and together with a lagging store it would elect a leader that lacks acknowledged writes.
  *
  * <p>A folder cannot tell its own age, so the other stores remember it. Once a second a store raises its folder's <i>generation</i>, syncs
- * it, and then announces it. Each store keeps the highest generation of every other store on disk, and answers with it. An answer above
+ * it, and then announces it to a few stores in turn. Each store keeps the highest generation of every other store on disk, and answers with it. An answer above
  * the folder's generation proves a rollback. The generation is synced apart from the Raft log, so a power cut never lowers it, whatever
  * the sync mode.
  *
@@ -41,6 +41,8 @@ import org.slf4j.LoggerFactory;
 public final class RollbackCheck implements RequestDispatcher.RequestHandler {
   static final int WAIT_ROUNDS = 3;
 
+  /** In a larger cluster the stores take turns. So a copy that is some seconds old is known to more of them than a small cluster has. */
+  static final int ANNOUNCED_PER_ROUND = 5;
   private static final Logger LOG = LoggerFactory.getLogger(RollbackCheck.class);
   private static final long TIMEOUT_NANOS = 10_000_000_000L;
 
@@ -75,6 +77,8 @@ public final class RollbackCheck implements RequestDispatcher.RequestHandler {
   private boolean saving;
   private boolean savingFails;
   private int rounds;
+  /** The position among the other stores of the next one to be told. */
+  private int turn;
   private volatile Set<Long> admitted = Set.of();
   private volatile boolean rolledBack;
 
@@ -115,7 +119,7 @@ public final class RollbackCheck implements RequestDispatcher.RequestHandler {
     // A copy that counted on without an answer would reach the generation that the others know, and pass at its next start.
     boolean rises = store.holdsData() && !admitted.isEmpty();
     Generations next = new Generations(saved.own() + (rises ? 1 : 0), seen);
-    if (saving || next.equals(saved)) others.forEach(this::announce);
+    if (saving || next.equals(saved)) announceInTurn();
     else save(next);
   }
 
@@ -142,7 +146,16 @@ public final class RollbackCheck implements RequestDispatcher.RequestHandler {
     saved = durable;
     saving = false;
     savingFails = failed;
-    store.others().get().forEach(this::announce);
+    announceInTurn();
+  }
+
+  /** A store that has not answered is asked in every round, because its Raft messages wait for that. */
+  private void announceInTurn() {
+    List<Long> others = store.others().get();
+    for (int i = 0; i < others.size(); i++) {
+      if (Math.floorMod(i - turn, others.size()) < ANNOUNCED_PER_ROUND || !answered.contains(others.get(i))) announce(others.get(i));
+    }
+    if (!others.isEmpty()) turn = (turn + ANNOUNCED_PER_ROUND) % others.size();
   }
 
   /** Tells the store this folder's generation, and compares its answer. */

@@ -13,16 +13,18 @@ import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RollbackCheckTest {
   private final HandLoop loop = new HandLoop();
-  private final List<Node> nodes = List.of(new Node(1), new Node(2), new Node(3));
+  private final List<Node> nodes = new ArrayList<>(List.of(new Node(1), new Node(2), new Node(3)));
   private final Node first = nodes.get(0);
   private final Node second = nodes.get(1);
   private final Node third = nodes.get(2);
@@ -124,6 +126,21 @@ class RollbackCheckTest {
   }
 
   @Test
+  void inALargeClusterAFewStoresAreToldInTurnAndAYoungCopyIsStillFound() {
+    int rounds = 8;
+    while (nodes.size() <= rounds * RollbackCheck.ANNOUNCED_PER_ROUND) nodes.add(new Node(nodes.size() + 1));
+    startAll();
+    first.asked.clear();
+    pass(rounds);
+    assertEquals(LongStream.rangeClosed(2, nodes.size()).boxed().toList(), first.asked.stream().sorted().toList());
+
+    first.folder = copyAndGoOn(first);
+    first.start();
+    pass(1);
+    assertNotNull(first.failure);
+  }
+
+  @Test
   void aMachineThatIsRestoredWithItsMemoryIsFound() {
     first.folder = copyAndGoOn(first);
     first.incarnation--;
@@ -174,6 +191,7 @@ class RollbackCheckTest {
     private Generations folder = Generations.NONE;
     private long incarnation;
     private boolean diskFull;
+    private final List<Long> asked = new ArrayList<>();
     /** Null: it is down. */
     private RollbackCheck check;
     private StoreConditions conditions;
@@ -204,6 +222,7 @@ class RollbackCheckTest {
 
     @Override
     public void request(long store, byte[] payload, long deadlineNanos, ReplyTarget reply) {
+      asked.add(store);
       RollbackCheck other = nodes.get((int) store - 1).check;
       loop.execute(() -> {
         if (other == null) reply.failed(RequestFailure.NOT_SENT);

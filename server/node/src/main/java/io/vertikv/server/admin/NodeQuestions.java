@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -80,9 +81,20 @@ public final class NodeQuestions {
 
   /** {@code then} is called once, within {@link #PATIENCE_MILLIS}, perhaps before this returns. */
   public void askAll(String topic, JsonObject question, Consumer<Answers> then) {
+    askAllBut(Set.of(), topic, question, then);
+  }
+
+  /** The other stores of the cluster that are connected. */
+  public Set<Long> connected() {
+    return peers.stores.get().stream().filter(store -> store != peers.self && peers.reaches.test(store)).collect(Collectors.toSet());
+  }
+
+  /** As {@link #askAll}. The skipped stores are neither among the given answers nor among the missing ones. */
+  public void askAllBut(Set<Long> skipped, String topic, JsonObject question, Consumer<Answers> then) {
     Set<Long> others = new TreeSet<>(peers.stores.get());
     others.remove(peers.self);
     silent.retainAll(others);
+    others.removeAll(skipped);
     // This node comes last, so that the requests have left before it works on its own answer.
     List<Long> stores = Stream.concat(others.stream(), Stream.of(peers.self)).toList();
     gather(stores, then, store -> {

@@ -75,7 +75,7 @@ final class InsightPages {
       return Future.succeededFuture(error(403, "this needs a user who may run " + needed));
     Request request = new Request(name, new PageQuery(asked.parameters()), name == Name.HEAT ? asked.user() : null);
     Promise<AdminPage> page = Promise.promise();
-    loop.execute(() -> share(request).onComplete(page));
+    loop.execute(() -> service.watch(() -> share(request).onComplete(page)));
     return page.future().recover(failure -> failure instanceof IllegalArgumentException wrong
         ? Future.succeededFuture(error(400, wrong.getMessage()))
         : Future.failedFuture(failure));

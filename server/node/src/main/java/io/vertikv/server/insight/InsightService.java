@@ -13,11 +13,19 @@ import io.vertikv.store.loop.Loop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Takes the cluster's pulse at intervals and keeps what it learns. It runs on the home loop. */
+/**
+ * Takes the cluster's pulse at intervals and keeps what it learns. It asks all nodes only while a console is open here, and otherwise a few in
+ * turn. It runs on the home loop.
+ */
 public final class InsightService implements Service {
+  /** Longer than a console waits between two pages. */
+  private static final int WATCHED_ROUNDS = 15;
+
   private final Loop loop;
   private final NodeQuestions questions;
   private final OwnPulse own;
@@ -26,6 +34,13 @@ public final class InsightService implements Service {
   private final StopTurn turn;
   private final LoadHistory history = new LoadHistory();
   private ClusterPulse pulse = ClusterPulse.NONE;
+  /** How many more rounds ask all nodes. */
+  private int watchedRounds;
+  /** The latest round that has ended left nodes out. */
+  private boolean partial;
+  private boolean asking;
+  /** The pages that wait for a round of all nodes. */
+  private final List<Runnable> waiting = new ArrayList<>();
   private Loop.Cancellable timer;
   private volatile boolean stopped;
 
@@ -66,16 +81,39 @@ public final class InsightService implements Service {
     if (stopped) return;
     timer = loop.schedule(ClusterPulse.INTERVAL_MILLIS, this::tick);
     own.look();
-    questions.askAll(NodePulse.TOPIC, new JsonObject(), this::heard);
+    ask(watchedRounds > 0 ? Set.of() : pulse.skippable(questions.connected()));
+    if (watchedRounds > 0) watchedRounds--;
     placement.keepRecent();
     canaries.tick();
   }
 
-  private void heard(NodeQuestions.Answers answers) {
+  private void ask(Set<Long> skipped) {
+    if (asking) return;
+    asking = true;
+    questions.askAllBut(skipped, NodePulse.TOPIC, new JsonObject(), answers -> heard(answers, skipped));
+  }
+
+  private void heard(NodeQuestions.Answers answers, Set<Long> skipped) {
     boolean first = pulse.nodes().isEmpty();
-    pulse = pulse.next(answers, loop.nanoTime());
+    asking = false;
+    partial = !skipped.isEmpty();
+    pulse = pulse.next(answers, skipped, loop.nanoTime());
     if (!first)
       history.add(loop.wallMillis(), pulse.rates(), pulse.clients(), answers.missing().size(), pulse.hotKeys());
+    List<Runnable> pages = List.copyOf(waiting);
+    waiting.clear();
+    pages.forEach(this::watch);
+  }
+
+  /** A console or {@code ctl} wants a page. The task runs once the pulse is of all nodes, perhaps within this call. */
+  void watch(Runnable page) {
+    watchedRounds = WATCHED_ROUNDS;
+    if (!partial) {
+      page.run();
+      return;
+    }
+    waiting.add(page);
+    ask(Set.of());
   }
 
   @Override

@@ -100,11 +100,14 @@ final class MadeCluster {
   }
 
   /** One interval passes. */
-  ClusterPulse pulse() {
+  ClusterPulse pulse() { return pulse(Set.of()); }
+
+  ClusterPulse pulse(Set<Long> skipped) {
     loop.pass(ClusterPulse.INTERVAL_MILLIS);
     SortedMap<Long, JsonObject> given = new TreeMap<>();
     nodes.forEach((store, json) -> given.put(store, json.copy().put("nanos", loop.nanoTime())));
-    pulse = pulse.next(new NodeQuestions.Answers(given, new TreeMap<>(missing)), loop.nanoTime());
+    given.keySet().removeAll(skipped);
+    pulse = pulse.next(new NodeQuestions.Answers(given, new TreeMap<>(missing)), skipped, loop.nanoTime());
     return pulse;
   }
 
