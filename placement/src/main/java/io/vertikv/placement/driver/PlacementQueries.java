@@ -110,10 +110,16 @@ public final class PlacementQueries {
     return found;
   }
 
-  /** How many of the store's voters lag or do not answer, by their leaders' last reports. */
+  /** How many of the store's voters lag or do not answer, by their leaders' last reports; 0 if all their regions have lost their majority. */
   public int laggingVoters(long store) {
     StoreEntry entry = view.store(store);
-    return entry == null ? 0 : entry.laggingVoters();
+    return entry != null && entry.laggingVoters().stream().anyMatch(this::hasLivingMajority) ? entry.laggingVoters().size() : 0;
+  }
+
+  private boolean hasLivingMajority(RegionEntry region) {
+    List<StoreEntry> voters = region.peers().list().stream().filter(peer -> peer.role().votes()).map(peer -> view.store(peer.store()))
+        .toList();
+    return 2 * voters.stream().filter(store -> store != null && store.alive(view.config(), view.now())).count() > voters.size();
   }
 
   /** How many of the store's replicas their leaders report as down. */

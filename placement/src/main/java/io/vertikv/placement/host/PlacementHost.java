@@ -63,6 +63,8 @@ public final class PlacementHost implements ClusterWatcher {
   private ClusterState record = ClusterState.EMPTY;
   private final OldestReads reads = new OldestReads();
   private long term;
+  /** When the driver last learned of a region, or began. */
+  private long learnedMillis;
 
   /** @param log of the placement group's replica here */
   public PlacementHost(Loop loop, ClusterLog log, PlacementVoters voters, ClusterVersion version, RegionSlots slots,
@@ -80,6 +82,7 @@ public final class PlacementHost implements ClusterWatcher {
     LOG.debug("this store is the placement leader, term {}", newTerm);
     ended();
     term = newTerm;
+    learnedMillis = nowMillis();
     record = state;
     driver = new PlacementDriver(state, slots, random, nowMillis());
     routes = new RouteStream(newTerm, driver.routeLog());
@@ -113,7 +116,7 @@ public final class PlacementHost implements ClusterWatcher {
     StoreAnswer answer = driver.heard(request.report(), nowMillis);
     driver.stopping(request.report().store(), request.stopping());
     String waitsFor = answer == StoreAnswer.WELCOME
-        ? new StoreReadiness(driver.overview(nowMillis), voters).waitsFor(request.report().store())
+        ? new StoreReadiness(driver.overview(nowMillis), voters, nowMillis - learnedMillis).waitsFor(request.report().store())
         : "";
     return Optional.of(new PlacementAnswer.OfStore(roundOf(request.report().store()), answer, keepFrom, waitsFor));
   }
@@ -121,7 +124,9 @@ public final class PlacementHost implements ClusterWatcher {
   Optional<PlacementAnswer> heard(PlacementRequest.OfRegions request) {
     if (driver == null) return Optional.empty();
     List<RegionAnswer> answers = new ArrayList<>(request.reports().size());
+    int known = driver.overview(nowMillis()).regionCount();
     for (RegionReport report : request.reports()) answers.add(driver.heard(report, nowMillis()));
+    if (driver.overview(nowMillis()).regionCount() > known) learnedMillis = nowMillis();
     routes.answerDue(nowMillis());
     long store = request.reports().stream().findFirst()
         .map(first -> first.region().peers().at(first.region().peers().positionOf(first.leader().peer())).store()).orElse(0L);

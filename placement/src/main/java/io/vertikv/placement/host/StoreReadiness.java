@@ -5,13 +5,20 @@ import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.driver.StoreStatus;
 
-/** The placement leader's judgement of whether a store does its part, so that another one may be stopped. */
-record StoreReadiness(PlacementQueries cluster, PlacementVoters placement) {
+/**
+ * The placement leader's judgement of whether a store does its part, so that another one may be stopped.
+ *
+ * @param quietMillis for how long no report has told the leader of a region that it did not know
+ */
+record StoreReadiness(PlacementQueries cluster, PlacementVoters placement, long quietMillis) {
+  /** Each living store finds a new leader with its next heartbeat. The ranges that are still unknown after that have no leader. */
+  static final long QUIET_MILLIS_MAX = 2 * StoreReporter.STORE_MILLIS;
+
   /** Empty: nothing. Learners are left out, because no majority depends on them. */
   String waitsFor(long id) {
     StoreStatus store = cluster.store(id).orElseThrow();
     if (store.record().gateway()) return "";
-    if (cluster.collecting()) return "placement is waiting for the reports of all regions";
+    if (cluster.collecting() && quietMillis < QUIET_MILLIS_MAX) return "placement is waiting for the reports of all regions";
     for (StoreRecord other : cluster.record().stores().values()) {
       String unfinished = other.id() == id || other.life() == StoreLife.REMOVED ? "" : takingOver(store, other);
       if (!unfinished.isEmpty()) return unfinished;

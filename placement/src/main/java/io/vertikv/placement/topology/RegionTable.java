@@ -182,7 +182,8 @@ public final class RegionTable {
   private static void countUnhealthy(RegionEntry entry, RegionPeer peer, StoreEntry store, int sign) {
     store.pendingPeers += sign;
     if (entry.health.down().contains(peer.id())) store.brokenPeers += sign;
-    if (peer.role() != PeerRole.LEARNER && entry.health.pending().contains(peer.id())) store.laggingVoters += sign;
+    if (sign < 0) store.laggingVoters.remove(entry);
+    else if (peer.role() != PeerRole.LEARNER && entry.health.pending().contains(peer.id())) store.laggingVoters.add(entry);
   }
 
   public int size() { return byId.size(); }

@@ -20,7 +20,7 @@ public final class StoreEntry {
   long leaderWriteLoad;
   long peerWriteLoad;
   int pendingPeers;
-  int laggingVoters;
+  final Set<RegionEntry> laggingVoters = new LinkedHashSet<>();
   int brokenPeers;
   final RegionsById loaded = new RegionsById();
   private StoreRecord record;
@@ -143,9 +143,9 @@ public final class StoreEntry {
 
   public int pendingPeers() { return pendingPeers; }
 
-  /** The store's voters that lag or do not answer, by their leaders' last reports. */
-  public int laggingVoters() {
-    return laggingVoters;
+  /** The regions in which the store's voter lags or does not answer, by their leaders' last reports. */
+  public Collection<RegionEntry> laggingVoters() {
+    return Collections.unmodifiableSet(laggingVoters);
   }
 
   /** The store's replicas that their leaders report as down. */

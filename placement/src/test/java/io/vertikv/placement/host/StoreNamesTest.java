@@ -165,6 +165,36 @@ class StoreNamesTest {
   }
 
   @Test
+  void aRestartedStoreDoesNotWaitForItsOldLagInARegionThatHasLostItsMajority() {
+    cluster.start(4, "d");
+    cluster.elect(4);
+    cluster.lagging.add(3L);
+    cluster.seconds(15);
+    cluster.node(1).up = false;
+    cluster.start(3, "c");
+    cluster.seconds(30);
+    assertWaits(3, "catching up in 1 region");
+    cluster.node(2).up = false;
+    cluster.seconds(25);
+    assertEquals(READY, standing(3));
+  }
+
+  @Test
+  void underANewLeaderAStoreWaitsForReportsWhileTheyArriveButNotForALostRegion() {
+    cluster.node(1).up = false;
+    cluster.elect(2);
+    cluster.start(3, "c");
+    int quietSeconds = (int) (StoreReadiness.QUIET_MILLIS_MAX / 1000);
+    cluster.seconds(quietSeconds - 5);
+    cluster.node(2).lead(1);
+    cluster.seconds(quietSeconds - 5);
+    assertWaits(3, "waiting for the reports of all regions");
+    cluster.seconds(10);
+    assertTrue(cluster.overview().collecting());
+    assertEquals(READY, standing(3));
+  }
+
+  @Test
   void aStoreThatIsRemovedWhileItRunsIsToldFromOneThatStartsRemoved() {
     cluster.start(4, "d");
     cluster.seconds(5);

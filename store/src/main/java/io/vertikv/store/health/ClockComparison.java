@@ -39,7 +39,7 @@ public final class ClockComparison {
   public static ClockComparison open(ClusterClock clock, PeerProbes probes,
       StoreConditions conditions, boolean alone) {
     ClockComparison comparison = new ClockComparison(clock, probes, conditions);
-    probes.onAnswer(comparison::compare);
+    probes.onAnswer(comparison::answered);
     if (alone) clock.setTrust(TimeTrust.CONFIRMED);
     else clock.setTrust(TimeTrust.UNKNOWN);
     return comparison;
@@ -61,6 +61,16 @@ public final class ClockComparison {
     if (clock.trust() == TimeTrust.CONFIRMED || !clock.hasOffset() || !probes.answers().isEmpty()) return;
     roundsWaited = 0;
     clock.setTrust(TimeTrust.UNKNOWN);
+  }
+
+  /** A clock that agrees with the confirmed time can begin no step, so its answer waits for the comparison of the next round. */
+  private void answered(Answer answer) {
+    boolean settled = clock.trust() == TimeTrust.CONFIRMED && clock.hasOffset() && stepSeenNanos.isEmpty();
+    if (!settled || !agrees(offsetOf(answer.status().clocks().systemMillis(), answer))) compare();
+  }
+
+  private boolean agrees(ClockOffset machine) {
+    return Math.abs(machine.nearest(clock.offsetMillis()) - clock.offsetMillis()) <= TOLERANCE_MILLIS;
   }
 
   private void compare() {

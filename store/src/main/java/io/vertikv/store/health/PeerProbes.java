@@ -53,7 +53,7 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
   private final SortedMap<Long, Answer> answers = new ConcurrentSkipListMap<>();
   /** By store: the last answer, also if the link has broken since. */
   private final Map<Long, Answer> recent = new TreeMap<>();
-  private final List<Runnable> listeners = new ArrayList<>();
+  private final List<Consumer<Answer>> listeners = new ArrayList<>();
   private long round;
 
   public PeerProbes(Loop loop, Transport transport, Sources sources) {
@@ -63,7 +63,7 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
   }
 
   /** Before the start. The listener runs after each answer. */
-  public void onAnswer(Runnable listener) {
+  public void onAnswer(Consumer<Answer> listener) {
     listeners.add(listener);
   }
 
@@ -136,7 +136,7 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
     Answer answer = new Answer(status, sentNanos, nowNanos, smoothed(last, nowNanos - sentNanos), sentInRound);
     answers.put(store, answer);
     recent.put(store, answer);
-    listeners.forEach(Runnable::run);
+    listeners.forEach(listener -> listener.accept(answer));
   }
 
   private static long smoothed(Answer last, long nanos) {

@@ -61,6 +61,16 @@ class ClockComparisonTest {
   }
 
   @Test
+  void theAnswerOfAClockThatAgreesStartsNoComparison() {
+    start(0, 0, 0, 0, 0);
+    Store first = stores.getFirst();
+    first.probes.probe(1);
+    first.monotonicReadings = 0;
+    deliver();
+    assertEquals(1, first.monotonicReadings, "only for the round trip");
+  }
+
+  @Test
   void anOldAnswerMakesNoMajority() {
     start(0, 0, 0);
     shift(HOUR, 1);

@@ -82,7 +82,7 @@ public final class StoreHealth {
     regions = loops.all().stream().map(each -> evacuation(each.loop(), each::led)).toList();
     logBefore = ports.storage().logProgress();
     for (Loop each : ports.links().loops()) samplers.add(new LoopSampler(each, () -> ports.links().busyNanos(each)));
-    probes.onAnswer(this::act);
+    probes.onAnswer(_ -> act());
   }
 
   private LeaderEvacuation evacuation(Loop loop, Supplier<List<LeaderHandOver.Led>> led) {
@@ -246,8 +246,13 @@ public final class StoreHealth {
     return evacuates ? SlowScore.MAX : score.score();
   }
 
-  /** Why the store makes no progress, and should get no clients; empty: it does. Any thread. */
-  public Optional<String> stall() {
-    return STALLS.stream().map(each -> conditions.present().get(each)).filter(Objects::nonNull).findFirst();
+  /**
+   * Why the store makes no progress, and should get no clients; empty: it does. Any thread.
+   *
+   * @param allLackTimestamps waiting for timestamps is not this store's fault
+   */
+  public Optional<String> stall(boolean allLackTimestamps) {
+    return STALLS.stream().filter(each -> each != StoreCondition.NO_TIMESTAMPS || !allLackTimestamps)
+        .map(each -> conditions.present().get(each)).filter(Objects::nonNull).findFirst();
   }
 }

@@ -1,5 +1,7 @@
 package io.vertikv.server.core;
 
+import io.vertikv.raft.membership.Membership;
+import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
@@ -22,13 +24,17 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The replicas of regions on this store, as the front ends reach them, and what they tell of where the regions are. They come and
  * go on their own loops; any thread may look.
  */
-public final class StoreReplicas implements Replicas {
+public final class StoreReplicas implements Replicas, ReplicaLeaders {
   /** Hears, on the region's loop, which regions are served here. */
   interface Listener {
     void begins(RegionHost.Hosted region);
@@ -57,6 +63,9 @@ public final class StoreReplicas implements Replicas {
   private final RouteCache routes;
   private final Access entrance;
   private final Map<Long, Held> held = new ConcurrentHashMap<>();
+  private final AtomicInteger led = new AtomicInteger();
+  /** By region: the replicas that know no leader. */
+  private final Map<Long, Held> leaderless = new ConcurrentSkipListMap<>();
   /** Of the regions that were merged here last, for stores whose routes still name them. */
   private final SequencedMap<Long, RegionFailure> successors = new LinkedHashMap<>();
   private Listener listener = NOBODY;
@@ -85,12 +94,15 @@ public final class StoreReplicas implements Replicas {
   void add(RegionHost.Hosted hosted) {
     Held replica = new Held(hosted);
     held.put(hosted.id(), replica);
+    replica.readVoters();
+    replica.count();
     hosted.executor().watch(replica);
   }
 
   void remove(long region) {
     Held replica = held.remove(region);
     if (replica == null) return;
+    replica.count();
     replica.hosted.executor().merges().successor().ifPresent(successor -> remember(region, successor));
   }
 
@@ -110,16 +122,14 @@ public final class StoreReplicas implements Replicas {
     return replica == null ? null : replica.replica;
   }
 
-  /** Where the region is led, as far as its replica here knows; 0: that is not known. */
+  @Override
   public long leaderOf(long region) {
     Held replica = held.get(region);
     return replica == null ? 0 : replica.leader.leaderStore();
   }
 
-  /** How many regions are led here. */
-  public int led() {
-    return (int) held.values().stream().filter(each -> each.leader.leaderStore() == store).count();
-  }
+  @Override
+  public int led() { return led.get(); }
 
   /** The regions that are led here, as last announced. */
   List<RegionRoute> ledRoutes() {
@@ -132,6 +142,7 @@ public final class StoreReplicas implements Replicas {
     for (Held each : held.values()) {
       RegionRoute route = led.find(each.hosted.region().range().start());
       each.leader.relayed(route == null ? 0 : route.leaderStore());
+      each.count();
     }
     routes.put(led.all().stream().filter(route -> {
       Held replica = held.get(route.region());
@@ -139,13 +150,12 @@ public final class StoreReplicas implements Replicas {
     }).toList());
   }
 
-  /** The regions of which no leader is known. A replica that holds nothing yet need not know. */
-  public List<Long> leaderless() {
-    return held.values().stream().filter(each -> each.leader.leaderStore() == 0 && !each.hosted.group().isEmpty())
-        .map(each -> each.hosted.id()).toList();
+  @Override
+  public Stream<LeaderlessRegion> leaderless() {
+    return leaderless.values().stream().filter(each -> !each.hosted.group().isEmpty()).map(each -> each.asLeaderless);
   }
 
-  /** True when there is no replica here that holds anything. */
+  @Override
   public boolean isBare() {
     return held.values().stream().allMatch(each -> each.hosted.group().isEmpty());
   }
@@ -194,6 +204,9 @@ public final class StoreReplicas implements Replicas {
     private final Set<Held> news;
     private volatile RegionRoute told;
     private long knownLeader;
+    /** With the voters as of the last change without a leader, since other threads must not read the group. */
+    private volatile LeaderlessRegion asLeaderless;
+    private boolean countsAsLed;
 
     Held(RegionHost.Hosted hosted) {
       this.hosted = hosted;
@@ -207,10 +220,33 @@ public final class StoreReplicas implements Replicas {
       knownLeader = leads;
       leader.is(leads);
       changed();
+      count();
+    }
+
+    /** Brings the store's counts up to date. The replica's loop and the home loop both change its leader. */
+    synchronized void count() {
+      boolean present = held.get(hosted.id()) == this;
+      long leads = leader.leaderStore();
+      boolean isLed = present && leads == store;
+      if (isLed != countsAsLed) led.addAndGet(isLed ? 1 : -1);
+      countsAsLed = isLed;
+      if (present && leads == 0) leaderless.put(hosted.id(), this);
+      else leaderless.remove(hosted.id(), this);
+    }
+
+    void readVoters() {
+      Membership members = hosted.group().membership();
+      asLeaderless = new LeaderlessRegion(hosted.id(),
+          members.isJoint() ? List.of(stores(members.voters()), stores(members.outgoing())) : List.of(stores(members.voters())));
+    }
+
+    private List<Long> stores(PeerSet peers) {
+      return IntStream.range(0, peers.size()).mapToObj(i -> hosted.group().addresses().storeOf(peers.at(i))).toList();
     }
 
     @Override
     public void changed() {
+      if (knownLeader == 0) readVoters();
       if (news.isEmpty()) tellSoon(hosted.loop(), news);
       news.add(this);
     }

@@ -11,6 +11,7 @@ import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.server.admin.FollowPage;
 import io.vertikv.server.admin.StandbyPages;
 import io.vertikv.server.console.EscapedText;
+import io.vertikv.server.core.LeaderlessRegion;
 import io.vertikv.server.core.StoreStorage;
 import io.vertikv.server.lease.LeaseReadings;
 import io.vertikv.server.metrics.StoreReadings;
@@ -73,7 +74,7 @@ final class OwnPulse {
 
   /** Reads what takes a pass over all regions, once for all nodes that ask. */
   void look() {
-    Set<Long> now = Set.copyOf(store.core().routing().replicas().leaderless());
+    Set<Long> now = store.core().routing().replicas().leaderless().map(LeaderlessRegion::id).collect(Collectors.toSet());
     leaderless = now.stream().filter(leaderlessBefore::contains).collect(Collectors.toSet());
     leaderlessBefore = now;
     StoreReadings readings = store.readings();

@@ -126,7 +126,7 @@ final class StoreGauges implements ReplicaObserver {
     GroupSnapshots snapshots = snapshotsOf.apply(loop);
     RegionHost.Hosted first = firstReplica();
     long leader = first == null ? 0 : replicas.leaderOf(first.id());
-    ofHome = new OfHome(ofGroup("placement", core.placementPeer().group(), snapshots), replicas.leaderless().size(),
+    ofHome = new OfHome(ofGroup("placement", core.placementPeer().group(), snapshots), (int) replicas.leaderless().count(),
         leader, leaderAge(leader));
     health = HealthReadings.of(store, core.probes(), loop.nanoTime());
     placement = core.placement().host().overview().map(PlacementReadings::of);

@@ -37,6 +37,7 @@ import io.vertikv.server.node.Service;
 import io.vertikv.store.group.GroupLimits;
 import io.vertikv.store.group.GroupSnapshots;
 import io.vertikv.store.group.LoopGroups;
+import io.vertikv.store.health.ProbedStatus;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertikv.store.snapshot.SnapshotBudget;
@@ -61,6 +62,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -101,6 +103,7 @@ public final class StoreService implements Service {
   private final StoreGauges gauges;
   private final SlotLeaders slots;
   private final DepartedStores departed;
+  private final ClusterReach reach;
   private final DataCheck dataCheck;
   private final MemberCheck memberCheck;
   private volatile boolean stopped;
@@ -134,14 +137,15 @@ public final class StoreService implements Service {
         host.holds(), loop::wallMillis, placement::sendOrders));
     core.onRegionsChanged(this::regionsChanged);
     core.routing().onRoutesLearned(this::lookAtSlots);
-    dataCheck = new DataCheck(routes(), core.routing().replicas(), core.routing()::remoteLeadersReached, wire::troubles,
-        new LastingFaults<>());
+    reach = new ClusterReach(member.store());
+    dataCheck = new DataCheck(routes(), core.routing().replicas(), reach, core.routing()::remoteLeadersReached, wire::troubles);
     memberCheck = new MemberCheck(context, member, core, wire);
     context.readiness().check("data", dataCheck);
     if (!member.isAlone()) context.readiness().check("store", memberCheck);
     context.readiness().check("replicas", this::whole);
     context.readiness().check("progress",
-        () -> core.health().stall().map(Readiness.Check::fail).orElseGet(() -> Readiness.Check.pass("not stalled")));
+        () -> core.health().stall(reach.allLackTimestamps()).map(Readiness.Check::fail)
+            .orElseGet(() -> Readiness.Check.pass("not stalled")));
     core.loops().all().forEach(each -> each.observeWith(slots));
     slots.look(routes().map(), servingStores());
   }
@@ -304,6 +308,7 @@ public final class StoreService implements Service {
     loop.schedule(SECOND_MILLIS, this::everySecond);
     core.everySecond();
     departed.everySecond();
+    reach.everySecond(sight());
     dataCheck.everySecond();
     if (!member.isAlone()) memberCheck.everySecond();
     disk.check();
@@ -311,6 +316,14 @@ public final class StoreService implements Service {
     if (seconds++ % core.secondsPerPass() != 0) return;
     gauges.readHome();
     leases.look(loop.wallMillis());
+  }
+
+  private ClusterReach.Sight sight() {
+    Map<Long, ProbedStatus> answers = new TreeMap<>();
+    core.probes().answers().forEach((store, answer) -> answers.put(store, answer.status()));
+    StorePlacement placement = core.placement();
+    boolean reachesPlacement = placement.host().leads() || core.store().ports().links().canAsk(placement.client().presumedLeader());
+    return new ClusterReach.Sight(member.otherStores(), answers, core.routing().replicas().led(), routes().map().count(), reachesPlacement);
   }
 
   /** For metrics; any thread. */

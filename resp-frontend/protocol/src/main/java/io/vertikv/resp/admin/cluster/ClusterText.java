@@ -20,7 +20,8 @@ final class ClusterText {
       if (range.leader() == ClusterMap.NOBODY) failed += range.slots();
       else if (!map.node(range.leader()).map(Node::reached).orElse(true)) doubted += range.slots();
     }
-    boolean ok = failed == 0 && assigned == KeyHash.SLOTS;
+    // As Redis without cluster-require-full-coverage: clients that get "fail", such as ioredis, would refuse all keys.
+    boolean ok = assigned == KeyHash.SLOTS && (failed == 0 || failed < assigned && map.reachesMajority());
     long size = Shard.of(map.shown()).stream().filter(shard -> !shard.ranges().isEmpty()).count();
     StringBuilder text = new StringBuilder();
     line(text, "cluster_state", ok ? "ok" : "fail");

@@ -128,6 +128,15 @@ class ClusterHandlersTest {
   }
 
   @Test
+  void slotsWithoutALeaderFailTheClusterOnlyForANodeThatIsCutOff() {
+    List<Range> ranges = List.of(new Range(0, 99, ClusterMap.NOBODY, List.of()), new Range(100, 16383, 1, List.of(2L, 3L)));
+    Node silent = new Node(3, C, "10.0.0.3", 6379, 0, 16379, false, 0, 0, 0, SentinelPorts.NONE);
+    String info = ClusterText.info(new ClusterMap(4, 1, List.of(ONE, TWO, silent), ranges));
+    assertTrue(info.startsWith("cluster_state:ok\r\n") && info.contains("cluster_slots_fail:100\r\n"), info);
+    assertTrue(ClusterText.info(new ClusterMap(4, 1, List.of(ONE, silent), ranges)).startsWith("cluster_state:fail\r\n"));
+  }
+
+  @Test
   void whoIsNotHeardOfIsDoubtedAndNoReplicaToReadFrom() throws IOException {
     Node silent = new Node(3, C, "10.0.0.3", 6379, 0, 16379, false, 0, 0, 0, SentinelPorts.NONE);
     ClusterMap follows = new ClusterMap(4, 1, List.of(ONE, TWO, silent),

@@ -57,6 +57,7 @@ public final class StoreLives implements Check {
 
   /** Empty when every living member is ready, and a replaced store is removed. */
   public static String unfinished(SimCluster cluster) {
+    cluster.nodes().stream().filter(SimNode::up).forEach(node -> node.store().checkLeaderCounts());
     if (!cluster.profile().placement().present()) return "";
     for (StoreRecord store : records(cluster)) {
       SimNode node = cluster.node(store.id());

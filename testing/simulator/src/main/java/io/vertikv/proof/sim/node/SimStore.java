@@ -6,6 +6,7 @@ import io.vertikv.placement.tso.TimestampRequest;
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.sim.kernel.SimRefusal;
 import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.ledger.Ledger;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.FaultProfile;
@@ -14,8 +15,10 @@ import io.vertikv.proof.sim.work.WorkUnits;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.server.core.CoreConfig;
+import io.vertikv.server.core.LeaderlessRegion;
 import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.core.NodePorts;
+import io.vertikv.server.core.ReplicaLeaders;
 import io.vertikv.server.core.StoreGroups;
 import io.vertikv.server.core.StoreHealth;
 import io.vertikv.server.core.StoreLinks;
@@ -174,6 +177,19 @@ public final class SimStore {
   }
 
   NodeCore core() { return core; }
+
+  /** Fails the run if the counts that probes and readiness read differ from the replicas. */
+  public void checkLeaderCounts() {
+    if (core.routing() == null) return;
+    ReplicaLeaders counted = core.routing().replicas();
+    List<SimReplica> held = replicas.all().stream().filter(each -> core.routing().replicas().find(each.region()) != null).toList();
+    long led = held.stream().filter(each -> counted.leaderOf(each.region()) == id()).count();
+    SimViolation.check(counted.led() == led, "store %s counts %s leaders, but has %s", id(), counted.led(), led);
+    List<Long> leaderless = held.stream().filter(each -> counted.leaderOf(each.region()) == 0 && !each.group().isEmpty())
+        .map(SimReplica::region).sorted().toList();
+    SimViolation.check(counted.leaderless().map(LeaderlessRegion::id).toList().equals(leaderless),
+        "store %s does not list its regions without a leader, %s", id(), leaderless);
+  }
 
   /** How long its periodic work takes to look at each of its replicas once. */
   public long passNanos() {
