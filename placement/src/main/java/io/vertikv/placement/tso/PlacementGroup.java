@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -56,7 +57,8 @@ import java.util.function.LongSupplier;
  * hear only the last. It serves for the one term whose first entry it has applied.
  * </ul>
  *
- * <p>Lives on the group's loop, but for the methods that say otherwise.
+ * <p>Lives on the group's loop, but for the methods that say otherwise. Any thread takes timestamps without that loop, which only has to raise
+ * the limit before it is reached, and to keep the lease.
  */
 public final class PlacementGroup implements GroupListener, ApplyTarget, TimestampSource, GroupClock.Ticked {
   private static final long NOT_LEADING = 0;
@@ -75,11 +77,12 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
   private PlacementState written;
   /** What a worker has read for {@link #restored}. */
   private volatile PlacementState reloaded;
-  private long leaderTerm = NOT_LEADING;
+  private volatile long leaderTerm = NOT_LEADING;
   private volatile boolean serving;
   private final LongAdder given = new LongAdder();
   /** Somebody has asked for a timestamp since the limit was last proposed. */
-  private boolean wanted;
+  private volatile boolean wanted;
+  private final AtomicBoolean upkeepDue = new AtomicBoolean();
   private boolean confirming;
 
   /** @param applier hands entries to the apply thread with this object as their target */
@@ -130,40 +133,70 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
     if (!waiting.isEmpty() && serving && replica.leaseValid()) wakeWaiting();
   }
 
+  /** Any thread. */
   @Override
   public long next() { return next(1).first(); }
 
-  /** As many as may be given out right now. */
+  /** As many as may be given out right now. Any thread. */
   TimestampRun next(int countMax) {
-    wanted = true;
-    TimestampRun run = serving && knowsTime() ? oracle.next(loop.wallMillis(), countMax) : TimestampRun.NONE;
-    if (run.count() == 0) {
-      extend();
-      return run;
-    }
-    // Only now: between a look at the lease and a later allocation another leader could have begun.
-    if (!replica.leaseValid()) {
-      confirm();
+    long term = leaderTerm;
+    if (!serving || !knowsTime()) return TimestampRun.NONE;
+    if (!wanted) wanted = true;
+    long wallMillis = loop.wallMillis();
+    TimestampRun run = oracle.next(wallMillis, countMax);
+    // Only now: between a look at the lease and a later allocation another leader could have begun. The lease of a later term proves nothing.
+    if (run.count() == 0 || !replica.leaseValid() || leaderTerm != term) {
+      if (loop.inLoop()) upkeep();
+      else upkeepSoon();
       return TimestampRun.NONE;
     }
     given.add(run.count());
+    if (oracle.isNearLimit(wallMillis)) upkeepSoon();
     return run;
   }
 
+  /** Any thread. */
+  private void upkeepSoon() {
+    if (upkeepDue.getAndSet(true)) return;
+    loop.execute(() -> {
+      upkeepDue.set(false);
+      upkeep();
+    });
+  }
+
+  private void upkeep() {
+    extend();
+    if (serving && !replica.leaseValid()) confirm();
+  }
+
   /** {@link #next} for any thread, only on a single node: no other replica can ever lead, so no lease is needed. */
-  long nextOnSingleNode() {
+  public long nextOnSingleNode() {
     if (!serving) return 0;
     long wallMillis = loop.wallMillis();
     long ts = oracle.next(wallMillis);
     if (ts == 0) return 0;
     given.increment();
-    if (oracle.isNearLimit(wallMillis)) loop.execute(this::extend);
+    if (oracle.isNearLimit(wallMillis)) upkeepSoon();
     return ts;
   }
 
   /** The task runs when there are timestamps here, or when this replica no longer leads and others must be asked. */
   @Override
   public void whenAvailable(Runnable task) { waiting.add(task); }
+
+  /** The same for a task of any loop, called on that loop. */
+  void whenAvailable(Loop caller, Runnable task) {
+    if (caller.equals(loop)) {
+      whenAvailable(task);
+      return;
+    }
+    Runnable wake = () -> caller.execute(task);
+    loop.execute(() -> {
+      // The event for which the task waits may have passed while it crossed over.
+      if (!leads() || next() != 0) wake.run();
+      else whenAvailable(wake);
+    });
+  }
 
   boolean hasWaiting() { return !waiting.isEmpty(); }
 
@@ -187,12 +220,12 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
     return applied.timeline();
   }
 
-  /** True when it is this replica's turn to give out timestamps, though there may be none at the moment. */
+  /** True when it is this replica's turn to give out timestamps, though there may be none at the moment. Any thread. */
   public boolean leads() {
     return leaderTerm != NOT_LEADING;
   }
 
-  /** Where the leader is; 0 when it is not known. */
+  /** Where the leader is; 0 when it is not known. Any thread. */
   public long leaderStore() { return replica.leaderStore(); }
 
   /** How many timestamps this replica has given out. */

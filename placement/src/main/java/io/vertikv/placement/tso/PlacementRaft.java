@@ -4,15 +4,41 @@ import io.vertikv.raft.log.Payload;
 import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.store.group.GroupRead;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.loop.Loop;
 
-/** The oracle's replica in its Raft group; on the group's loop. */
-public record PlacementRaft(RaftGroup group) implements PlacementReplica {
+/** The oracle's replica in its Raft group; on the group's loop, except where {@link PlacementReplica} says otherwise. */
+public final class PlacementRaft implements PlacementReplica {
+  private final RaftGroup group;
+  private final Loop loop;
+  /** For other threads, as of the group's last turn. */
+  private volatile long leaderStore;
+
+  public PlacementRaft(RaftGroup group, Loop loop) {
+    this.group = group;
+    this.loop = loop;
+    group.onTurn(this::publishLeader);
+  }
+
   @Override
-  public boolean leaseValid() { return group.leaseValid(); }
+  public boolean leaseValid() { return group.leaseHolds(loop.nanoTime()); }
+
+  @Override
+  public long leaderStore() {
+    if (loop.inLoop()) publishLeader();
+    return leaderStore;
+  }
 
   /** A replica that was removed hears of no other leader any more. */
-  @Override
-  public long leaderStore() { return group.isRetired() ? 0 : group.leaderStore(); }
+  private void publishLeader() {
+    long known = group.isRetired() ? 0 : group.leaderStore();
+    if (known != leaderStore) leaderStore = known;
+  }
+
+  /** See {@link RaftGroup#retire}. */
+  public void retire(Runnable still) {
+    group.retire(still);
+    publishLeader();
+  }
 
   @Override
   public ProposeOutcome propose(Payload payload) {

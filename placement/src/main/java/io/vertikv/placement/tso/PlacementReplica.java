@@ -5,10 +5,10 @@ import io.vertikv.raft.ready.ProposeOutcome;
 
 /** What the oracle needs of its Raft group's replica on this store: {@link PlacementRaft}. Tests script it. */
 public interface PlacementReplica {
-  /** At this instant nobody else can lead. */
+  /** At this instant nobody else can lead. Any thread. */
   boolean leaseValid();
 
-  /** 0 when it is not known. */
+  /** 0 when it is not known. Any thread. */
   long leaderStore();
 
   /** Takes the payload into the log and sends it on its way; it is never applied within this call. */

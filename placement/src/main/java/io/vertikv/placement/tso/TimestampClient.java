@@ -7,6 +7,7 @@ import io.vertikv.store.rpc.Transport;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -57,12 +58,14 @@ public final class TimestampClient implements TimestampSource {
   private boolean askScheduled;
   private boolean complained;
   private long patienceMillis = PATIENCE_MILLIS;
-  private long answers;
+  private final LongAdder answers = new LongAdder();
+  /** Whether {@link #waiting} has tasks, for the loop of the oracle. */
+  private volatile boolean waits;
   /** The store that gave timestamps last, or is asked instead; only used while the replica here knows no leader. */
   private long lastGiver;
 
   /**
-   * @param oracle this store's replica, on the same loop
+   * @param oracle this store's replica, on any loop
    * @param others gives the store to ask if that replica knows no leader: another one each time, 0: none
    */
   public TimestampClient(Loop loop, Transport transport, PlacementGroup oracle, LongSupplier others) {
@@ -78,6 +81,10 @@ public final class TimestampClient implements TimestampSource {
       if (!waiting.isEmpty()) giveUpRemote();
       return oracle.next();
     }
+    return takeInHand();
+  }
+
+  private long takeInHand() {
     long ts = inHand;
     inHand = 0;
     return ts;
@@ -86,10 +93,11 @@ public final class TimestampClient implements TimestampSource {
   @Override
   public void whenAvailable(Runnable task) {
     if (oracle.leads()) {
-      oracle.whenAvailable(task);
+      oracle.whenAvailable(loop, task);
       return;
     }
     waiting.putIfAbsent(task, nextNumber);
+    waits = true;
     askAtEndOfTurn();
   }
 
@@ -104,14 +112,14 @@ public final class TimestampClient implements TimestampSource {
     else whenAvailable(need);
   }
 
-  /** Whether a task waits for a timestamp. */
+  /** Whether a task waits for a timestamp. On the loop of the oracle. */
   public boolean isWaiting() {
-    return !waiting.isEmpty() || oracle.hasWaiting();
+    return waits || oracle.hasWaiting();
   }
 
-  /** Rises whenever this store gets timestamps, or gives them out. */
+  /** Rises whenever this store gets timestamps, or gives them out. Any thread. */
   public long received() {
-    return answers + oracle.given();
+    return answers.sum() + oracle.given();
   }
 
   /** One request serves all regions that run in this turn of the loop. */
@@ -129,6 +137,7 @@ public final class TimestampClient implements TimestampSource {
     List<Runnable> all = List.copyOf(waiting.keySet());
     endRound();
     waiting.clear();
+    waits = false;
     loop.execute(() -> all.forEach(Runnable::run));
   }
 
@@ -192,7 +201,7 @@ public final class TimestampClient implements TimestampSource {
 
     @Override
     public void run() {
-      TimestampRun run = oracle.leads() ? oracle.next(count) : new TimestampRun(next(), count);
+      TimestampRun run = oracle.leads() ? oracle.next(count) : new TimestampRun(takeInHand(), count);
       if (run.first() == 0) whenAvailable(this);
       else if (run.count() < count || Timestamps.millis(run.first()) != Timestamps.millis(run.last())) run();
       else told.accept(run.first());
@@ -241,7 +250,7 @@ public final class TimestampClient implements TimestampSource {
 
     private void deliver(TimestampRun run) {
       if (round == this) endRound();
-      answers++;
+      answers.increment();
       lastGiver = store;
       complained = false;
       delivering = true;
@@ -255,6 +264,7 @@ public final class TimestampClient implements TimestampSource {
       } finally {
         inHand = 0;
         delivering = false;
+        waits = !waiting.isEmpty();
       }
       if (!waiting.isEmpty()) askAtEndOfTurn();
     }

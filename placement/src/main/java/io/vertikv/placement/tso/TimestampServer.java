@@ -4,7 +4,7 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.RequestDispatcher;
 import java.util.function.Consumer;
 
-/** Answers other stores' requests for timestamps, on the oracle's loop and at once. */
+/** Answers other stores' requests for timestamps, on any loop and at once. */
 public final class TimestampServer implements RequestDispatcher.RequestHandler {
   private final PlacementGroup oracle;
 

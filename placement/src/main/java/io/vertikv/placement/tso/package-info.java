@@ -4,7 +4,8 @@
  * {@link io.vertikv.placement.tso.PlacementGroup} (its replicated window, and who may give any out).
  *
  * <p>Between stores: {@link io.vertikv.placement.tso.TimestampClient} (the rule of real time is explained there),
- * {@link io.vertikv.placement.tso.TimestampServer}, {@code TimestampWire}. For whoever hosts the group:
+ * {@link io.vertikv.placement.tso.TimestampServer}, {@code TimestampWire}, {@link io.vertikv.placement.tso.OracleTransport}.
+ * For whoever hosts the group:
  * {@link io.vertikv.placement.tso.PlacementRaft}, {@link io.vertikv.placement.tso.PlacementSnapshotSource}.
  *
  * <p>Nothing here knows regions' data, commands or sockets.

@@ -3,6 +3,7 @@ package io.vertikv.server.core;
 import io.vertikv.placement.host.LeaderHandOver;
 import io.vertikv.placement.ids.IdClient;
 import io.vertikv.placement.ids.IdServer;
+import io.vertikv.placement.tso.OracleTransport;
 import io.vertikv.placement.tso.PlacementGroup;
 import io.vertikv.placement.tso.PlacementRaft;
 import io.vertikv.placement.tso.PlacementState;
@@ -23,14 +24,21 @@ import io.vertikv.store.group.member.Tombstone;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.LogOperation;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.store.rpc.TimestampLink;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** This store's replica of the placement group, and its clients for timestamps and ids. Used only on the home loop. */
+/**
+ * This store's replica of the placement group, and its clients for timestamps and ids. In a cluster, timestamps are asked for and answered on the
+ * timestamp loop, so that they wait behind no other work. Used only on the home loop, except where a method says otherwise.
+ */
 public final class PlacementPeer {
 
   private static final Logger LOG = LoggerFactory.getLogger(PlacementPeer.class);
@@ -42,6 +50,9 @@ public final class PlacementPeer {
   private final Loop loop;
   private final PlacementGroup oracle;
   private final RaftGroup group;
+  private final PlacementRaft replica;
+  /** The home loop on a single node. */
+  private final Loop clientLoop;
   private final TimestampClient client;
   private final TimestampSource timestamps;
   private final IdClient ids;
@@ -68,14 +79,19 @@ public final class PlacementPeer {
     group = new RaftGroup(host, store.groups().identityIn(ID),
         new RaftGroup.Machine(oracle, oracle, snapshots, found.index()),
         storage.log().group(ID), ports.fastRandom().get());
-    oracle.bind(probe.placementReplica(new PlacementRaft(group)));
+    replica = new PlacementRaft(group, loop);
+    oracle.bind(probe.placementReplica(replica));
     oracle.keepTimeline(() -> ports.version().supports(Feature.TIMELINES), ports.secureRandom().get()::nextLong);
-    client = new TimestampClient(loop, transport, oracle, ports.member().others());
+    Optional<TimestampLink> link = ports.links().timestampLink();
+    clientLoop = link.map(TimestampLink::loop).orElse(loop);
+    client = new TimestampClient(clientLoop, link.isPresent() ? new OracleTransport(link.get(), loop, transport) : transport, oracle,
+        ports.member().others());
     timestamps = probe.timestamps(client, oracle);
     ids = new IdClient(loop, transport, oracle.ids(), ports.member().others());
     peerIds = new NewPeerIds(loop, ids, ports.secureRandom().get());
     clock = new GroupClock(loop, ports.config().tickMillis());
     store.handle(RequestKind.TIMESTAMPS, new TimestampServer(oracle));
+    link.ifPresent(own -> own.answerWith(probe.handler(RequestKind.TIMESTAMPS, new TimestampServer(oracle))));
     store.handle(RequestKind.IDS, new IdServer(oracle.ids(), transport));
     if (store.tombstones().of(ID)) group.retire(() -> {});
     else open(home.snapshots());
@@ -102,7 +118,7 @@ public final class PlacementPeer {
     store.tombstones().put(new Tombstone(ID, group.peer()), storage.workers(), loop, () -> {
       buried.run();
       groups.remove(ID);
-      group.retire(() -> storage.workers().execute(this::destroy));
+      replica.retire(() -> storage.workers().execute(this::destroy));
     });
   }
 
@@ -134,16 +150,24 @@ public final class PlacementPeer {
     return group.leads() ? List.of(new LeaderHandOver.Led(group, group::transferLeader)) : List.of();
   }
 
-  public TimestampClient timestampClient() { return client; }
+  /** See {@link TimestampClient#fetchRun}. Any thread; {@code first} runs on another one, and must only pass the timestamp on. */
+  public void fetchTimestamps(int count, LongConsumer first) {
+    clientLoop.execute(() -> client.fetchRun(count, first));
+  }
+
+  boolean waitsForTimestamps() { return client.isWaiting(); }
+
+  /** See {@link TimestampClient#received}. */
+  long timestampsReceived() { return client.received(); }
 
   public IdClient ids() { return ids; }
 
   /** Creates the source of timestamps for a loop. */
   TimestampSource timestampsFor(Loop at) {
-    if (at.equals(loop)) return timestamps;
-    return store.ports().probe().relayedTimestamps(store.ports().member().isAlone()
-        ? RelayedTimestamps.onSingleNode(at, loop, timestamps, oracle)
-        : RelayedTimestamps.inCluster(at, loop, timestamps));
+    if (at.equals(clientLoop)) return timestamps;
+    CoreProbe probe = store.ports().probe();
+    LongSupplier direct = store.ports().member().isAlone() ? oracle::nextOnSingleNode : probe.timestamps(oracle, oracle)::next;
+    return probe.relayedTimestamps(new RelayedTimestamps(at, clientLoop, timestamps, direct));
   }
 
   private final class Ticks implements GroupClock.Ticked {

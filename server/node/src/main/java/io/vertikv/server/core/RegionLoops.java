@@ -111,7 +111,7 @@ public final class RegionLoops implements LoopPlacement {
     return loops.size() == 1 ? 0 : loopOfGroup(store.dispatcher().groupOf(payload));
   }
 
-  /** The first region shares the home loop with the placement group, which saves a node with one region a hop for each timestamp. */
+  /** The first region shares the home loop with the placement group, whose leader follows it while there is no other region. */
   private synchronized StoreLoop choose(long region) {
     return take(region == StoreGroups.FIRST_REGION ? 0 : leastLoaded(busyShares(), assigned));
   }

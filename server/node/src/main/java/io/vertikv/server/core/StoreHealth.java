@@ -5,17 +5,15 @@ import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.host.LeaderEvacuation;
 import io.vertikv.placement.host.LeaderHandOver;
-import io.vertikv.placement.tso.TimestampClient;
-import io.vertikv.placement.tso.TimestampRequest;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.health.LoopSampler;
 import io.vertikv.store.health.PeerProbes;
+import io.vertikv.store.health.ProbedStatus;
 import io.vertikv.store.health.RecentDelay;
 import io.vertikv.store.health.SlowScore;
 import io.vertikv.store.health.StallCounter;
 import io.vertikv.store.health.StoreCondition;
 import io.vertikv.store.health.StoreConditions;
-import io.vertikv.store.health.ProbedStatus;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.writer.LogWriter;
 import java.util.ArrayList;
@@ -104,7 +102,7 @@ public final class StoreHealth {
       ports.fatal().accept(new IllegalStateException(diskStall() + " (disk.stall-max)"));
   }
 
-  /** On each other loop, from the start. A blocked home loop cannot notice its own stall, and the other loops get no timestamps without it. */
+  /** On each other loop, from the start. A blocked home loop cannot notice its own stall, and a store cannot serve for long without it. */
   void watchHomeFrom(StoreLoop at) {
     watchHome(at, new StallCounter());
   }
@@ -145,10 +143,10 @@ public final class StoreHealth {
 
   /** An idle store asks for a timestamp while another one waits, so that its answer to a probe says whether it would get any. */
   private void measureTimestamps(List<ProbedStatus.Pace> others) {
-    TimestampClient client = peer.timestampClient();
-    if (!client.isWaiting() && others.stream().anyMatch(other -> other.timestampWaitSeconds() > 0))
-      TimestampRequest.of(client, _ -> {});
-    timestamps.everySecond(client.isWaiting(), client.received());
+    boolean waits = peer.waitsForTimestamps();
+    boolean asks = !waits && others.stream().anyMatch(other -> other.timestampWaitSeconds() > 0);
+    timestamps.everySecond(waits || asks, peer.timestampsReceived());
+    if (asks) peer.fetchTimestamps(1, _ -> {});
   }
 
   private int ofSlowestLoop(ToIntFunction<LoopSampler> figure) {

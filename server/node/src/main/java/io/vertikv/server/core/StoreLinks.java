@@ -2,6 +2,7 @@ package io.vertikv.server.core;
 
 import io.vertikv.store.health.ClusterClock;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.rpc.TimestampLink;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.relay.RelayRoutes;
 import io.vertikv.store.rpc.relay.RelayedTransport;
@@ -44,6 +45,9 @@ public interface StoreLinks {
     return reaches(store);
   }
 
+  /** Empty on a single node, which asks no other store for timestamps. */
+  Optional<TimestampLink> timestampLink();
+
   /** The processor time that the loop has used so far. Call it on that loop. */
   long busyNanos(Loop loop);
 
@@ -72,6 +76,9 @@ public interface StoreLinks {
 
     @Override
     public boolean canAsk(long store) { return reaches(store) || routes.relayTo(store) != 0; }
+
+    @Override
+    public Optional<TimestampLink> timestampLink() { return direct.timestampLink(); }
 
     @Override
     public long busyNanos(Loop loop) { return direct.busyNanos(loop); }

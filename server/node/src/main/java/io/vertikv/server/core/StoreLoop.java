@@ -324,7 +324,7 @@ public final class StoreLoop {
 
   BusyTime busyTime() { return busyTime; }
 
-  TimestampSource timestamps() { return timestamps; }
+  public TimestampSource timestamps() { return timestamps; }
 
   GroupWire newWire() { return new GroupWire(loop, raftTransport, otherStores); }
 

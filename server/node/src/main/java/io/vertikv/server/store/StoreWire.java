@@ -21,6 +21,7 @@ import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RpcConfig;
 import io.vertikv.store.rpc.RpcCounters;
 import io.vertikv.store.rpc.StoreAddress;
+import io.vertikv.store.rpc.TimestampLink;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.link.Exchange;
 import io.vertikv.store.rpc.net.StoreNetwork;
@@ -101,6 +102,9 @@ final class StoreWire implements StoreLinks {
   public boolean reaches(Loop loop, long store) {
     return network.isPresent() && network.get().transport(loops.indexOf(loop)).reaches(store);
   }
+
+  @Override
+  public Optional<TimestampLink> timestampLink() { return network.map(StoreNetwork::timestampLink); }
 
   @Override
   public long busyNanos(Loop loop) { return Math.max(0, THREADS.getCurrentThreadCpuTime()); }

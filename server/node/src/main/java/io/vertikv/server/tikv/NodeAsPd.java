@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
@@ -50,9 +51,9 @@ final class NodeAsPd implements PdCluster {
   private final Set<Long> verified = new HashSet<>();
   private volatile View view;
   private volatile boolean stopped;
-  private int fetches;
+  private final AtomicInteger fetches = new AtomicInteger();
   private int idleLooks;
-  private int looksWithoutTimestamp;
+  private final AtomicInteger looksWithoutTimestamp = new AtomicInteger();
 
   NodeAsPd(TikvApi api, NodeCore core, ClientAddress own) {
     this.api = api;
@@ -70,7 +71,7 @@ final class NodeAsPd implements PdCluster {
     home.schedule(LOOK_MILLIS, this::look);
     verified.clear();
     // Raw clients ask for no timestamps, and must leave a node that is cut off as well.
-    if (fetches > 0) looksWithoutTimestamp++;
+    if (fetches.get() > 0) looksWithoutTimestamp.incrementAndGet();
     else if (++idleLooks % PROBE_LOOKS == 0 && !member.otherStores().stream().allMatch(links::canAsk))
       timestamps(1, _ -> {});
     SortedMap<Long, StoreView> stores = new TreeMap<>(Map.of(member.store(), store(member.store(), own, true)));
@@ -81,7 +82,7 @@ final class NodeAsPd implements PdCluster {
     // A single node has no id of a cluster, and clients take 0 as none.
     long cluster = Math.max(1, member.identity().cluster() & Long.MAX_VALUE);
     view = new View(cluster, member.store(), stores, core.placementPeer().oracle().leaderStore(),
-        looksWithoutTimestamp > CUT_OFF_LOOKS);
+        looksWithoutTimestamp.get() > CUT_OFF_LOOKS);
   }
 
   private StoreView store(long id, ClientAddress at, boolean reached) {
@@ -99,13 +100,11 @@ final class NodeAsPd implements PdCluster {
 
   @Override
   public void timestamps(int count, LongConsumer first) {
-    home.execute(() -> {
-      fetches++;
-      core.placementPeer().timestampClient().fetchRun(count, ts -> {
-        fetches--;
-        looksWithoutTimestamp = 0;
-        first.accept(ts);
-      });
+    fetches.incrementAndGet();
+    core.placementPeer().fetchTimestamps(count, ts -> {
+      fetches.decrementAndGet();
+      looksWithoutTimestamp.set(0);
+      first.accept(ts);
     });
   }
 

@@ -1,18 +1,19 @@
 package io.vertikv.store.rpc.link;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
-import java.util.Map;
-import java.util.List;
-import java.util.concurrent.ConcurrentSkipListMap;
 import io.vertikv.store.rpc.LoopPlacement;
 import io.vertikv.store.rpc.RpcConfig;
 import io.vertikv.store.rpc.RpcCounters;
 import io.vertikv.store.rpc.StoreIdentity;
+import io.vertikv.store.rpc.codec.Hello;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.store.version.NodeVersion;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * What the loops of one store share: who they are, and how to hand one another what arrived on the wrong loop. All transports
@@ -22,8 +23,9 @@ public final class Exchange {
   private final StoreIdentity self;
   private final RpcConfig config;
   private final LoopPlacement placement;
-  private final RpcCounters counters = new RpcCounters();
-  private final Incarnations lives = new Incarnations();
+  private final RpcCounters counters;
+  private final Incarnations lives;
+  private final boolean ofTimestampLoop;
   private final ClusterVersion version;
   private final PeerAuthentication authentication;
   private final Map<Long, String> troubles = new ConcurrentSkipListMap<>();
@@ -45,7 +47,28 @@ public final class Exchange {
     this.version = version;
     this.authentication = authentication;
     this.loops = new LoopTransport[loops];
+    counters = new RpcCounters();
+    lives = new Incarnations();
+    ofTimestampLoop = false;
   }
+
+  private Exchange(Exchange main) {
+    self = main.self;
+    config = main.config;
+    placement = LoopPlacement.FIRST;
+    version = main.version;
+    authentication = main.authentication;
+    loops = new LoopTransport[1];
+    counters = main.counters;
+    lives = main.lives;
+    ofTimestampLoop = true;
+  }
+
+  /** Creates the exchange of the store's timestamp loop, which hands nothing to the other loops. */
+  public Exchange forTimestampLoop() { return new Exchange(this); }
+
+  /** What the loop calls itself in a {@link Hello}. */
+  int greetingNumber(int loop) { return ofTimestampLoop ? Hello.TIMESTAMP_LOOP : loop; }
 
   public StoreIdentity self() { return self; }
 

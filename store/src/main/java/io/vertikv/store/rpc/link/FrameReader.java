@@ -4,6 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.codec.FrameKind;
+import io.vertikv.store.rpc.codec.HandshakeCodec;
+import io.vertikv.store.rpc.codec.Hello;
 import io.vertikv.store.rpc.codec.WireReader;
 
 /**
@@ -93,6 +95,14 @@ public final class FrameReader {
   private boolean deliver(ByteBuf bytes, int at, int frameBytes, Sink sink) {
     FrameKind kind = FrameKind.of(bytes.getUnsignedByte(at + 4));
     return sink.frame(kind, body.over(bytes, at + HEADER_BYTES, at + frameBytes));
+  }
+
+  /** Whether the first bytes of a connection hold the greeting of a timestamp loop. They are not consumed, and not otherwise checked. */
+  public static boolean greetsFromTimestampLoop(ByteBuf first) {
+    int at = first.readerIndex();
+    int loopEnd = HEADER_BYTES + HandshakeCodec.HELLO_BYTES;
+    return first.readableBytes() >= loopEnd && first.getUnsignedByte(at + HEADER_BYTES - 1) == FrameKind.HELLO.number()
+        && first.getUnsignedShort(at + loopEnd - Short.BYTES) == Hello.TIMESTAMP_LOOP;
   }
 
   /** True when the stream ends here in the middle of a frame. */

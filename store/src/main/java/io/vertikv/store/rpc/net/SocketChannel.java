@@ -1,14 +1,19 @@
 package io.vertikv.store.rpc.net;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.EventLoop;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.DecoderException;
+import io.vertikv.store.rpc.link.FrameReader;
 import io.vertikv.store.rpc.link.LinkConnection;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -21,9 +26,15 @@ final class SocketChannel extends ChannelInboundHandlerAdapter implements LinkCo
   /** Closing a socket with input unread would reset it, and the other side might never see why. */
   private static final int LINGER_MILLIS = 1000;
 
+  /** The loop to which an accepted socket moves if its greeting comes from a timestamp loop, and who owns the socket there. */
+  record TimestampLoop(EventLoop thread, Function<LinkConnection, Events> owner) {}
+
   private final String remote;
+  private final Optional<TimestampLoop> timestampLoop;
   private final Function<LinkConnection, Events> owner;
   private final Consumer<Boolean> ended;
+  /** The socket is between two loops, and has no owner. */
+  private boolean moving;
   /** The other side has said something, or this one has ended it. */
   private boolean heard;
   private ChannelHandlerContext context;
@@ -31,13 +42,19 @@ final class SocketChannel extends ChannelInboundHandlerAdapter implements LinkCo
   private String end = "closed by the other side";
 
   /** @param owner is told when the socket can be used, and hears from then on what happens to it */
-  SocketChannel(String remote, Function<LinkConnection, Events> owner) {
-    this(remote, owner, hungUp -> {});
+  SocketChannel(String remote, Function<LinkConnection, Events> owner, TimestampLoop timestampLoop) {
+    this(remote, owner, hungUp -> {}, Optional.of(timestampLoop));
   }
 
   /** @param ended is told of the end, true: by the other side, without a word */
   SocketChannel(String remote, Function<LinkConnection, Events> owner, Consumer<Boolean> ended) {
+    this(remote, owner, ended, Optional.empty());
+  }
+
+  private SocketChannel(String remote, Function<LinkConnection, Events> owner, Consumer<Boolean> ended,
+      Optional<TimestampLoop> timestampLoop) {
     this.remote = remote;
+    this.timestampLoop = timestampLoop;
     this.owner = owner;
     this.ended = ended;
   }
@@ -51,24 +68,45 @@ final class SocketChannel extends ChannelInboundHandlerAdapter implements LinkCo
   @Override
   public void channelRead(ChannelHandlerContext from, Object message) {
     ByteBuf bytes = (ByteBuf) message;
+    boolean first = !heard;
     heard = true;
     try {
-      events.received(bytes);
+      // A store says nothing more before its greeting is answered.
+      if (moving) close();
+      else if (first && timestampLoop.isPresent() && FrameReader.greetsFromTimestampLoop(bytes))
+        move(timestampLoop.get(), ByteBufUtil.getBytes(bytes));
+      else events.received(bytes);
     } finally {
       bytes.release();
     }
   }
 
+  /** All loops accept on one port, so only the greeting tells where a socket belongs. The new owner reads and checks the greeting. */
+  private void move(TimestampLoop to, byte[] greeting) {
+    moving = true;
+    events.closed("moved to the timestamp loop");
+    // Vert.x's handler is bound to the loop that has accepted the socket.
+    context.pipeline().remove(SocketDialer.VERTX_HANDLER);
+    Channel channel = context.channel();
+    channel.deregister().addListener(left -> to.thread.register(channel).addListener(arrived -> {
+      // Netty closes a channel that it cannot register.
+      if (!arrived.isSuccess() || !channel.isActive()) return;
+      moving = false;
+      events = to.owner.apply(this);
+      events.received(Unpooled.wrappedBuffer(greeting));
+    }));
+  }
+
   @Override
   public void channelReadComplete(ChannelHandlerContext from) {
-    events.receivedAll();
+    if (!moving) events.receivedAll();
     from.fireChannelReadComplete();
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext from) {
     ended.accept(!heard);
-    events.closed(end);
+    if (!moving) events.closed(end);
     from.fireChannelInactive();
   }
 

@@ -5,6 +5,7 @@ import io.vertikv.store.loop.VertxLoop;
 import io.vertikv.store.rpc.Mailbox;
 import io.vertikv.store.rpc.RpcCounters;
 import io.vertikv.store.rpc.StoreAddress;
+import io.vertikv.store.rpc.TimestampLink;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.link.Exchange;
 import io.vertikv.store.rpc.link.LoopTransport;
@@ -12,8 +13,10 @@ import io.vertikv.store.version.NodeVersion;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
+import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
@@ -65,6 +68,8 @@ public final class StoreNetwork {
   private final Optional<NetClient> plainClient;
   private final OptionalTls optional = new OptionalTls();
   private final List<LoopTransport> transports = new ArrayList<>();
+  private final ContextInternal timestampContext;
+  private final SocketTimestampLink timestampLink;
   private final List<NetServer> servers = new ArrayList<>();
 
   private StoreNetwork(Vertx vertx, List<Context> contexts, Exchange exchange, Listen listen,
@@ -86,6 +91,16 @@ public final class StoreNetwork {
       transports.add(new LoopTransport(exchange, i, VertxLoop.of(contexts.get(i)),
           new SocketDialer(contexts.get(i), clients, exchange.counters()), own));
     }
+    timestampContext = acceptorContext((ContextInternal) contexts.getFirst());
+    timestampLink = new SocketTimestampLink(new LoopTransport(exchange.forTimestampLoop(), 0, VertxLoop.of(timestampContext),
+        new SocketDialer(timestampContext, clients, exchange.counters()), random.split()));
+  }
+
+  /** Vert.x has one event loop that only accepts connections and passes them on. It runs no handler, and ends with the other loops. */
+  private static ContextInternal acceptorContext(ContextInternal like) {
+    return like.owner().contextBuilder().withThreadingModel(ThreadingModel.EVENT_LOOP)
+        .withEventLoop(like.owner().acceptorEventLoopGroup().next()).withClassLoader(like.classLoader())
+        .withCloseFuture(like.closeFuture()).build();
   }
 
   /**
@@ -107,6 +122,8 @@ public final class StoreNetwork {
     return transports.get(loop);
   }
 
+  public TimestampLink timestampLink() { return timestampLink; }
+
   public RpcCounters counters() { return exchange.counters(); }
 
   /** What another store has said of its program when it was met last; empty: it was not, since this one started. Any thread. */
@@ -127,6 +144,7 @@ public final class StoreNetwork {
       Mailbox mailbox = mailboxes.get(i);
       started.add(onLoop(i, transport -> transport.start(mailbox)));
     }
+    started.add(on(timestampContext, () -> timestampLink.links().start(timestampLink)));
     Future<Void> ready = listen.plainToo() ? optional.use(vertx, certificates.orElseThrow()) : Future.succeededFuture();
     return ready.compose(able -> Future.all(started)).compose(done -> listen());
   }
@@ -160,13 +178,15 @@ public final class StoreNetwork {
     String remote = String.valueOf(socket.remoteAddress());
     ChannelPipeline pipeline = ((NetSocketInternal) socket).channelHandlerContext().pipeline();
     if (listen.plainToo()) optional.addTo(pipeline, reason -> transport.refused(remote, reason));
-    pipeline.addBefore(SocketDialer.VERTX_HANDLER, "rpc", new SocketChannel(remote, transport::accept));
+    pipeline.addBefore(SocketDialer.VERTX_HANDLER, "rpc", new SocketChannel(remote, transport::accept,
+        new SocketChannel.TimestampLoop(timestampContext.nettyEventLoop(), timestampLink.links()::accept)));
   }
 
   /** Where the other stores are, all of them. */
   public void connectTo(Map<Long, StoreAddress> stores) {
     Map<Long, StoreAddress> copy = Map.copyOf(stores);
     for (int i = 0; i < contexts.size(); i++) onLoop(i, transport -> transport.connectTo(copy));
+    on(timestampContext, () -> timestampLink.locate(copy));
   }
 
   /**
@@ -191,15 +211,20 @@ public final class StoreNetwork {
     List<Future<?>> stopped = new ArrayList<>();
     for (NetServer server : servers) stopped.add(server.close());
     for (int i = 0; i < contexts.size(); i++) stopped.add(onLoop(i, LoopTransport::stop));
+    stopped.add(on(timestampContext, timestampLink.links()::stop));
     return Future.join(stopped).eventually(client::close)
         .eventually(() -> plainClient.map(NetClient::close).orElse(Future.succeededFuture())).mapEmpty();
   }
 
   private Future<Void> onLoop(int loop, Consumer<LoopTransport> task) {
+    return on(contexts.get(loop), () -> task.accept(transports.get(loop)));
+  }
+
+  private static Future<Void> on(Context context, Runnable task) {
     Promise<Void> done = Promise.promise();
-    contexts.get(loop).runOnContext(now -> {
+    context.runOnContext(now -> {
       try {
-        task.accept(transports.get(loop));
+        task.run();
         done.complete();
       } catch (RuntimeException defect) {
         // A start or a stop would wait for ever. Vert.x logs it.

@@ -86,6 +86,7 @@ final class SocketStore {
         new SplittableRandom(self.store())));
     List<Mailbox> boxes = new ArrayList<>();
     for (int i = 0; i < loopCount; i++) boxes.add(new Box(i));
+    network.timestampLink().answerWith((_, _, answer) -> answer.accept(new byte[]{(byte) self.store()}));
     await(network.start(boxes));
   }
 

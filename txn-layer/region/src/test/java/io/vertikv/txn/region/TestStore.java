@@ -86,7 +86,7 @@ public final class TestStore implements AutoCloseable {
         RaftConfig.defaults(), GroupLimits.defaults());
     placementGroup = new RaftGroup(oracleHost, RaftGroup.Identity.alone(ORACLE, PEER),
         new RaftGroup.Machine(oracle, oracle, SnapshotPort.NONE, found.index()), log.group(ORACLE), new Random(1));
-    oracle.bind(new PlacementRaft(placementGroup));
+    oracle.bind(new PlacementRaft(placementGroup, loop));
     RegionHost host = new RegionHost(new RegionHost.Shared(engine, log, writer, _ -> apply, workers, workers,
         RaftConfig.defaults(), GroupLimits.defaults(), config, executor -> executor, ReplicaGuard.Breakdown.NOBODY,
         ClusterVersion.newest()), ChangeFormat.NOTHING);

@@ -61,7 +61,7 @@ public final class TimestampLedger {
     return new Watched(store, source, here, taken);
   }
 
-  /** Where a further loop gets the timestamps that the home loop has taken for it. */
+  /** Where a loop gets the timestamps that were taken for it, by a plain call or on the loop of the client. */
   public TimestampSource watchRelay(long store, TimestampSource source) {
     return new Watched(store, source, () -> false, relayed);
   }

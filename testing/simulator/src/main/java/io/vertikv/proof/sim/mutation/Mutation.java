@@ -410,7 +410,7 @@ public enum Mutation {
     @Override
     public PlacementReplica oracle(PlacementReplica replica) { return new PlacementSabotage.Leased(replica); }
   },
-  /** A loop keeps a timestamp that the home loop has fetched for it, and uses it for a later need. */
+  /** A loop keeps a timestamp that the timestamp loop has fetched for it, and uses it for a later need. */
   RELAYED_TIMESTAMP_KEPT(PLACEMENT) {
     @Override
     public TimestampSource relay(TimestampSource source) { return new PlacementSabotage.Prefetching(source); }

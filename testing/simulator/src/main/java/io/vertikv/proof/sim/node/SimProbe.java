@@ -63,7 +63,6 @@ final class SimProbe implements CoreProbe {
   private final SimCluster cluster;
   private final Mutation mutation;
   private final ServiceOrder.Place waits;
-  private TimestampSource timestamps;
 
   SimProbe(SimStore store, SimCluster cluster) {
     this.store = store;
@@ -231,13 +230,7 @@ final class SimProbe implements CoreProbe {
 
   @Override
   public TimestampSource timestamps(TimestampSource source, PlacementGroup oracle) {
-    timestamps = cluster.timestamps().watch(store.id(), source, oracle::leads);
-    return timestamps;
-  }
-
-  /** Those of the home loop; null if the run has no placement. */
-  TimestampSource timestamps() {
-    return timestamps;
+    return cluster.timestamps().watch(store.id(), source, oracle::leads);
   }
 
   @Override

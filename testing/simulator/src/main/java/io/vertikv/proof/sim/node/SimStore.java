@@ -31,6 +31,7 @@ import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Mailbox;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.StoreIdentity;
+import io.vertikv.store.rpc.TimestampLink;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.link.PeerAuthentication;
 import io.vertikv.store.version.NodeVersion;
@@ -72,6 +73,10 @@ public final class SimStore {
   private final List<SimLoop> loops = new ArrayList<>();
   /** The home loop. */
   private final SimLoop loop;
+  /** With the timestamp loop, which no fault blocks alone. */
+  private final List<SimLoop> allLoops = new ArrayList<>();
+  /** Null on a single node, and if the run has no placement. */
+  private final SimTimestampLink timestampLink;
   private final PlacementLoop background;
   private final Map<Loop, SimTransport> transports = new HashMap<>();
   private final SimStorage storage;
@@ -94,14 +99,8 @@ public final class SimStore {
     wallClock = cluster.mutation().clock(cluster.trueTime().watch(clock), node.clock()::wallMillis,
         node.clock()::nanoTime);
     engine = new SimEngine(this, random, cluster);
-    for (int i = cluster.drawLoops(); i > 0; i--) {
-      SimLoop each = new SimLoop(cluster.time(), node.clock(), random, this::fail);
-      each.runOn(node.ailments());
-      each.reportTo(cluster, node);
-      each.useClock(wallClock);
-      loops.add(each);
-      transports.put(each, new SimTransport(this, each, cluster));
-    }
+    for (int i = cluster.drawLoops(); i > 0; i--) loops.add(newLoop(random));
+    timestampLink = cluster.isSingle() || !cluster.profile().placement().present() ? null : timestampLink(newLoop(random));
     trace("has " + loops.size() + " loops", 0, 0);
     loop = loops.getFirst();
     background = new PlacementLoop(loop, cluster.profile().backgroundSpeed());
@@ -115,6 +114,20 @@ public final class SimStore {
     if (front != null) front.open(core, probe.waits());
     if (placement != null || core.store().host().count() > 0) loop.execute(core::start);
     background.schedule(SECOND_MILLIS, this::everySecond);
+  }
+
+  private SimLoop newLoop(RandomGenerator random) {
+    SimLoop each = new SimLoop(cluster.time(), node.clock(), random, this::fail);
+    each.runOn(node.ailments());
+    each.reportTo(cluster, node);
+    each.useClock(wallClock);
+    allLoops.add(each);
+    transports.put(each, new SimTransport(this, each, cluster));
+    return each;
+  }
+
+  private SimTimestampLink timestampLink(SimLoop at) {
+    return new SimTimestampLink(at, cluster.mutation().links(transports.get(at), at), this::reaches);
   }
 
   private StoreMembership membership() {
@@ -254,6 +267,10 @@ public final class SimStore {
 
   void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
     trace("gets a request of kind " + RequestKind.of(payload), fromStore, 0);
+    if (timestampLink != null && RequestKind.of(payload) == RequestKind.TIMESTAMPS) {
+      timestampLink.asked(fromStore, payload, answer);
+      return;
+    }
     int index = core.loops().loopOfRequest(payload);
     deliver(index, mailbox -> mailbox.asked(fromStore, payload, answer));
     if (blocked != null) blocked.asked(loops.get(index), fromStore);
@@ -311,14 +328,14 @@ public final class SimStore {
 
   /** Every loop's connection to the store has ended: its requests fail, and its mailbox is told. */
   public void connectionsBroke(long store) {
-    for (SimLoop each : loops) each.execute(() -> transports.get(each).close(store));
+    for (SimLoop each : allLoops) each.execute(() -> transports.get(each).close(store));
     if (front != null) front.loop().execute(() -> front.transport().close(store));
     disconnected(store);
   }
 
   /** As a region does. The run must have placement. */
   public void askForTimestamp(Runnable received) {
-    loop.execute(() -> TimestampRequest.of(probe.timestamps(), _ -> received.run()));
+    loop.execute(() -> TimestampRequest.of(core.loops().home().timestamps(), _ -> received.run()));
   }
 
   /** As the balancer of loops does. */
@@ -333,7 +350,7 @@ public final class SimStore {
   /** Nothing of it runs for a while: a collector, SIGSTOP. */
   public void pause(long nanos) {
     runsSinceNanos = cluster.time().nowNanos() + nanos;
-    loops.forEach(each -> each.pause(nanos));
+    allLoops.forEach(each -> each.pause(nanos));
     if (front != null) front.loop().pause(nanos);
   }
 
@@ -354,7 +371,7 @@ public final class SimStore {
   /** Nothing of this incarnation happens any more. */
   void die() {
     dead = true;
-    loops.forEach(SimLoop::die);
+    allLoops.forEach(SimLoop::die);
     if (front != null) front.die();
     storage.die();
   }
@@ -391,6 +408,9 @@ public final class SimStore {
 
     @Override
     public ClusterClock clock() { return clock; }
+
+    @Override
+    public Optional<TimestampLink> timestampLink() { return Optional.ofNullable(timestampLink); }
 
     @Override
     public long busyNanos(Loop at) { return ((SimLoop) at).busyNanos(); }
