@@ -50,11 +50,6 @@ public final class AdminPort implements AutoCloseable {
     return ask(request(path).GET());
   }
 
-  /** Whether /readyz says so. */
-  public boolean isReady() throws IOException, InterruptedException {
-    return page("/readyz").startsWith("ready");
-  }
-
   /** Asks until the goal is reached, as {@code vertikv ctl} does. */
   public void reach(String action, long store) throws IOException, InterruptedException {
     long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(GOAL_SECONDS);
