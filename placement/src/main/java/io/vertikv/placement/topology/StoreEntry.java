@@ -7,7 +7,11 @@ import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.rule.Isolation;
 import io.vertikv.placement.rule.StoreLabels;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** A store as it is believed to be. The sums are over the regions that are known; only {@link RegionTable} changes them. */
 public final class StoreEntry {
