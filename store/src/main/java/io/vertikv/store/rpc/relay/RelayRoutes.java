@@ -4,6 +4,7 @@ import io.vertikv.store.health.PeerProbes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.rpc.Transport;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,9 +14,10 @@ import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
- * Chooses a relay for each store to which the direct link is down. All stores whose probes say that they reach the target are
+ * Chooses a relay for each store to which the direct link is down. A few of the stores whose probes say that they reach the target are
  * asked to forward a ping, and the first to bring an answer becomes the relay. So a dead store gets none, even while the probes
  * are out of date. A relay stays while its probes say that it reaches the target. Used only on the home loop, except where a
  * method says otherwise.
@@ -26,6 +28,8 @@ public final class RelayRoutes {
   static final int ROUNDS_KEPT = 10;
   /** A link that is only being reopened, as after a pause, is not reported. */
   static final int ROUNDS_UNREPORTED = 3;
+  /** One search asks so many stores. If it asked all, the failure of a zone would cost messages by the third power of the stores. */
+  static final int RELAYS_ASKED_MAX = 4;
   private static final int PING_MILLIS = 3_000;
   private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -51,6 +55,8 @@ public final class RelayRoutes {
 
   private final Environment environment;
   private final SortedMap<Long, Route> routes = new ConcurrentSkipListMap<>();
+  /** By target: how many candidates its searches have asked since its link was last open. */
+  private final Map<Long, Long> asked = new HashMap<>();
 
   public RelayRoutes(Environment environment) { this.environment = environment; }
 
@@ -76,11 +82,13 @@ public final class RelayRoutes {
   public void everySecond() {
     List<Long> others = environment.others().get();
     routes.keySet().retainAll(others);
+    asked.keySet().retainAll(others);
     for (long store : others) {
       boolean linked = environment.linked().test(store);
       Route route = routes.get(store);
       if (route != null) age(store, route, linked);
-      if (!linked) search(store);
+      if (linked) asked.remove(store);
+      else search(store);
     }
   }
 
@@ -109,11 +117,19 @@ public final class RelayRoutes {
     if (candidates.isEmpty() || candidates.contains(present)) return;
     long deadlineNanos = environment.loop().nanoTime() + PING_MILLIS * NANOS_PER_MILLI;
     // After a failure, the next round searches again.
-    for (long relay : candidates) {
+    for (long relay : nextToAsk(store, candidates)) {
       environment.transport().request(relay, RelayWire.forward(store, PING_MILLIS, RelayWire.PING), deadlineNanos,
           new ReplyCallbacks(answer -> pinged(store, present, relay, answer), _ -> {}));
     }
     environment.transport().flush();
+  }
+
+  /** The searches for one target go through its candidates in turn. Each target begins at another place, which spreads the relays' load. */
+  private List<Long> nextToAsk(long target, List<Long> candidates) {
+    if (candidates.size() <= RELAYS_ASKED_MAX) return candidates;
+    long first = target + asked.getOrDefault(target, 0L);
+    asked.merge(target, (long) RELAYS_ASKED_MAX, Long::sum);
+    return LongStream.range(first, first + RELAYS_ASKED_MAX).mapToObj(at -> candidates.get(Math.floorMod(at, candidates.size()))).toList();
   }
 
   /** The healthy stores that reach the target; if there is none, also stalled and slow ones. */

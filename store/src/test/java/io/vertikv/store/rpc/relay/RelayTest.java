@@ -27,7 +27,7 @@ class RelayTest {
 
   private final HandLoop loop = new HandLoop();
   private final Set<Set<Long>> cuts = new HashSet<>();
-  private final List<Store> stores = LongStream.rangeClosed(1, 4).mapToObj(Store::new).toList();
+  private final List<Store> stores = new ArrayList<>(LongStream.rangeClosed(1, 4).mapToObj(Store::new).toList());
   private final Store origin = stores.get(0);
   private final Store target = stores.get(1);
   private final Store relay = stores.get(2);
@@ -94,6 +94,23 @@ class RelayTest {
     rounds(1);
     assertEquals(Optional.of("store 2 is reached only through store 3"), origin.routes.linksDown());
     assertEquals(Optional.empty(), relay.routes.linksDown());
+  }
+
+  /** Only one of 18 candidates has kept its link, and the probes of the origin do not show that. */
+  @Test
+  void aSearchAmongManyStoresAsksAFewAndTheNextSearchAsksOthers() {
+    LongStream.rangeClosed(5, 20).mapToObj(Store::new).forEach(stores::add);
+    cuts.clear();
+    rounds(RelayRoutes.ROUNDS_KEPT + 1);
+    for (Store each : stores) if (each != target && each != spare) cuts.add(Set.of(each.id, target.id));
+    origin.relayRequests = 0;
+    for (int searches = 1; searches <= 5; searches++) {
+      assertEquals(0, origin.routes.relayTo(target.id));
+      origin.routes.everySecond();
+      loop.run();
+      assertEquals(searches * RelayRoutes.RELAYS_ASKED_MAX, origin.relayRequests);
+    }
+    assertEquals(spare.id, origin.routes.relayTo(target.id));
   }
 
   @Test
@@ -195,20 +212,22 @@ class RelayTest {
     final List<Consumer<byte[]>> answers = new ArrayList<>();
     final List<Long> found = new ArrayList<>();
     ProbedStatus.Pace pace = ProbedStatus.Pace.HEALTHY;
+    int relayRequests;
 
     Store(long id) {
       this.id = id;
-      List<Long> others = LongStream.rangeClosed(1, 4).filter(other -> other != id).boxed().toList();
       probes = new PeerProbes(loop, this,
-          new PeerProbes.Sources(() -> others, () -> new ProbedStatus.Clocks(0, 0, false), () -> pace, () -> 0));
+          new PeerProbes.Sources(this::others, () -> new ProbedStatus.Clocks(0, 0, false), () -> pace, () -> 0));
       routes = new RelayRoutes(
-          new RelayRoutes.Environment(loop, this, this::linked, () -> others, probes::answers, found::add));
+          new RelayRoutes.Environment(loop, this, this::linked, this::others, probes::answers, found::add));
       transport = new RelayedTransport(loop, this, this::linked, routes);
       dispatcher.place(RequestKind.PROBE, probes);
       dispatcher.place(RequestKind.OPERATIONS, this);
       dispatcher.place(RequestKind.RELAY, new RelayServer(loop, this));
       dispatcher.place(RequestKind.RELAYED, new RelayTarget(dispatcher, dispatcher::relayLost));
     }
+
+    List<Long> others() { return stores.stream().map(each -> each.id).filter(other -> other != id).toList(); }
 
     boolean linked(long other) { return !cuts.contains(Set.of(id, other)); }
 
@@ -227,6 +246,7 @@ class RelayTest {
         loop.execute(() -> reply.failed(RequestFailure.NOT_SENT));
         return;
       }
+      if (payload[0] == RequestKind.RELAY.code()) relayRequests++;
       Sent sent = new Sent(store, reply);
       unanswered.add(sent);
       loop.execute(() -> stores.get((int) store - 1).dispatcher.asked(id, payload, answer -> loop.execute(() -> {
