@@ -3,9 +3,12 @@ package io.vertikv.proof.sim;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.ClusterSize;
 import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.proof.sim.sized.CostComparison;
 import io.vertikv.proof.sim.sized.CostReport;
+import io.vertikv.proof.sim.sized.SizedCosts;
 import io.vertikv.proof.trial.TrialCommand;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -56,6 +59,11 @@ public final class SimCommand extends TrialCommand {
       description = "With --stores: the number of regions, each with three replicas.")
   private Integer regions;
 
+  @Option(names = "--baseline", paramLabel = "N",
+      description = "With --stores: first run so many stores, with as many regions for each store, and print the costs of both runs. "
+          + "Fails if a request costs more than twice the messages of the baseline.")
+  private Integer baseline;
+
   @Option(names = "--trace", description = "Show the last lines of the trace, whatever happens.")
   private boolean text;
 
@@ -87,7 +95,9 @@ public final class SimCommand extends TrialCommand {
     features("--with", with);
     features("--without", without);
     if (isSized()) checkSize();
+    if (baseline != null) checkBaseline();
     long first = seedOrNew(seed);
+    if (baseline != null) return compare(first, out);
     return mutation == null ? explore(first, out) : sabotage(first, out);
   }
 
@@ -99,6 +109,31 @@ public final class SimCommand extends TrialCommand {
     checkRange("--regions", regions, 1, ClusterSize.REGIONS_MAX);
     check(steps == null && !ranges && with.isEmpty() && without.isEmpty(),
         "--stores cannot be combined with --steps, --ranges, --with or --without: a sized run has fixed phases");
+  }
+
+  private void checkBaseline() {
+    check(isSized(), "--baseline needs --stores and --regions");
+    checkRange("--baseline", baseline, ClusterSize.STORES_MIN, stores);
+    check(seeds == null && minutes == null && mutation == null,
+        "--baseline cannot be combined with --seeds, --minutes or --mutation: it compares two runs of one seed");
+  }
+
+  private boolean compare(long seed, PrintWriter out) {
+    ClusterSize size = new ClusterSize(stores, regions);
+    List<SizedCosts> costs = new ArrayList<>();
+    for (ClusterSize each : List.of(size.scaledTo(baseline), size)) {
+      out.printf(Locale.ROOT, "%d stores in %d zones, %,d regions%n", each.stores(), ClusterSize.ZONES, each.regions());
+      out.flush();
+      SimPlan plan = plan(seed, Mutation.NONE).withSize(each);
+      SimResult result = SimRun.run(plan);
+      report(plan, result, out);
+      if (!result.held()) return false;
+      out.println();
+      costs.add(new SizedCosts(each, result.phases()));
+    }
+    CostComparison comparison = new CostComparison(costs.getFirst(), costs.getLast());
+    comparison.lines().forEach(out::println);
+    return comparison.holds();
   }
 
   private boolean explore(long first, PrintWriter out) throws InterruptedException {
@@ -144,8 +179,8 @@ public final class SimCommand extends TrialCommand {
   }
 
   private void report(SimPlan plan, SimResult result, PrintWriter out) {
-    new CostReport(result.phases()).lines().forEach(out::println);
-    result.trace().forEach(out::println);
+    if (baseline == null) new CostReport(result.phases()).lines().forEach(out::println);
+    if (text || !result.held()) result.trace().forEach(out::println);
     out.printf(Locale.ROOT, "seed %d: %s; trace %016x, %d steps, %.2f virtual seconds, %d commits, %d acknowledged%n",
         plan.seed(), result.held() ? "everything held" : "VIOLATION: " + result.violation(), result.traceHash(),
         result.steps(), result.virtualNanos() / NANOS_PER_SECOND, result.committed(), result.acknowledged());

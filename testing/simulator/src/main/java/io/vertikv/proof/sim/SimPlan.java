@@ -46,6 +46,10 @@ public record SimPlan(long seed, long steps, Mutation mutation, boolean text, bo
 
   SimPlan withText() { return new SimPlan(seed, steps, mutation, true, ranges, with, without, size); }
 
+  SimPlan withSize(ClusterSize other) {
+    return new SimPlan(seed, steps, mutation, text, ranges, with, without, Optional.of(other));
+  }
+
   boolean isIdle() {
     return size.isEmpty() && (with.contains(SimFeature.IDLE_CLUSTER) || mutation.focus() == Focus.IDLE);
   }

@@ -107,8 +107,9 @@ public final class SimRun {
     phases = plan.size().isEmpty() ? null : new SizedPhases(cluster, clients, random.of("phases"), this::step);
   }
 
-  /** Runs the plan; one that fails is run again to get its trace. */
+  /** Runs the plan; one that fails is run again to get its trace. A sized run may take minutes, so it always keeps its trace. */
   public static SimResult run(SimPlan plan) {
+    if (plan.size().isPresent()) return once(plan.withText());
     SimResult result = once(plan);
     return result.held() || plan.text() ? result : once(plan.withText());
   }
@@ -199,7 +200,11 @@ public final class SimRun {
     Verdict verdict = clients.judge(cluster.ledger().reference().engine());
     switch (verdict) {
       case Verdict.Holds holds -> {}
-      case Verdict.Undecided undecided -> trace.note(0, "cannot be judged", 0, 0);
+      case Verdict.Undecided undecided -> {
+        // Among many seeds, others make up for such a history, but a sized run stands alone.
+        SimViolation.check(phases == null, "a history cannot be judged: %s", undecided);
+        trace.note(0, "cannot be judged", 0, 0);
+      }
       case Verdict.Broken broken -> throw new SimViolation(broken.toString());
     }
   }

@@ -45,10 +45,9 @@ class SizedRunTest {
     // A write is sent to two followers, and each of them answers.
     PhaseCosts mixed = phase(result, SizedPhase.READS_AND_WRITES);
     assertTrue(mixed.writes() > 0 && mixed.counts().messages().get(TrafficKind.RAFT) >= 4 * mixed.writes());
-    for (TrafficKind kind : List.of(TrafficKind.RAFT, TrafficKind.OPERATIONS, TrafficKind.TIMESTAMPS)) {
-      long messages = mixed.counts().messages().get(kind);
-      assertTrue(messages > 0 && mixed.counts().bytes().get(kind) > messages, kind::name);
-    }
+    for (TrafficKind kind : List.of(TrafficKind.RAFT, TrafficKind.OPERATIONS, TrafficKind.TIMESTAMPS))
+      assertTrue(mixed.counts().messages().get(kind) > 0, kind::name);
+    assertTrue(mixed.counts().allBytes() > mixed.counts().allMessages());
     for (VisitKind kind : VisitKind.values()) assertTrue(mixed.counts().visits().get(kind) > 0, kind::name);
 
     assertTrue(result.happened().containsKey("loses power"));
@@ -107,6 +106,10 @@ class SizedRunTest {
       --stores 5 --regions 5 --ranges        | --stores cannot be combined with
       --stores 5 --regions 5 --with crashes  | --stores cannot be combined with
       --stores 5 --regions 5 --without bank  | --stores cannot be combined with
+      --baseline 5                           | --baseline needs --stores and --regions
+      --stores 5 --regions 5 --baseline 2    | --baseline = 2: must be from 3 to 5
+      --stores 5 --regions 5 --baseline 6    | --baseline = 6: must be from 3 to 5
+      --stores 5 --regions 5 --baseline 3 --seeds 2 | --baseline cannot be combined with
       """)
   void badOptionsAreRefused(String arguments, String error) {
     Printed printed = command(arguments);

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** What happened: always as a hash, which tells whether two runs were the same; as text only when somebody will read it. */
 public final class SimTrace {
@@ -15,7 +16,8 @@ public final class SimTrace {
   private final SimScheduler time;
   private final boolean text;
   private final Map<String, Long> counts = new TreeMap<>();
-  private final ArrayDeque<String> lines = new ArrayDeque<>();
+  /** Only the last lines are ever read, so they are formatted then. */
+  private final ArrayDeque<Supplier<String>> lines = new ArrayDeque<>();
   private long hash = 0xcbf29ce484222325L;
 
   public SimTrace(SimScheduler time, boolean text) {
@@ -29,13 +31,14 @@ public final class SimTrace {
     hash = (hash ^ store << 48 ^ first) * PRIME;
     hash = (hash ^ second ^ time.nowNanos()) * PRIME;
     if (!text) return;
-    lines.add(String.format("%12.3f ms  store %d  %s %d %d", time.nowNanos() / 1e6, store, what, first, second));
+    long atNanos = time.nowNanos();
+    lines.add(() -> String.format("%12.3f ms  store %d  %s %d %d", atNanos / 1e6, store, what, first, second));
     if (lines.size() > LINES_MAX) lines.remove();
   }
 
   /** For who reads, and no part of what tells runs apart. */
   public void remark(String line) {
-    if (text) lines.add(line);
+    if (text) lines.add(() -> line);
   }
 
   /** Remarks an exception, with the top of its stack. */
@@ -52,5 +55,5 @@ public final class SimTrace {
     return Collections.unmodifiableMap(counts);
   }
 
-  public List<String> lines() { return List.copyOf(lines); }
+  public List<String> lines() { return lines.stream().map(Supplier::get).toList(); }
 }

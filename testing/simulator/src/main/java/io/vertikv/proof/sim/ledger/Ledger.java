@@ -4,6 +4,7 @@ import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.txn.region.merge.MergeEntry;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -14,18 +15,22 @@ public final class Ledger {
   private final Map<Long, RegionLedger> regions = new TreeMap<>();
   /** Their replicas may still elect leaders and agree on entries, until they have learned of it. */
   private final Map<Long, RegionLedger> merged = new TreeMap<>();
+  /** The ledgers of both maps, for the checks, which find several at each step. */
+  private final Map<Long, RegionLedger> byId = new HashMap<>();
 
   public Ledger(ReferenceStore reference) {
     this.reference = reference;
-    for (long region : reference.regions()) regions.put(region, new RegionLedger(region, reference.base(region)));
+    for (long region : reference.regions()) add(new RegionLedger(region, reference.base(region)));
+  }
+
+  private void add(RegionLedger ledger) {
+    regions.put(ledger.region(), ledger);
+    byId.put(ledger.region(), ledger);
   }
 
   public ReferenceStore reference() { return reference; }
 
-  public RegionLedger of(long region) {
-    RegionLedger living = regions.get(region);
-    return living != null ? living : merged.get(region);
-  }
+  public RegionLedger of(long region) { return byId.get(region); }
 
   public boolean isMerged(long region) { return merged.containsKey(region); }
 
@@ -51,7 +56,7 @@ public final class Ledger {
           entry.index());
       return;
     }
-    for (long born : reference.apply(region, entry)) regions.put(born, ledger.child(born, reference.base(born)));
+    for (long born : reference.apply(region, entry)) add(ledger.child(born, reference.base(born)));
     MergeEntry.TakeOver over = MergeEntry.takeOverIn(entry);
     if (over == null || isMerged(over.right()) || !reference.isMerged(over.right())) return;
     merged.put(over.right(), regions.remove(over.right()));

@@ -7,20 +7,21 @@ import java.util.Map;
 /** Counts the costs of all stores. Counting draws nothing and schedules nothing, so it does not change a run. */
 public final class CostCounter {
   private final long[] messages = new long[TrafficKind.values().length];
-  private final long[] bytes = new long[TrafficKind.values().length];
   private final long[] visits = new long[VisitKind.values().length];
+  private long bytes;
 
   void arrived(TrafficKind kind, int count, int sizeBytes) {
     messages[kind.ordinal()] += count;
-    bytes[kind.ordinal()] += sizeBytes;
+    bytes += sizeBytes;
   }
 
   void visited(VisitKind kind, int count) { visits[kind.ordinal()] += count; }
 
   /** Returns the counts since the last call, and begins at zero again. */
   public CostCounts take() {
-    return new CostCounts(take(TrafficKind.class, messages), take(TrafficKind.class, bytes),
-        take(VisitKind.class, visits));
+    CostCounts counts = new CostCounts(take(TrafficKind.class, messages), bytes, take(VisitKind.class, visits));
+    bytes = 0;
+    return counts;
   }
 
   private static <K extends Enum<K>> Map<K, Long> take(Class<K> kinds, long[] counts) {

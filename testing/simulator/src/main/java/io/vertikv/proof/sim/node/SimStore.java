@@ -42,6 +42,7 @@ import io.vertikv.txn.region.RegionTimings;
 import io.vertikv.txn.region.check.CheckConfig;
 import io.vertikv.txn.route.cache.RouteMap;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,8 @@ public final class SimStore {
   private static final long CHECK_INTERVAL_MILLIS = 400;
   private static final long CHECK_BYTES_PER_SECOND = 32 << 10;
   private static final int SECOND_MILLIS = 1000;
+  /** A store of a sized run has hundreds of replicas, and the trace describes a few of those that are awake. */
+  private static final int SIZED_REPLICAS_DESCRIBED = 3;
 
   private final SimNode node;
   private final SimCluster cluster;
@@ -165,7 +168,10 @@ public final class SimStore {
 
   public String describe() {
     StringBuilder all = new StringBuilder(isPaused() ? "stands still" : "runs").append(", ").append(health().pace());
-    for (SimReplica each : replicas.all()) {
+    Collection<SimReplica> described = replicas.all();
+    if (cluster.profile().isSized())
+      described = described.stream().filter(each -> each.group().wantsTicks()).limit(SIZED_REPLICAS_DESCRIBED).toList();
+    for (SimReplica each : described) {
       all.append("\n  region ").append(each.region()).append(' ').append(each.executor().region().range())
           .append(each.group().wantsTicks() ? " is awake: " : " sleeps: ").append(each.group().status());
     }

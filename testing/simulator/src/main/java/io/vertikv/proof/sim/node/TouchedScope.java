@@ -19,14 +19,17 @@ import java.util.Set;
 
 /**
  * The scope of a sized run: the replicas that a step has touched, and the other replicas of their regions. So the cost of a step's checks does
- * not grow with the cluster, and no check is skipped at any step. Twice in a virtual second the scope is the whole cluster, for what goes
+ * not grow with the cluster, and no check is skipped at any step. At intervals the scope is the whole cluster, for what goes
  * wrong because nothing happens, such as a follower that sleeps without a leader.
  *
  * <p>A replica is touched when it opens, sends or receives a Raft message, changes its role, commits, applies, or has its applied state
  * written to the engine. If the product learns to change a replica in another way, the next whole look fails the run.
  */
 final class TouchedScope implements CheckScope {
-  private static final long WHOLE_LOOK_NANOS = 500 * SimScheduler.MILLI;
+  private static final long WHOLE_LOOK_NANOS_MIN = 500 * SimScheduler.MILLI;
+  private static final long WHOLE_LOOK_NANOS_MAX = 2_000 * SimScheduler.MILLI;
+  /** The interval grows with the regions, or the whole looks would take most of a large run. */
+  private static final long WHOLE_LOOK_NANOS_PER_REGION = 100 * SimScheduler.MICRO;
 
   /** What must not change in a replica that is not touched. */
   private record Seen(long term, boolean leads, long commitIndex, KeyRange range) {
@@ -94,10 +97,11 @@ final class TouchedScope implements CheckScope {
   }
 
   private void widenToAll() {
-    nextWholeNanos = cluster.time().nowNanos() + WHOLE_LOOK_NANOS;
     touched = all();
     related = touched;
     regions = cluster.ledger().all();
+    nextWholeNanos = cluster.time().nowNanos()
+        + Math.clamp(regions.size() * WHOLE_LOOK_NANOS_PER_REGION, WHOLE_LOOK_NANOS_MIN, WHOLE_LOOK_NANOS_MAX);
     nodes = cluster.nodes();
     nodesWithNewRanges = nodes;
     for (SimReplica replica : touched) {

@@ -18,6 +18,11 @@ public record ClusterSize(int stores, int regions) {
       throw new IllegalArgumentException("regions must be from 1 to " + REGIONS_MAX + ": " + regions);
   }
 
+  /** Another number of stores, each with as many replicas on average. */
+  public ClusterSize scaledTo(int otherStores) {
+    return new ClusterSize(otherStores, Math.ceilDiv(regions * otherStores, stores));
+  }
+
   /** The stores of a zone, in the order of their ids. Zones count from 0, as in {@link PlacementProfile#labels}. */
   public List<Long> storesIn(int zone) {
     return LongStream.rangeClosed(1, stores).filter(store -> store % ZONES == zone).boxed().toList();

@@ -1,8 +1,9 @@
 package io.vertikv.proof.sim.sized;
 
+import static io.vertikv.proof.sim.sized.CostRow.figure;
+import static io.vertikv.proof.sim.sized.CostRow.label;
+
 import io.vertikv.proof.sim.node.CostCounts;
-import io.vertikv.proof.sim.node.TrafficKind;
-import io.vertikv.proof.sim.node.VisitKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,16 +29,8 @@ public final class CostReport {
     for (PhaseCosts phase : phases) {
       lines.add(String.format(Locale.ROOT, "%s: %.1f virtual seconds, %,d reads, %,d writes, %,d of unknown outcome",
           label(phase.phase()), phase.seconds(), phase.reads(), phase.writes(), phase.unknown()));
-      lines.add(NAME.formatted("") + FIGURES.formatted("a second", "a request", "above idle")
-          + FIGURES.formatted("bytes/second", "/request", "above idle"));
-      for (TrafficKind kind : TrafficKind.values()) {
-        lines.add(NAME.formatted(label(kind)) + figures(phase, counts -> counts.messages().get(kind))
-            + figures(phase, counts -> counts.bytes().get(kind)));
-      }
-      lines.add(NAME.formatted("all messages") + figures(phase, CostCounts::allMessages)
-          + figures(phase, CostCounts::allBytes));
-      for (VisitKind kind : VisitKind.values())
-        lines.add(NAME.formatted(label(kind)) + figures(phase, counts -> counts.visits().get(kind)));
+      lines.add(NAME.formatted("") + FIGURES.formatted("a second", "a request", "above idle"));
+      for (CostRow row : CostRow.all()) lines.add(NAME.formatted(row.name()) + figures(phase, row.cost()));
       lines.add("");
     }
     return lines;
@@ -48,10 +41,4 @@ public final class CostReport {
     return FIGURES.formatted(figure("%,.0f", phase.eachSecond(cost)), figure("%,.2f", phase.eachRequest(cost)),
         figure("%,.2f", aboveIdle));
   }
-
-  private static String figure(String format, double value) {
-    return Double.isFinite(value) ? String.format(Locale.ROOT, format, value) : "-";
-  }
-
-  private static String label(Enum<?> constant) { return constant.name().toLowerCase(Locale.ROOT).replace('_', ' '); }
 }
