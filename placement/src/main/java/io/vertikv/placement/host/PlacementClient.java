@@ -6,15 +6,18 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.rpc.Transport;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Asks the placement leader, wherever it is: here, where this store's replica or the last answer says, or, for a store that has
- * no replica of the group, at one store after the other. One try and one redirection; to ask again is the caller's.
+ * Asks the placement leader, wherever it is: here, or where this store's replica or the last answer says. If neither knows, a request goes to one
+ * store after the other until one names the leader, because in a large cluster only a few stores have a replica of the group. A request follows one
+ * redirection, and is never repeated once it may have had an effect; to ask again is the caller's.
  */
 public final class PlacementClient {
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -32,6 +35,8 @@ public final class PlacementClient {
   private final LeaderHints identity;
   private final PlacementHandler local;
   private long lastLeader;
+  /** Only one request at a time goes through all stores, and the others try one store each. */
+  private boolean searching;
 
   public PlacementClient(Loop loop, Transport transport, LeaderHints identity, PlacementHandler local) {
     this.loop = loop;
@@ -47,7 +52,25 @@ public final class PlacementClient {
 
   /** @param done hears once, on the loop, maybe before this returns; never {@link PlacementAnswer.Elsewhere} */
   public void ask(PlacementRequest request, long patienceMillis, Consumer<PlacementAnswer> done) {
-    ask(request, loop.nanoTime() + patienceMillis * NANOS_PER_MILLI, store(), true, done);
+    long deadlineNanos = loop.nanoTime() + patienceMillis * NANOS_PER_MILLI;
+    if (searching || presumedLeader() != 0) {
+      ask(request, deadlineNanos, store(), true, done, done);
+      return;
+    }
+    searching = true;
+    search(request, deadlineNanos, store(), new HashSet<>(), answer -> {
+      searching = false;
+      done.accept(answer);
+    });
+  }
+
+  private void search(PlacementRequest request, long deadlineNanos, long store, Set<Long> asked, Consumer<PlacementAnswer> done) {
+    asked.add(store);
+    ask(request, deadlineNanos, store, true, done, miss -> {
+      long next = store();
+      if (asked.contains(next) || loop.nanoTime() - deadlineNanos >= 0) done.accept(miss);
+      else search(request, deadlineNanos, next, asked, done);
+    });
   }
 
   /** As this store's replica knows, or else the last answer; 0: neither does. */
@@ -63,15 +86,16 @@ public final class PlacementClient {
     return other != 0 ? other : identity.self;
   }
 
+  /** @param missed hears in place of {@code done} if the store is out of reach or knows no leader, so that the request has had no effect */
   private void ask(PlacementRequest request, long deadlineNanos, long store, boolean mayRedirect,
-      Consumer<PlacementAnswer> done) {
+      Consumer<PlacementAnswer> done, Consumer<PlacementAnswer> missed) {
     Consumer<PlacementAnswer> heard = answer -> {
       switch (answer) {
         case PlacementAnswer.Elsewhere(long next) when next != 0 && next != store && mayRedirect ->
-          ask(request, deadlineNanos, next, false, done);
+          ask(request, deadlineNanos, next, false, done, done);
         case PlacementAnswer.Elsewhere _ -> {
           lastLeader = 0;
-          done.accept(new PlacementAnswer.NotNow("no placement leader is known"));
+          missed.accept(new PlacementAnswer.NotNow("no placement leader is known"));
         }
         case PlacementAnswer.NotNow later -> {
           lastLeader = 0;
@@ -86,14 +110,17 @@ public final class PlacementClient {
       }
     };
     if (store == identity.self) local.answer(request, heard);
-    else send(store, request, deadlineNanos, heard);
+    else send(store, request, deadlineNanos, heard, failure -> {
+      lastLeader = 0;
+      (failure == Transport.RequestFailure.NOT_SENT ? missed : done)
+          .accept(new PlacementAnswer.NotNow("store " + store + " was asked for placement and did not answer: " + failure));
+    });
   }
 
-  private void send(long store, PlacementRequest request, long deadlineNanos, Consumer<PlacementAnswer> heard) {
-    transport.request(store, PlacementWire.encode(request), deadlineNanos, new ReplyCallbacks(
-        payload -> heard.accept(decoded(payload)),
-        failure -> heard.accept(
-            new PlacementAnswer.NotNow("store " + store + " was asked for placement and did not answer: " + failure))));
+  private void send(long store, PlacementRequest request, long deadlineNanos, Consumer<PlacementAnswer> heard,
+      Consumer<Transport.RequestFailure> failed) {
+    transport.request(store, PlacementWire.encode(request), deadlineNanos,
+        new ReplyCallbacks(payload -> heard.accept(decoded(payload)), failed));
     transport.flush();
   }
 
@@ -115,7 +142,7 @@ public final class PlacementClient {
         PlacementRequest batch = new PlacementRequest.Orders(
             all.subList(from, Math.min(all.size(), from + PlacementRequest.BATCH_MAX)));
         if (store == identity.self) local.answer(batch, answer -> {});
-        else send(store, batch, deadlineNanos, answer -> {});
+        else send(store, batch, deadlineNanos, answer -> {}, failure -> {});
       }
     });
   }
