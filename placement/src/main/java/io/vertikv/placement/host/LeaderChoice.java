@@ -101,7 +101,7 @@ record LeaderChoice(long self, Set<Long> voters, List<Long> candidates, long onl
     ProbedStatus one = probed.get(from);
     ProbedStatus other = probed.get(to);
     if (one == null || other == null || !one.reaches(to) || !other.reaches(from)) return UNREACHABLE;
-    double millis = Math.min(one.roundTripMicros().get(to), other.roundTripMicros().get(from)) / 1000.0;
+    double millis = Math.min(one.roundTrips().microsTo(to), other.roundTrips().microsTo(from)) / 1000.0;
     return Math.max(0, millis - 2.0 * (one.pace().lagMillis() + other.pace().lagMillis()));
   }
 }

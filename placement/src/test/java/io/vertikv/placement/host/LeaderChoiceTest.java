@@ -8,6 +8,7 @@ import io.vertikv.placement.host.LeaderChoice.Move;
 import io.vertikv.store.health.ProbedStatus;
 import io.vertikv.store.health.ProbedStatus.Pace;
 import java.util.Arrays;
+import io.vertikv.store.health.RoundTrips;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ class LeaderChoiceTest {
       SortedMap<Long, Integer> micros = new TreeMap<>();
       for (int to = 1; to <= 3; to++)
         if (to != store && millis[store][to] != CUT) micros.put((long) to, millis[store][to] * 1000);
-      probed.put((long) store, new ProbedStatus(null, paces[store], leaders[store], micros));
+      probed.put((long) store, new ProbedStatus(null, paces[store], leaders[store], RoundTrips.of(micros, Integer::intValue)));
     }
     List<Long> others = VOTERS.stream().filter(store -> store != self && !drained.contains(store)).sorted().toList();
     return new LeaderChoice(self, VOTERS, others, onlyRegionLeader, zone, probed).move();

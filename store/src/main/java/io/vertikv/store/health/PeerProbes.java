@@ -55,6 +55,8 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
   private final Map<Long, Answer> recent = new TreeMap<>();
   private final List<Consumer<Answer>> listeners = new ArrayList<>();
   private long round;
+  /** Those of {@link #answers}, kept for the probes of all other stores; null: the answers have changed since. */
+  private RoundTrips roundTrips;
 
   public PeerProbes(Loop loop, Transport transport, Sources sources) {
     this.loop = loop;
@@ -87,15 +89,14 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
 
   /** What this store would answer. */
   public ProbedStatus own() {
-    SortedMap<Long, Integer> roundTrips = new TreeMap<>();
-    answers.forEach((store, answer) -> roundTrips.put(store,
-        Math.clamp(answer.roundTripNanos() / NANOS_PER_MICRO, 0, Integer.MAX_VALUE)));
+    if (roundTrips == null)
+      roundTrips = RoundTrips.of(answers, answer -> Math.clamp(answer.roundTripNanos() / NANOS_PER_MICRO, 0, Integer.MAX_VALUE));
     return new ProbedStatus(sources.clocks().get(), sources.pace().get(), sources.leaders().getAsInt(), roundTrips);
   }
 
   public void everySecond() {
     round++;
-    answers.values().removeIf(this::isOutdated);
+    if (answers.values().removeIf(this::isOutdated)) roundTrips = null;
     recent.values().removeIf(this::isOutdated);
     probeAll();
   }
@@ -120,7 +121,10 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
   }
 
   @Override
-  public void disconnected(long store) { answers.remove(store); }
+  public void disconnected(long store) {
+    answers.remove(store);
+    roundTrips = null;
+  }
 
   private void answered(long store, long sentNanos, long sentInRound, byte[] payload) {
     Answer last = answers.get(store);
@@ -136,6 +140,7 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
     Answer answer = new Answer(status, sentNanos, nowNanos, smoothed(last, nowNanos - sentNanos), sentInRound);
     answers.put(store, answer);
     recent.put(store, answer);
+    roundTrips = null;
     listeners.forEach(listener -> listener.accept(answer));
   }
 

@@ -4,8 +4,6 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.RequestKind;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * The bytes of a probe and its answer.
@@ -30,8 +28,8 @@ final class ProbeWire {
     out.u64(clocks.systemMillis()).u64(clocks.clusterMillis()).u8(clocks.confirmed() ? 1 : 0);
     out.u32(pace.stalledSeconds()).u32(pace.timestampWaitSeconds()).u32(pace.syncMillis()).u32(pace.lagMillis());
     out.u8(pace.slow() ? 1 : 0);
-    out.u32(status.leaders()).u32(status.roundTripMicros().size());
-    status.roundTripMicros().forEach((store, micros) -> out.u64(store).u32(micros));
+    out.u32(status.leaders());
+    status.roundTrips().write(out);
     return out.toByteArray();
   }
 
@@ -42,8 +40,7 @@ final class ProbeWire {
     ProbedStatus.Clocks clocks = new ProbedStatus.Clocks(in.u64(), in.u64(), in.u8() != 0);
     ProbedStatus.Pace pace = new ProbedStatus.Pace(in.u32(), in.u32(), in.u32(), in.u32(), in.u8() != 0);
     int leaders = in.u32();
-    SortedMap<Long, Integer> roundTrips = new TreeMap<>();
-    for (int left = in.u32(); left > 0; left--) roundTrips.put(in.u64(), in.u32());
+    RoundTrips roundTrips = RoundTrips.read(in);
     in.expectEnd();
     return new ProbedStatus(clocks, pace, leaders, roundTrips);
   }

@@ -1,16 +1,12 @@
 package io.vertikv.store.health;
 
-import java.util.Collections;
-import java.util.SortedMap;
-import java.util.TreeMap;
-
 /**
  * A store's answer to a probe.
  *
  * @param leaders the regions that it leads
- * @param roundTripMicros by store, for all that answer its own probes over a direct link
+ * @param roundTrips to all stores that answer its own probes over a direct link
  */
-public record ProbedStatus(Clocks clocks, Pace pace, int leaders, SortedMap<Long, Integer> roundTripMicros) {
+public record ProbedStatus(Clocks clocks, Pace pace, int leaders, RoundTrips roundTrips) {
 
   /**
    * Milliseconds since 1970, read when the probe was answered.
@@ -32,10 +28,6 @@ public record ProbedStatus(Clocks clocks, Pace pace, int leaders, SortedMap<Long
     public static final Pace HEALTHY = new Pace(0, 0, 0, 0, false);
   }
 
-  public ProbedStatus {
-    roundTripMicros = Collections.unmodifiableSortedMap(new TreeMap<>(roundTripMicros));
-  }
-
   /** Whether it makes progress and is not slow, so that it may be given leaders. */
   public boolean isHealthy() {
     return pace.stalledSeconds() == 0 && !pace.slow();
@@ -43,6 +35,6 @@ public record ProbedStatus(Clocks clocks, Pace pace, int leaders, SortedMap<Long
 
   /** Whether it has a working direct link to that store. */
   public boolean reaches(long store) {
-    return roundTripMicros.containsKey(store);
+    return roundTrips.has(store);
   }
 }

@@ -9,6 +9,7 @@ import io.vertikv.server.core.ReplicaLeaders;
 import io.vertikv.server.node.Readiness;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.health.ProbedStatus;
+import io.vertikv.store.health.RoundTrips;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.route.cache.RouteCache;
@@ -46,7 +47,8 @@ class DataCheckTest {
   private static byte[] edge(int i) { return i % REGIONS == 0 ? new byte[0] : new byte[]{(byte) i}; }
 
   private static ProbedStatus status(ProbedStatus.Pace pace, int leaders, boolean reachesThisStore) {
-    return new ProbedStatus(new ProbedStatus.Clocks(0, 0, true), pace, leaders, new TreeMap<>(Map.of(reachesThisStore ? 1L : 9L, 100)));
+    return new ProbedStatus(new ProbedStatus.Clocks(0, 0, true), pace, leaders,
+        RoundTrips.of(new TreeMap<>(Map.of(reachesThisStore ? 1L : 9L, 100)), Integer::intValue));
   }
 
   private void loseLeader(long region, Long... voters) { leaderless.add(new LeaderlessRegion(region, List.of(List.of(voters)))); }
