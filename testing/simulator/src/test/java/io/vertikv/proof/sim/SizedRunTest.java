@@ -54,6 +54,15 @@ class SizedRunTest {
     assertTrue(phase(result, SizedPhase.ZONE_FAILS).writes() > 0);
   }
 
+  @Test
+  @Tag("slow")
+  void theCommandPrintsBothRunsAndTheirComparison() {
+    Printed printed = command("--seed 1 --stores 4 --regions 4 --baseline 3");
+    assertEquals(0, printed.exitCode(), printed.text());
+    for (String part : List.of("3 stores in 3 zones, 3 regions", "4 stores in 3 zones, 4 regions", "with 3: at most 2 times as many"))
+      assertTrue(printed.text().contains(part), printed.text());
+  }
+
   /** A whole run of this size takes too long for a test, so this one ends when all regions have elected a leader. */
   @Test
   @Tag("slow")

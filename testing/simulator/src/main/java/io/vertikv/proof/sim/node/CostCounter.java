@@ -1,11 +1,15 @@
 package io.vertikv.proof.sim.node;
 
+import io.vertikv.server.core.ReplicaObserver;
+import io.vertikv.server.core.StoreLoop;
+import io.vertikv.txn.region.replica.RegionHost;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 
 /** Counts the costs of all stores. Counting draws nothing and schedules nothing, so it does not change a run. */
-public final class CostCounter {
+public final class CostCounter implements ReplicaObserver {
   private final long[] messages = new long[TrafficKind.values().length];
   private final long[] visits = new long[VisitKind.values().length];
   private long bytes;
@@ -15,7 +19,13 @@ public final class CostCounter {
     bytes += sizeBytes;
   }
 
-  void visited(VisitKind kind, int count) { visits[kind.ordinal()] += count; }
+  void visited(VisitKind kind, long count) { visits[kind.ordinal()] += count; }
+
+  @Override
+  public void visit(StoreLoop loop, List<RegionHost.Hosted> replicas) { visited(VisitKind.VISITED_REPLICAS, replicas.size()); }
+
+  @Override
+  public void gone(StoreLoop loop, RegionHost.Hosted replica) {}
 
   /** Returns the counts since the last call, and begins at zero again. */
   public CostCounts take() {

@@ -27,6 +27,7 @@ public final class SimPlacement {
   private final PlacementHost host;
   private final ClusterAdmin admin;
   private final StorePlacement placement;
+  private long countedVisits;
 
   SimPlacement(SimStore store, SimCluster cluster, NodeCore core) {
     this.store = store;
@@ -73,6 +74,13 @@ public final class SimPlacement {
     host.overview()
         .flatMap(overview -> cluster.profile().placement().next(overview.record().config(), regions, cluster.isCalm()))
         .or(this::missingRule).ifPresent(this::proposeSetting);
+  }
+
+  /** Adds what the placement leader has visited since the last call. Its count begins at zero with each term. */
+  void countVisits() {
+    long visits = host.overview().map(PlacementQueries::regionVisits).orElse(0L);
+    cluster.costs().visited(VisitKind.VISITED_REGIONS, visits < countedVisits ? visits : visits - countedVisits);
+    countedVisits = visits;
   }
 
   /** The rounds of a sized run are long, and the balancers would move its regions if it waited a round for each setting. */

@@ -114,6 +114,7 @@ public final class SimStore {
         (at, groups, bounds) -> new SimSnapshots(this, at, replicas), node::frontRandom, () -> random, SimStore::stop,
         at -> RegionTimings.NONE, config(), probe));
     placement = core.placement() == null ? null : new SimPlacement(this, cluster, core);
+    core.loops().all().forEach(each -> each.observeWith(cluster.costs()));
     if (front != null) front.open(core, probe.waits());
     if (placement != null || core.store().host().count() > 0) loop.execute(core::start);
     background.schedule(SECOND_MILLIS, this::everySecond);
@@ -405,6 +406,7 @@ public final class SimStore {
     if (front != null && core.routing().counters().joint.sum() > 0) acts(SimFeature.SINGLE_NODE);
     core.everySecond();
     if (front != null) core.collectGarbage();
+    if (cluster.profile().isSized()) placement.countVisits();
     background.schedule(SECOND_MILLIS, this::everySecond);
   }
 

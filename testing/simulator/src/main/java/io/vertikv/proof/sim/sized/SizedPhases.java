@@ -7,6 +7,7 @@ import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.profile.ClusterSize;
+import io.vertikv.proof.sim.service.FreshRoutes;
 import io.vertikv.proof.sim.work.ClientLoad;
 import io.vertikv.proof.sim.work.SimTraffic;
 import io.vertikv.store.rpc.RpcConfig;
@@ -62,6 +63,7 @@ public final class SizedPhases {
     clients.allow(ClientLoad.NONE);
     pass(AFTERMATH_NANOS + cluster.profile().limits().quiesceAfterMillis() * SimScheduler.MILLI);
     awaitReadyStores();
+    awaitRoutes();
     end(SizedPhase.START);
   }
 
@@ -89,7 +91,12 @@ public final class SizedPhases {
     pass(MEASURED_NANOS);
     awaitLeaders();
     awaitReadyStores();
+    awaitRoutes();
     end(SizedPhase.ZONE_RETURNS);
+  }
+
+  private void awaitRoutes() {
+    if (FreshRoutes.applies(cluster)) new FreshRoutes(cluster, step).await();
   }
 
   private void awaitReadyStores() {
