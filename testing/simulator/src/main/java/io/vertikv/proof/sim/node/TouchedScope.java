@@ -65,8 +65,13 @@ final class TouchedScope implements CheckScope {
 
   /** The sets are replaced, because clearing a set costs as much as its greatest size. */
   private void takeReports() {
-    touched = new ArrayList<>();
     nodes = reportedNodes;
+    reportedNodes = new LinkedHashSet<>();
+    touched = List.of();
+    nodesWithNewRanges = List.of();
+    // Most steps of a large run are heartbeats and probes between stores.
+    if (reportedReplicas.isEmpty()) return;
+    touched = new ArrayList<>();
     nodesWithNewRanges = new LinkedHashSet<>();
     for (SimReplica replica : reportedReplicas) {
       if (!isRunning(replica)) continue;
@@ -77,7 +82,6 @@ final class TouchedScope implements CheckScope {
     }
     cluster.costs().visited(VisitKind.TOUCHED_REPLICAS, touched.size());
     reportedReplicas = new LinkedHashSet<>();
-    reportedNodes = new LinkedHashSet<>();
   }
 
   private boolean isRunning(SimReplica replica) {

@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
 public final class SizedPhases {
   private static final long SECOND = 1_000 * SimScheduler.MILLI;
   private static final long FIRST_WRITES_NANOS = SECOND;
-  /** The work that follows the last write ends within this time, apart from the wait before a region sleeps. */
+  /** The work that follows the last write ends within this time. */
   private static final long AFTERMATH_NANOS = 2 * SECOND;
   private static final long MEASURED_NANOS = 2 * SECOND;
   /** Long enough for all stores to notice the failure, and to serve for a while without the zone. */
@@ -61,7 +61,7 @@ public final class SizedPhases {
     clients.allow(ClientLoad.READS_AND_WRITES);
     pass(FIRST_WRITES_NANOS);
     clients.allow(ClientLoad.NONE);
-    pass(AFTERMATH_NANOS + cluster.profile().limits().quiesceAfterMillis() * SimScheduler.MILLI);
+    pass(AFTERMATH_NANOS);
     awaitReadyStores();
     awaitRoutes();
     end(SizedPhase.START);
