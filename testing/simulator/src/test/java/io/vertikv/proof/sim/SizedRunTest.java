@@ -9,18 +9,22 @@ import io.vertikv.proof.sim.kernel.SimRandom;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimTrace;
 import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.node.CostCounts;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.TrafficKind;
 import io.vertikv.proof.sim.node.VisitKind;
 import io.vertikv.proof.sim.profile.ClusterSize;
+import io.vertikv.proof.sim.sized.CostComparison;
 import io.vertikv.proof.sim.sized.PhaseCosts;
+import io.vertikv.proof.sim.sized.SizedCosts;
 import io.vertikv.proof.sim.sized.SizedPhase;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +57,33 @@ class SizedRunTest {
     assertTrue(result.happened().containsKey("loses power"));
     assertTrue(phase(result, SizedPhase.ZONE_FAILS).writes() > 0);
   }
+
+  /** The larger cluster has three times the stores, and each store has four times the replicas. */
+  @Test
+  @Tag("slow")
+  void costsGrowNeitherWithStoresNorWithRegions() {
+    SizedCosts small = costs(5, 50);
+    SizedCosts large = costs(15, 600);
+    CostComparison comparison = new CostComparison(small, large);
+    String tables = String.join("\n", comparison.lines());
+    assertTrue(comparison.holds(), tables);
+    for (SizedPhase phase : List.of(SizedPhase.READS_ALONE, SizedPhase.READS_AND_WRITES))
+      assertTrue(large.eachRequest(phase, visits(VisitKind.LOOP_TASKS)) <= 2 * small.eachRequest(phase, visits(VisitKind.LOOP_TASKS)), tables);
+
+    // Idle messages are for each pair of stores.
+    assertTrue(large.eachStoreAndSecond(SizedPhase.IDLE, CostCounts::allMessages) / 14
+        <= 1.25 * small.eachStoreAndSecond(SizedPhase.IDLE, CostCounts::allMessages) / 4, tables);
+    assertTrue(large.eachStoreAndSecond(SizedPhase.IDLE, visits(VisitKind.VISITED_REPLICAS))
+        <= 1.5 * small.eachStoreAndSecond(SizedPhase.IDLE, visits(VisitKind.VISITED_REPLICAS)), tables);
+    for (SizedPhase phase : List.of(SizedPhase.IDLE, SizedPhase.READS_ALONE))
+      assertEquals(0, large.of(phase).counts().visits().get(VisitKind.TOUCHED_REPLICAS), tables);
+  }
+
+  private static SizedCosts costs(int stores, int regions) {
+    return new SizedCosts(new ClusterSize(stores, regions), held(plan(stores, regions, Mutation.NONE)).phases());
+  }
+
+  private static ToLongFunction<CostCounts> visits(VisitKind kind) { return counts -> counts.visits().get(kind); }
 
   @Test
   @Tag("slow")
