@@ -160,7 +160,7 @@ public final class RouteMap {
     Set<RegionRoute> opening = new HashSet<>();
     List<RegionRoute> rest = new ArrayList<>(told);
     // A merged region that is left out may have covered the rest of another route.
-    while (!rest.stream().allMatch(this::keepsRange)) {
+    while (!rest.stream().allMatch(route -> keepsRange(route) || replacesNothing(route))) {
       RouteMap next = with(rest);
       RouteMap uncovered = EMPTY.with(next.changesSince(this).removed().stream().filter(old -> !next.covers(old.range())).toList());
       for (RegionRoute route : rest) {
@@ -169,6 +169,11 @@ public final class RouteMap {
       if (!rest.removeIf(opening::contains)) break;
     }
     return opening;
+  }
+
+  /** True for nearly all routes that a store learns after its start. */
+  private boolean replacesNothing(RegionRoute told) {
+    return region(told.region()) == null && within(told.range(), 1).isEmpty();
   }
 
   private boolean covers(KeyRange range) {
