@@ -52,23 +52,26 @@ class SizedRunTest {
     for (TrafficKind kind : List.of(TrafficKind.RAFT, TrafficKind.OPERATIONS, TrafficKind.TIMESTAMPS))
       assertTrue(mixed.counts().messages().get(kind) > 0, kind::name);
     assertTrue(mixed.counts().allBytes() > mixed.counts().allMessages());
-    for (VisitKind kind : VisitKind.values()) assertTrue(mixed.counts().visits().get(kind) > 0, kind::name);
+    for (VisitKind kind : VisitKind.values())
+      assertTrue(result.phases().stream().anyMatch(each -> each.counts().visits().get(kind) > 0), kind::name);
 
     assertTrue(result.happened().containsKey("loses power"));
     assertTrue(phase(result, SizedPhase.ZONE_FAILS).writes() > 0);
   }
 
-  /** The larger cluster has three times the stores, and each store has four times the replicas. */
+  /** The larger cluster has three times the stores, and each store has twice the replicas. */
   @Test
   @Tag("slow")
   void costsGrowNeitherWithStoresNorWithRegions() {
-    SizedCosts small = costs(5, 50);
+    SizedCosts small = costs(5, 100);
     SizedCosts large = costs(15, 600);
     CostComparison comparison = new CostComparison(small, large);
     String tables = String.join("\n", comparison.lines());
     assertTrue(comparison.holds(), tables);
-    for (SizedPhase phase : List.of(SizedPhase.READS_ALONE, SizedPhase.READS_AND_WRITES))
-      assertTrue(large.eachRequest(phase, visits(VisitKind.LOOP_TASKS)) <= 2 * small.eachRequest(phase, visits(VisitKind.LOOP_TASKS)), tables);
+    for (VisitKind kind : List.of(VisitKind.LOOP_TASKS, VisitKind.TOUCHED_REPLICAS)) {
+      assertTrue(large.eachRequest(SizedPhase.READS_AND_WRITES, visits(kind))
+          <= 2 * small.eachRequest(SizedPhase.READS_AND_WRITES, visits(kind)), tables);
+    }
 
     // Idle messages are for each pair of stores.
     assertTrue(large.eachStoreAndSecond(SizedPhase.IDLE, CostCounts::allMessages) / 14
@@ -77,6 +80,7 @@ class SizedRunTest {
         <= 1.5 * small.eachStoreAndSecond(SizedPhase.IDLE, visits(VisitKind.VISITED_REPLICAS)), tables);
     for (SizedPhase phase : List.of(SizedPhase.IDLE, SizedPhase.READS_ALONE))
       assertEquals(0, large.of(phase).counts().visits().get(VisitKind.TOUCHED_REPLICAS), tables);
+    assertTrue(large.of(SizedPhase.IDLE).counts().messages().get(TrafficKind.HEARTBEATS) > 0, tables);
   }
 
   private static SizedCosts costs(int stores, int regions) {

@@ -91,17 +91,18 @@ public final class Checks {
     @Override
     public void look(SimCluster cluster) {
       if (!cluster.scope().isDue(++looks, EVERY)) return;
-      Map<Long, List<SimReplica>> byRegion = new HashMap<>();
-      for (SimReplica right : cluster.scope().related()) {
-        List<SimReplica> before = byRegion.computeIfAbsent(right.region(), _ -> new ArrayList<>());
-        for (SimReplica left : before) compare(left, right);
+      Map<Long, List<HeldLog>> byRegion = new HashMap<>();
+      for (SimReplica replica : cluster.scope().related()) {
+        HeldLog right = new HeldLog(replica, replica.log().firstIndex(), replica.group().status().lastIndex());
+        List<HeldLog> before = byRegion.computeIfAbsent(replica.region(), _ -> new ArrayList<>());
+        for (HeldLog left : before) compare(left.replica, replica, Math.max(left.first, right.first), Math.min(left.last, right.last));
         before.add(right);
       }
     }
 
-    private static void compare(SimReplica left, SimReplica right) {
-      long last = Math.min(left.group().status().lastIndex(), right.group().status().lastIndex());
-      long first = Math.max(left.log().firstIndex(), right.log().firstIndex());
+    private record HeldLog(SimReplica replica, long first, long last) {}
+
+    private static void compare(SimReplica left, SimReplica right, long first, long last) {
       boolean agreed = false;
       for (long index = last; index >= Math.max(first, last - ENTRIES_MAX); index--) {
         long one = left.group().logTerm(index);

@@ -2,6 +2,7 @@ package io.vertikv.proof.sim.node;
 
 import io.vertikv.server.core.ReplicaObserver;
 import io.vertikv.server.core.StoreLoop;
+import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -14,8 +15,13 @@ public final class CostCounter implements ReplicaObserver {
   private final long[] visits = new long[VisitKind.values().length];
   private long bytes;
 
-  void arrived(TrafficKind kind, int count, int sizeBytes) {
-    messages[kind.ordinal()] += count;
+  void arrived(List<GroupMessage> frame, int sizeBytes) {
+    for (GroupMessage message : frame) messages[TrafficKind.of(message).ordinal()]++;
+    bytes += sizeBytes;
+  }
+
+  void arrived(TrafficKind kind, int sizeBytes) {
+    messages[kind.ordinal()]++;
     bytes += sizeBytes;
   }
 

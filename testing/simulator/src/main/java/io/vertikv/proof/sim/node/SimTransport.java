@@ -63,7 +63,7 @@ final class SimTransport implements Transport {
       network.send(self, store, () -> {
         SimStore there = stores.apply(store);
         if (there == null) return;
-        costs.arrived(TrafficKind.RAFT, messages.size(), frame.writerIndex());
+        costs.arrived(messages, frame.writerIndex());
         there.received(self, decode(frame));
       });
     });
@@ -96,9 +96,9 @@ final class SimTransport implements Transport {
       // A connection ends with the life of the store, which may run an earlier program in its next one.
       if (there == null || there != life) return;
       TrafficKind kind = TrafficKind.ofRequest(payload);
-      costs.arrived(kind, 1, payload.length);
+      costs.arrived(kind, payload.length);
       there.asked(self, payload, answer -> connection.send(store, self, () -> {
-        costs.arrived(kind, 1, answer.length);
+        costs.arrived(kind, answer.length);
         loop.execute(() -> pending.answer(answer));
       }));
     });

@@ -11,7 +11,9 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * The costs of a sized run beside those of a baseline with the same load on each store. The messages of a request are judged without those of
- * the idle cluster, because the share of those in a request depends only on how many requests the clients send. The tables show both.
+ * the idle cluster, because the share of those in a request depends only on how many requests the clients send. Heartbeats and
+ * probes are left out instead of subtracted: the clocks' drift changes their number in a phase by as much as all requests cost. The tables
+ * show all of these.
  */
 public record CostComparison(SizedCosts baseline, SizedCosts run) {
   /** A request may cost so many times the messages of the baseline. */
@@ -34,7 +36,7 @@ public record CostComparison(SizedCosts baseline, SizedCosts run) {
   }
 
   private static double messages(SizedCosts costs, SizedPhase phase) {
-    return costs.eachRequest(phase, CostCounts::allMessages);
+    return costs.eachRequest(phase, CostCounts::workMessages);
   }
 
   public List<String> lines() {

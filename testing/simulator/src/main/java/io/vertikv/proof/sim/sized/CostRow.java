@@ -13,6 +13,7 @@ record CostRow(String name, ToLongFunction<CostCounts> cost) {
   static List<CostRow> all() {
     List<CostRow> rows = new ArrayList<>();
     for (TrafficKind kind : TrafficKind.values()) rows.add(new CostRow(label(kind), counts -> counts.messages().get(kind)));
+    rows.add(new CostRow("work messages", CostCounts::workMessages));
     rows.add(new CostRow("all messages", CostCounts::allMessages));
     rows.add(new CostRow("all bytes", CostCounts::allBytes));
     for (VisitKind kind : VisitKind.values()) rows.add(new CostRow(label(kind), counts -> counts.visits().get(kind)));

@@ -48,14 +48,15 @@ class CostComparisonTest {
     assertFalse(new CostComparison(costs(LARGE.scaledTo(5), 0, 3, 8), baseline).holds());
   }
 
-  /** Each phase lasts a second, in which each store also probes each other store. */
+  /** Each phase lasts a second, in which each store also probes each other store and reports to placement. */
   private static SizedCosts costs(ClusterSize size, long requests, long messagesOfRead, long messagesOfOthers) {
     List<PhaseCosts> phases = new ArrayList<>();
     for (SizedPhase phase : SizedPhase.values()) {
       long served = phase == SizedPhase.IDLE ? 0 : requests;
       Map<TrafficKind, Long> messages = new EnumMap<>(TrafficKind.class);
       for (TrafficKind kind : TrafficKind.values()) messages.put(kind, 0L);
-      messages.put(TrafficKind.PROBES, 2L * size.stores() * (size.stores() - 1));
+      messages.put(TrafficKind.PROBES, 2L * size.stores() * (size.stores() - 1) + phase.ordinal());
+      messages.put(TrafficKind.PLACEMENT, (long) size.stores());
       messages.put(TrafficKind.OPERATIONS, served * (phase == SizedPhase.READS_ALONE ? messagesOfRead : messagesOfOthers));
       Map<VisitKind, Long> visits = new EnumMap<>(VisitKind.class);
       for (VisitKind kind : VisitKind.values()) visits.put(kind, 0L);
