@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Asks the placement leader, wherever it is: here, or where this store's replica or the last answer says. If neither knows, a request goes to one
- * store after the other until one names the leader, because in a large cluster only a few stores have a replica of the group. A request follows one
- * redirection, and is never repeated once it may have had an effect; to ask again is the caller's.
+ * Asks the placement leader, wherever it is: here, or where this store's replica or the last answer says. If neither knows, a request
+ * goes to one store after the other until one names the leader, because in a large cluster only a few stores have a replica of the group.
+ * A request follows one redirection, and is never repeated once it may have had an effect; to ask again is the caller's.
  */
 public final class PlacementClient {
   private static final long NANOS_PER_MILLI = 1_000_000;

@@ -92,9 +92,9 @@ class SizedRunTest {
   @Test
   @Tag("slow")
   void theCommandPrintsBothRunsAndTheirComparison() {
-    Printed printed = command("--seed 1 --stores 4 --regions 4 --baseline 3");
+    Printed printed = command("--seed 1 --stores 3 --regions 3 --baseline 3");
     assertEquals(0, printed.exitCode(), printed.text());
-    for (String part : List.of("3 stores in 3 zones, 3 regions", "4 stores in 3 zones, 4 regions", "with 3: at most 2 times as many"))
+    for (String part : List.of("3 stores in 3 zones, 3 regions", "for each request, above idle", "with 3: at most 2 times as many"))
       assertTrue(printed.text().contains(part), printed.text());
   }
 

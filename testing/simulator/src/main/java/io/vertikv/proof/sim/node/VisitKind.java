@@ -1,6 +1,6 @@
 package io.vertikv.proof.sim.node;
 
-/** The measures of visited objects that the simulator sees at a store's ports and counters. A pass over objects that uses neither is not seen. */
+/** The visited objects that the simulator sees at a store's ports and counters. A pass that uses neither is not seen. */
 public enum VisitKind {
   LOOP_TASKS,
   /** Each replica counts once for each event that has touched it; see {@link TouchedScope}. Only sized runs count them. */

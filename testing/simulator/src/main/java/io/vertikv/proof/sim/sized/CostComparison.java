@@ -10,10 +10,9 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The costs of a sized run beside those of a baseline with the same load on each store. The messages of a request are judged without those of
- * the idle cluster, because the share of those in a request depends only on how many requests the clients send. Heartbeats and
- * probes are left out instead of subtracted: the clocks' drift changes their number in a phase by as much as all requests cost. The tables
- * show all of these.
+ * The costs of a sized run beside those of a baseline with the same load on each store. A request is judged without the messages of
+ * the idle cluster, whose share in a request depends only on how many requests the clients send. Heartbeats and probes are left out
+ * instead of subtracted: the clocks' drift changes their number in a phase by as much as all requests cost. The tables show all of these.
  */
 public record CostComparison(SizedCosts baseline, SizedCosts run) {
   /** A request may cost so many times the messages of the baseline. */
