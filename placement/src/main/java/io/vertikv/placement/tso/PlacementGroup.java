@@ -238,7 +238,7 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
     if (wanted || !waiting.isEmpty()) extend();
   }
 
-  /** A group that slept has no lease; one round brings it back. */
+  /** An idle group has no lease if its stores' support has ended; one round brings it back. */
   private void confirm() {
     if (confirming) return;
     confirming = true;

@@ -444,6 +444,8 @@ final class OrderedLine implements RemoteSender.Listener {
   private void left() {
     leaving = false;
     List<PendingOperation> all = replicaReads.leaveWith(line);
+    // After a merge, the left region may have forgotten later names of the same stream, and would take an earlier one for forgotten too.
+    for (PendingOperation each : all) if (!each.uncertain) each.dropName();
     line.clear();
     next = null;
     context.events.released(channel);

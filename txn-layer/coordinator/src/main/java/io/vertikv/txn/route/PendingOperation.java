@@ -97,6 +97,11 @@ public final class PendingOperation extends ForwardingOperation implements Reque
     request = null;
   }
 
+  /** Only for an operation that certainly was not done. It gets a new name when it is placed again. */
+  void dropName() {
+    name(0, 0);
+  }
+
   /** It stands in a line from here on. */
   void enters(LocalSender sender) {
     this.sender = sender;

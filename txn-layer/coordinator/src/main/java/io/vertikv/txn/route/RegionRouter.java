@@ -35,10 +35,10 @@ import java.util.random.RandomGenerator;
  * and move meanwhile, and nobody who submits is bothered with it.
  *
  * <p><b>When a region is not what was thought</b>, because a store said so or another loop of this process learned it, its
- * line leaves: what is under way comes back, and what has no outcome then is placed again by its keys, in its order and
- * under its names. As long as that takes, operations on any key of the <em>old</em> range join the leaving line. So at any time
- * there is one line for each key, and operations on one key set out in the order in which they were submitted. What has set
- * out under a name keeps it: a region that was split off knows the requests of the one that it was part of.
+ * line leaves: what is under way comes back, and what has no outcome then is placed again by its keys, in its
+ * order. As long as that takes, operations on any key of the <em>old</em> range join the leaving line. So at any time
+ * there is one line for each key, and operations on one key set out in the order in which they were submitted. What may have
+ * been done under a name keeps it: a region that was split off knows the requests of the one that it was part of.
  *
  * <p><b>The order of a lane</b>, which is one connection's: every operation is done as if all before it had been done and nothing behind it had
  * begun, as far as the connection itself can tell. For that,

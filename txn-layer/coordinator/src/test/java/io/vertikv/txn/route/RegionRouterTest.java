@@ -86,8 +86,9 @@ class RegionRouterTest {
     assertEquals(0, cluster.loads);
   }
 
+  /** All regions share a stream, so the region that takes a key over may have forgotten the stream up to a later name than the write's. */
   @Test
-  void whatMeetsASplitIsPlacedAgainUnderItsName() {
+  void whatWasSentBackIsPlacedAgainInItsOrderUnderNewNames() {
     Note before = write("x.0");
     cluster.run(before);
     cluster.split("m");
@@ -96,7 +97,7 @@ class RegionRouterTest {
     done(notes);
     assertEquals(List.of("x.0", "a.1", "x.1", "x.2", "x.3"), cluster.lines());
     List<Long> names = cluster.regionOf("x").seen.stream().map(request -> request.sequence()).toList();
-    assertEquals(List.of(2L, 4L), names);
+    assertEquals(List.of(5L, 6L), names);
     assertEquals(cluster.regionOf("a").seen.getFirst().stream(), cluster.regionOf("x").seen.getFirst().stream());
   }
 

@@ -95,7 +95,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   private Runnable onChange = () -> {};
   private RaftGroup group;
   private boolean drainScheduled;
-    private long directReadsSeen;
+  private long directReadsSeen;
 
   /**
    * What an executor is made of.
