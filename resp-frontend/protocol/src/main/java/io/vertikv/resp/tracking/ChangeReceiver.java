@@ -8,7 +8,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.Transport.ReplyTarget;
 import io.vertikv.store.rpc.Transport.RequestFailure;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -83,7 +83,7 @@ final class ChangeReceiver {
     for (SourceStore each : tellers.values()) {
       if (each.last != null && each.knownSequence == wanted.sequence() || each.lost) continue;
       latch.expect();
-      each.waiting.add(latch);
+      each.waiting.add(new Announcement(wanted.sequence(), latch));
       each.ask();
     }
     transport.flush();
@@ -99,6 +99,9 @@ final class ChangeReceiver {
         && tellers.values().stream().allMatch(each -> each.last == null || each.last.unreached().contains(store));
   }
 
+  /** The latch waits until a store knows the prefixes of this sequence, or of a later one. */
+  private record Announcement(long sequence, Latch latch) {}
+
   private final class SourceStore implements ReplyTarget {
     private final long store;
     /** Null: it has not said that it tells. */
@@ -110,7 +113,8 @@ final class ChangeReceiver {
     /** It did not answer: nobody waits for it. */
     private boolean lost;
     private boolean doubted;
-    private List<Latch> waiting = new ArrayList<>();
+    /** In the order of their sequences. */
+    private final ArrayDeque<Announcement> waiting = new ArrayDeque<>();
 
     SourceStore(long store) { this.store = store; }
 
@@ -133,12 +137,10 @@ final class ChangeReceiver {
       last = now;
       knownSequence = askedSequence;
       if (!continues) doubt.run();
-      if (knownSequence == wanted.sequence() || waiting.isEmpty()) {
-        heard();
-      } else {
-        ask();
-        transport.flush();
-      }
+      heardUpTo(knownSequence);
+      if (waiting.isEmpty()) return;
+      ask();
+      transport.flush();
     }
 
     @Override
@@ -151,10 +153,10 @@ final class ChangeReceiver {
       heard();
     }
 
-    private void heard() {
-      List<Latch> all = waiting;
-      waiting = new ArrayList<>();
-      all.forEach(Latch::heard);
+    private void heard() { heardUpTo(wanted.sequence()); }
+
+    private void heardUpTo(long sequence) {
+      while (!waiting.isEmpty() && waiting.getFirst().sequence <= sequence) waiting.removeFirst().latch.heard();
     }
   }
 }

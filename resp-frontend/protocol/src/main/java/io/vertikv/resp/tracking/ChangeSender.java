@@ -129,7 +129,8 @@ final class ChangeSender {
       collected.add(change);
       collectedBytes += change.weight();
       if (underWayBytes + collectedBytes <= Requests.UNDER_WAY_BYTES_MAX) return;
-      crowded = true;
+      // Only an answer ends the crowding, so there is none without a request under way.
+      crowded = underWayBytes > 0;
       collected = new ArrayList<>();
       collectedBytes = 0;
       unbroken = ++breaks;

@@ -183,6 +183,41 @@ class ClusterTrackingTest {
   }
 
   @Test
+  void oneTurnWithTooManyChangesBreaksTheLineOnlyOnce() {
+    ChangeSender sender = new ChangeSender(loop(), store(2), 2);
+    Listen listen = Listen.toAllKeys(1);
+    long before = sender.asked(1, listen);
+    slow = true;
+    sender.send(1, new ChangedKeys(null, List.of(Bytes.of(new byte[(int) Requests.UNDER_WAY_BYTES_MAX]))));
+    run();
+    long after = sender.asked(1, listen);
+    assertTrue(after != before);
+    assertEquals(0, waiting.size());
+
+    sender.send(1, new ChangedKeys(null, List.of(Bytes.utf8("a"))));
+    run();
+    assertEquals(1, waiting.size());
+    assertEquals(after, sender.asked(1, listen));
+  }
+
+  @Test
+  void anAnnouncementWaitsForItsOwnPrefixesButNotForLaterOnes() {
+    ChangeReceiver receiver = new ChangeReceiver(loop(), store(1), 99, _ -> true, () -> {});
+    receiver.look(List.of(2L), false);
+    List<String> announced = new ArrayList<>();
+    slow = true;
+    for (String prefix : List.of("a", "b")) {
+      receiver.listenTo(Directories.of(1, othersOf(1)), List.of(Bytes.utf8(prefix)));
+      receiver.announce(loop(), () -> announced.add(prefix));
+    }
+    waiting.removeFirst().run();
+    run();
+    assertEquals(List.of("a"), announced);
+    deliver();
+    assertEquals(List.of("a", "b"), announced);
+  }
+
+  @Test
   void anOlderClusterSendsEveryChangeToEveryListenerUntilItIsUpgraded() {
     hasDirectories = false;
     stores.clear();
