@@ -60,7 +60,7 @@ final class DataImage {
   /** The node must take no writes meanwhile. @throws IOException also if it refuses to read a value */
   static DataImage of(SmallNode node, Scope scope) throws IOException {
     DataImage image = new DataImage(node);
-    for (int db : DATABASE.matcher(text(node.call("INFO", "keyspace"))).results()
+    for (int db : DATABASE.matcher(exactKeyspace(node)).results()
         .map(line -> Integer.parseInt(line.group(1))).filter(db -> db < scope.databases).toList())
       image.readDatabase(db, scope.pattern);
     node.call("SELECT", "0");
@@ -73,6 +73,17 @@ final class DataImage {
       image.digest(Space.USERS, "user " + text(user).split(" ", 3)[1], "rules", 0).accept(user);
     items(node.call("CONFIG", "STORED")).forEach(image.digest(Space.SETTINGS, "the stored settings", "values", 2));
     return image;
+  }
+
+  /** Outside a block, INFO may answer with an estimate that leaves out a database. */
+  private static String exactKeyspace(SmallNode node) throws IOException {
+    String outside = text(node.call("INFO", "keyspace"));
+    if (!outside.contains("vertikv_keyspace_estimated:1")) return outside;
+    node.call("MULTI");
+    node.call("INFO", "keyspace");
+    WireReply info = items(node.call("EXEC")).getFirst();
+    if (info instanceof WireReply.Failure(String message)) throw new IOException(node + " refuses INFO: " + message);
+    return text(info);
   }
 
   /** Of the selected database. */
