@@ -16,6 +16,7 @@ import io.vertikv.txn.RegionAccess;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
+import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
@@ -29,6 +30,8 @@ import io.vertikv.txn.route.WalkingOperation;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.wire.OperationReader;
 import io.vertikv.txn.route.wire.PortableOperation;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,6 +58,7 @@ public final class SplitKeyspace implements RegionGateway {
   private int interruptedAfter;
   private int asked;
   private boolean walking;
+  private boolean reversed;
 
   public SplitKeyspace(OperationReader reader) {
     this.reader = reader;
@@ -89,6 +93,24 @@ public final class SplitKeyspace implements RegionGateway {
     regions.add(split);
     old.range = new KeyRange(old.range.start(), at);
   }
+
+  /** Joins the region that starts at the key to its left neighbour, and nobody is told. */
+  public void mergeSecretly(byte[] at) {
+    Region right = of(at);
+    Region left = regions.stream().filter(each -> java.util.Arrays.equals(each.range.end(), at)).findFirst().orElseThrow();
+    left.range = new KeyRange(left.range.start(), right.range.end());
+    // An operation may be on its way to the right region.
+    right.range = left.range;
+    regions.remove(right);
+  }
+
+  /** Operations that are sent together run from the last to the first. */
+  public void reverseOrder() { reversed = true; }
+
+  public boolean has(byte[] key) { return data.get(key) != null; }
+
+  /** Gives a lease to the key's region alone. */
+  public void retain(byte[] key, RetentionLease lease) { of(key).leases = RetentionLeases.NONE.with(lease); }
 
   /** Operations so far; one that walks is many. */
   public int asked() { return asked; }
@@ -128,7 +150,7 @@ public final class SplitKeyspace implements RegionGateway {
   public void flush() {
     List<RegionOperation> together = List.copyOf(waiting);
     waiting.clear();
-    for (RegionOperation each : together) {
+    for (RegionOperation each : reversed ? together.reversed() : together) {
       if (walking && each.lane() != null) waiting.add(each);
       else send(each);
     }
@@ -221,6 +243,7 @@ public final class SplitKeyspace implements RegionGateway {
     private KeyRange range;
     private long version;
     private SharedSettings settings = SharedSettings.NONE;
+    private RetentionLeases leases = RetentionLeases.NONE;
 
     Region(KeyRange range, long id, long version) {
       this.range = range;
@@ -269,7 +292,16 @@ public final class SplitKeyspace implements RegionGateway {
     public RegionAccess region() { return this; }
 
     @Override
-    public Optional<LeaderDuties> leader() { return data.leader(); }
+    public Optional<LeaderDuties> leader() {
+      if (leases.isEmpty()) return data.leader();
+      InvocationHandler retains = (_, method, arguments) -> {
+        if (!method.getName().equals("retain")) throw new UnsupportedOperationException(method.getName());
+        leases = (RetentionLeases) arguments[0];
+        return null;
+      };
+      return Optional.of((LeaderDuties) Proxy.newProxyInstance(LeaderDuties.class.getClassLoader(),
+          new Class<?>[]{LeaderDuties.class}, retains));
+    }
 
     @Override
     public Cursor scanBounded(KeyRange range) { return scan(range, Direction.FORWARD); }
@@ -281,7 +313,7 @@ public final class SplitKeyspace implements RegionGateway {
     public boolean settingsMayBeStale() { return false; }
 
     @Override
-    public RetentionLeases leases() { return RetentionLeases.NONE; }
+    public RetentionLeases leases() { return leases; }
 
     @Override
     public boolean ignoreDeletions(Bytes lease) { return data.ignoreDeletions(lease); }

@@ -28,6 +28,12 @@ public final class FanOut<A, F> {
     /** Asks the region of the part's first key. The answer may be dropped, and the keys visited again. */
     LoopPromise<Answer<A>, F> visit(KeyRange part);
 
+    /** As {@link #visit}, while the answer of an earlier part is outstanding and may cover this part too. */
+    default LoopPromise<Answer<A>, F> visitAhead(KeyRange part) { return visit(part); }
+
+    /** True: the region did nothing on a {@link #visitAhead}. The part is visited again if its turn comes. */
+    default boolean isDeclined(A answer) { return false; }
+
     /**
      * Takes the next answer in the order of the keys.
      *
@@ -163,7 +169,8 @@ public final class FanOut<A, F> {
 
   private void visit(Part<A> part) {
     underWay++;
-    task.visit(part.range).start(answer -> {
+    LoopPromise<Answer<A>, F> visit = part == parts.getFirst() ? task.visit(part.range) : task.visitAhead(part.range);
+    visit.start(answer -> {
       underWay--;
       part.answer = answer;
       advance();
@@ -177,6 +184,11 @@ public final class FanOut<A, F> {
 
   private void take(Part<A> part) {
     Target target = part.target;
+    if (task.isDeclined(part.answer.value())) {
+      parts.addFirst(new Part<>(target, part.range));
+      visit(parts.getFirst());
+      return;
+    }
     byte[] reached = part.answer.end();
     if (target.isGap && !reaches(target.end, reached)) {
       endWith(End.OVERLAPPED);

@@ -231,10 +231,7 @@ public final class CopyCommands {
 
   private static RespReply drop(Session session, Args args) {
     RegionTask drop = new RegionTask.Drop(name(args));
-    long[] found = {0};
-    return RegionTour.answer(session,
-        tour -> tour.all(() -> 0, drop, (reply, _) -> found[0] |= ((RespReply.Int) reply).value())
-            .map(_ -> RespReply.integer(found[0])));
+    return RegionTour.answer(session, tour -> tour.changesAny(drop).map(found -> RespReply.integer(found ? 1 : 0)));
   }
 
   private static RespReply changes(Session session, Args args) {

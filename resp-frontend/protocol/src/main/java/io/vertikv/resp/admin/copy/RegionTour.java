@@ -168,10 +168,26 @@ final class RegionTour {
   /** The first region is asked alone, so it may refuse the task for all. @param windowMax of regions that are asked at a time */
   LoopPromise<Void, RespReply> all(LongSupplier asOf, RegionTask task, IntSupplier windowMax,
       BiConsumer<RespReply, KeyRange> each) {
+    return all(asOf, task, windowMax, _ -> {}, each);
+  }
+
+  /** For a task that writes and answers 1 or 0. After a merge a region may be visited twice, and the dropped answer may be the 1. */
+  LoopPromise<Boolean, RespReply> changesAny(RegionTask task) {
+    boolean[] changed = {false};
+    return all(() -> 0, task, () -> WINDOW_MAX, reply -> changed[0] |= ((RespReply.Int) reply).value() != 0, (_, _) -> {})
+        .map(_ -> changed[0]);
+  }
+
+  /** @param arrived receives every reply at once, also one that is dropped */
+  private LoopPromise<Void, RespReply> all(LongSupplier asOf, RegionTask task, IntSupplier windowMax, Consumer<RespReply> arrived,
+      BiConsumer<RespReply, KeyRange> each) {
     return FanOut.over(List.of(KeyRange.ALL), session.frontEnd().regionRoutes(), new FanOut.Task<TaskRun, RespReply>() {
       @Override
       public LoopPromise<FanOut.Answer<TaskRun>, RespReply> visit(KeyRange part) {
-        return RegionTour.this.visit(part.start(), asOf.getAsLong(), task);
+        return RegionTour.this.visit(part.start(), asOf.getAsLong(), task).map(visited -> {
+          arrived.accept(visited.value().reply());
+          return visited;
+        });
       }
 
       @Override

@@ -11,6 +11,7 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.fanout.FanOut;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -29,6 +30,10 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
   private long nanos;
   /** Of the names that were gathered so far; counted among the node's replies. */
   private long bytes;
+  /** The answers with names that wait for their turn; counted among the node's replies too. */
+  private final List<ShareRun> waiting = new ArrayList<>();
+  /** The walk has ended, so a late answer is not kept. */
+  private boolean released;
   private boolean sharesAreLong;
   private boolean someDone;
   /** What has ended the walk before its reply was complete; null: nothing. */
@@ -61,11 +66,50 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
   @Override
   public LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> visit(KeyRange part) {
     long database = someDone ? ShareRun.AS_STORED : settings.number() + 1;
-    CommandRun share = new CommandRun(command.route(), shares.args, session.frontEnd().replyMemory());
-    return VisitOperation.send(session, new ShareRun(part.start(), database, share));
+    return send(part, database);
   }
 
-  /** Answers that wait for their turn are not counted among the node's replies, so long ones come one at a time. */
+  /** A flush that ran twice in a region would delete what was written between the two runs. */
+  @Override
+  public LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> visitAhead(KeyRange part) {
+    return writes() ? send(part, ShareRun.AS_STORED_AT_START) : visit(part);
+  }
+
+  @Override
+  public boolean isDeclined(ShareRun run) { return writes() && run.reply().equals(ShareRun.MERGED); }
+
+  private LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> send(KeyRange part, long database) {
+    CommandRun share = new CommandRun(command.route(), shares.args, session.frontEnd().replyMemory());
+    return VisitOperation.send(session, new ShareRun(part.start(), database, share)).map(answer -> {
+      arrived(answer.value());
+      return answer;
+    });
+  }
+
+  private void arrived(ShareRun run) {
+    if (released || !(run.reply() instanceof RespReply.Array)) return;
+    long share = run.command().replyBytes();
+    sharesAreLong |= share > ReplyMemory.SHORT_BYTES;
+    waiting.add(run);
+    session.frontEnd().replyMemory().use(share);
+  }
+
+  private long waitingBytes() { return waiting.stream().mapToLong(run -> run.command().replyBytes()).sum(); }
+
+  /** Releases the answers that begin before the end: the fan-out has taken or dropped them. */
+  private void releaseBefore(byte[] end) {
+    long before = waitingBytes();
+    waiting.removeIf(run -> !FanOut.reaches(run.from(), end));
+    session.frontEnd().replyMemory().use(waitingBytes() - before);
+  }
+
+  private void releaseAll() {
+    released = true;
+    session.frontEnd().replyMemory().use(-bytes - waitingBytes());
+    waiting.clear();
+  }
+
+  /** An answer takes its memory before it can be refused, so long ones come one at a time. */
   @Override
   public int window(int taken) { return sharesAreLong ? 1 : shares.window(taken); }
 
@@ -78,6 +122,7 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
   @Override
   public boolean take(ShareRun run, KeyRange covered) {
     someDone = true;
+    releaseBefore(covered.end());
     nanos += run.command().nanos();
     refusal = refusalOf(run);
     return refusal == null && shares.take(run.reply(), covered.end());
@@ -88,7 +133,7 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
     if (reply.equals(ShareRun.ONLY_AT_ONCE) || reply.equals(ShareRun.MERGED)) return reply;
     if (reply instanceof RespReply.Failure) {
       // Where only its own names are in the way, it is of no use to ask again.
-      boolean alone = bytes > 0 && session.frontEnd().replyMemory().bytes() == bytes;
+      boolean alone = bytes > 0 && session.frontEnd().replyMemory().bytes() == bytes + waitingBytes();
       return alone && run.command().foundNoRoom() ? RespReply.error(Errors.REPLY_EXCEEDS_MEMORY.text()) : reply;
     }
     return reply instanceof RespReply.Array ? takeRoom(run.command().replyBytes()) : null;
@@ -98,9 +143,8 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
   private RespReply takeRoom(long share) {
     ReplyMemory memory = session.frontEnd().replyMemory();
     bytes += share;
-    sharesAreLong |= share > ReplyMemory.SHORT_BYTES;
     memory.use(share);
-    return bytes <= ReplyMemory.SHORT_BYTES || memory.hasRoom() ? null : RespReply.error(memory.refuse(bytes).text());
+    return bytes <= ReplyMemory.SHORT_BYTES || memory.hasRoom() ? null : RespReply.error(memory.refuse(bytes + waitingBytes()).text());
   }
 
   private void ended(FanOut.End how) {
@@ -121,12 +165,12 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
   }
 
   private void startAgain() {
-    session.frontEnd().replyMemory().use(-bytes);
+    releaseAll();
     start(session, command, over);
   }
 
   private void end(RespReply reply) {
-    session.frontEnd().replyMemory().use(-bytes);
+    releaseAll();
     command.walked(reply, bytes, nanos);
     over.run();
   }

@@ -102,6 +102,7 @@ public final class SessionOperationReader implements OperationReader {
       case OperationCodec.WATCH -> new WatchRun(OperationCodec.all(in, OperationCodec::key));
       case OperationCodec.SHARE -> new ShareRun(in.sized(), ShareRun.AS_SAID, command(in));
       case OperationCodec.STORED_SHARE -> new ShareRun(in.sized(), in.varint(), command(in));
+      case OperationCodec.SHARE_AT_START -> new ShareRun(in.sized(), ShareRun.AS_STORED_AT_START, command(in));
       case OperationCodec.PAST_SHARE -> ShareRun.asOf(in.sized(), in.u64(), command(in));
       case OperationCodec.PAGE -> PageRun.readFrom(in, frontEnd.routes());
       case OperationCodec.TIMED_PAGE -> PageRun.readTimed(in, frontEnd.routes());

@@ -20,6 +20,8 @@ final class ShareRun extends RegionVisit {
   static final long AS_SAID = -1;
   /** The database is the stored one, whatever has been agreed on since. */
   static final long AS_STORED = 0;
+  /** As {@link #AS_STORED}, but only a region that starts at the key runs the command. Another answers {@link #MERGED}. */
+  static final long AS_STORED_AT_START = -2;
 
   /** Of a flush where changes are logged: their readers could not repeat one that goes region by region. Nothing was done here. */
   static final RespReply ONLY_AT_ONCE = RespReply.simple("ATONCE");
@@ -32,7 +34,7 @@ final class ShareRun extends RegionVisit {
 
   /**
    * @param from     a key that must be in the region
-   * @param database {@link #AS_SAID}, {@link #AS_STORED}, or the stored one by settings of this number less 1, which the region must have
+   * @param database one of the constants above, or the stored one by settings of this number less 1, which the region must have
    */
   ShareRun(byte[] from, long database, CommandRun command) { this(from, database, 0, command); }
 
@@ -78,7 +80,7 @@ final class ShareRun extends RegionVisit {
     enter(tx);
     if (command.route().mode == Mode.EXCLUSIVE && tx.region().leases().keep(RetentionLease.Kind.CHANGES))
       command.says(ONLY_AT_ONCE);
-    else if (database == AS_STORED && Shares.addsUp(command.route())
+    else if ((database == AS_STORED_AT_START || database == AS_STORED && Shares.addsUp(command.route()))
         && !Arrays.equals(from(), tx.region().range().start()))
       command.says(MERGED);
     else command.runShare(tx, databases, events, replyBytesMax);
@@ -91,6 +93,7 @@ final class ShareRun extends RegionVisit {
   void writeTo(ByteWriter out) {
     if (asOf != 0) OperationCodec.begin(OperationCodec.PAST_SHARE, out).sized(from()).u64(asOf);
     else if (database == AS_SAID) OperationCodec.begin(OperationCodec.SHARE, out).sized(from());
+    else if (database == AS_STORED_AT_START) OperationCodec.begin(OperationCodec.SHARE_AT_START, out).sized(from());
     else OperationCodec.begin(OperationCodec.STORED_SHARE, out).sized(from()).varint(database);
     command.writeTo(out);
   }

@@ -13,6 +13,7 @@ import io.vertikv.resp.node.RegionFacts;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.fanout.FanOut;
 import io.vertikv.txn.fanout.StoreCounters;
@@ -56,7 +57,7 @@ abstract class Shares {
       case "cluster|countkeysinslot" -> new Sum(args, Keyspace.slot(db, args.text(2)));
       case "cluster|getkeysinslot" -> new Some(args, Keyspace.slot(db, args.text(2)));
       case "dbsize" -> new Size(args, frontLoop.frontEnd().storeCounters(frontLoop.loop()), settings);
-      case "flushall", "flushdb" -> new All(args);
+      case "flushall", "flushdb" -> new All(args, frontLoop.frontEnd().supports(Feature.PARALLEL_FLUSH));
       case "keys" -> new Names(args);
       case "randomkey" -> Any.of(args, frontLoop.regions());
       case "scan" -> new ScanPage(args, KeyspaceCommands.Scan.of(args), db);
@@ -139,7 +140,15 @@ abstract class Shares {
   }
 
   private static final class All extends Shares {
-    All(Args args) { super(args, STORED); }
+    private final boolean parallel;
+
+    All(Args args, boolean parallel) {
+      super(args, STORED);
+      this.parallel = parallel;
+    }
+
+    @Override
+    int window(int taken) { return parallel ? super.window(taken) : 1; }
 
     @Override
     boolean take(RespReply share, byte[] end) { return true; }

@@ -31,11 +31,14 @@ import io.vertikv.resp.session.client.Connection;
 import io.vertikv.resp.session.dispatch.FrontEnds;
 import io.vertikv.resp.table.ConnectionCommands;
 import io.vertikv.resp.table.TransactionCommands;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.coordinate.Coordinator;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.coordinate.TransactionCounters;
+import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.ordered.OrderedKeys;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.route.cache.RouteCache;
@@ -57,6 +60,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeyspaceWalkTest {
   private final TickingLoop loop = new TickingLoop();
   private RouteCache routes;
+  private boolean parallelFlush = true;
   private final FrontEnd frontEnd = frontEnd();
   private final SplitKeyspace regions = new SplitKeyspace(new SessionOperationReader(frontEnd, loop));
   private final FrontLoop frontLoop = new FrontLoop(frontEnd, loop, regions,
@@ -79,7 +83,7 @@ class KeyspaceWalkTest {
     commands.removeIf(command -> command.name().matches("ACL|SQL.SESSION|SQL.USERS|CONFIG|MIGRATE"));
     return FrontEnds.create(RespConfig.defaults(), new CommandTable(commands),
         Map.copyOf(AdminCommands.all(new TestFacts(new CompletableFuture<>()))), databases,
-        FrontPorts.of(feature -> true, DiskRoom.ENOUGH, () -> routes));
+        FrontPorts.of(feature -> parallelFlush || feature != Feature.PARALLEL_FLUSH, DiskRoom.ENOUGH, () -> routes));
   }
 
   private final class Sink implements Connection {
@@ -208,6 +212,57 @@ class KeyspaceWalkTest {
     assertEquals("+OK\r\n:1\r\n", ask("SELECT 1", "DBSIZE"));
     assertEquals("+OK\r\n:0\r\n", ask("FLUSHALL", "DBSIZE"));
     assertEquals("-ERR syntax error\r\n", ask("FLUSHALL NOW"));
+  }
+
+  /** The third and the fourth region are asked together. Returns the start of the fourth, which has the key "a"; the third has "c". */
+  private byte[] fourRegions() {
+    for (int slot : List.of(1_000, 2_000, 10_000)) regions.split(RedisKeys.slot(0, slot).start());
+    return RedisKeys.slot(0, 10_000).start();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aFlushRunsOnceInARegionThatTheRoutesShowAsTwo(boolean parallel) {
+    parallelFlush = parallel;
+    set("a", "c");
+    regions.mergeSecretly(fourRegions());
+    regions.interruptAfter(3, () -> regions.put(header("d"), new byte[1]));
+    assertEquals(parallel ? 4 : 3, stepsOf("FLUSHALL"));
+    assertEquals("+OK\r\n", replies.toString());
+    assertEquals(List.of(false, false, parallel), List.of(regions.has(header("a")), regions.has(header("c")), regions.has(header("d"))));
+  }
+
+  @Test
+  void aFlushReachesARegionThatMergesIntoAFlushedOne() {
+    set("a", "c");
+    byte[] fourth = fourRegions();
+    regions.interruptAfter(3, () -> regions.mergeSecretly(fourth));
+    assertEquals(5, stepsOf("FLUSHALL"));
+    assertEquals("+OK\r\n", replies.toString());
+    assertEquals("$-1\r\n$-1\r\n", ask("GET a", "GET c"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void namesThatWaitForTheirTurnAreCountedUntilTheEnd(boolean fails) {
+    for (int i = 0; i < 100; i++) set("{a}" + i + "x".repeat(500));
+    fourRegions();
+    regions.reverseOrder();
+    long[] counted = {0};
+    regions.interruptAfter(3, () -> counted[0] = frontEnd.replyMemory().bytes());
+    if (fails) regions.failAfter(3, new RegionFailure.Unavailable("gone"));
+    assertTrue(ask("KEYS *").startsWith(fails ? "-TRYAGAIN" : "*100\r\n"));
+    assertTrue(counted[0] > 50_000, counted[0] + " bytes");
+    assertEquals(0, frontEnd.replyMemory().bytes());
+  }
+
+  @Test
+  void aLeaseThatADroppedVisitRemovesIsReported() {
+    regions.mergeSecretly(fourRegions());
+    regions.retain(header("a"), new RetentionLease(Bytes.utf8("feed"), Set.of(RetentionLease.Kind.CHANGES), 1, 60_000, 0));
+    regions.reverseOrder();
+    assertEquals(":1\r\n", ask("RETENTION DROP feed"));
+    assertEquals(":0\r\n", ask("RETENTION DROP feed"));
   }
 
   @Test
