@@ -116,6 +116,11 @@ public final class PlacementQueries {
     return entry != null && entry.laggingVoters().stream().anyMatch(this::hasLivingMajority) ? entry.laggingVoters().size() : 0;
   }
 
+  /** The stores for which {@link #laggingVoters} is not 0. */
+  public List<Long> storesWithLaggingVoters() {
+    return view.members().stream().map(StoreEntry::id).filter(store -> laggingVoters(store) > 0).toList();
+  }
+
   private boolean hasLivingMajority(RegionEntry region) {
     List<StoreEntry> voters = region.peers().list().stream().filter(peer -> peer.role().votes()).map(peer -> view.store(peer.store()))
         .toList();

@@ -1,6 +1,7 @@
 package io.vertikv.server.insight;
 
 import io.micrometer.core.instrument.Gauge;
+import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.server.admin.AdminBackend;
 import io.vertikv.server.admin.NodeQuestions;
@@ -56,7 +57,8 @@ public final class InsightService implements Service {
         .description("For how long a canary write to a region that this store leads has not been committed.")
         .register(context.meters());
     turn = new StopTurn(store.core().store().ports().member().store(),
-        () -> context.readiness().now().values().stream().allMatch(Readiness.Check::passes));
+        () -> context.readiness().now().values().stream().allMatch(Readiness.Check::passes),
+        () -> store.core().placement().host().overview().map(PlacementQueries::storesWithLaggingVoters).orElse(List.of()));
     questions.serve(StopTurn.TOPIC, (_, answer) -> answer.accept(turn.answer()));
     ClientPages.serve(questions, loop, frontEnd);
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.server.admin.NodeQuestions;
 import io.vertx.core.json.JsonObject;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -16,6 +17,7 @@ class StopTurnTest {
   private final SortedMap<Long, NodeQuestions.Absence> missing = new TreeMap<>(
       Map.of(3L, NodeQuestions.Absence.NOT_CONNECTED));
   private final Set<Long> unready = new HashSet<>();
+  private List<Long> lagging = List.of();
   private final Map<Long, StopTurn> nodes = Map.of(1L, node(1), 2L, node(2), 3L, node(3));
 
   @Test
@@ -25,6 +27,17 @@ class StopTurnTest {
     unready.add(3L);
     assertWaits(100);
     unready.clear();
+    assertTrue(round(1, Set.of()));
+  }
+
+  @Test
+  void aNodeWaitsForAReadyStoreWhoseVotersLagButNotForItself() {
+    missing.clear();
+    lagging = List.of(3L);
+    assertWaits(100);
+    assertFalse(round(2, Set.of()));
+    assertTrue(round(3, Set.of()));
+    lagging = List.of();
     assertTrue(round(1, Set.of()));
   }
 
@@ -52,7 +65,9 @@ class StopTurnTest {
     assertTrue(round(1, Set.of()));
   }
 
-  private StopTurn node(long store) { return new StopTurn(store, () -> !unready.contains(store)); }
+  private StopTurn node(long store) {
+    return new StopTurn(store, () -> !unready.contains(store), () -> store == 2 ? lagging : List.of());
+  }
 
   private void assertWaits(int rounds) {
     for (int i = 0; i < rounds; i++) assertFalse(round(1, Set.of()));
