@@ -23,9 +23,9 @@ final class ReplicaSums {
   /** By region: the figures that the sums contain. */
   private final Map<Long, long[]> counted = new HashMap<>();
   private final long[] sums = new long[FIGURES];
+  private final RegionLags lags = new RegionLags();
   private long term;
   private long answering;
-  private long lag;
 
   ReplicaSums(GroupSnapshots snapshots) { this.snapshots = snapshots; }
 
@@ -35,11 +35,10 @@ final class ReplicaSums {
       count(replica);
       RaftGroup group = replica.group();
       term = Math.max(term, group.term());
+      lags.measure(replica.id(), () -> group.leads() ? lag(group.status()) : 0);
       // One idle leader stands for the others.
       if (!group.leads() || !first && !group.wantsTicks()) continue;
-      RaftStatus status = group.status();
-      answering = Math.max(first ? 0 : answering, answering(status));
-      lag = Math.max(first ? 0 : lag, lag(status));
+      answering = Math.max(first ? 0 : answering, answering(group.status()));
       first = false;
     }
   }
@@ -70,6 +69,7 @@ final class ReplicaSums {
   }
 
   void remove(long region) {
+    lags.remove(region);
     long[] own = counted.remove(region);
     if (own != null) for (Figure figure : Figure.values()) set(own, figure, 0);
     if (counted.isEmpty()) term = 0;
@@ -82,11 +82,11 @@ final class ReplicaSums {
         sum(Figure.INBOX), sum(Figure.STALLS));
   }
 
-  /** Indexes are added up. The answering followers are the most, and the lag is the worst, among the leaders of the last update. */
+  /** Indexes are added up. The answering followers are the most among the leaders of the last update. The lag is the worst of all. */
   StoreReadings.OfGroup groups() {
     int leads = (int) sum(Figure.LEADS);
     return new StoreReadings.OfGroup("data", leads, term, sum(Figure.COMMITTED), sum(Figure.APPLIED),
-        leads == 0 ? 0 : answering, leads == 0 ? 0 : lag, new GroupSnapshots.Tally(sum(Figure.SNAPSHOTS_SENT),
+        leads == 0 ? 0 : answering, lags.worst(), new GroupSnapshots.Tally(sum(Figure.SNAPSHOTS_SENT),
             sum(Figure.SNAPSHOTS_FAILED), sum(Figure.SNAPSHOTS_INSTALLED)));
   }
 
