@@ -40,6 +40,7 @@ record ClusterSight(long wallMillis, ClusterPulse pulse, NodeQuestions.Answers c
     List<RegionRow> regions = regions(placement.regions(), pulse.down(), local);
     int count = local.routes.size() > PlacementCopy.REGIONS_MAX ? Math.max(regions.size(), local.routes.size()) : regions.size();
     RegionTotals totals = told != null && told.totals() != null ? told.totals() : RegionTotals.of(regions, count, replicas(placement));
+    if (isLargeWithGaps(told)) totals = totals.atLeast(local.routes.size(), local.leaderless.size());
     return new ClusterSight(wallMillis, pulse, canaries, placement, stores(placement.stores().value(), local.addresses), regions, totals);
   }
 
@@ -67,9 +68,14 @@ record ClusterSight(long wallMillis, ClusterPulse pulse, NodeQuestions.Answers c
     if (lacksRows)
       local.routes.stream().limit(PlacementCopy.REGIONS_MAX)
           .forEach(route -> all.computeIfAbsent(route.region(), _ -> RegionRow.of(route)));
+    if (isLargeWithGaps(told.value()))
+      local.routes.stream().filter(route -> local.leaderless.contains(route.region())).limit(PlacementCopy.REGIONS_MAX)
+          .forEach(route -> all.computeIfAbsent(route.region(), _ -> RegionRow.of(route)));
     return all.values().stream()
         .map(row -> row.seen(down, local.leaderless.contains(row.id()), local.leaderOf.applyAsLong(row.id()))).toList();
   }
+
+  private static boolean isLargeWithGaps(PlacementCopy.Regions told) { return told != null && told.totals() != null && !told.complete(); }
 
   long count(RegionHealth health) { return totals.byHealth().get(health); }
 

@@ -72,7 +72,7 @@ final class OwnPulse {
     return leaderless;
   }
 
-  /** Reads what takes a pass over all regions, once for all nodes that ask. */
+  /** Reads the node's condition once for all nodes that ask. The counts of leaderless regions and of failures compare successive looks. */
   void look() {
     Set<Long> now = store.core().routing().replicas().leaderless().map(LeaderlessRegion::id).collect(Collectors.toSet());
     leaderless = now.stream().filter(leaderlessBefore::contains).collect(Collectors.toSet());

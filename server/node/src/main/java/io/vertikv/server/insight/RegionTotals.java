@@ -39,6 +39,12 @@ record RegionTotals(int regions, Long bytes, Long keys, Map<RegionHealth, Long> 
         rows.stream().filter(row -> row.lacksVoters(standard)).count());
   }
 
+  /** Raises the counts to what a node knows. They are not added up, because placement may have counted the same regions. */
+  RegionTotals atLeast(int knownRegions, long leaderless) {
+    return new RegionTotals(Math.max(regions, knownRegions), bytes, keys,
+        byHealth(health -> Math.max(byHealth.get(health), health == RegionHealth.LEADERLESS ? leaderless : 0)), underReplicated);
+  }
+
   private static Map<RegionHealth, Long> byHealth(ToLongFunction<RegionHealth> count) {
     return Stream.of(RegionHealth.values()).collect(Collectors.toUnmodifiableMap(health -> health, count::applyAsLong));
   }

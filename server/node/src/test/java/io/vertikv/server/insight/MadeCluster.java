@@ -37,6 +37,8 @@ final class MadeCluster {
   final JsonArray history = new JsonArray();
   /** Answers that the leader has yet to send, if it is slow. */
   final List<Runnable> late = new ArrayList<>();
+  /** The regions whose replica on the first store has no leader. */
+  Set<Long> leaderless = Set.of();
   boolean slow;
   boolean led = true;
   boolean olderLeader;
@@ -121,6 +123,6 @@ final class MadeCluster {
     List<PlacementCopy.Readings> told = new ArrayList<>();
     read.accept(told::add);
     return ClusterSight.of(NOW, pulse, new NodeQuestions.Answers(canaries, missing), told.getFirst(),
-        new ClusterSight.Local(Map.of(1L, "node1", 2L, "node2", 3L, "node3"), routes, Set.of(), _ -> 0));
+        new ClusterSight.Local(Map.of(1L, "node1", 2L, "node2", 3L, "node3"), routes, leaderless, _ -> 0));
   }
 }
