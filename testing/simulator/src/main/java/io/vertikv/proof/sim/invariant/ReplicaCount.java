@@ -59,8 +59,6 @@ public record ReplicaCount(SimCluster cluster) {
 
   /** Empty if placement knows the region's stores and its leader. */
   private String unreported(long region, Set<Long> stores) {
-    // A sized run ends while thousands of leaders are still being balanced, so some report is always on its way.
-    if (cluster.profile().isSized()) return "";
     RegionEntry known = placement().flatMap(overview -> overview.region(region)).orElse(null);
     if (known == null) return " placement does not know region " + region;
     SimReplica leader = cluster.replica(known.leader().store(), region);
