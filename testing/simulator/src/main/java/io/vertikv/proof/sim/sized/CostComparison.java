@@ -21,6 +21,8 @@ public record CostComparison(SizedCosts baseline, SizedCosts run) {
   private static final List<SizedPhase> STEADY = List.of(SizedPhase.READS_ALONE, SizedPhase.READS_AND_WRITES);
   private static final List<SizedPhase> SHOWN = List.of(SizedPhase.IDLE, SizedPhase.READS_ALONE,
       SizedPhase.READS_AND_WRITES, SizedPhase.ZONE_FAILS, SizedPhase.ZONE_RETURNS);
+  /** A smaller cost is printed as 0.00, and gets no growth. */
+  private static final double SHOWN_MIN = 0.005;
   private static final String NAME = "  %-20s";
   private static final String FIGURES = "%14s%12s%8s";
   private static final String TITLE = "%34s";
@@ -67,6 +69,7 @@ public record CostComparison(SizedCosts baseline, SizedCosts run) {
   private String figures(ToDoubleFunction<SizedCosts> cost) {
     double small = cost.applyAsDouble(baseline);
     double large = cost.applyAsDouble(run);
-    return FIGURES.formatted(figure("%,.2f", small), figure("%,.2f", large), small > 0 && large >= 0 ? figure("%.2f", large / small) : "-");
+    String growth = small >= SHOWN_MIN && large >= 0 ? figure("%.2f", large / small) : "-";
+    return FIGURES.formatted(figure("%,.2f", small), figure("%,.2f", large), growth);
   }
 }
