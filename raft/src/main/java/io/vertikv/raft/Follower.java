@@ -175,7 +175,8 @@ final class Follower implements Role {
 
   /** Says yes when the entries are durable, which they may already be. */
   private void accepted(long matched, long sentNanos) {
-    AppendAccepted reply = new AppendAccepted(replica.self, replica.ballot.term(), matched, sentNanos, replica.promise.epoch());
+    AppendAccepted reply = new AppendAccepted(replica.self, replica.ballot.term(), matched, sentNanos,
+        replica.promise.epoch());
     if (matched <= replica.log.stableIndex()) replica.outbox.send(replica.leader(), reply);
     else replica.outbox.sendAfterSync(replica.leader(), reply);
   }

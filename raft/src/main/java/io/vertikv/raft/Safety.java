@@ -47,7 +47,9 @@ class Safety {
   }
 
   /** Nor while the epoch that was promised to a leader may still extend its lease. */
-  boolean keepsPromiseOfEpoch() { return true; }
+  boolean keepsPromiseOfEpoch() {
+    return true;
+  }
 
   /** A lease counts a voter only while the voter's store supports this store in the epoch that the voter has promised. */
   boolean isSupported(StoreSupport support, long epoch, long nowNanos) {
@@ -55,5 +57,7 @@ class Safety {
   }
 
   /** Promises are not stored, so a new node must assume that its predecessor has just made one. */
-  boolean waitsOutEarlierPromises() { return true; }
+  boolean waitsOutEarlierPromises() {
+    return true;
+  }
 }

@@ -15,7 +15,8 @@ import java.util.List;
  */
 public final class StoreLease {
   /** Of a replica that does not lead, or has given up its lease. */
-  public static final StoreLease NONE = new StoreLease(new Voters(List.of(), 1), new Voters(List.of(), 0), new Safety());
+  public static final StoreLease NONE = new StoreLease(new Voters(List.of(), 1), new Voters(List.of(), 0),
+      new Safety());
 
   private record Promised(StoreSupport support, long epoch) {}
 
@@ -33,7 +34,8 @@ public final class StoreLease {
   }
 
   static StoreLease of(Replica leader, JointQuorum quorum, ProgressTable table) {
-    return new StoreLease(voters(leader, quorum.incoming(), table), voters(leader, quorum.outgoing(), table), leader.safety);
+    return new StoreLease(voters(leader, quorum.incoming(), table), voters(leader, quorum.outgoing(), table),
+        leader.safety);
   }
 
   private static Voters voters(Replica leader, Majority half, ProgressTable table) {

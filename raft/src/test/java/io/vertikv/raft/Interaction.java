@@ -211,9 +211,11 @@ final class Interaction {
   private void exchangeSupport() {
     for (Host asker : hosts.values()) {
       for (Host other : hosts.values()) {
-        if (asker.id == other.id || !asker.isUp() || !other.isUp() || cuts.contains(asker.id + ">" + other.id)) continue;
+        if (asker.id == other.id || !asker.isUp() || !other.isUp() || cuts.contains(asker.id + ">" + other.id))
+          continue;
         long epoch = other.supports().of(asker.id).extend(nowNanos + config.electionTimeoutNanos());
-        if (!cuts.contains(other.id + ">" + asker.id)) asker.supports().of(other.id).received(epoch, nowNanos + config.leaseNanos());
+        if (!cuts.contains(other.id + ">" + asker.id))
+          asker.supports().of(other.id).received(epoch, nowNanos + config.leaseNanos());
       }
     }
   }

@@ -45,7 +45,8 @@ class RaftMutationTest {
         }), new Mutation("forgets that a leader relies on it", Simulation.Weather.IMPATIENT, new Safety() {
           @Override
           boolean keepsPromise(long nowNanos, long promisedUntilNanos) { return false; }
-        }), new Mutation("votes although its store supports its leader's store", Simulation.Weather.QUIET, new Safety() {
+        }),
+        new Mutation("votes although its store supports its leader's store", Simulation.Weather.QUIET, new Safety() {
           @Override
           boolean keepsPromiseOfEpoch() { return false; }
         }), new Mutation("holds a lease beyond its support", Simulation.Weather.QUIET, new Safety() {

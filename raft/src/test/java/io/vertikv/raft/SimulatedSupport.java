@@ -39,7 +39,8 @@ final class SimulatedSupport {
       if (rounds == SILENT_ROUNDS_MAX) withdraw(store);
     });
     for (Host other : simulation.all()) {
-      if (other.id != host.id) network.carry(host.id, other.id, () -> simulation.supportOf(other).grant(this, nowNanos));
+      if (other.id != host.id)
+        network.carry(host.id, other.id, () -> simulation.supportOf(other).grant(this, nowNanos));
     }
   }
 

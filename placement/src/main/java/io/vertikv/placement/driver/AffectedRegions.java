@@ -60,12 +60,14 @@ final class AffectedRegions {
     if (!view.record().equals(record)) compareRecord(view);
     Map<Long, StoreStanding> now = new HashMap<>();
     for (StoreEntry store : view.stores()) {
-      StoreStanding standing = new StoreStanding(RegionNeeds.StoreFacts.of(store, view), rollCalls.answeredCallMillis(store.id()));
+      StoreStanding standing = new StoreStanding(RegionNeeds.StoreFacts.of(store, view),
+          rollCalls.answeredCallMillis(store.id()));
       StoreStanding before = standings.get(store.id());
       now.put(store.id(), standing);
       if (standing.equals(before)) continue;
       if (store.peers() > 0) stores.add(store.id());
-      if (before == null || before.facts.lostLongAgo() != standing.facts.lostLongAgo() || before.facts.lost() != standing.facts.lost())
+      if (before == null || before.facts.lostLongAgo() != standing.facts.lostLongAgo()
+          || before.facts.lost() != standing.facts.lost())
         addRulesLedBy(store);
     }
     standings = now;
@@ -81,8 +83,10 @@ final class AffectedRegions {
     ClusterState next = view.record();
     RegionNeeds.ClusterFacts facts = RegionNeeds.ClusterFacts.of(view);
     if (!facts.equals(clusterFacts)) add(ALL_KEYS);
-    for (PlacementRule rule : differing(record.rules().rules(), next.rules().rules())) add(new Range(rule.start(), rule.end()));
-    for (ReplicaHold.Range held : differing(record.hold().ranges(), next.hold().ranges())) add(new Range(held.start(), held.end()));
+    for (PlacementRule rule : differing(record.rules().rules(), next.rules().rules()))
+      add(new Range(rule.start(), rule.end()));
+    for (ReplicaHold.Range held : differing(record.hold().ranges(), next.hold().ranges()))
+      add(new Range(held.start(), held.end()));
     if (!next.pins().equals(record.pins()))
       for (Bytes key : record.pins().keys()) if (!next.pins().contains(key)) add(new Range(key, key));
     record = next;
@@ -90,7 +94,9 @@ final class AffectedRegions {
   }
 
   private static <T> List<T> differing(Collection<T> before, Collection<T> after) {
-    return Stream.concat(before.stream().filter(each -> !after.contains(each)), after.stream().filter(each -> !before.contains(each)))
+    return Stream
+        .concat(before.stream().filter(each -> !after.contains(each)),
+            after.stream().filter(each -> !before.contains(each)))
         .toList();
   }
 
@@ -104,7 +110,9 @@ final class AffectedRegions {
   }
 
   /** Whether some regions have not been visited since a rule or a setting changed. */
-  boolean hasRanges() { return range != null || !ranges.isEmpty(); }
+  boolean hasRanges() {
+    return range != null || !ranges.isEmpty();
+  }
 
   /** At most so many regions. Those of stores come first, because a failure is more urgent than a setting. */
   List<RegionEntry> next(int max, ClusterView view) {

@@ -176,7 +176,8 @@ public final class PlacementDriver {
 
   /** For questions; valid until the next call of anything else. */
   public PlacementQueries overview(long now) {
-    return new PlacementQueries(viewAt(now), rounds, census, collecting, removalDelay.leftMillis(now), survey.obstacles());
+    return new PlacementQueries(viewAt(now), rounds, census, collecting, removalDelay.leftMillis(now),
+        survey.obstacles());
   }
 
   /** Whether reports are missing that should come within seconds, as under a new leader or after a split. */

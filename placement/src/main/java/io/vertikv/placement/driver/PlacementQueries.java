@@ -41,7 +41,8 @@ public final class PlacementQueries {
   private final long removalLeftMillis;
   private final List<Obstacle> obstacles;
 
-  PlacementQueries(ClusterView view, SchedulerRounds rounds, RegionCensus census, boolean collecting, long removalLeftMillis,
+  PlacementQueries(ClusterView view, SchedulerRounds rounds, RegionCensus census, boolean collecting,
+      long removalLeftMillis,
       List<Obstacle> obstacles) {
     this.view = view;
     this.rounds = rounds;
@@ -113,7 +114,9 @@ public final class PlacementQueries {
   /** How many of the store's voters lag or do not answer, by their leaders' last reports; 0 if all their regions have lost their majority. */
   public int laggingVoters(long store) {
     StoreEntry entry = view.store(store);
-    return entry != null && entry.laggingVoters().stream().anyMatch(this::hasLivingMajority) ? entry.laggingVoters().size() : 0;
+    return entry != null && entry.laggingVoters().stream().anyMatch(this::hasLivingMajority)
+        ? entry.laggingVoters().size()
+        : 0;
   }
 
   /** The stores for which {@link #laggingVoters} is not 0. */
@@ -122,9 +125,11 @@ public final class PlacementQueries {
   }
 
   private boolean hasLivingMajority(RegionEntry region) {
-    List<StoreEntry> voters = region.peers().list().stream().filter(peer -> peer.role().votes()).map(peer -> view.store(peer.store()))
+    List<StoreEntry> voters = region.peers().list().stream().filter(peer -> peer.role().votes())
+        .map(peer -> view.store(peer.store()))
         .toList();
-    return 2 * voters.stream().filter(store -> store != null && store.alive(view.config(), view.now())).count() > voters.size();
+    return 2 * voters.stream().filter(store -> store != null && store.alive(view.config(), view.now())).count() > voters
+        .size();
   }
 
   /** How many of the store's replicas their leaders report as down. */
@@ -146,7 +151,8 @@ public final class PlacementQueries {
     List<RegionEntry> found = new ArrayList<>(most);
     found.sort(byLoad.reversed());
     if (found.size() < limit)
-      regionsFrom(Bytes.EMPTY, limit).stream().filter(region -> region.load() == 0).limit(limit - found.size()).forEach(found::add);
+      regionsFrom(Bytes.EMPTY, limit).stream().filter(region -> region.load() == 0).limit(limit - found.size())
+          .forEach(found::add);
     return found;
   }
 
@@ -164,7 +170,8 @@ public final class PlacementQueries {
   /** A stream of the map's tail would count all its entries first. */
   private static List<Map.Entry<Bytes, Long>> first(NavigableMap<Bytes, Long> regions, Bytes from, int limit) {
     List<Map.Entry<Bytes, Long>> found = new ArrayList<>();
-    for (var next = regions.ceilingEntry(from); next != null && found.size() < limit; next = regions.higherEntry(next.getKey()))
+    for (var next = regions.ceilingEntry(from); next != null
+        && found.size() < limit; next = regions.higherEntry(next.getKey()))
       found.add(next);
     return found;
   }

@@ -44,8 +44,11 @@ final class RegionCensus {
    * @param rule null if none counts for the region
    * @param wakeUp null unless the region needs work at a later time
    */
-  private record Assessment(Bytes start, int conditions, RegionHealth health, boolean needy, RuleProgress rule, WakeUp wakeUp) {
-    boolean isBlank() { return conditions == 0 && health == RegionHealth.GOOD && !needy && rule == null && wakeUp == null; }
+  private record Assessment(Bytes start, int conditions, RegionHealth health, boolean needy, RuleProgress rule,
+      WakeUp wakeUp) {
+    boolean isBlank() {
+      return conditions == 0 && health == RegionHealth.GOOD && !needy && rule == null && wakeUp == null;
+    }
   }
 
   private record WakeUp(long millis, long region) {}
@@ -102,7 +105,8 @@ final class RegionCensus {
     boolean stillNeedy = !report.changed() && before != null && before.needy;
     boolean isNeedy = assess(region, stillNeedy ? view.now() : needs.dueMillis(region));
     if (view.config().runs(SchedulerName.MERGE))
-      Stream.of(view.regions().before(region), view.regions().after(region)).filter(Objects::nonNull).forEach(this::assess);
+      Stream.of(view.regions().before(region), view.regions().after(region)).filter(Objects::nonNull)
+          .forEach(this::assess);
     return isNeedy;
   }
 
@@ -114,7 +118,8 @@ final class RegionCensus {
   private boolean assess(RegionEntry region, long dueMillis) {
     int demanded = view.replicasDemanded(region);
     int conditions = 0;
-    for (RegionCondition condition : CONDITIONS) if (is(region, condition, demanded)) conditions |= 1 << condition.ordinal();
+    for (RegionCondition condition : CONDITIONS)
+      if (is(region, condition, demanded)) conditions |= 1 << condition.ordinal();
     boolean isNeedy = dueMillis <= view.now();
     WakeUp wakeUp = isNeedy || dueMillis == Long.MAX_VALUE ? null : new WakeUp(dueMillis, region.id());
     Assessment next = new Assessment(region.region().start(), conditions, health(region), isNeedy,
@@ -132,7 +137,9 @@ final class RegionCensus {
   }
 
   private void count(Long region, Assessment assessment, int sign) {
-    Consumer<Map<Bytes, Long>> list = sign > 0 ? all -> all.put(assessment.start, region) : all -> all.remove(assessment.start);
+    Consumer<Map<Bytes, Long>> list = sign > 0
+        ? all -> all.put(assessment.start, region)
+        : all -> all.remove(assessment.start);
     for (RegionCondition condition : CONDITIONS)
       if ((assessment.conditions & 1 << condition.ordinal()) != 0) list.accept(byCondition.get(condition));
     if (assessment.health != RegionHealth.GOOD) list.accept(byHealth.get(assessment.health));

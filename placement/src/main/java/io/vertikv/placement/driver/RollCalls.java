@@ -36,7 +36,9 @@ final class RollCalls {
   /** The store's heartbeat has arrived. */
   void heard(StoreEntry store, long now) {
     Leaders leaders = new Leaders(store.report().leaders(), store.leaders().size());
-    Roll roll = leaders.difference() == 0 ? byStore.get(store.id()) : byStore.computeIfAbsent(store.id(), _ -> new Roll());
+    Roll roll = leaders.difference() == 0
+        ? byStore.get(store.id())
+        : byStore.computeIfAbsent(store.id(), _ -> new Roll());
     if (roll == null) return;
     if (roll.running && now - roll.startedMillis >= ANSWER_MILLIS) {
       roll.running = false;

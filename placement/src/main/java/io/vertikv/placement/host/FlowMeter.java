@@ -62,11 +62,13 @@ public final class FlowMeter {
   /** Whether the load is at least this part of a busy region's. */
   private boolean reaches(long part, long millis) {
     long queries = load.reads() - reads + load.writes() - writes;
-    return queries * MILLIS * part >= BUSY_PER_SECOND * millis || (load.busyMillis() - busyMillis) * BUSY_PART * part >= millis;
+    return queries * MILLIS * part >= BUSY_PER_SECOND * millis
+        || (load.busyMillis() - busyMillis) * BUSY_PART * part >= millis;
   }
 
   private boolean isLight(long millis) {
-    return reaches(LIGHT_PART, millis) || (load.writtenBytes() - writtenBytes) * MILLIS >= LIGHT_BYTES_PER_SECOND * millis;
+    return reaches(LIGHT_PART, millis)
+        || (load.writtenBytes() - writtenBytes) * MILLIS >= LIGHT_BYTES_PER_SECOND * millis;
   }
 
   /** Call it when no report is due. Returns whether one may become due by time alone, so that the meter must be asked again. */

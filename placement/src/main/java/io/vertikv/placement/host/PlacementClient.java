@@ -64,7 +64,8 @@ public final class PlacementClient {
     });
   }
 
-  private void search(PlacementRequest request, long deadlineNanos, long store, Set<Long> asked, Consumer<PlacementAnswer> done) {
+  private void search(PlacementRequest request, long deadlineNanos, long store, Set<Long> asked,
+      Consumer<PlacementAnswer> done) {
     asked.add(store);
     ask(request, deadlineNanos, store, true, done, miss -> {
       long next = store();
@@ -110,11 +111,13 @@ public final class PlacementClient {
       }
     };
     if (store == identity.self) local.answer(request, heard);
-    else send(store, request, deadlineNanos, heard, failure -> {
-      lastLeader = 0;
-      (failure == Transport.RequestFailure.NOT_SENT ? missed : done)
-          .accept(new PlacementAnswer.NotNow("store " + store + " was asked for placement and did not answer: " + failure));
-    });
+    else
+      send(store, request, deadlineNanos, heard, failure -> {
+        lastLeader = 0;
+        (failure == Transport.RequestFailure.NOT_SENT ? missed : done)
+            .accept(new PlacementAnswer.NotNow(
+                "store " + store + " was asked for placement and did not answer: " + failure));
+      });
   }
 
   private void send(long store, PlacementRequest request, long deadlineNanos, Consumer<PlacementAnswer> heard,

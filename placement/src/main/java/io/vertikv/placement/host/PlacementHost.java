@@ -116,7 +116,8 @@ public final class PlacementHost implements ClusterWatcher {
     StoreAnswer answer = driver.heard(request.report(), nowMillis);
     driver.stopping(request.report().store(), request.stopping());
     String waitsFor = answer == StoreAnswer.WELCOME
-        ? new StoreReadiness(driver.overview(nowMillis), voters, nowMillis - learnedMillis).waitsFor(request.report().store())
+        ? new StoreReadiness(driver.overview(nowMillis), voters, nowMillis - learnedMillis)
+            .waitsFor(request.report().store())
         : "";
     return Optional.of(new PlacementAnswer.OfStore(roundOf(request.report().store()), answer, keepFrom, waitsFor));
   }
@@ -129,7 +130,8 @@ public final class PlacementHost implements ClusterWatcher {
     if (driver.overview(nowMillis()).regionCount() > known) learnedMillis = nowMillis();
     routes.answerDue(nowMillis());
     long store = request.reports().stream().findFirst()
-        .map(first -> first.region().peers().at(first.region().peers().positionOf(first.leader().peer())).store()).orElse(0L);
+        .map(first -> first.region().peers().at(first.region().peers().positionOf(first.leader().peer())).store())
+        .orElse(0L);
     return Optional.of(new PlacementAnswer.OfRegions(roundOf(store), answers));
   }
 
@@ -139,7 +141,9 @@ public final class PlacementHost implements ClusterWatcher {
   }
 
   /** Where the group is led. */
-  void routes(PlacementRequest.Routes request, Consumer<PlacementAnswer> reply) { routes.asked(request, nowMillis(), reply); }
+  void routes(PlacementRequest.Routes request, Consumer<PlacementAnswer> reply) {
+    routes.asked(request, nowMillis(), reply);
+  }
 
   /** Where the group is led. */
   void register(PlacementRequest.RegisterNamed request, Consumer<CommandOutcome> done) {

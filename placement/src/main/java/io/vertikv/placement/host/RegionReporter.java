@@ -96,7 +96,8 @@ public final class RegionReporter {
     if (leaderTerm == 0 || asking) return;
     heardBy(leaderTerm);
     long nowMillis = nowMillis();
-    while (!watched.isEmpty() && watched.firstEntry().getValue() <= nowMillis) changed.add(watched.pollFirstEntry().getKey());
+    while (!watched.isEmpty() && watched.firstEntry().getValue() <= nowMillis)
+      changed.add(watched.pollFirstEntry().getKey());
     reportChanged();
   }
 

@@ -18,7 +18,8 @@ record StoreReadiness(PlacementQueries cluster, PlacementVoters placement, long 
   String waitsFor(long id) {
     StoreStatus store = cluster.store(id).orElseThrow();
     if (store.record().gateway()) return "";
-    if (cluster.collecting() && quietMillis < QUIET_MILLIS_MAX) return "placement is waiting for the reports of all regions";
+    if (cluster.collecting() && quietMillis < QUIET_MILLIS_MAX)
+      return "placement is waiting for the reports of all regions";
     for (StoreRecord other : cluster.record().stores().values()) {
       String unfinished = other.id() == id || other.life() == StoreLife.REMOVED ? "" : takingOver(store, other);
       if (!unfinished.isEmpty()) return unfinished;

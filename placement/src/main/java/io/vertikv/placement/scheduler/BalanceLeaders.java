@@ -128,7 +128,9 @@ public final class BalanceLeaders implements Scheduler {
         RegionEntry region = to.followers().pick(view.random());
         if (region == null) return null;
         StoreEntry from = view.store(region.leader().store());
-        Move move = free(region) && may(region, region.peers().onStore(to.id()), from, to) ? move(region, from, to) : null;
+        Move move = free(region) && may(region, region.peers().onStore(to.id()), from, to)
+            ? move(region, from, to)
+            : null;
         if (move != null) return move;
       }
       return null;

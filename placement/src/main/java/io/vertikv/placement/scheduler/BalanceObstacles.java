@@ -61,7 +61,8 @@ final class BalanceObstacles {
 
   private boolean areLeadersUneven(ClusterView view) {
     long most = view.stores().stream().mapToLong(view::leaders).max().orElse(0);
-    return view.stores().stream().anyMatch(store -> view.wantsLeaders(store) && most - view.leaders(store) >= leaderGapMin);
+    return view.stores().stream()
+        .anyMatch(store -> view.wantsLeaders(store) && most - view.leaders(store) >= leaderGapMin);
   }
 
   private void visit(RegionEntry region, ClusterView view) {

@@ -73,10 +73,13 @@ public final class BalanceRegions implements Scheduler {
       StoreEntry to = view.store(next.toStore());
       boolean may = region != null && from != null && to != null && view.againstReplica(to, region.bytes()) == null
           && mayFollow(region, from, to, view);
-      if (may && (view.refusesReplica(to, region.bytes()) != null || !view.operators().mayGive(from, view.config(), view.now()))) continue;
+      if (may && (view.refusesReplica(to, region.bytes()) != null
+          || !view.operators().mayGive(from, view.config(), view.now())))
+        continue;
       followers.remove(next);
       if (may) {
-        return new Proposal(region.id(), OperatorKind.REGION, new OperatorGoal.ReplaceReplica(from.id(), to.id(), false),
+        return new Proposal(region.id(), OperatorKind.REGION,
+            new OperatorGoal.ReplaceReplica(from.id(), to.id(), false),
             "other regions of its slot move from store " + from.id() + " to store " + to.id());
       }
     }
@@ -85,7 +88,8 @@ public final class BalanceRegions implements Scheduler {
 
   private static boolean mayFollow(RegionEntry region, StoreEntry from, StoreEntry to, ClusterView view) {
     if (region.peers().onStore(from.id()) == null || region.peers().onStore(to.id()) != null) return false;
-    if (view.busy(region) || !region.health().good() || view.lacksReplicas(region) || !cools(region, from, to, view)) return false;
+    if (view.busy(region) || !region.health().good() || view.lacksReplicas(region) || !cools(region, from, to, view))
+      return false;
     Demand demand = demandOf(region, from, view);
     if (demand == null || !demand.allows(to.labels())) return false;
     Targets targets = new Targets(view, new SchedulerCounts(), SchedulerName.BALANCE_REGIONS);
@@ -107,7 +111,8 @@ public final class BalanceRegions implements Scheduler {
   }
 
   /** @param stores by ascending score */
-  private record Balance(ClusterView view, SchedulerCounts tally, SlotReplicaMoves followers, List<Scored> stores, long tolerance) {
+  private record Balance(ClusterView view, SchedulerCounts tally, SlotReplicaMoves followers, List<Scored> stores,
+      long tolerance) {
     boolean apart(Scored from, Scored to) { return score(from.store(), -tolerance) > to.score(); }
 
     Proposal giveAway(Scored from) {
@@ -139,7 +144,8 @@ public final class BalanceRegions implements Scheduler {
           continue;
         }
         Reason no = view.refusesReplica(to.store(), region.bytes());
-        if (no == null && !(cools(region, from.store(), to.store(), view) && evensOut(view.weight(region), from, to))) no = Reason.NO_GAIN;
+        if (no == null && !(cools(region, from.store(), to.store(), view) && evensOut(view.weight(region), from, to)))
+          no = Reason.NO_GAIN;
         if (no == null) return moveWithSlot(region, from, to);
         count(no);
       }
@@ -161,7 +167,9 @@ public final class BalanceRegions implements Scheduler {
       return after >= 0 || -after < before * OVERTURNED_GAP_MAX;
     }
 
-    private double score(StoreEntry store, long more) { return view.regionScore(store, more + followers.weight(store)); }
+    private double score(StoreEntry store, long more) {
+      return view.regionScore(store, more + followers.weight(store));
+    }
 
     private Proposal proposal(RegionEntry region, Scored from, Scored to) {
       return new Proposal(region.id(), OperatorKind.REGION,

@@ -44,7 +44,8 @@ final class DividedSlots {
   private static RegionEntry regionOf(int slot, Bytes key, RegionTable regions) {
     RegionEntry region = regions.at(key);
     if (region == null || regions.slotOf(region) == slot) return region;
-    return Stream.of(regions.before(region), regions.after(region)).filter(next -> next != null && regions.slotOf(next) == slot)
+    return Stream.of(regions.before(region), regions.after(region))
+        .filter(next -> next != null && regions.slotOf(next) == slot)
         .findFirst().orElse(null);
   }
 

@@ -16,7 +16,8 @@ import java.util.Map;
  */
 public final class RegionNeeds {
   /** The settings on which a region's needs and conditions depend. */
-  private static final List<PlacementSetting> SETTINGS = List.of(PlacementSetting.REPLICAS, PlacementSetting.SPLIT_REGION_BYTES,
+  private static final List<PlacementSetting> SETTINGS = List.of(PlacementSetting.REPLICAS,
+      PlacementSetting.SPLIT_REGION_BYTES,
       PlacementSetting.SPLIT_REGION_KEYS, PlacementSetting.SPLIT_LOAD, PlacementSetting.MERGE_REGION_BYTES,
       PlacementSetting.MERGE_REGION_KEYS, PlacementSetting.MERGE_AFTER_MILLIS, PlacementSetting.HOT_LOAD_MIN);
 
@@ -27,7 +28,8 @@ public final class RegionNeeds {
    * @param evicted its leaders must leave
    * @param leadsByRule there are rules, and they may move leaders to the store
    */
-  public record StoreFacts(boolean alive, boolean lost, boolean lostLongAgo, boolean evicted, boolean leadsByRule, StoreLabels labels) {
+  public record StoreFacts(boolean alive, boolean lost, boolean lostLongAgo, boolean evicted, boolean leadsByRule,
+      StoreLabels labels) {
     public static StoreFacts of(StoreEntry store, ClusterView view) {
       return new StoreFacts(store.alive(view.config(), view.now()), view.isLost(store), view.lostLongAgo(store),
           isEvicted(store, view), view.hasRules() && view.wantsLeaders(store), store.labels());
@@ -39,7 +41,8 @@ public final class RegionNeeds {
    *
    * @param places the labels of the stores that keep data; empty if no region can gain from moving to another of them
    */
-  public record ClusterFacts(List<Long> settings, List<String> labelLevels, boolean merges, boolean splits, int replicasAdvised,
+  public record ClusterFacts(List<Long> settings, List<String> labelLevels, boolean merges, boolean splits,
+      int replicasAdvised,
       Map<Long, StoreLabels> places) {
     public static ClusterFacts of(ClusterView view) {
       Map<Long, StoreLabels> places = new HashMap<>();

@@ -46,7 +46,8 @@ final class RegionObstacles {
 
   /** Whether repair has work with the region, possible or not. */
   boolean needsRepair(RegionEntry region) {
-    return !ReplicaRepair.sound(region, view) && (firstNeed(region) != null || repair.check(region, view, reasons) != null);
+    return !ReplicaRepair.sound(region, view)
+        && (firstNeed(region) != null || repair.check(region, view, reasons) != null);
   }
 
   private void visitReplicas(RegionEntry region) {

@@ -33,7 +33,8 @@ public record RuleProgress(PlacementRule rule, boolean split, int regions, int p
 
   /** Adds the counts of a share, or with the sign -1 takes them away. */
   public RuleProgress plus(RuleProgress share, int sign) {
-    return new RuleProgress(rule, split, regions + sign * share.regions, placed + sign * share.placed, led + sign * share.led);
+    return new RuleProgress(rule, split, regions + sign * share.regions, placed + sign * share.placed,
+        led + sign * share.led);
   }
 
   private static boolean begins(Bytes edge, ClusterView view) {

@@ -54,7 +54,8 @@ final class SlotLeaderMoves {
     List<RegionEntry> together = slot.stream().filter(each -> each.leader().store() == from.id()).toList();
     long gap = view.leaders(from) - view.leaders(to);
     boolean cools = isCold(together) || view.leaderLoad(to) + load(together) <= view.leaderLoad(from);
-    if (together.size() < gap && cools && together.stream().allMatch(each -> !view.busy(each) && canLead(to, each))) return together;
+    if (together.size() < gap && cools && together.stream().allMatch(each -> !view.busy(each) && canLead(to, each)))
+      return together;
     return gap - 1 > price ? List.of(region) : List.of();
   }
 
@@ -65,7 +66,8 @@ final class SlotLeaderMoves {
     Map<Long, List<RegionEntry>> followed = new TreeMap<>();
     for (RegionEntry region : slot) {
       for (RegionPeer peer : region.peers().list()) {
-        if (peer.store() != region.leader().store()) followed.computeIfAbsent(peer.store(), _ -> new ArrayList<>()).add(region);
+        if (peer.store() != region.leader().store())
+          followed.computeIfAbsent(peer.store(), _ -> new ArrayList<>()).add(region);
       }
     }
     List<Move> moves = new ArrayList<>();
@@ -74,8 +76,10 @@ final class SlotLeaderMoves {
       int lacking = core - led.getOrDefault(store, 0);
       if (regions.size() > lacking) takeOver(view.store(store), regions, lacking).ifPresent(moves::add);
     });
-    return moves.stream().max(Comparator.comparingInt((Move move) -> led.getOrDefault(move.to.id(), 0) + move.regions.size())
-        .thenComparingInt(move -> -move.regions.size()).thenComparingLong(move -> -view.leaders(move.to))).orElse(null);
+    return moves.stream()
+        .max(Comparator.comparingInt((Move move) -> led.getOrDefault(move.to.id(), 0) + move.regions.size())
+            .thenComparingInt(move -> -move.regions.size()).thenComparingLong(move -> -view.leaders(move.to)))
+        .orElse(null);
   }
 
   /**

@@ -29,7 +29,9 @@ final class SlotReplicaMoves {
   }
 
   /** The next follower of each store that gives a slot away. */
-  List<Follower> next() { return bySource.values().stream().map(Deque::getFirst).toList(); }
+  List<Follower> next() {
+    return bySource.values().stream().map(Deque::getFirst).toList();
+  }
 
   /** @param follower one of {@link #next} */
   void remove(Follower follower) {
@@ -42,7 +44,9 @@ final class SlotReplicaMoves {
   boolean isGiving(StoreEntry store) { return bySource.containsKey(store.id()); }
 
   /** What the followers will add to the store's weight; negative if they take more away. */
-  long weight(StoreEntry store) { return weightByStore.getOrDefault(store.id(), 0L); }
+  long weight(StoreEntry store) {
+    return weightByStore.getOrDefault(store.id(), 0L);
+  }
 
   private void count(Follower follower, int sign) {
     weightByStore.merge(follower.toStore, sign * follower.weight, Long::sum);

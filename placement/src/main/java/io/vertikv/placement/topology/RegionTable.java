@@ -183,7 +183,8 @@ public final class RegionTable {
     store.pendingPeers += sign;
     if (entry.health.down().contains(peer.id())) store.brokenPeers += sign;
     if (sign < 0) store.laggingVoters.remove(entry);
-    else if (peer.role() != PeerRole.LEARNER && entry.health.pending().contains(peer.id())) store.laggingVoters.add(entry);
+    else if (peer.role() != PeerRole.LEARNER && entry.health.pending().contains(peer.id()))
+      store.laggingVoters.add(entry);
   }
 
   public int size() { return byId.size(); }
@@ -260,7 +261,9 @@ public final class RegionTable {
   /** The region that ends where this one starts, or null. */
   public RegionEntry before(RegionEntry region) {
     Map.Entry<Bytes, RegionEntry> lower = byStart.lowerEntry(region.region.start());
-    return lower != null && lower.getValue().region.end().equals(region.region.start()) ? visit(lower.getValue()) : null;
+    return lower != null && lower.getValue().region.end().equals(region.region.start())
+        ? visit(lower.getValue())
+        : null;
   }
 
   /** The region that starts where this one ends, or null. */

@@ -31,8 +31,9 @@ public final class OracleTransport implements Transport {
     }
     Loop loop = link.loop();
     home.execute(() -> {
-      ofHome.request(store, payload, deadlineNanos, new ReplyCallbacks(answer -> loop.execute(() -> answered(store, answer, reply)),
-          failure -> loop.execute(() -> reply.failed(failure))));
+      ofHome.request(store, payload, deadlineNanos,
+          new ReplyCallbacks(answer -> loop.execute(() -> answered(store, answer, reply)),
+              failure -> loop.execute(() -> reply.failed(failure))));
       ofHome.flush();
     });
   }

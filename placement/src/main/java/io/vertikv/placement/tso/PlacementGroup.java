@@ -226,7 +226,9 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
   }
 
   /** Where the leader is; 0 when it is not known. Any thread. */
-  public long leaderStore() { return replica.leaderStore(); }
+  public long leaderStore() {
+    return replica.leaderStore();
+  }
 
   /** How many timestamps this replica has given out. */
   public long given() {

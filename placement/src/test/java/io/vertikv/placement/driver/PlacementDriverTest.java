@@ -48,7 +48,9 @@ class PlacementDriverTest {
   private long now = 5_000_000;
   private PlacementDriver driver = newLeader();
 
-  private PlacementDriver newLeader() { return new PlacementDriver(state, RegionSlots.NONE, new SplittableRandom(3), now); }
+  private PlacementDriver newLeader() {
+    return new PlacementDriver(state, RegionSlots.NONE, new SplittableRandom(3), now);
+  }
 
   private CommandResult apply(ClusterCommand command) {
     ClusterState.Applied applied = state.apply(command);
@@ -235,7 +237,8 @@ class PlacementDriverTest {
     assertEquals(List.of(1L),
         overview.regions(RegionCondition.MISSING_PEER, Bytes.EMPTY, 10).stream().map(region -> region.id()).toList());
     for (RegionCondition condition : RegionCondition.values())
-      assertEquals(overview.regions(condition, Bytes.EMPTY, 10).size(), overview.regionCounts().get(condition), condition.name());
+      assertEquals(overview.regions(condition, Bytes.EMPTY, 10).size(), overview.regionCounts().get(condition),
+          condition.name());
     assertEquals(2, overview.hottest(RegionEntry::load, 5).size());
     assertEquals(2, overview.store(1).orElseThrow().share().leaders());
     assertEquals(1_000, overview.settings().get(PlacementSetting.MERGE_AFTER_MILLIS));

@@ -207,7 +207,8 @@ final class HostedCluster {
     }
 
     void boot() {
-      host = new PlacementHost(loop, replica.oracle.commands(), this, version, RegionSlots.NONE, new SplittableRandom(store));
+      host = new PlacementHost(loop, replica.oracle.commands(), this, version, RegionSlots.NONE,
+          new SplittableRandom(store));
       replica.oracle.watch(host);
       handler = new PlacementHandler(host, replica::leaderStore, orders -> regionReporter.obey(orders),
           (text, answer) -> answer.accept(text + " from store " + store), replica.oracle::confirm, this);

@@ -38,7 +38,8 @@ class LeaderChoiceTest {
       SortedMap<Long, Integer> micros = new TreeMap<>();
       for (int to = 1; to <= 3; to++)
         if (to != store && millis[store][to] != CUT) micros.put((long) to, millis[store][to] * 1000);
-      probed.put((long) store, new ProbedStatus(null, paces[store], leaders[store], RoundTrips.of(micros, Integer::intValue)));
+      probed.put((long) store,
+          new ProbedStatus(null, paces[store], leaders[store], RoundTrips.of(micros, Integer::intValue)));
     }
     List<Long> others = VOTERS.stream().filter(store -> store != self && !drained.contains(store)).sorted().toList();
     return new LeaderChoice(self, VOTERS, others, onlyRegionLeader, zone, probed).move();

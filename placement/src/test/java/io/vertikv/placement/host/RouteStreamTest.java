@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RouteStreamTest {
   private static final long TERM = 7;
-  private static final RegionPeers PEERS = RegionPeers.of(new RegionPeer(1, 1, PeerRole.VOTER), new RegionPeer(2, 2, PeerRole.VOTER));
+  private static final RegionPeers PEERS = RegionPeers.of(new RegionPeer(1, 1, PeerRole.VOTER),
+      new RegionPeer(2, 2, PeerRole.VOTER));
 
   private final RegionTable regions = new RegionTable(new StoreTable());
   private final RouteStream stream = new RouteStream(TERM, regions.routeLog());
@@ -38,8 +39,10 @@ class RouteStreamTest {
   private Bytes key(int number) { return new ByteWriter().u32(number).raw(new byte[keyPadding]).toBytes(); }
 
   private LedRegion report(int region, int end, long version, long leader, long term) {
-    RegionDescriptor descriptor = new RegionDescriptor(region, key(region), key(end), new RegionEpoch(version, 1), PEERS);
-    regions.admit(new RegionReport(descriptor, new Leadership(leader, term), new RegionSize(0, 0), RegionFlow.NONE, PeerHealth.GOOD), 0, 0);
+    RegionDescriptor descriptor = new RegionDescriptor(region, key(region), key(end), new RegionEpoch(version, 1),
+        PEERS);
+    regions.admit(new RegionReport(descriptor, new Leadership(leader, term), new RegionSize(0, 0), RegionFlow.NONE,
+        PeerHealth.GOOD), 0, 0);
     return new LedRegion(descriptor, leader, term);
   }
 

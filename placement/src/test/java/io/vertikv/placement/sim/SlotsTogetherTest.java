@@ -49,17 +49,23 @@ class SlotsTogetherTest {
     };
   }
 
-  private static long[] rotated(long[] stores, int by) { return new long[]{stores[by % 3], stores[(by + 1) % 3], stores[(by + 2) % 3]}; }
+  private static long[] rotated(long[] stores, int by) {
+    return new long[]{stores[by % 3], stores[(by + 1) % 3], stores[(by + 2) % 3]};
+  }
 
   /** The share of regions whose commands the store that leads most of their slot forwards. */
   private double forwarded(int perSlot) {
     Map<Integer, Map<Long, Integer>> led = new HashMap<>();
     for (SimulatedRegion region : cluster.regions())
-      led.computeIfAbsent(number(region.region) / perSlot, _ -> new HashMap<>()).merge(region.leaderStore(), 1, Integer::sum);
-    return 1 - (double) led.values().stream().mapToInt(byStore -> Collections.max(byStore.values())).sum() / cluster.regions().size();
+      led.computeIfAbsent(number(region.region) / perSlot, _ -> new HashMap<>()).merge(region.leaderStore(), 1,
+          Integer::sum);
+    return 1 - (double) led.values().stream().mapToInt(byStore -> Collections.max(byStore.values())).sum()
+        / cluster.regions().size();
   }
 
-  private Evenness even(ToDoubleFunction<StoreStatus> figure) { return Evenness.of(cluster.overview().stores(), figure); }
+  private Evenness even(ToDoubleFunction<StoreStatus> figure) {
+    return Evenness.of(cluster.overview().stores(), figure);
+  }
 
   private Evenness leaders() { return even(store -> store.share().leaders()); }
 
@@ -71,7 +77,8 @@ class SlotsTogetherTest {
   }
 
   private void assertEven(Evenness figure, double tolerance) {
-    assertTrue(figure.maxOverMean() <= 1 + tolerance && figure.min() / figure.mean() >= 1 - tolerance, figure.toString());
+    assertTrue(figure.maxOverMean() <= 1 + tolerance && figure.min() / figure.mean() >= 1 - tolerance,
+        figure.toString());
   }
 
   private void print(String scenario) {
@@ -134,7 +141,8 @@ class SlotsTogetherTest {
   void theHotRegionsOfOneSlotAreSpreadAndStaySo() {
     cluster.addStores(3);
     addSlots(100, 3, true);
-    for (SimulatedRegion region : cluster.regions()) if (number(region.region) < PER_SLOT) region.readPerSecond = 10 << 20;
+    for (SimulatedRegion region : cluster.regions())
+      if (number(region.region) < PER_SLOT) region.readPerSecond = 10 << 20;
     cluster.reportEvery(10_000);
     cluster.lead();
     comeToRest();
@@ -144,8 +152,10 @@ class SlotsTogetherTest {
 
   @Test
   void aDrainedStoreAndARuleComeFirst() {
-    for (int store = 1; store <= 6; store++) cluster.addStore(1024 * SimulatedCluster.GIB, StoreLabels.of("zone", "z" + store % 3));
-    cluster.addRegions(600, region -> rotated(region / PER_SLOT % 2 == 0 ? new long[]{1, 2, 3} : new long[]{4, 5, 6}, region));
+    for (int store = 1; store <= 6; store++)
+      cluster.addStore(1024 * SimulatedCluster.GIB, StoreLabels.of("zone", "z" + store % 3));
+    cluster.addRegions(600,
+        region -> rotated(region / PER_SLOT % 2 == 0 ? new long[]{1, 2, 3} : new long[]{4, 5, 6}, region));
     useSlotsOf(PER_SLOT);
     cluster.apply(new ClusterCommand.Configure(0, Map.of(PlacementSetting.PATROL_MILLIS, 10_000L)));
     cluster.apply(new ClusterCommand.PutRule(new PlacementRule("near", Bytes.EMPTY, SimulatedCluster.key(2), 0,

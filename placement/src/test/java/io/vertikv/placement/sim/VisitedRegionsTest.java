@@ -52,7 +52,9 @@ class VisitedRegionsTest {
         PlacementRule.demands(replicas, List.of(), List.of(leader), List.of("zone")))));
   }
 
-  private void set(PlacementSetting setting, long value) { cluster.apply(new ClusterCommand.Configure(0, Map.of(setting, value))); }
+  private void set(PlacementSetting setting, long value) {
+    cluster.apply(new ClusterCommand.Configure(0, Map.of(setting, value)));
+  }
 
   private long visitsOf(Runnable work) {
     long before = cluster.overview().regionVisits();
@@ -170,7 +172,8 @@ class VisitedRegionsTest {
       case 2 -> cluster.apply(new ClusterCommand.DrainStore(store, !record.draining()));
       case 3 -> cluster.apply(new ClusterCommand.PutStore(store, record.addresses(), labels));
       case 4 -> rule("range", SimulatedCluster.key(from), SimulatedCluster.key(from + 5), 3 + random.nextInt(4));
-      case 5 -> rule("leaders", SimulatedCluster.key(from), Bytes.EMPTY, 3, LabelConstraint.parse("zone=z" + random.nextInt(5)));
+      case 5 -> rule("leaders", SimulatedCluster.key(from), Bytes.EMPTY, 3,
+          LabelConstraint.parse("zone=z" + random.nextInt(5)));
       case 6 -> cluster.apply(new ClusterCommand.RemoveRule(List.of("all", "range", "leaders").get(random.nextInt(3))));
       case 7 -> set(PlacementSetting.REPLICAS, 3 + random.nextInt(4));
       default -> cluster.apply(new ClusterCommand.SwitchScheduler(SchedulerName.REPLICA_REPAIR, random.nextInt(3) > 0));
@@ -183,7 +186,8 @@ class VisitedRegionsTest {
     Map<RegionCondition, Predicate<RegionEntry>> conditions = Map.of(
         RegionCondition.MISSING_PEER, region -> region.peers().size() < now.demanded(region),
         RegionCondition.EXTRA_PEER, region -> region.peers().size() > now.demanded(region),
-        RegionCondition.LOST_STORE, region -> region.peers().list().stream().anyMatch(peer -> !cluster.alive(peer.store())));
+        RegionCondition.LOST_STORE,
+        region -> region.peers().list().stream().anyMatch(peer -> !cluster.alive(peer.store())));
     conditions.forEach((condition, test) -> assertEquals(all.stream().filter(test).toList(),
         now.regions(condition, Bytes.EMPTY, 1_000), run + ": " + condition));
     for (RuleProgress progress : now.rules()) {
@@ -194,7 +198,8 @@ class VisitedRegionsTest {
     if (!now.record().config().runs(SchedulerName.REPLICA_REPAIR)) return;
     for (RegionEntry region : all) {
       List<String> checks = now.explain(region.id());
-      assertTrue(checks.stream().noneMatch(line -> line.matches("(replica-repair|split): .*: .*")), run + ": " + checks);
+      assertTrue(checks.stream().noneMatch(line -> line.matches("(replica-repair|split): .*: .*")),
+          run + ": " + checks);
     }
   }
 }

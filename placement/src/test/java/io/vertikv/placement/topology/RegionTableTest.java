@@ -137,9 +137,11 @@ class RegionTableTest {
       List<RegionEntry> all = new ArrayList<>();
       regions.overlapping(Bytes.EMPTY, Bytes.EMPTY, all::add);
       int gaps = 2;
-      for (int i = 1; i < all.size(); i++) if (!all.get(i - 1).region().end().equals(all.get(i).region().start())) gaps++;
+      for (int i = 1; i < all.size(); i++)
+        if (!all.get(i - 1).region().end().equals(all.get(i).region().start())) gaps++;
       assertEquals(gaps, regions.gaps(), "seed " + seed);
-      assertEquals(new RegionSize(all.stream().mapToLong(RegionEntry::bytes).sum(), all.size()), regions.total(), "seed " + seed);
+      assertEquals(new RegionSize(all.stream().mapToLong(RegionEntry::bytes).sum(), all.size()), regions.total(),
+          "seed " + seed);
       for (RegionEntry region : all) {
         for (RegionPeer peer : region.peers().list()) {
           long[] sum = counted.computeIfAbsent(peer.store(), absent -> new long[4]);

@@ -21,7 +21,8 @@ class RelayedTimestampsTest {
   private final TestLoop timestampLoop = new TestLoop();
   private final TestTransport ownWire = new TestTransport();
   private final TestTransport homeWire = new TestTransport();
-  private final TimestampClient client = new TimestampClient(timestampLoop, new OracleTransport(new Link(), here.loop, homeWire),
+  private final TimestampClient client = new TimestampClient(timestampLoop,
+      new OracleTransport(new Link(), here.loop, homeWire),
       here.oracle, () -> 0);
   private final RelayedTimestamps source = new RelayedTimestamps(regions, timestampLoop, client, here.oracle::next);
   private final List<Long> got = new ArrayList<>();
@@ -141,6 +142,8 @@ class RelayedTimestampsTest {
     public boolean reaches(long store) { return store == target; }
 
     @Override
-    public void answerWith(RequestDispatcher.RequestHandler handler) { throw new AssertionError("nobody asks this store"); }
+    public void answerWith(RequestDispatcher.RequestHandler handler) {
+      throw new AssertionError("nobody asks this store");
+    }
   }
 }

@@ -90,7 +90,8 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
   /** What this store would answer. */
   public ProbedStatus own() {
     if (roundTrips == null)
-      roundTrips = RoundTrips.of(answers, answer -> Math.clamp(answer.roundTripNanos() / NANOS_PER_MICRO, 0, Integer.MAX_VALUE));
+      roundTrips = RoundTrips.of(answers,
+          answer -> Math.clamp(answer.roundTripNanos() / NANOS_PER_MICRO, 0, Integer.MAX_VALUE));
     return new ProbedStatus(sources.clocks().get(), sources.pace().get(), sources.leaders().getAsInt(), roundTrips);
   }
 

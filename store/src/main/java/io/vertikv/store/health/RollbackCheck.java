@@ -153,7 +153,8 @@ public final class RollbackCheck implements RequestDispatcher.RequestHandler {
   private void announceInTurn() {
     List<Long> others = store.others().get();
     for (int i = 0; i < others.size(); i++) {
-      if (Math.floorMod(i - turn, others.size()) < ANNOUNCED_PER_ROUND || !answered.contains(others.get(i))) announce(others.get(i));
+      if (Math.floorMod(i - turn, others.size()) < ANNOUNCED_PER_ROUND || !answered.contains(others.get(i)))
+        announce(others.get(i));
     }
     if (!others.isEmpty()) turn = (turn + ANNOUNCED_PER_ROUND) % others.size();
   }

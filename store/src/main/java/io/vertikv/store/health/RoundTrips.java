@@ -31,13 +31,15 @@ public final class RoundTrips {
   /** @throws MalformedBytes if the table is cut off or out of order */
   static RoundTrips read(ByteReader in) {
     int count = in.u32();
-    if (count < 0 || count > in.remaining() / ENTRY_BYTES) throw new MalformedBytes("no room for " + count + " round trips");
+    if (count < 0 || count > in.remaining() / ENTRY_BYTES)
+      throw new MalformedBytes("no room for " + count + " round trips");
     long[] stores = new long[count];
     int[] micros = new int[count];
     for (int i = 0; i < count; i++) {
       stores[i] = in.u64();
       micros[i] = in.u32();
-      if (i > 0 && stores[i] <= stores[i - 1]) throw new MalformedBytes("the round trips are not in the order of their stores");
+      if (i > 0 && stores[i] <= stores[i - 1])
+        throw new MalformedBytes("the round trips are not in the order of their stores");
     }
     return new RoundTrips(stores, micros);
   }

@@ -69,7 +69,8 @@ final class RegionsCommand extends CtlSubcommand {
       out.println();
       out.println("there may be more: " + said.getJsonArray("regions").size() + " are shown at most, of "
           + said.getLong("known"));
-      if (said.containsKey("next")) out.println("for the next ones, repeat the command with --from " + said.getString("next"));
+      if (said.containsKey("next"))
+        out.println("for the next ones, repeat the command with --from " + said.getString("next"));
     }
     if (said.getLong("gaps") > 0) {
       out.println();

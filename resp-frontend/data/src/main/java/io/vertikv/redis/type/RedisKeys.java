@@ -367,7 +367,9 @@ public final class RedisKeys {
   }
 
   /** The number that orders a key within its database; keys may share one. */
-  public static long placeInDatabase(int slot, int position) { return (long) slot << Integer.SIZE | Integer.toUnsignedLong(position); }
+  public static long placeInDatabase(int slot, int position) {
+    return (long) slot << Integer.SIZE | Integer.toUnsignedLong(position);
+  }
 
   /** The {@link #placeInDatabase} at a bound within a database, which may be shorter than a key. */
   public static long placeAt(byte[] bound) {
@@ -376,7 +378,9 @@ public final class RedisKeys {
   }
 
   /** The first database that ends behind a bound within {@link #databases}, which may be shorter than a key. */
-  public static int databaseAt(byte[] bound) { return new ByteReader(Arrays.copyOf(bound, SLOT_AT), 1, 2).u16(); }
+  public static int databaseAt(byte[] bound) {
+    return new ByteReader(Arrays.copyOf(bound, SLOT_AT), 1, 2).u16();
+  }
 
   public static int slotOf(byte[] bytes) { return new ByteReader(bytes, 3, 2).u16(); }
 

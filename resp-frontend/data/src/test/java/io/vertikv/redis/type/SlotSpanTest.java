@@ -29,7 +29,8 @@ class SlotSpanTest {
 
   @Test
   void keysOutsideDatabaseZeroHaveNoSlot() {
-    for (SlotSpan span : new SlotSpan[]{span(EDGE, RedisKeys.first()), SlotSpan.of(RedisKeys.slot(1, 7)), span(RedisKeys.last(), EDGE),
+    for (SlotSpan span : new SlotSpan[]{span(EDGE, RedisKeys.first()), SlotSpan.of(RedisKeys.slot(1, 7)),
+        span(RedisKeys.last(), EDGE),
         span(quarter(KeyHash.SLOTS + 5, 0), EDGE)}) {
       assertTrue(span.isEmpty(), span::toString);
       assertEquals(OptionalInt.empty(), span.mainSlot());

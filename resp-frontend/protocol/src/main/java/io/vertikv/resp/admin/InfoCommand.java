@@ -71,7 +71,9 @@ final class InfoCommand implements SessionCommand {
     Set<InfoSection> wanted = wanted(args);
     Port port = new Port(Integer.toString(facts.cluster().own().port(false)), false, false);
     return write(wanted, new Findings(frontEnd, facts, tx.nowMillis(), port,
-        wanted.contains(InfoSection.KEYSPACE) ? new KeyTotals(KeyspaceFigures.of(frontEnd, tx, args), false) : KeyTotals.NONE,
+        wanted.contains(InfoSection.KEYSPACE)
+            ? new KeyTotals(KeyspaceFigures.of(frontEnd, tx, args), false)
+            : KeyTotals.NONE,
         wanted.contains(InfoSection.LATENCYSTATS) ? frontEnd.latencies() : Collections.emptySortedMap(),
         Optional.empty()));
   }

@@ -43,14 +43,17 @@ public final class SlotTable {
     for (Range range : ranges) {
       Holders holders = new Holders(range.leader(), range.replicas(), true);
       for (int slot = range.first(); slot <= range.last(); slot++) {
-        if (table.set(slot, holders) != null) throw new IllegalArgumentException("slot " + slot + " stands in two ranges");
+        if (table.set(slot, holders) != null)
+          throw new IllegalArgumentException("slot " + slot + " stands in two ranges");
       }
     }
     return table.done();
   }
 
   /** Null: the slot is not assigned. */
-  public Holders at(int slot) { return pages[slot / PAGE_SLOTS][slot % PAGE_SLOTS]; }
+  public Holders at(int slot) {
+    return pages[slot / PAGE_SLOTS][slot % PAGE_SLOTS];
+  }
 
   /** In the order of slots, as few as possible. */
   public List<Range> ranges() {

@@ -160,7 +160,8 @@ public final class Housekeeping {
     private void rest() {
       resting = true;
       if (nothingBeforeMillis == Long.MAX_VALUE) return;
-      alarm = loop.schedule(Math.clamp(nothingBeforeMillis - loop.wallMillis(), 0, ALARM_MILLIS_MAX) + 1, this::endRest);
+      alarm = loop.schedule(Math.clamp(nothingBeforeMillis - loop.wallMillis(), 0, ALARM_MILLIS_MAX) + 1,
+          this::endRest);
     }
 
     void wake() {

@@ -52,7 +52,9 @@ public record CachedReads(Set<Bytes> keys, Set<Bytes> after, boolean ofScripts, 
   /** A script may select another database, and may read raw keys. */
   private static KeyScope scopeOf(Queued command) {
     if (command.route().command.runsScript()) return KeyScope.ANY;
-    return command.route().space instanceof OrderedKeySpace ? KeyScope.ORDERED : new KeyScope(command.args().dbNumber());
+    return command.route().space instanceof OrderedKeySpace
+        ? KeyScope.ORDERED
+        : new KeyScope(command.args().dbNumber());
   }
 
   private static boolean reads(Queued command) {

@@ -149,7 +149,9 @@ public final class FrontEnd {
   public RouteCache regionRoutes() { return ports.routes().get(); }
 
   /** Call it on the loop that is to use the result. */
-  public StoreCounters storeCounters(Loop loop) { return ports.counters().apply(loop); }
+  public StoreCounters storeCounters(Loop loop) {
+    return ports.counters().apply(loop);
+  }
 
   public ScriptReport scripts() { return ports.scripts(); }
 

@@ -156,7 +156,8 @@ public final class SessionTracking implements Tracker {
     if (operation.submittedAt() == NEVER || !Tracking.announces(key)
         || loop.mayHaveChanged(key, operation.changesBefore()))
       to.tell(List.of(key));
-    else if (!hearsPrefixes()) loop.hasRead(this, key, operation.reads().scope(), operation.submittedAt(), operation.startedNanos());
+    else if (!hearsPrefixes())
+      loop.hasRead(this, key, operation.reads().scope(), operation.submittedAt(), operation.startedNanos());
   }
 
   /** Whether he will be told when the key changes again, if it has not since the operation has read it. */

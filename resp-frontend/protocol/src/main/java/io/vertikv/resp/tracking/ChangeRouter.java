@@ -31,7 +31,8 @@ final class ChangeRouter {
   private long underWayBytes;
 
   /** @param mayReportTo is asked before each request; false: the store cannot be reached */
-  ChangeRouter(Loop home, Transport transport, long self, ChangeSender listeners, KeyDirectory local, LongPredicate mayReportTo) {
+  ChangeRouter(Loop home, Transport transport, long self, ChangeSender listeners, KeyDirectory local,
+      LongPredicate mayReportTo) {
     this.home = home;
     this.transport = transport;
     this.self = self;
@@ -59,7 +60,8 @@ final class ChangeRouter {
 
   private void report(ChangedKeys change, List<Long> notified) {
     Map<Long, List<Bytes>> byStore = new TreeMap<>();
-    for (Bytes name : change.names()) byStore.computeIfAbsent(directories.storeOf(name), _ -> new ArrayList<>()).add(name);
+    for (Bytes name : change.names())
+      byStore.computeIfAbsent(directories.storeOf(name), _ -> new ArrayList<>()).add(name);
     byStore.forEach((store, names) -> {
       ReportedChange report = new ReportedChange(new ChangedKeys(change.origin(), names), notified);
       if (store == self) local.changed(report);
@@ -77,7 +79,8 @@ final class ChangeRouter {
   private void endTurn() {
     Map<Long, List<ReportedChange>> all = collected;
     collected = new TreeMap<>();
-    all.forEach((store, reports) -> Requests.split(reports, ReportedChange::weight, (some, bytes) -> send(store, some, bytes)));
+    all.forEach(
+        (store, reports) -> Requests.split(reports, ReportedChange::weight, (some, bytes) -> send(store, some, bytes)));
     transport.flush();
   }
 
@@ -93,7 +96,8 @@ final class ChangeRouter {
       }
     };
     if (!mayReportTo.test(store)) outcome.failed(RequestFailure.NOT_SENT);
-    else transport.request(store, DirectoryWire.report(reports, self), home.nanoTime() + Requests.ANSWER_NANOS, outcome);
+    else
+      transport.request(store, DirectoryWire.report(reports, self), home.nanoTime() + Requests.ANSWER_NANOS, outcome);
   }
 
   private void sendToAll(ReportedChange report) { listeners.sendToAllBut(report.notified(), report.change()); }

@@ -55,7 +55,8 @@ final class ChangeSender {
   /** Now and then. @param members all other stores that understand this */
   void look(Collection<Long> members) {
     long now = home.nanoTime();
-    if (listeners.values().removeIf(each -> !members.contains(each.store) || now - each.askedNanos > SILENCE_NANOS_MAX)) prefixes = null;
+    if (listeners.values().removeIf(each -> !members.contains(each.store) || now - each.askedNanos > SILENCE_NANOS_MAX))
+      prefixes = null;
   }
 
   /** The store wants to hear. Returns a number that stays the same as long as it is told everything. */
@@ -81,7 +82,8 @@ final class ChangeSender {
     if (prefixes == null) {
       prefixes = new StoresByPrefix();
       for (Listener each : listeners.values()) {
-        for (Bytes prefix : each.wanted.digest() == digest ? each.wanted.prefixes() : Listen.ALL_KEYS) prefixes.add(prefix, each.store);
+        for (Bytes prefix : each.wanted.digest() == digest ? each.wanted.prefixes() : Listen.ALL_KEYS)
+          prefixes.add(prefix, each.store);
       }
     }
     return prefixes.find(names);
@@ -91,7 +93,8 @@ final class ChangeSender {
   void send(long store, Invalidation invalidation) {
     Listener listener = listeners.get(store);
     if (listener == null) return;
-    listener.add(listener.wanted.usesDirectories() || invalidation instanceof ChangedKeys ? invalidation : ChangedKeys.PERHAPS);
+    listener.add(
+        listener.wanted.usesDirectories() || invalidation instanceof ChangedKeys ? invalidation : ChangedKeys.PERHAPS);
     if (pending.isEmpty()) home.execute(this::leave);
     pending.add(listener);
   }

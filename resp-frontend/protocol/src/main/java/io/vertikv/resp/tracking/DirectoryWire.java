@@ -86,7 +86,8 @@ final class DirectoryWire {
     in.expectVersion(VERSION, SUBJECT);
     List<EarlierChange> changes = in.list(in.count(), item -> {
       long index = item.varint();
-      if (index < 0 || index >= names) throw new MalformedBytes("a key directory has answered for name " + index + " of " + names);
+      if (index < 0 || index >= names)
+        throw new MalformedBytes("a key directory has answered for name " + index + " of " + names);
       return new EarlierChange((int) index, item.varint());
     });
     in.expectEnd();

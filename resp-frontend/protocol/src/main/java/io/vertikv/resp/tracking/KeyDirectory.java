@@ -111,7 +111,9 @@ final class KeyDirectory {
     count(weightOf(name, stores));
   }
 
-  private static long weightOf(Bytes name, long[] stores) { return ENTRY_BYTES + name.length() + (long) Long.BYTES * stores.length; }
+  private static long weightOf(Bytes name, long[] stores) {
+    return ENTRY_BYTES + name.length() + (long) Long.BYTES * stores.length;
+  }
 
   private void count(long change) {
     bytes += change;

@@ -71,16 +71,19 @@ final class KeySubscriber {
   }
 
   private void send(long store, List<Read> reads, long bytes, Consumer<DroppedKeys> reader) {
-    transport.request(store, DirectoryWire.subscribe(namesOf(reads)), home.nanoTime() + Requests.ANSWER_NANOS, new ReplyTarget() {
-      @Override
-      public void answered(byte[] payload) { finish(reads, DirectoryWire.earlierChanges(payload, reads.size()), reader); }
+    transport.request(store, DirectoryWire.subscribe(namesOf(reads)), home.nanoTime() + Requests.ANSWER_NANOS,
+        new ReplyTarget() {
+          @Override
+          public void answered(byte[] payload) {
+            finish(reads, DirectoryWire.earlierChanges(payload, reads.size()), reader);
+          }
 
-      @Override
-      public void failed(RequestFailure failure) {
-        underWayBytes.addAndGet(-bytes);
-        reader.accept(new DroppedKeys(namesOf(reads)));
-      }
-    });
+          @Override
+          public void failed(RequestFailure failure) {
+            underWayBytes.addAndGet(-bytes);
+            reader.accept(new DroppedKeys(namesOf(reads)));
+          }
+        });
   }
 
   private void finish(List<Read> reads, List<EarlierChange> earlier, Consumer<DroppedKeys> reader) {

@@ -18,12 +18,15 @@ import java.util.TreeSet;
 final class KeysByPlace {
   /** The memory of a key in one of the sets, with its scope. */
   private static final int ENTRY_BYTES = 80;
-  private static final Comparator<Hashed> STORED_ORDER = Comparator.comparingLong(Hashed::place).thenComparing(Hashed::name);
+  private static final Comparator<Hashed> STORED_ORDER = Comparator.comparingLong(Hashed::place)
+      .thenComparing(Hashed::name);
 
   /** @param place see {@link RedisKeys#placeInDatabase} */
   private record Hashed(long place, Bytes name) {
     static Hashed of(Bytes name) {
-      return new Hashed(RedisKeys.placeInDatabase(KeyHash.slot(name.array()), KeyHash.position(name.array(), 0, name.length())), name);
+      return new Hashed(
+          RedisKeys.placeInDatabase(KeyHash.slot(name.array()), KeyHash.position(name.array(), 0, name.length())),
+          name);
     }
   }
 
@@ -37,7 +40,9 @@ final class KeysByPlace {
 
   private static boolean isHashed(KeyScope scope) { return scope.database() >= 0 || scope.equals(KeyScope.ANY); }
 
-  private static boolean isOrdered(KeyScope scope) { return scope.equals(KeyScope.ORDERED) || scope.equals(KeyScope.ANY); }
+  private static boolean isOrdered(KeyScope scope) {
+    return scope.equals(KeyScope.ORDERED) || scope.equals(KeyScope.ANY);
+  }
 
   void add(Bytes name, KeyScope scope) {
     if (isHashed(scope)) databases.computeIfAbsent(scope, _ -> new TreeSet<>(STORED_ORDER)).add(Hashed.of(name));

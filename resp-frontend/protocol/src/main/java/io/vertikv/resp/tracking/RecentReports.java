@@ -42,7 +42,8 @@ final class RecentReports {
     for (int step = 0; number != 0; step++) {
       if (number <= count - REPORTS_MAX) return OptionalLong.of(reportedNanos[indexOf(count + 1)]);
       int at = indexOf(number);
-      if (step == STEPS_MAX || hashes[at] == hash && !notified.get(at).contains(store)) return OptionalLong.of(reportedNanos[at]);
+      if (step == STEPS_MAX || hashes[at] == hash && !notified.get(at).contains(store))
+        return OptionalLong.of(reportedNanos[at]);
       number = previousOfBucket[at];
     }
     return OptionalLong.empty();

@@ -24,7 +24,8 @@ final class StoresByPrefix {
     SortedSet<Long> found = new TreeSet<>();
     for (int length : lengths) {
       for (Bytes name : names) {
-        if (length <= name.length()) found.addAll(stores.getOrDefault(Bytes.of(Arrays.copyOf(name.array(), length)), List.of()));
+        if (length <= name.length())
+          found.addAll(stores.getOrDefault(Bytes.of(Arrays.copyOf(name.array(), length)), List.of()));
       }
     }
     return found;

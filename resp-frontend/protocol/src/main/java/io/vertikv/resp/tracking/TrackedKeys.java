@@ -131,7 +131,8 @@ final class TrackedKeys {
     now++;
     forget(key, readers);
     tell(readers.first, readers.reading, key, readers.scope, change);
-    if (readers.others != null) readers.others.forEach((each, reading) -> tell(each, reading, key, readers.scope, change));
+    if (readers.others != null)
+      readers.others.forEach((each, reading) -> tell(each, reading, key, readers.scope, change));
   }
 
   private void tell(Tracker tracker, Reading reading, Bytes key, KeyScope scope, ChangedKeys change) {
@@ -184,7 +185,9 @@ final class TrackedKeys {
   }
 
   /** As {@link #drop(Collection)}, for the keys that the range may hold. */
-  Map<Tracker, List<Bytes>> drop(UncertainRange range) { return drop(places.within(range)); }
+  Map<Tracker, List<Bytes>> drop(UncertainRange range) {
+    return drop(places.within(range));
+  }
 
   /** While the node has too many, the eldest of this loop leave. */
   void shrink() {

@@ -151,7 +151,8 @@ public final class Tracking {
     /** A single node misses nothing: a region that moves to another loop has told all its changes before. */
     @Override
     public void unsure(KeyRange range, SharedSettings settings) {
-      if (cluster != null) tell(new UncertainRange(range, !DatabaseNumbers.noSwapBetween(SharedSettings.NONE, settings)));
+      if (cluster != null)
+        tell(new UncertainRange(range, !DatabaseNumbers.noSwapBetween(SharedSettings.NONE, settings)));
     }
   }
 }

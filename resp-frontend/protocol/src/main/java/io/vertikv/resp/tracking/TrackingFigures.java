@@ -38,7 +38,9 @@ public final class TrackingFigures {
   boolean isFull() { return keysMax > 0 && keys.get() > keysMax || bytes.get() > bytesMax.getAsLong(); }
 
   /** The part of the memory that a {@link KeyDirectory} may take from this node's own clients. */
-  long directoryBytesMax() { return bytesMax.getAsLong() / 2; }
+  long directoryBytesMax() {
+    return bytesMax.getAsLong() / 2;
+  }
 
   void keys(int change, long bytesChange) {
     keys.addAndGet(change);

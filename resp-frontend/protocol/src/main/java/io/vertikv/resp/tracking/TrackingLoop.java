@@ -44,7 +44,9 @@ public final class TrackingLoop {
   }
 
   /** Runs the task on this loop once all stores report changes to this node, also those of keys with the wanted prefixes. */
-  public void announce(Collection<Bytes> wanted, Runnable then) { node.announce(loop, wanted, then); }
+  public void announce(Collection<Bytes> wanted, Runnable then) {
+    node.announce(loop, wanted, then);
+  }
 
   /** He has joined. @param told prefixes of which he hears everything; more may come later */
   public void add(Tracker tracker, Collection<Bytes> told) {
@@ -94,7 +96,9 @@ public final class TrackingLoop {
   }
 
   /** The clock of subscriptions; 0 on a single node, which has none. */
-  public long nanoTime() { return node.cluster() == null ? 0 : node.cluster().nanoTime(); }
+  public long nanoTime() {
+    return node.cluster() == null ? 0 : node.cluster().nanoTime();
+  }
 
   private KeyScope indexed(KeyScope scope) {
     if (node.cluster() == null) return KeyScope.NONE;

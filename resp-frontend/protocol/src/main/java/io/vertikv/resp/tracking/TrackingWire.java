@@ -58,7 +58,9 @@ final class TrackingWire {
     static final List<Bytes> ALL_KEYS = List.of(Bytes.EMPTY);
 
     /** Of a store that uses no directories. */
-    static Listen toAllKeys(long life) { return new Listen(life, 0, Directories.NONE.digest(), ALL_KEYS); }
+    static Listen toAllKeys(long life) {
+      return new Listen(life, 0, Directories.NONE.digest(), ALL_KEYS);
+    }
 
     boolean usesDirectories() { return digest != Directories.NONE.digest(); }
   }

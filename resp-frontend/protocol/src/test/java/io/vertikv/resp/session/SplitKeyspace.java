@@ -97,7 +97,8 @@ public final class SplitKeyspace implements RegionGateway {
   /** Joins the region that starts at the key to its left neighbour, and nobody is told. */
   public void mergeSecretly(byte[] at) {
     Region right = of(at);
-    Region left = regions.stream().filter(each -> java.util.Arrays.equals(each.range.end(), at)).findFirst().orElseThrow();
+    Region left = regions.stream().filter(each -> java.util.Arrays.equals(each.range.end(), at)).findFirst()
+        .orElseThrow();
     left.range = new KeyRange(left.range.start(), right.range.end());
     // An operation may be on its way to the right region.
     right.range = left.range;
@@ -105,12 +106,16 @@ public final class SplitKeyspace implements RegionGateway {
   }
 
   /** Operations that are sent together run from the last to the first. */
-  public void reverseOrder() { reversed = true; }
+  public void reverseOrder() {
+    reversed = true;
+  }
 
   public boolean has(byte[] key) { return data.get(key) != null; }
 
   /** Gives a lease to the key's region alone. */
-  public void retain(byte[] key, RetentionLease lease) { of(key).leases = RetentionLeases.NONE.with(lease); }
+  public void retain(byte[] key, RetentionLease lease) {
+    of(key).leases = RetentionLeases.NONE.with(lease);
+  }
 
   /** Operations so far; one that walks is many. */
   public int asked() { return asked; }

@@ -70,7 +70,9 @@ class ClusterTrackingTest {
     }
 
     /** A region that is led here has committed that. */
-    void changes(String key) { changes(new Origin(0, 7, null), key); }
+    void changes(String key) {
+      changes(new Origin(0, 7, null), key);
+    }
 
     void changes(Origin origin, String key) {
       CommittedChanges.Listener told = regions.listener();
@@ -118,12 +120,15 @@ class ClusterTrackingTest {
     run();
   }
 
-  private List<Long> othersOf(long self) { return stores.stream().map(each -> each.id).filter(id -> id != self).toList(); }
+  private List<Long> othersOf(long self) {
+    return stores.stream().map(each -> each.id).filter(id -> id != self).toList();
+  }
 
   /** A key whose directory is at this store. */
   private String keyAt(long store) {
     Directories directories = Directories.of(1, othersOf(1));
-    return IntStream.iterate(0, i -> i + 1).mapToObj(i -> "k" + i).filter(key -> directories.storeOf(Bytes.utf8(key)) == store)
+    return IntStream.iterate(0, i -> i + 1).mapToObj(i -> "k" + i)
+        .filter(key -> directories.storeOf(Bytes.utf8(key)) == store)
         .findFirst().orElseThrow();
   }
 
@@ -149,7 +154,9 @@ class ClusterTrackingTest {
   }
 
   /** A millisecond after all that went before. */
-  private void read(TestTracker client, String... keys) { readAt(1, client, keys); }
+  private void read(TestTracker client, String... keys) {
+    readAt(1, client, keys);
+  }
 
   private void readAt(long store, TestTracker client, String... keys) {
     nanos += TimeUnit.MILLISECONDS.toNanos(1);
@@ -546,16 +553,19 @@ class ClusterTrackingTest {
     Listen listen = new Listen(5, 2, 7, names);
     assertBytes("0f0103" + "0000000000000005" + "02" + "0000000000000007" + "010161", TrackingWire.ask(listen), listen,
         bytes -> TrackingWire.read(bytes, 3));
-    List<Invalidation> changes = List.of(new DroppedKeys(names), new UncertainRange(KeyRange.prefix(new byte[]{1}), true));
+    List<Invalidation> changes = List.of(new DroppedKeys(names),
+        new UncertainRange(KeyRange.prefix(new byte[]{1}), true));
     assertBytes("0f0102" + "0000000000000005" + "02" + "05" + nobody + "010161" + "06" + nobody + "0101010201",
-        TrackingWire.changes(5, changes, 2), new TrackingWire.Changes(5, changes), bytes -> TrackingWire.read(bytes, 3));
+        TrackingWire.changes(5, changes, 2), new TrackingWire.Changes(5, changes),
+        bytes -> TrackingWire.read(bytes, 3));
     assertBytes("2f0101" + "010161", DirectoryWire.subscribe(names), new DirectoryWire.Subscribe(names),
         bytes -> DirectoryWire.read(bytes, 3));
     List<ReportedChange> reports = List.of(new ReportedChange(new ChangedKeys(null, names), List.of(2L)));
     assertBytes("2f0102" + "01" + "010000000000000002" + "01" + nobody + "010161", DirectoryWire.report(reports, 2),
         new DirectoryWire.Report(reports), bytes -> DirectoryWire.read(bytes, 3));
     List<KeyDirectory.EarlierChange> earlier = List.of(new KeyDirectory.EarlierChange(1, 9));
-    assertBytes("01" + "01" + "0109", DirectoryWire.answer(earlier), earlier, bytes -> DirectoryWire.earlierChanges(bytes, 2));
+    assertBytes("01" + "01" + "0109", DirectoryWire.answer(earlier), earlier,
+        bytes -> DirectoryWire.earlierChanges(bytes, 2));
     assertThrows(MalformedBytes.class, () -> DirectoryWire.earlierChanges(DirectoryWire.answer(earlier), 1));
   }
 

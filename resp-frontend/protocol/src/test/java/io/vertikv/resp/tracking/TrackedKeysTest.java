@@ -125,15 +125,18 @@ class TrackedKeysTest {
   @Test
   void aRangeDropsExactlyTheKeysThatItHolds() {
     List<Bytes> names = IntStream.range(0, 12).mapToObj(i -> Bytes.utf8("k\0" + i)).toList();
-    List<byte[]> borders = new ArrayList<>(List.of(new byte[0], RedisKeys.first(), RedisKeys.meta(""), OrderedKeys.RAW.all().start()));
-    for (int db = 0; db < 4; db++) borders.addAll(List.of(RedisKeys.database(db).start(), RedisKeys.slot(db, 8_000).start()));
+    List<byte[]> borders = new ArrayList<>(
+        List.of(new byte[0], RedisKeys.first(), RedisKeys.meta(""), OrderedKeys.RAW.all().start()));
+    for (int db = 0; db < 4; db++)
+      borders.addAll(List.of(RedisKeys.database(db).start(), RedisKeys.slot(db, 8_000).start()));
     borders.add(RedisKeys.after(RedisKeys.header(1, Bytes.utf8("other").array())));
     borders.add(OrderedKeys.RAW.place(names.get(5).array()));
     for (byte[] start : borders) {
       for (byte[] end : borders) {
         KeyRange range = new KeyRange(start, end);
         Predicate<Bytes> inRaw = name -> range.contains(OrderedKeys.RAW.place(name.array()));
-        Predicate<Bytes> inAnyDatabase = name -> IntStream.range(0, 6).anyMatch(db -> range.contains(RedisKeys.header(db, name.array())));
+        Predicate<Bytes> inAnyDatabase = name -> IntStream.range(0, 6)
+            .anyMatch(db -> range.contains(RedisKeys.header(db, name.array())));
         assertDropped(names, range, false, new KeyScope(1), name -> range.contains(RedisKeys.header(1, name.array())));
         assertDropped(names, range, true, new KeyScope(1), inAnyDatabase);
         assertDropped(names, range, false, KeyScope.ORDERED, inRaw);
@@ -142,10 +145,12 @@ class TrackedKeysTest {
     }
   }
 
-  private void assertDropped(List<Bytes> names, KeyRange range, boolean swapped, KeyScope scope, Predicate<Bytes> expected) {
+  private void assertDropped(List<Bytes> names, KeyRange range, boolean swapped, KeyScope scope,
+      Predicate<Bytes> expected) {
     names.forEach(name -> keys.reads(one, name, scope));
     List<Bytes> dropped = keys.drop(new UncertainRange(range, swapped)).getOrDefault(one, List.of());
-    assertEquals(names.stream().filter(expected).sorted().toList(), dropped.stream().sorted().toList(), scope + " in " + range);
+    assertEquals(names.stream().filter(expected).sorted().toList(), dropped.stream().sorted().toList(),
+        scope + " in " + range);
     keys.clear();
     assertEquals(0, figures.bytes());
   }
@@ -155,7 +160,8 @@ class TrackedKeysTest {
     for (int db = 0; db < 2; db++) {
       keys.reads(one, A, new KeyScope(0));
       keys.reads(two, A, new KeyScope(1));
-      assertEquals(Map.of(one, List.of(A), two, List.of(A)), keys.drop(new UncertainRange(RedisKeys.database(db), false)));
+      assertEquals(Map.of(one, List.of(A), two, List.of(A)),
+          keys.drop(new UncertainRange(RedisKeys.database(db), false)));
     }
   }
 }

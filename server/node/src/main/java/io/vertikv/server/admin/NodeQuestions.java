@@ -86,7 +86,8 @@ public final class NodeQuestions {
 
   /** The other stores of the cluster that are connected. */
   public Set<Long> connected() {
-    return peers.stores.get().stream().filter(store -> store != peers.self && peers.reaches.test(store)).collect(Collectors.toSet());
+    return peers.stores.get().stream().filter(store -> store != peers.self && peers.reaches.test(store))
+        .collect(Collectors.toSet());
   }
 
   /** As {@link #askAll}. The skipped stores are neither among the given answers nor among the missing ones. */

@@ -87,10 +87,12 @@ public final class PlacementJson {
     // One more shows whether the list goes on, and where.
     List<RegionEntry> found = some(question, overview, limit + 1);
     JsonArray rows = new JsonArray();
-    found.stream().limit(limit).forEach(region -> rows.add(region(region, overview).put("replicas", overview.demanded(region))));
+    found.stream().limit(limit)
+        .forEach(region -> rows.add(region(region, overview).put("replicas", overview.demanded(region))));
     boolean more = found.size() > limit;
     JsonObject page = new JsonObject().put("known", overview.regionCount()).put("gaps", overview.gaps())
-        .put("collecting", overview.collecting()).put("more", more).put("totals", totals(overview)).put("regions", rows);
+        .put("collecting", overview.collecting()).put("more", more).put("totals", totals(overview))
+        .put("regions", rows);
     if (more && storeOf(question) != null) page.put("next", Long.toString((long) skipped(question) + limit));
     else if (more && question.parameter("hot").isEmpty()) page.put("next", hex(found.getLast().region().start()));
     return Optional.of(page);
@@ -102,7 +104,8 @@ public final class PlacementJson {
     overview.regionCounts().forEach((condition, count) -> states.put(word(condition), count));
     JsonObject health = new JsonObject();
     for (RegionHealth each : RegionHealth.values()) health.put(word(each), overview.count(each));
-    return JsonObject.of("bytes", overview.totalSize().bytes(), "keys", overview.totalSize().keys(), "states", states, "health", health);
+    return JsonObject.of("bytes", overview.totalSize().bytes(), "keys", overview.totalSize().keys(), "states", states,
+        "health", health);
   }
 
   /** The parameter that selects the regions of a store; null if there is none. */
@@ -135,7 +138,8 @@ public final class PlacementJson {
         if (word(each).equals(state)) return overview.regions(each, from, limit);
       throw new IllegalArgumentException("there is no state " + state);
     }
-    if (question.parameter("health").isPresent()) return overview.regions(healths(question.parameter("health").get()), from, limit);
+    if (question.parameter("health").isPresent())
+      return overview.regions(healths(question.parameter("health").get()), from, limit);
     Bytes to = key(question, "to");
     return overview.regionsFrom(from, limit).stream()
         .filter(region -> to.length() == 0 || region.region().start().compareTo(to) < 0).toList();
@@ -151,7 +155,8 @@ public final class PlacementJson {
   private static Set<RegionHealth> healths(String wanted) {
     Set<RegionHealth> found = EnumSet.complementOf(EnumSet.of(RegionHealth.GOOD));
     found.removeIf(each -> !wanted.equals("unwell") && !word(each).equals(wanted));
-    if (found.isEmpty()) throw new IllegalArgumentException("health must be one of unwell, pending, degraded, leaderless");
+    if (found.isEmpty())
+      throw new IllegalArgumentException("health must be one of unwell, pending, degraded, leaderless");
     return found;
   }
 

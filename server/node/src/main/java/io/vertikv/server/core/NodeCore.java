@@ -105,7 +105,8 @@ public final class NodeCore {
   }
 
   private void supportWithdrawn(long other) {
-    if (ports.probe().performs(CoreProbe.Duty.CHECK_LIVENESS)) loops.onEach(each -> each.groups().supportWithdrawn(other));
+    if (ports.probe().performs(CoreProbe.Duty.CHECK_LIVENESS))
+      loops.onEach(each -> each.groups().supportWithdrawn(other));
   }
 
   private PeerProbes openProbes() {

@@ -80,7 +80,9 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
   }
 
   /** On the loop of these replicas, which may have changed. */
-  void visit(List<RegionHost.Hosted> replicas) { replicas.forEach(housekeeping::wake); }
+  void visit(List<RegionHost.Hosted> replicas) {
+    replicas.forEach(housekeeping::wake);
+  }
 
   void connected(long store) {
     tick();

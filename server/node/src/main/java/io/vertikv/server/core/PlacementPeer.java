@@ -84,7 +84,8 @@ public final class PlacementPeer {
     oracle.keepTimeline(() -> ports.version().supports(Feature.TIMELINES), ports.secureRandom().get()::nextLong);
     Optional<TimestampLink> link = ports.links().timestampLink();
     clientLoop = link.map(TimestampLink::loop).orElse(loop);
-    client = new TimestampClient(clientLoop, link.isPresent() ? new OracleTransport(link.get(), loop, transport) : transport, oracle,
+    client = new TimestampClient(clientLoop,
+        link.isPresent() ? new OracleTransport(link.get(), loop, transport) : transport, oracle,
         ports.member().others());
     timestamps = probe.timestamps(client, oracle);
     ids = new IdClient(loop, transport, oracle.ids(), ports.member().others());
@@ -166,7 +167,9 @@ public final class PlacementPeer {
   TimestampSource timestampsFor(Loop at) {
     if (at.equals(clientLoop)) return timestamps;
     CoreProbe probe = store.ports().probe();
-    LongSupplier direct = store.ports().member().isAlone() ? oracle::nextOnSingleNode : probe.timestamps(oracle, oracle)::next;
+    LongSupplier direct = store.ports().member().isAlone()
+        ? oracle::nextOnSingleNode
+        : probe.timestamps(oracle, oracle)::next;
     return probe.relayedTimestamps(new RelayedTimestamps(at, clientLoop, timestamps, direct));
   }
 

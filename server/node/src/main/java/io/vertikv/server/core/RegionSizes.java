@@ -81,7 +81,8 @@ final class RegionSizes {
   /** Something may have changed in a region that is led here. */
   void changed(RegionHost.Hosted region) {
     led.put(region.id(), region);
-    if (!hasEstimate(region) || region.group().appliedIndex() != measured.get(region.id()).applied) outdated.add(region.id());
+    if (!hasEstimate(region) || region.group().appliedIndex() != measured.get(region.id()).applied)
+      outdated.add(region.id());
   }
 
   private boolean hasEstimate(RegionHost.Hosted region) {

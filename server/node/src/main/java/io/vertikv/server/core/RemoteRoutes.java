@@ -42,7 +42,8 @@ final class RemoteRoutes {
    * @param reaches whether there is a connection with a store
    * @param learned is run when there is more in the routes than before
    */
-  RemoteRoutes(long self, RouteCache routes, Replicas replicas, RouteSource source, LongPredicate reaches, Runnable learned) {
+  RemoteRoutes(long self, RouteCache routes, Replicas replicas, RouteSource source, LongPredicate reaches,
+      Runnable learned) {
     this.self = self;
     this.routes = routes;
     this.replicas = replicas;

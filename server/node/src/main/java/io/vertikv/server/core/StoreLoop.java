@@ -239,7 +239,8 @@ public final class StoreLoop {
     secondsSinceCollection++;
     List<RegionHost.Hosted> due = takeTurns();
     List<RaftGroup> some = Stream
-        .concat(Stream.ofNullable(groups.group(StoreGroups.PLACEMENT_GROUP)), due.stream().map(RegionHost.Hosted::group))
+        .concat(Stream.ofNullable(groups.group(StoreGroups.PLACEMENT_GROUP)),
+            due.stream().map(RegionHost.Hosted::group))
         .toList();
     LongPredicate reaches = other -> ports.links().reaches(loop, other);
     snapshots.tick();

@@ -156,9 +156,7 @@ public final class StoreReplicas implements Replicas, ReplicaLeaders {
   }
 
   @Override
-  public boolean isBare() {
-    return held.values().stream().allMatch(each -> each.hosted.group().isEmpty());
-  }
+  public boolean isBare() { return held.values().stream().allMatch(each -> each.hosted.group().isEmpty()); }
 
   /** One that was added while others are served already; on its loop. */
   void opened(long region) {
@@ -237,7 +235,9 @@ public final class StoreReplicas implements Replicas, ReplicaLeaders {
     void readVoters() {
       Membership members = hosted.group().membership();
       asLeaderless = new LeaderlessRegion(hosted.id(),
-          members.isJoint() ? List.of(stores(members.voters()), stores(members.outgoing())) : List.of(stores(members.voters())));
+          members.isJoint()
+              ? List.of(stores(members.voters()), stores(members.outgoing()))
+              : List.of(stores(members.voters())));
     }
 
     private List<Long> stores(PeerSet peers) {

@@ -76,12 +76,14 @@ public final class StoreRouting {
     Loop loop = ports.links().home();
     tikv = new TikvMethods(loop::nanoTime);
     Transport transport = ports.links().transport(loop);
-    replicas = new StoreReplicas(ports.store(), ports.version(), routes, (hosted, leader) -> ports.probe().localReplica(hosted,
-        new LocalReplica(hosted.id(), ports.store(), hosted.loop(), hosted.executor(),
-            hosted.executor().reads()::read, hosted.executor().runner().sharedRows(), leader),
-        leader));
+    replicas = new StoreReplicas(ports.store(), ports.version(), routes,
+        (hosted, leader) -> ports.probe().localReplica(hosted,
+            new LocalReplica(hosted.id(), ports.store(), hosted.loop(), hosted.executor(),
+                hosted.executor().reads()::read, hosted.executor().runner().sharedRows(), leader),
+            leader));
     for (StoreLoop each : loops.all()) ofLoops.add(ofLoop(each));
-    remote = new RemoteRoutes(ports.store(), routes, replicas, new RouteLookup(loop, transport, this::others), ports.links()::canAsk,
+    remote = new RemoteRoutes(ports.store(), routes, replicas, new RouteLookup(loop, transport, this::others),
+        ports.links()::canAsk,
         () -> learned.run());
     relayedLeaders = new RelayedLeaders(loop, transport, replicas::ledRoutes, replicas::ledBehindRelay);
     for (StoreLoop each : loops.all()) loopCounters.add(new LoopCounters(each));
@@ -131,7 +133,9 @@ public final class StoreRouting {
   }
 
   /** Those of the region's loop. */
-  LoopCounters loopCounters(RegionHost.Hosted region) { return loopCounters.get(loops.of(region).index()); }
+  LoopCounters loopCounters(RegionHost.Hosted region) {
+    return loopCounters.get(loops.of(region).index());
+  }
 
   private Coordinator coordinator(Loop at, RegionRouter router) {
     Coordinator coordinator = new Coordinator(
@@ -168,10 +172,12 @@ public final class StoreRouting {
   void serve(Function<Loop, OperationReader> readers) {
     for (StoreLoop each : loops.all()) {
       Loop at = each.loop();
-      OperationServer.Environment environment = new OperationServer.Environment(at, ports.links().transport(at), replicas,
+      OperationServer.Environment environment = new OperationServer.Environment(at, ports.links().transport(at),
+          replicas,
           ofLoops.get(each.index()).coordinator, () -> ports.version().supports(Feature.IDLE_ATTEMPTS_END));
       each.handle(RequestKind.OPERATIONS,
-          new OperationServer(environment, tikv.reader(readers.apply(at), this::lackingForTikv), KeySpaces.UNITS, config.limits()));
+          new OperationServer(environment, tikv.reader(readers.apply(at), this::lackingForTikv), KeySpaces.UNITS,
+              config.limits()));
     }
   }
 
@@ -208,7 +214,8 @@ public final class StoreRouting {
   RelayedLeaders relayedLeaders() { return relayedLeaders; }
 
   StreamedRoutes streamFrom(PlacementClient placement) {
-    return new StreamedRoutes(ports.links().background(ports.links().home()), placement::ask, routes, () -> learned.run());
+    return new StreamedRoutes(ports.links().background(ports.links().home()), placement::ask, routes,
+        () -> learned.run());
   }
 
   void refreshRemoteRoutes() {

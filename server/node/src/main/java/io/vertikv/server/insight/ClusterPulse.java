@@ -37,7 +37,8 @@ record ClusterPulse(SortedMap<Long, Heard> nodes, NodeQuestions.Answers answers,
    * the history of load loses nothing but detail.
    */
   Set<Long> skippable(Set<Long> connected) {
-    return answers.given().keySet().stream().filter(connected::contains).sorted(Comparator.comparingLong(store -> nodes.get(store).atNanos))
+    return answers.given().keySet().stream().filter(connected::contains)
+        .sorted(Comparator.comparingLong(store -> nodes.get(store).atNanos))
         .skip(UNWATCHED_NODES_MAX).collect(Collectors.toSet());
   }
 

@@ -38,15 +38,21 @@ record ClusterSight(long wallMillis, ClusterPulse pulse, NodeQuestions.Answers c
       PlacementCopy.Readings placement, Local local) {
     PlacementCopy.Regions told = placement.regions().value();
     List<RegionRow> regions = regions(placement.regions(), pulse.down(), local);
-    int count = local.routes.size() > PlacementCopy.REGIONS_MAX ? Math.max(regions.size(), local.routes.size()) : regions.size();
-    RegionTotals totals = told != null && told.totals() != null ? told.totals() : RegionTotals.of(regions, count, replicas(placement));
+    int count = local.routes.size() > PlacementCopy.REGIONS_MAX
+        ? Math.max(regions.size(), local.routes.size())
+        : regions.size();
+    RegionTotals totals = told != null && told.totals() != null
+        ? told.totals()
+        : RegionTotals.of(regions, count, replicas(placement));
     if (isLargeWithGaps(told)) totals = totals.atLeast(local.routes.size(), local.leaderless.size());
-    return new ClusterSight(wallMillis, pulse, canaries, placement, stores(placement.stores().value(), local.addresses), regions, totals);
+    return new ClusterSight(wallMillis, pulse, canaries, placement, stores(placement.stores().value(), local.addresses),
+        regions, totals);
   }
 
   /** The setting of that name; 0 if it is not known. */
   private static long replicas(PlacementCopy.Readings placement) {
-    return activity(placement, "settings").stream().filter(each -> each.getString("setting").equals(PlacementSetting.REPLICAS.label()))
+    return activity(placement, "settings").stream()
+        .filter(each -> each.getString("setting").equals(PlacementSetting.REPLICAS.label()))
         .mapToLong(each -> each.getLong("value")).findFirst().orElse(0);
   }
 
@@ -64,7 +70,9 @@ record ClusterSight(long wallMillis, ClusterPulse pulse, NodeQuestions.Answers c
     Map<Long, RegionRow> all = new LinkedHashMap<>();
     if (told.value() != null) told.value().rows().forEach(row -> all.put(row.id(), row));
     boolean large = told.value() != null && told.value().totals() != null;
-    boolean lacksRows = large ? told.isStale() && all.isEmpty() : told.value() == null || told.isStale() || !told.value().complete();
+    boolean lacksRows = large
+        ? told.isStale() && all.isEmpty()
+        : told.value() == null || told.isStale() || !told.value().complete();
     if (lacksRows)
       local.routes.stream().limit(PlacementCopy.REGIONS_MAX)
           .forEach(route -> all.computeIfAbsent(route.region(), _ -> RegionRow.of(route)));
@@ -75,7 +83,9 @@ record ClusterSight(long wallMillis, ClusterPulse pulse, NodeQuestions.Answers c
         .map(row -> row.seen(down, local.leaderless.contains(row.id()), local.leaderOf.applyAsLong(row.id()))).toList();
   }
 
-  private static boolean isLargeWithGaps(PlacementCopy.Regions told) { return told != null && told.totals() != null && !told.complete(); }
+  private static boolean isLargeWithGaps(PlacementCopy.Regions told) {
+    return told != null && told.totals() != null && !told.complete();
+  }
 
   long count(RegionHealth health) { return totals.byHealth().get(health); }
 

@@ -58,7 +58,8 @@ public final class InsightService implements Service {
         .register(context.meters());
     turn = new StopTurn(store.core().store().ports().member().store(),
         () -> context.readiness().now().values().stream().allMatch(Readiness.Check::passes),
-        () -> store.core().placement().host().overview().map(PlacementQueries::storesWithLaggingVoters).orElse(List.of()));
+        () -> store.core().placement().host().overview().map(PlacementQueries::storesWithLaggingVoters)
+            .orElse(List.of()));
     questions.serve(StopTurn.TOPIC, (_, answer) -> answer.accept(turn.answer()));
     ClientPages.serve(questions, loop, frontEnd);
   }

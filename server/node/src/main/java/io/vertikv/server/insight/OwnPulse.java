@@ -74,7 +74,8 @@ final class OwnPulse {
 
   /** Reads the node's condition once for all nodes that ask. The counts of leaderless regions and of failures compare successive looks. */
   void look() {
-    Set<Long> now = store.core().routing().replicas().leaderless().map(LeaderlessRegion::id).collect(Collectors.toSet());
+    Set<Long> now = store.core().routing().replicas().leaderless().map(LeaderlessRegion::id)
+        .collect(Collectors.toSet());
     leaderless = now.stream().filter(leaderlessBefore::contains).collect(Collectors.toSet());
     leaderlessBefore = now;
     StoreReadings readings = store.readings();

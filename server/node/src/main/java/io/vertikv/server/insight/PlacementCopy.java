@@ -78,7 +78,8 @@ final class PlacementCopy {
 
   /** A leader of an early release lacks this page, and the rest is still shown. */
   private void addRules(JsonObject sum, Consumer<JsonObject> found) {
-    rules.get(FRESH_MILLIS * slowdown(regions), told -> found.accept(told.value() == null ? sum : sum.mergeIn(told.value())));
+    rules.get(FRESH_MILLIS * slowdown(regions),
+        told -> found.accept(told.value() == null ? sum : sum.mergeIn(told.value())));
   }
 
   private void look(String page, Map<String, String> parameters, Consumer<JsonObject> found, Consumer<String> failed) {
@@ -104,7 +105,8 @@ final class PlacementCopy {
     new Fetch(selection, true, found, failed).next(selection.getOrDefault("from", ""));
   }
 
-  private void lookAtRegions(Map<String, String> selection, String from, int limit, Consumer<JsonObject> found, Consumer<String> failed) {
+  private void lookAtRegions(Map<String, String> selection, String from, int limit, Consumer<JsonObject> found,
+      Consumer<String> failed) {
     Map<String, String> parameters = new HashMap<>(selection);
     parameters.putAll(Map.of("from", from, "limit", Integer.toString(limit)));
     look("regions", parameters, found, failed);
@@ -152,7 +154,8 @@ final class PlacementCopy {
     stores.refresh(millis);
     activity.refresh(millis);
     regions
-        .refresh((known != null && known.rows.size() >= REGIONS_PER_SECOND ? UNWATCHED_MILLIS : millis) * slowdown(regions));
+        .refresh(
+            (known != null && known.rows.size() >= REGIONS_PER_SECOND ? UNWATCHED_MILLIS : millis) * slowdown(regions));
   }
 
   private static int slowdown(LastKnown<Regions> some) {
@@ -184,7 +187,8 @@ final class PlacementCopy {
       }
       LastKnown<Regions> selected = selected(selection);
       Consumer<LastKnown.Reading<Regions>> answer = some -> then.accept(new Readings(told.stores,
-          some.value() != null ? some : new LastKnown.Reading<>(known, told.regions.ageMillis(), some.problem()), told.activity));
+          some.value() != null ? some : new LastKnown.Reading<>(known, told.regions.ageMillis(), some.problem()),
+          told.activity));
       if (told.stores.isStale()) answer.accept(stale(selected, told.stores.problem()));
       else selected.get(FRESH_MILLIS * slowdown(selected), answer);
     });

@@ -42,7 +42,8 @@ record RegionTotals(int regions, Long bytes, Long keys, Map<RegionHealth, Long> 
   /** Raises the counts to what a node knows. They are not added up, because placement may have counted the same regions. */
   RegionTotals atLeast(int knownRegions, long leaderless) {
     return new RegionTotals(Math.max(regions, knownRegions), bytes, keys,
-        byHealth(health -> Math.max(byHealth.get(health), health == RegionHealth.LEADERLESS ? leaderless : 0)), underReplicated);
+        byHealth(health -> Math.max(byHealth.get(health), health == RegionHealth.LEADERLESS ? leaderless : 0)),
+        underReplicated);
   }
 
   private static Map<RegionHealth, Long> byHealth(ToLongFunction<RegionHealth> count) {

@@ -34,9 +34,11 @@ final class RegionsPage {
     JsonObject counts = new JsonObject();
     for (RegionHealth health : RegionHealth.values()) counts.put(PageQuery.word(health), sight.count(health));
     PlacementCopy.Regions told = sight.placement().regions().value();
-    return JsonObject.of("total", sight.totals().regions(), "matching", matching.size(), "offset", offset, "limit", limit,
-        "complete", told != null && told.complete(), "counts", counts, "placement", sight.placement().regions().age(),
-        "regions", new JsonArray(matching.stream().skip(offset).limit(limit).map(RegionRow::json).toList()))
+    return JsonObject
+        .of("total", sight.totals().regions(), "matching", matching.size(), "offset", offset, "limit", limit,
+            "complete", told != null && told.complete(), "counts", counts, "placement",
+            sight.placement().regions().age(),
+            "regions", new JsonArray(matching.stream().skip(offset).limit(limit).map(RegionRow::json).toList()))
         .put("cut", told != null && told.cut()).put("next", told == null ? null : told.next());
   }
 
@@ -48,7 +50,8 @@ final class RegionsPage {
     if (key.isPresent()) return Map.of("from", HEX.formatHex(key.get()), "to", HEX.formatHex(key.get()) + "00");
     Optional<KeyRange> slot = slot(query);
     String from = query.text("from").orElse(slot.map(range -> HEX.formatHex(range.start())).orElse(""));
-    if (!from.chars().allMatch(HexFormat::isHexDigit)) throw new IllegalArgumentException("from must be the value of next in a page");
+    if (!from.chars().allMatch(HexFormat::isHexDigit))
+      throw new IllegalArgumentException("from must be the value of next in a page");
     if (slot.isPresent()) return Map.of("from", from, "to", HEX.formatHex(slot.get().end()));
     Optional<Long> leader = query.number("leader", 0, Long.MAX_VALUE);
     if (leader.orElse(-1L) == 0) return Map.of("from", from, "health", "leaderless");
@@ -62,7 +65,9 @@ final class RegionsPage {
 
   private static Sort sort(PageQuery query) { return query.choice("sort", List.of(Sort.values()), PageQuery::word); }
 
-  private static boolean isAscending(PageQuery query) { return query.choice("order", List.of("asc", "desc"), word -> word).equals("asc"); }
+  private static boolean isAscending(PageQuery query) {
+    return query.choice("order", List.of("asc", "desc"), word -> word).equals("asc");
+  }
 
   private static Optional<KeyRange> slot(PageQuery query) {
     return query.number("slot", 0, KeyHash.SLOTS - 1).map(slot -> RedisKeys.slot(0, slot.intValue()));

@@ -41,7 +41,9 @@ final class StopTurn {
     this.lagging = lagging;
   }
 
-  JsonObject answer() { return JsonObject.of("ready", ready.getAsBoolean(), "stops", stops, "lagging", new JsonArray(lagging.get())); }
+  JsonObject answer() {
+    return JsonObject.of("ready", ready.getAsBoolean(), "stops", stops, "lagging", new JsonArray(lagging.get()));
+  }
 
   /**
    * Call it for each round of answers, from the request to stop on.

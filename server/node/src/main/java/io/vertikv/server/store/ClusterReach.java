@@ -24,7 +24,8 @@ final class ClusterReach {
    * @param led     the regions that this store leads
    * @param regions of the whole cluster
    */
-  record Sight(Iterable<Long> others, Map<Long, ProbedStatus> answers, int led, int regions, boolean reachesPlacement) {}
+  record Sight(Iterable<Long> others, Map<Long, ProbedStatus> answers, int led, int regions,
+      boolean reachesPlacement) {}
 
   void everySecond(Sight sight) {
     Map<Long, Integer> absent = new HashMap<>();
@@ -35,9 +36,11 @@ final class ClusterReach {
     }
     absentSeconds = absent;
     // Regions are counted instead of stores, because gateways and empty stores make no side of a partition the cluster.
-    boolean reachesMost = 2 * (sight.led + sight.answers.values().stream().mapToLong(ProbedStatus::leaders).sum()) > sight.regions;
+    boolean reachesMost = 2
+        * (sight.led + sight.answers.values().stream().mapToLong(ProbedStatus::leaders).sum()) > sight.regions;
     fault = reachesMost || sight.reachesPlacement
-        ? sight.answers.entrySet().stream().filter(each -> each.getValue().leaders() > 0 && !each.getValue().reaches(self))
+        ? sight.answers.entrySet().stream()
+            .filter(each -> each.getValue().leaders() > 0 && !each.getValue().reaches(self))
             .findFirst().map(each -> "store " + each.getKey() + " cannot connect to this node")
         : Optional.of("this node reaches neither the placement leader nor the leaders of most regions");
     allLackTimestamps = reachesMost && !sight.answers.isEmpty()
@@ -45,11 +48,17 @@ final class ClusterReach {
   }
 
   /** Why other nodes may know leaders that this one does not; empty: they do not. */
-  Optional<String> fault() { return fault; }
+  Optional<String> fault() {
+    return fault;
+  }
 
   /** False for a store that has been absent for more than a moment. The first seconds of this process count for every store. */
-  boolean works(long store) { return absentSeconds.getOrDefault(store, 0) <= ABSENT_SECONDS; }
+  boolean works(long store) {
+    return absentSeconds.getOrDefault(store, 0) <= ABSENT_SECONDS;
+  }
 
   /** Whether the other nodes wait for timestamps too, so that clients would gain nothing by leaving this one. */
-  boolean allLackTimestamps() { return allLackTimestamps; }
+  boolean allLackTimestamps() {
+    return allLackTimestamps;
+  }
 }

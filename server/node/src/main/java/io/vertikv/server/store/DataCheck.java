@@ -70,9 +70,12 @@ final class DataCheck implements Supplier<Readiness.Check> {
 
   private Optional<String> missingLeader() {
     if (replicas.isBare())
-      return leadersReached.getAsBoolean() ? Optional.empty() : Optional.of("no region is here, and no store that leads one can be reached");
+      return leadersReached.getAsBoolean()
+          ? Optional.empty()
+          : Optional.of("no region is here, and no store that leads one can be reached");
     Optional<String> ofLinks = reach.fault();
-    if (ofLinks.isPresent()) return replicas.leaderless().findFirst().map(region -> noLeader(region) + ": " + ofLinks.get());
+    if (ofLinks.isPresent())
+      return replicas.leaderless().findFirst().map(region -> noLeader(region) + ": " + ofLinks.get());
     if (passed) return Optional.empty();
     return replicas.leaderless().filter(region -> region.hasMajority(reach::works)).findFirst().map(this::noLeader);
   }

@@ -12,7 +12,8 @@ final class RegionLags {
   private record Lag(long region, long entries, LongSupplier source) {}
 
   private final Map<Long, Lag> byRegion = new HashMap<>();
-  private final NavigableSet<Lag> ordered = new TreeSet<>(Comparator.comparingLong(Lag::entries).thenComparingLong(Lag::region));
+  private final NavigableSet<Lag> ordered = new TreeSet<>(
+      Comparator.comparingLong(Lag::entries).thenComparingLong(Lag::region));
 
   /** @param source the region's lag at the time of the call */
   void measure(long region, LongSupplier source) {

@@ -13,7 +13,8 @@ import java.util.Map;
 /** The figures of all replicas of one loop, which are kept up to date from the replicas that change. Used only on that loop. */
 final class ReplicaSums {
   private enum Figure {
-    ROWS, ROW_BYTES, EVICTIONS, UNAPPLIED_BYTES, INBOX, STALLS, LEADS, COMMITTED, APPLIED, SNAPSHOTS_SENT, SNAPSHOTS_FAILED,
+    ROWS, ROW_BYTES, EVICTIONS, UNAPPLIED_BYTES, INBOX, STALLS, LEADS, COMMITTED, APPLIED, SNAPSHOTS_SENT,
+    SNAPSHOTS_FAILED,
     SNAPSHOTS_INSTALLED, FORGOTTEN
   }
 

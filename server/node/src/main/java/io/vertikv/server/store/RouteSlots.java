@@ -30,7 +30,9 @@ final class RouteSlots {
   SlotTable table() { return table; }
 
   /** Whether the store has a replica of any slot. */
-  boolean holdsSlots(long store) { return routesByStore.containsKey(store); }
+  boolean holdsSlots(long store) {
+    return routesByStore.containsKey(store);
+  }
 
   /** The sum of all routes' versions. */
   long versions() { return versions; }
@@ -60,7 +62,8 @@ final class RouteSlots {
     versions += sign * route.epoch().version();
     terms += sign * route.term();
     if (SlotSpan.of(route.range()).isEmpty()) return;
-    for (long store : route.stores()) routesByStore.merge(store, sign, (count, more) -> count + more == 0 ? null : count + more);
+    for (long store : route.stores())
+      routesByStore.merge(store, sign, (count, more) -> count + more == 0 ? null : count + more);
   }
 
   /** Sets the slots that lie wholly in the span, and notes the slots that it cuts. */
@@ -84,6 +87,7 @@ final class RouteSlots {
   }
 
   private static Holders holders(RegionRoute route, boolean leadsAll) {
-    return new Holders(route.leaderStore(), route.stores().stream().filter(store -> store != route.leaderStore()).toList(), leadsAll);
+    return new Holders(route.leaderStore(),
+        route.stores().stream().filter(store -> store != route.leaderStore()).toList(), leadsAll);
   }
 }

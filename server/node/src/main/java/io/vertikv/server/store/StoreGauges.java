@@ -119,14 +119,17 @@ final class StoreGauges implements ReplicaObserver {
   public void gone(StoreLoop owner, RegionHost.Hosted replica) { sums.get(owner.loop()).remove(replica.id()); }
 
   /** Null: the store has none. */
-  private RegionHost.Hosted firstReplica() { return core.store().host().all().stream().findFirst().orElse(null); }
+  private RegionHost.Hosted firstReplica() {
+    return core.store().host().all().stream().findFirst().orElse(null);
+  }
 
   /** On the home loop. */
   void readHome() {
     GroupSnapshots snapshots = snapshotsOf.apply(loop);
     RegionHost.Hosted first = firstReplica();
     long leader = first == null ? 0 : replicas.leaderOf(first.id());
-    ofHome = new OfHome(ofGroup("placement", core.placementPeer().group(), snapshots), (int) replicas.leaderless().count(),
+    ofHome = new OfHome(ofGroup("placement", core.placementPeer().group(), snapshots),
+        (int) replicas.leaderless().count(),
         leader, leaderAge(leader));
     health = HealthReadings.of(store, core.probes(), loop.nanoTime());
     placement = core.placement().host().overview().map(PlacementReadings::of);

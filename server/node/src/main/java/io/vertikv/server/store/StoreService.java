@@ -138,7 +138,8 @@ public final class StoreService implements Service {
     core.onRegionsChanged(this::regionsChanged);
     core.routing().onRoutesLearned(this::lookAtSlots);
     reach = new ClusterReach(member.store());
-    dataCheck = new DataCheck(routes(), core.routing().replicas(), reach, core.routing()::remoteLeadersReached, wire::troubles);
+    dataCheck = new DataCheck(routes(), core.routing().replicas(), reach, core.routing()::remoteLeadersReached,
+        wire::troubles);
     memberCheck = new MemberCheck(context, member, core, wire);
     context.readiness().check("data", dataCheck);
     if (!member.isAlone()) context.readiness().check("store", memberCheck);
@@ -322,8 +323,10 @@ public final class StoreService implements Service {
     Map<Long, ProbedStatus> answers = new TreeMap<>();
     core.probes().answers().forEach((store, answer) -> answers.put(store, answer.status()));
     StorePlacement placement = core.placement();
-    boolean reachesPlacement = placement.host().leads() || core.store().ports().links().canAsk(placement.client().presumedLeader());
-    return new ClusterReach.Sight(member.otherStores(), answers, core.routing().replicas().led(), routes().map().count(), reachesPlacement);
+    boolean reachesPlacement = placement.host().leads()
+        || core.store().ports().links().canAsk(placement.client().presumedLeader());
+    return new ClusterReach.Sight(member.otherStores(), answers, core.routing().replicas().led(),
+        routes().map().count(), reachesPlacement);
   }
 
   /** For metrics; any thread. */

@@ -145,11 +145,14 @@ final class NodeAsPd implements PdCluster {
   }
 
   private static void addFigures(Map<Long, RegionFigures> found, List<JsonObject> rows) {
-    for (JsonObject row : rows) found.put(row.getLong("region"), new RegionFigures(row.getLong("bytes"), row.getLong("keys")));
+    for (JsonObject row : rows)
+      found.put(row.getLong("region"), new RegionFigures(row.getLong("bytes"), row.getLong("keys")));
   }
 
   @Override
-  public Future<Map<Long, RegionFigures>> regionFiguresOf(long store) { return addFiguresOf(store, new HashMap<>(), ""); }
+  public Future<Map<Long, RegionFigures>> regionFiguresOf(long store) {
+    return addFiguresOf(store, new HashMap<>(), "");
+  }
 
   private Future<Map<Long, RegionFigures>> addFiguresOf(long store, Map<Long, RegionFigures> found, String from) {
     return page("regions", Map.of("store", Long.toString(store), "from", from)).compose(page -> {

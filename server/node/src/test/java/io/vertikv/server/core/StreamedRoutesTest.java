@@ -22,7 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class StreamedRoutesTest {
-  private static final RegionPeers PEERS = RegionPeers.of(new RegionPeer(1, 1, PeerRole.VOTER), new RegionPeer(2, 2, PeerRole.VOTER));
+  private static final RegionPeers PEERS = RegionPeers.of(new RegionPeer(1, 1, PeerRole.VOTER),
+      new RegionPeer(2, 2, PeerRole.VOTER));
 
   private final VirtualRegionLoop loop = new VirtualRegionLoop();
   private final RouteCache routes = new RouteCache();
@@ -36,7 +37,8 @@ class StreamedRoutesTest {
   }, routes, () -> notified++);
 
   private static LedRegion region(long id, String start, String end, long version, long leader, long term) {
-    return new LedRegion(new RegionDescriptor(id, Bytes.utf8(start), Bytes.utf8(end), new RegionEpoch(version, 1), PEERS), leader, term);
+    return new LedRegion(
+        new RegionDescriptor(id, Bytes.utf8(start), Bytes.utf8(end), new RegionEpoch(version, 1), PEERS), leader, term);
   }
 
   private void answer(LedRegion... regions) {

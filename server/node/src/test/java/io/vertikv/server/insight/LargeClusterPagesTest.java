@@ -57,15 +57,19 @@ class LargeClusterPagesTest {
   private void start(int regions) {
     ClusterState state = ClusterState.PAUSED;
     for (long id = 1; id <= STORES; id++)
-      state = state.apply(new ClusterCommand.PutStore(id, new StoreAddresses("h" + id, "", ""), StoreLabels.NONE)).state();
+      state = state.apply(new ClusterCommand.PutStore(id, new StoreAddresses("h" + id, "", ""), StoreLabels.NONE))
+          .state();
     driver = new PlacementDriver(state, RegionSlots.NONE, new SplittableRandom(1), now);
     for (int i = 0; i < regions; i++) {
       List<RegionPeer> peers = new ArrayList<>();
       for (int p = 0; p < 3; p++) peers.add(new RegionPeer(1 + 3L * i + p, 1 + (i + p) % STORES, PeerRole.VOTER));
       RegionDescriptor region = new RegionDescriptor(i + 1, edge(i, regions), edge(i + 1, regions), RegionEpoch.FIRST,
           new RegionPeers(peers));
-      RegionFlow flow = i == regions - 7 ? new RegionFlow(new Traffic(9_000, 0), Traffic.NONE, 10_000, List.of()) : RegionFlow.NONE;
-      driver.heard(new RegionReport(region, new Leadership(peers.getFirst().id(), 1), new RegionSize(100, 2), flow, PeerHealth.GOOD), now);
+      RegionFlow flow = i == regions - 7
+          ? new RegionFlow(new Traffic(9_000, 0), Traffic.NONE, 10_000, List.of())
+          : RegionFlow.NONE;
+      driver.heard(new RegionReport(region, new Leadership(peers.getFirst().id(), 1), new RegionSize(100, 2), flow,
+          PeerHealth.GOOD), now);
     }
     nodes.regionPages = this::list;
   }
@@ -77,7 +81,8 @@ class LargeClusterPagesTest {
   }
 
   private JsonObject list(Map<String, String> parameters) {
-    JsonObject page = PlacementJson.regions(new PlacementQuestion(false, "regions", parameters), driver.overview(now)).orElseThrow();
+    JsonObject page = PlacementJson.regions(new PlacementQuestion(false, "regions", parameters), driver.overview(now))
+        .orElseThrow();
     rowsSent += page.getJsonArray("regions").size();
     return page;
   }
@@ -131,23 +136,28 @@ class LargeClusterPagesTest {
   void aTableThatIsCutSaysWhereItGoesOn() {
     start(12_000);
     JsonObject first = console();
-    assertEquals(List.of(12_000, PlacementCopy.REGIONS_MAX, true), Stream.of("total", "matching", "cut").map(first::getValue).toList());
+    assertEquals(List.of(12_000, PlacementCopy.REGIONS_MAX, true),
+        Stream.of("total", "matching", "cut").map(first::getValue).toList());
     JsonObject rest = console("from", first.getString("next"));
-    assertEquals(List.of(2_000, false, 10_001L), List.of(rest.getValue("matching"), rest.getValue("cut"), ids(rest).getFirst()));
+    assertEquals(List.of(2_000, false, 10_001L),
+        List.of(rest.getValue("matching"), rest.getValue("cut"), ids(rest).getFirst()));
     assertThrows(IllegalArgumentException.class, () -> console("from", "x"));
     nodes.led = false;
-    assertEquals(List.of(12_000, PlacementCopy.REGIONS_MAX), Stream.of("total", "matching").map(console()::getValue).toList());
+    assertEquals(List.of(12_000, PlacementCopy.REGIONS_MAX),
+        Stream.of("total", "matching").map(console()::getValue).toList());
   }
 
   @Test
   void aSmallClusterIsCopiedWhole() {
     start(600);
     JsonObject page = console("sort", "id", "order", "desc");
-    assertEquals(List.of(600, true, 600L), List.of(page.getValue("matching"), page.getValue("complete"), ids(page).getFirst()));
+    assertEquals(List.of(600, true, 600L),
+        List.of(page.getValue("matching"), page.getValue("complete"), ids(page).getFirst()));
   }
 
   @ParameterizedTest
-  @CsvSource({"to, '', 1200", "store, 7, 36", "leader, 7, 12", "health, unwell, 48", "health, leaderless, 24", "state, joint, 0",
+  @CsvSource({"to, '', 1200", "store, 7, 36", "leader, 7, 12", "health, unwell, 48", "health, leaderless, 24",
+      "state, joint, 0",
       "state, lost-store, 48"})
   void everyListCanBeReadToItsEnd(String name, String value, int count) {
     start(1_200);

@@ -37,7 +37,8 @@ class UnwatchedPulseTest {
 
   private ClusterPulse round(int stores, Set<Long> skipped) {
     commands += COMMANDS_PER_SECOND * ClusterPulse.INTERVAL_MILLIS / 1000;
-    for (long store = 1; store <= stores; store++) cluster.nodes.put(store, JsonObject.of("commands", JsonArray.of(commands)));
+    for (long store = 1; store <= stores; store++)
+      cluster.nodes.put(store, JsonObject.of("commands", JsonArray.of(commands)));
     return cluster.pulse(skipped);
   }
 }

@@ -51,7 +51,9 @@ class DataCheckTest {
         RoundTrips.of(new TreeMap<>(Map.of(reachesThisStore ? 1L : 9L, 100)), Integer::intValue));
   }
 
-  private void loseLeader(long region, Long... voters) { leaderless.add(new LeaderlessRegion(region, List.of(List.of(voters)))); }
+  private void loseLeader(long region, Long... voters) {
+    leaderless.add(new LeaderlessRegion(region, List.of(List.of(voters))));
+  }
 
   private Readiness.Check after(int seconds) {
     for (int i = 0; i < seconds; i++) {
@@ -86,8 +88,10 @@ class DataCheckTest {
     reachesPlacement = false;
     loseLeader(7, 1L, 4L, 5L);
     assertTrue(after(DataCheck.FAULT_SECONDS_MAX).passes());
-    assertEquals(Readiness.Check.fail("no leader is known of region 7: this node reaches neither the placement leader nor the leaders of "
-        + "most regions"), after(1));
+    assertEquals(Readiness.Check
+        .fail("no leader is known of region 7: this node reaches neither the placement leader nor the leaders of "
+            + "most regions"),
+        after(1));
     reachesPlacement = true;
     assertTrue(after(1).passes());
   }
@@ -99,7 +103,8 @@ class DataCheckTest {
     answers.put(2L, status(ProbedStatus.Pace.HEALTHY, 0, false));
     assertTrue(after(LONG_SECONDS).passes(), "a store that leads nothing may be the one whose links are down");
     answers.put(2L, status(ProbedStatus.Pace.HEALTHY, 2, false));
-    assertEquals(Readiness.Check.fail("no leader is known of region 7: store 2 cannot connect to this node"), after(LONG_SECONDS));
+    assertEquals(Readiness.Check.fail("no leader is known of region 7: store 2 cannot connect to this node"),
+        after(LONG_SECONDS));
   }
 
   @Test

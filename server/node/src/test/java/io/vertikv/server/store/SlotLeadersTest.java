@@ -68,7 +68,9 @@ class SlotLeadersTest {
     assertMap(17, range(0, 99, 1), range(100, 16_383, 3));
   }
 
-  private static byte[] quarter(int slot, int quarter) { return RedisKeys.databaseFrom(0, slot, quarter * SlotSpan.POSITIONS / 4).start(); }
+  private static byte[] quarter(int slot, int quarter) {
+    return RedisKeys.databaseFrom(0, slot, quarter * SlotSpan.POSITIONS / 4).start();
+  }
 
   @Test
   void aSlotBelongsToTheStoreThatLeadsMostOfItInAllItsRegions() {
@@ -88,7 +90,8 @@ class SlotLeadersTest {
     for (int version = 1; version < 300; version++) {
       int from = random.nextInt(60);
       int to = from + 1 + random.nextInt(9);
-      put(route(1 + random.nextInt(30), quarter(from / 4, from % 4), quarter(to / 4, to % 4), version, 1 + random.nextInt(3)));
+      put(route(1 + random.nextInt(30), quarter(from / 4, from % 4), quarter(to / 4, to % 4), version,
+          1 + random.nextInt(3)));
       if (random.nextBoolean()) continue;
       slots.look(routes.map(), _ -> true);
       RouteSlots fresh = new RouteSlots();
@@ -102,7 +105,8 @@ class SlotLeadersTest {
   @ValueSource(ints = {16, 16_384})
   void aNewLeaderAllocatesLittleAndNoChangeKeepsTheTable(int regions) {
     IntFunction<byte[]> start = region -> quarter(region * (16_384 / regions), 1);
-    routes.put(IntStream.range(0, regions).mapToObj(i -> route(i, start.apply(i), start.apply(i + 1), 1, 1 + i % 2)).toList());
+    routes.put(
+        IntStream.range(0, regions).mapToObj(i -> route(i, start.apply(i), start.apply(i + 1), 1, 1 + i % 2)).toList());
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long bytes = 0;
     // The first rounds link lambdas and streams.

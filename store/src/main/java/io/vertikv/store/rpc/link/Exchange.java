@@ -65,10 +65,14 @@ public final class Exchange {
   }
 
   /** Creates the exchange of the store's timestamp loop, which hands nothing to the other loops. */
-  public Exchange forTimestampLoop() { return new Exchange(this); }
+  public Exchange forTimestampLoop() {
+    return new Exchange(this);
+  }
 
   /** What the loop calls itself in a {@link Hello}. */
-  int greetingNumber(int loop) { return ofTimestampLoop ? Hello.TIMESTAMP_LOOP : loop; }
+  int greetingNumber(int loop) {
+    return ofTimestampLoop ? Hello.TIMESTAMP_LOOP : loop;
+  }
 
   public StoreIdentity self() { return self; }
 

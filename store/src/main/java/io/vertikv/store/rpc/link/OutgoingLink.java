@@ -242,7 +242,8 @@ final class OutgoingLink {
       }
       writer = new FrameWriter(opened, config.limits().frameBytesTarget());
       state = State.GREETING;
-      hello = new Hello(HandshakeCodec.PROTOCOL, transport.exchange().self(), store, transport.exchange().greetingNumber(transport.index()),
+      hello = new Hello(HandshakeCodec.PROTOCOL, transport.exchange().self(), store,
+          transport.exchange().greetingNumber(transport.index()),
           transport.exchange().version().node(), transport.exchange().authentication().challenge());
       writer.hello(hello);
       flush();

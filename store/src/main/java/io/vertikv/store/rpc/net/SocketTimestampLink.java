@@ -46,10 +46,14 @@ final class SocketTimestampLink implements TimestampLink, Mailbox {
   public boolean reaches(long store) { return transport.reaches(store); }
 
   @Override
-  public void answerWith(RequestDispatcher.RequestHandler handler) { dispatcher.place(RequestKind.TIMESTAMPS, handler); }
+  public void answerWith(RequestDispatcher.RequestHandler handler) {
+    dispatcher.place(RequestKind.TIMESTAMPS, handler);
+  }
 
   @Override
-  public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) { dispatcher.asked(fromStore, payload, answer); }
+  public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
+    dispatcher.asked(fromStore, payload, answer);
+  }
 
   /** No Raft group runs on a timestamp loop, so none sends messages from there. */
   @Override

@@ -92,8 +92,9 @@ public final class StoreNetwork {
           new SocketDialer(contexts.get(i), clients, exchange.counters()), own));
     }
     timestampContext = acceptorContext((ContextInternal) contexts.getFirst());
-    timestampLink = new SocketTimestampLink(new LoopTransport(exchange.forTimestampLoop(), 0, VertxLoop.of(timestampContext),
-        new SocketDialer(timestampContext, clients, exchange.counters()), random.split()));
+    timestampLink = new SocketTimestampLink(
+        new LoopTransport(exchange.forTimestampLoop(), 0, VertxLoop.of(timestampContext),
+            new SocketDialer(timestampContext, clients, exchange.counters()), random.split()));
   }
 
   /** Vert.x has one event loop that only accepts connections and passes them on. It runs no handler, and ends with the other loops. */

@@ -129,7 +129,8 @@ public final class RelayRoutes {
     if (candidates.size() <= RELAYS_ASKED_MAX) return candidates;
     long first = target + asked.getOrDefault(target, 0L);
     asked.merge(target, (long) RELAYS_ASKED_MAX, Long::sum);
-    return LongStream.range(first, first + RELAYS_ASKED_MAX).mapToObj(at -> candidates.get(Math.floorMod(at, candidates.size()))).toList();
+    return LongStream.range(first, first + RELAYS_ASKED_MAX)
+        .mapToObj(at -> candidates.get(Math.floorMod(at, candidates.size()))).toList();
   }
 
   /** The healthy stores that reach the target; if there is none, also stalled and slow ones. */

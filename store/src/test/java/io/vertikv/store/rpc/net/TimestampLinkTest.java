@@ -90,8 +90,10 @@ class TimestampLinkTest {
 
   private static void askUntilAnswered(TimestampLink link, long store, CompletableFuture<Byte> answer) {
     link.connectTo(store);
-    link.transport().request(store, new byte[]{(byte) RequestKind.TIMESTAMPS.code()}, Transport.NO_DEADLINE, new ReplyCallbacks(
-        payload -> answer.complete(payload[0]), _ -> link.loop().schedule(RETRY_MILLIS, () -> askUntilAnswered(link, store, answer))));
+    link.transport().request(store, new byte[]{(byte) RequestKind.TIMESTAMPS.code()}, Transport.NO_DEADLINE,
+        new ReplyCallbacks(
+            payload -> answer.complete(payload[0]),
+            _ -> link.loop().schedule(RETRY_MILLIS, () -> askUntilAnswered(link, store, answer))));
     link.transport().flush();
   }
 }

@@ -69,15 +69,15 @@ class SizedRunTest {
     String tables = String.join("\n", comparison.lines());
     assertTrue(comparison.holds(), tables);
     for (VisitKind kind : List.of(VisitKind.LOOP_TASKS, VisitKind.TOUCHED_REPLICAS)) {
-      assertTrue(large.eachRequest(SizedPhase.READS_AND_WRITES, visits(kind))
-          <= 2 * small.eachRequest(SizedPhase.READS_AND_WRITES, visits(kind)), tables);
+      assertTrue(large.eachRequest(SizedPhase.READS_AND_WRITES, visits(kind)) <= 2
+          * small.eachRequest(SizedPhase.READS_AND_WRITES, visits(kind)), tables);
     }
 
     // Idle messages are for each pair of stores.
-    assertTrue(large.eachStoreAndSecond(SizedPhase.IDLE, CostCounts::allMessages) / 14
-        <= 1.25 * small.eachStoreAndSecond(SizedPhase.IDLE, CostCounts::allMessages) / 4, tables);
-    assertTrue(large.eachStoreAndSecond(SizedPhase.IDLE, visits(VisitKind.VISITED_REPLICAS))
-        <= 1.5 * small.eachStoreAndSecond(SizedPhase.IDLE, visits(VisitKind.VISITED_REPLICAS)), tables);
+    assertTrue(large.eachStoreAndSecond(SizedPhase.IDLE, CostCounts::allMessages) / 14 <= 1.25
+        * small.eachStoreAndSecond(SizedPhase.IDLE, CostCounts::allMessages) / 4, tables);
+    assertTrue(large.eachStoreAndSecond(SizedPhase.IDLE, visits(VisitKind.VISITED_REPLICAS)) <= 1.5
+        * small.eachStoreAndSecond(SizedPhase.IDLE, visits(VisitKind.VISITED_REPLICAS)), tables);
     for (SizedPhase phase : List.of(SizedPhase.IDLE, SizedPhase.READS_ALONE))
       assertEquals(0, large.of(phase).counts().visits().get(VisitKind.TOUCHED_REPLICAS), tables);
     assertTrue(large.of(SizedPhase.IDLE).counts().messages().get(TrafficKind.HEARTBEATS) > 0, tables);
@@ -94,7 +94,8 @@ class SizedRunTest {
   void theCommandPrintsBothRunsAndTheirComparison() {
     Printed printed = command("--seed 1 --stores 3 --regions 3 --baseline 3");
     assertEquals(0, printed.exitCode(), printed.text());
-    for (String part : List.of("3 stores in 3 zones, 3 regions", "for each request, above idle", "with 3: at most 2 times as many"))
+    for (String part : List.of("3 stores in 3 zones, 3 regions", "for each request, above idle",
+        "with 3: at most 2 times as many"))
       assertTrue(printed.text().contains(part), printed.text());
   }
 

@@ -27,7 +27,8 @@ class LostRegionTest {
   @Test
   @Timeout(600)
   void aRegionWithoutAMajorityFailsOnlyItsKeys(@TempDir Path folder) throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(Shape.ONE_REGION, 3, Main.class, folder, List.of("--region-leader-wait", "6s"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.ONE_REGION, 3, Main.class, folder,
+        List.of("--region-leader-wait", "6s"))) {
       for (ChaosNode node : cluster.nodes()) node.configure("--store-labels", "zone=z" + node.index());
       cluster.start();
       ChaosNode survivor = cluster.node(1);
@@ -44,7 +45,8 @@ class LostRegionTest {
           await("other keys are served", () -> !(client.ask("SET", "other", "1") instanceof WireReply.Failure));
           assertTrue(admin.isReady(), admin.page("/readyz"));
           assertTrue(admin.page("/readyz").contains("whose keys are not served"));
-          for (String command : List.of("HELLO 2", "CLUSTER SLOTS", "CONFIG GET maxmemory", "ACL WHOAMI", "ACL SETUSER other",
+          for (String command : List.of("HELLO 2", "CLUSTER SLOTS", "CONFIG GET maxmemory", "ACL WHOAMI",
+              "ACL SETUSER other",
               "SCRIPT LOAD return", "EVAL return 1 other"))
             assertFalse(client.ask(command.split(" ")) instanceof WireReply.Failure, command);
           assertTrue(client.ask("CLUSTER", "INFO").toString().contains("cluster_state:ok"));

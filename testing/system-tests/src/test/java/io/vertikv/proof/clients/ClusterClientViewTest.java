@@ -109,7 +109,8 @@ class ClusterClientViewTest {
         List<String> masters = jedis.clusterNodes().lines().filter(line -> line.matches(".* connected .+")).toList();
         if (masters.size() < 3) return false;
         for (ChaosNode node : cluster.nodes())
-          if (masters.stream().anyMatch(line -> line.matches(".*:" + clusterClientPort(node) + "@.* connected( .+)? 0\\b.*")))
+          if (masters.stream()
+              .anyMatch(line -> line.matches(".*:" + clusterClientPort(node) + "@.* connected( .+)? 0\\b.*")))
             named.add(node);
       }
       return named.size() == 3 && named.stream().distinct().count() == 1;

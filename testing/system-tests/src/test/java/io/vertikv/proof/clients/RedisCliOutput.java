@@ -9,5 +9,7 @@ public final class RedisCliOutput {
   private RedisCliOutput() {}
 
   /** With --no-raw and commands from its input, redis-cli adds a line such as {@code (0.52s)} to a slow reply. */
-  public static String withoutTimes(String output) { return TIME_LINE.matcher(output).replaceAll(""); }
+  public static String withoutTimes(String output) {
+    return TIME_LINE.matcher(output).replaceAll("");
+  }
 }

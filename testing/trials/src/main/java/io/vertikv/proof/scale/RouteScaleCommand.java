@@ -47,7 +47,8 @@ public final class RouteScaleCommand extends TrialCommand {
 
   @Override
   protected boolean run(PrintWriter out) {
-    check(command.parent().commandLine().getParseResult().matchedOptions().isEmpty(), "options must follow the word routes");
+    check(command.parent().commandLine().getParseResult().matchedOptions().isEmpty(),
+        "options must follow the word routes");
     for (int regions : sizes) checkRange("--regions", regions, 1, REGIONS_MAX);
     boolean quick = true;
     out.printf(Locale.ROOT, "%9s %10s %15s %19s%n", "routes", "lookup, ns", "new leader, us", "split or merge, us");
@@ -81,7 +82,8 @@ public final class RouteScaleCommand extends TrialCommand {
     private final RouteCache cache = new RouteCache();
     private final SplittableRandom random = new SplittableRandom(1);
     private final byte[][] keys = IntStream.range(0, KEYS)
-        .mapToObj(key -> RedisKeys.header(0, ("key:" + key).getBytes(StandardCharsets.US_ASCII))).toArray(byte[][]::new);
+        .mapToObj(key -> RedisKeys.header(0, ("key:" + key).getBytes(StandardCharsets.US_ASCII)))
+        .toArray(byte[][]::new);
     private final int regions;
     private long version = 1;
 
@@ -92,7 +94,8 @@ public final class RouteScaleCommand extends TrialCommand {
 
     /** A route of the present version. Its bounds are counted in halves of a region. */
     private RegionRoute route(int index, int fromHalf, int toHalf) {
-      return new RegionRoute(index + 1L, new KeyRange(bound(fromHalf), bound(toHalf)), new RegionEpoch(version, 1), 1, STORES);
+      return new RegionRoute(index + 1L, new KeyRange(bound(fromHalf), bound(toHalf)), new RegionEpoch(version, 1), 1,
+          STORES);
     }
 
     private byte[] bound(int half) {
@@ -121,7 +124,8 @@ public final class RouteScaleCommand extends TrialCommand {
     private void change(RegionRoute... routes) {
       RouteMap before = cache.map();
       cache.put(List.of(routes));
-      if (cache.map().changesSince(before).added().size() != routes.length) throw new TrialFailed("a change was not found");
+      if (cache.map().changesSince(before).added().size() != routes.length)
+        throw new TrialFailed("a change was not found");
     }
   }
 }

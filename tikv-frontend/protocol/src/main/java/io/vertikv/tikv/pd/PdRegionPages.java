@@ -68,7 +68,9 @@ record PdRegionPages(PdRegions regions, ApiRegions now) {
 
   /** Placement names the store's regions. Only while it does not are all routes searched. */
   private JsonObject ofStore(long store, Map<Long, RegionFigures> figures) {
-    List<RegionRoute> candidates = figures.isEmpty() ? now.all() : now.withIds(figures.keySet().stream().mapToLong(id -> id).toArray());
+    List<RegionRoute> candidates = figures.isEmpty()
+        ? now.all()
+        : now.withIds(figures.keySet().stream().mapToLong(id -> id).toArray());
     return list(candidates.stream().filter(route -> route.stores().contains(store)).toList(), figures);
   }
 

@@ -180,11 +180,14 @@ public final class ReadTimestamps {
   }
 
   /** As {@link #grant}, for a round that repeats the demand to all stores that have it. */
-  public Runnable renew(long untilNanos) { return grantIf(demand -> demand.isGranted(rounds.nanoTime()), untilNanos); }
+  public Runnable renew(long untilNanos) {
+    return grantIf(demand -> demand.isGranted(rounds.nanoTime()), untilNanos);
+  }
 
   private synchronized Runnable grantIf(Predicate<Demand> asked, long untilNanos) {
     Map<Demand, Long> withdrawalsBefore = new LinkedHashMap<>();
-    for (Demand demand : demands.values()) if (demand.announced && asked.test(demand)) withdrawalsBefore.put(demand, demand.withdrawals);
+    for (Demand demand : demands.values())
+      if (demand.announced && asked.test(demand)) withdrawalsBefore.put(demand, demand.withdrawals);
     return () -> {
       synchronized (this) {
         withdrawalsBefore.forEach((demand, withdrawals) -> {
@@ -204,7 +207,8 @@ public final class ReadTimestamps {
   /** The timestamp of the oldest snapshot that holds history; 0: there is none. */
   public synchronized long oldest(long nowMillis) {
     long leastTs = leastTs(nowMillis);
-    return demands.values().stream().map(each -> each.open.ceilingKey(leastTs)).filter(Objects::nonNull).min(Long::compare)
+    return demands.values().stream().map(each -> each.open.ceilingKey(leastTs)).filter(Objects::nonNull)
+        .min(Long::compare)
         .orElse(0L);
   }
 

@@ -30,7 +30,9 @@ record SnapshotKeys(HistoryScope scope, KeyRange range) {
   }
 
   /** False if the keys are all those of the scope. */
-  boolean isRange() { return scope == HistoryScope.ALL && !range.equals(KeyRange.ALL); }
+  boolean isRange() {
+    return scope == HistoryScope.ALL && !range.equals(KeyRange.ALL);
+  }
 
   HistoryHold holdFrom(long ts) {
     return isRange()

@@ -44,7 +44,9 @@ public final class TransactionCleaner {
   }
 
   /** Whether the region is known to remember no rollback, after so many steps of transactions. */
-  public boolean isClean(long region, long steps) { return clean.getOrDefault(region, -1L) == steps; }
+  public boolean isClean(long region, long steps) {
+    return clean.getOrDefault(region, -1L) == steps;
+  }
 
   /**
    * About once a second for each region that is led here and not {@linkplain #isClean clean}, so that it forgets rollbacks.

@@ -57,7 +57,8 @@ record CounterQuery(long settingsNumber, List<KeyRange> sections, Set<Long> live
     ByteReader in = new ByteReader(payload);
     in.u8();
     in.expectVersion(VERSION, "a query for counters");
-    CounterQuery query = new CounterQuery(in.varint(), readRanges(in), new TreeSet<>(in.list(in.count(), ByteReader::varint)));
+    CounterQuery query = new CounterQuery(in.varint(), readRanges(in),
+        new TreeSet<>(in.list(in.count(), ByteReader::varint)));
     in.expectEnd();
     if (query.sections.isEmpty() || query.sections.size() > SECTIONS_MAX)
       throw new MalformedBytes("a query for " + query.sections.size() + " sections");

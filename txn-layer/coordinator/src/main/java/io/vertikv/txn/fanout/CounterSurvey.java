@@ -83,7 +83,8 @@ public final class CounterSurvey implements StoreCounters {
   /** Sorts the ranges, and joins those that are adjacent. */
   private static List<KeyRange> joined(List<KeyRange> ranges) {
     List<KeyRange> joined = new ArrayList<>();
-    for (KeyRange range : ranges.stream().sorted(Comparator.comparing(KeyRange::start, Arrays::compareUnsigned)).toList()) {
+    for (KeyRange range : ranges.stream().sorted(Comparator.comparing(KeyRange::start, Arrays::compareUnsigned))
+        .toList()) {
       boolean continues = !joined.isEmpty() && Arrays.equals(joined.getLast().end(), range.start());
       joined.add(continues ? new KeyRange(joined.removeLast().start(), range.end()) : range);
     }
@@ -115,7 +116,9 @@ public final class CounterSurvey implements StoreCounters {
       }
       rounds++;
       if (sections.isEmpty()) then.accept(new Sums(proven.counters, settings, joined(gaps)));
-      else new Round(CounterQuery.exact(settingsNumber, sections), (report, live) -> take(sections, report, live)).ask(stores);
+      else
+        new Round(CounterQuery.exact(settingsNumber, sections), (report, live) -> take(sections, report, live))
+            .ask(stores);
     }
 
     private void take(List<KeyRange> sections, CounterReport report, Set<Long> live) {
@@ -159,7 +162,8 @@ public final class CounterSurvey implements StoreCounters {
       byte[] payload = query.encode();
       long deadlineNanos = loop.nanoTime() + ANSWER_MILLIS * NANOS_PER_MILLI;
       for (long store : stores) {
-        if (store == environment.ownStore().store()) environment.ownStore().report(query, loop, report -> take(store, report));
+        if (store == environment.ownStore().store())
+          environment.ownStore().report(query, loop, report -> take(store, report));
         else environment.transport().request(store, payload, deadlineNanos, replyOf(store));
       }
       environment.transport().flush();
@@ -178,7 +182,8 @@ public final class CounterSurvey implements StoreCounters {
     private CounterReport decode(long store, byte[] payload) {
       try {
         CounterReport report = CounterReport.decode(payload);
-        if (report.sections().size() != wantedDigests.length) throw new MalformedBytes("other sections than were asked for");
+        if (report.sections().size() != wantedDigests.length)
+          throw new MalformedBytes("other sections than were asked for");
         return report;
       } catch (MalformedBytes malformed) {
         LOG.warn("store {} sent a report of counters that cannot be decoded: {}", store, malformed.getMessage());

@@ -29,10 +29,14 @@ public final class FanOut<A, F> {
     LoopPromise<Answer<A>, F> visit(KeyRange part);
 
     /** As {@link #visit}, while the answer of an earlier part is outstanding and may cover this part too. */
-    default LoopPromise<Answer<A>, F> visitAhead(KeyRange part) { return visit(part); }
+    default LoopPromise<Answer<A>, F> visitAhead(KeyRange part) {
+      return visit(part);
+    }
 
     /** True: the region did nothing on a {@link #visitAhead}. The part is visited again if its turn comes. */
-    default boolean isDeclined(A answer) { return false; }
+    default boolean isDeclined(A answer) {
+      return false;
+    }
 
     /**
      * Takes the next answer in the order of the keys.
@@ -43,10 +47,14 @@ public final class FanOut<A, F> {
     boolean take(A answer, KeyRange covered);
 
     /** How many parts may be under way or waiting for their turn, after so many answers were taken. */
-    default int window(int taken) { return 1; }
+    default int window(int taken) {
+      return 1;
+    }
 
     /** True: the end waits for all visits, so that none takes effect after it. */
-    default boolean writes() { return false; }
+    default boolean writes() {
+      return false;
+    }
 
     /**
      * Covers what it can of a single range by other means, after the first answer and if no other visit is under way.
@@ -128,7 +136,9 @@ public final class FanOut<A, F> {
   }
 
   /** A window that doubles with each round trip. The first region is asked alone, and an early stop wastes few visits. */
-  public static int growingWindow(int taken, int max) { return Math.clamp(taken, 1, max); }
+  public static int growingWindow(int taken, int max) {
+    return Math.clamp(taken, 1, max);
+  }
 
   /** True when the first end is not before the second. An empty end lies behind all keys. */
   public static boolean reaches(byte[] end, byte[] wanted) {

@@ -34,7 +34,8 @@ public record DemandMessage(long incarnation, long sequence, HistoryHold demand,
 
   public byte[] encode() {
     boolean hasRanges = !demand.ranges().isEmpty() || !location.equals(StoresOfRanges.NONE);
-    ByteWriter out = new ByteWriter().u8(RequestKind.HISTORY.code()).u8(hasRanges ? VERSION_WITH_RANGES : VERSION).u64(incarnation)
+    ByteWriter out = new ByteWriter().u8(RequestKind.HISTORY.code()).u8(hasRanges ? VERSION_WITH_RANGES : VERSION)
+        .u64(incarnation)
         .u64(sequence).u8(demand.scope().ordinal()).u64(demand.fromTs()).u64(abandonedTs).u8(awaited ? 1 : 0);
     if (!hasRanges) return out.toByteArray();
     write(demand.ranges().all(), out);
@@ -49,7 +50,9 @@ public record DemandMessage(long incarnation, long sequence, HistoryHold demand,
     for (KeyRange range : ranges) out.sized(range.start()).sized(range.end());
   }
 
-  private static List<KeyRange> readRanges(ByteReader in) { return in.list(in.count(), item -> new KeyRange(item.sized(), item.sized())); }
+  private static List<KeyRange> readRanges(ByteReader in) {
+    return in.list(in.count(), item -> new KeyRange(item.sized(), item.sized()));
+  }
 
   /** @throws MalformedBytes if the bytes are no such message */
   public static DemandMessage decode(byte[] bytes) {
@@ -70,7 +73,8 @@ public record DemandMessage(long incarnation, long sequence, HistoryHold demand,
         ? StoresOfRanges.NONE
         : new StoresOfRanges(readRanges(in), in.list(in.count(), ByteReader::u64));
     in.expectEnd();
-    return new DemandMessage(incarnation, sequence, HistoryHold.ofSnapshots(HistoryScope.values()[scope], ranges, fromTs), abandonedTs,
+    return new DemandMessage(incarnation, sequence,
+        HistoryHold.ofSnapshots(HistoryScope.values()[scope], ranges, fromTs), abandonedTs,
         awaited, location);
   }
 

@@ -44,7 +44,8 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
   static final long RENEWAL_NANOS = LEASE_NANOS / 4;
   /** The demand for a range with more regions goes to all stores, most of which have one of them. */
   static final int REGIONS_MAX = 64;
-  private static final HistoryHold EVERYTHING = HistoryHold.ofSnapshots(HistoryScope.ALL, HistoryRanges.of(List.of(KeyRange.ALL)), 0);
+  private static final HistoryHold EVERYTHING = HistoryHold.ofSnapshots(HistoryScope.ALL,
+      HistoryRanges.of(List.of(KeyRange.ALL)), 0);
 
   /** What it needs of its node. */
   public interface Host {
@@ -185,7 +186,8 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
     long nowNanos = loop.nanoTime();
     boolean renews = !own.hasKeys() || !own.scope().includes(heldScope) || nowNanos - renewedNanos >= RENEWAL_NANOS;
     List<Long> stores = host.others().stream()
-        .filter(store -> (renews || missed.contains(store)) && holders.contains(store) || unheard.contains(store) || silent.contains(store))
+        .filter(store -> (renews || missed.contains(store)) && holders.contains(store) || unheard.contains(store)
+            || silent.contains(store))
         .toList();
     missed.clear();
     if (renews) {
@@ -248,7 +250,8 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
       return;
     }
     ask(expected, true, new StoresOfRanges(ranges, List.of()), answers -> {
-      StoresOfRanges found = answers.stream().map(DemandMessage::location).reduce(ledWithin(ranges), StoresOfRanges::and);
+      StoresOfRanges found = answers.stream().map(DemandMessage::location).reduce(ledWithin(ranges),
+          StoresOfRanges::and);
       List<Long> further = new ArrayList<>(others);
       if (found.covers(ranges)) further.retainAll(found.stores());
       further.removeAll(expected);

@@ -83,7 +83,9 @@ public final class LeaderChannel {
   }
 
   /** True when the failure ends the operation's attempt. A store whose answer is not understood may well be the leader. */
-  static boolean endsAttempt(RegionFailure failure) { return bounces(failure) && failure != RemoteSender.GARBLED; }
+  static boolean endsAttempt(RegionFailure failure) {
+    return bounces(failure) && failure != RemoteSender.GARBLED;
+  }
 
   OrderedLine line() { return line; }
 
@@ -248,7 +250,8 @@ public final class LeaderChannel {
       unorderedSender.submit(pending);
     } else {
       context.remote.submit(pending, pending.head(route.region(), context.unorderedStream, 0),
-          context.remote.windowOf(target()), loop.nanoTime() + context.config.answerWaitNanos(), this::unorderedCameBack);
+          context.remote.windowOf(target()), loop.nanoTime() + context.config.answerWaitNanos(),
+          this::unorderedCameBack);
     }
   }
 
@@ -307,7 +310,8 @@ public final class LeaderChannel {
     portable.writeTo(out);
     byte[] form = out.finish();
     int bytesMax = context.config.limits().operationBytesMax();
-    if (form.length > bytesMax) return RefusedWait.of(loop, operation, new RegionFailure.TooLarge(form.length, bytesMax));
+    if (form.length > bytesMax)
+      return RefusedWait.of(loop, operation, new RegionFailure.TooLarge(form.length, bytesMax));
     RemoteWait wait = new RemoteWait(context, operation, route.region(), target(), beginWait(operation));
     wait.send(form);
     return wait;
@@ -334,7 +338,9 @@ public final class LeaderChannel {
   RegionRoute route() { return route; }
 
   /** The channel's number among those of its router, which updates the older channels first. */
-  long serial() { return serial; }
+  long serial() {
+    return serial;
+  }
 
   /** The same range in another epoch, or a new range: then the line may hold nothing that was placed by the old one. */
   void route(RegionRoute now) {

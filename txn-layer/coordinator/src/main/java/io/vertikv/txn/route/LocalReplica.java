@@ -17,5 +17,7 @@ import io.vertikv.txn.region.cache.SharedRows;
 public record LocalReplica(long region, long store, Loop loop, RegionGateway gateway, LocalReads reads, SharedRows rows,
     RegionLeader leader) {
   /** Whether the replica leads its region, as far as it knows. Any thread. */
-  public boolean leads() { return leader.leaderStore() == store; }
+  public boolean leads() {
+    return leader.leaderStore() == store;
+  }
 }

@@ -415,7 +415,9 @@ final class OrderedLine implements RemoteSender.Listener {
   }
 
   /** True when operations wait in the line, and nothing sets out. */
-  boolean isStopped() { return state != State.FLOWING && line.count() > 0; }
+  boolean isStopped() {
+    return state != State.FLOWING && line.count() > 0;
+  }
 
   /** Deadlines rise along the line; one that came from elsewhere may wait a little longer than it must. */
   void expire() {

@@ -545,7 +545,8 @@ public final class RegionRouter implements RegionGateway {
       adopt();
       long nowNanos = loop.nanoTime();
       for (PendingOperation each : operations) {
-        if (each.deadlineNanos - nowNanos <= 0) each.fail(new RegionFailure.Unavailable("no leader was reached in time"));
+        if (each.deadlineNanos - nowNanos <= 0)
+          each.fail(new RegionFailure.Unavailable("no leader was reached in time"));
         else placeUnordered(each);
       }
       flush();

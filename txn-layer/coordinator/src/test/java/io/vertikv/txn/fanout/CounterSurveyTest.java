@@ -90,7 +90,8 @@ class CounterSurveyTest implements Transport {
   }
 
   private record OfLoop(Loop loop, List<CountedReplica> leaders, List<CountedReplica> all)
-      implements CounterServer.LoopReplicas {}
+      implements
+        CounterServer.LoopReplicas {}
 
   private void regions(int count) {
     regions = count;
@@ -102,12 +103,14 @@ class CounterSurveyTest implements Transport {
   private CounterServer server(long store) {
     List<OfLoop> loops = new ArrayList<>();
     for (List<Leader> half : List.of(leaders.subList(0, regions / 2), leaders.subList(regions / 2, leaders.size())))
-      loops.add(new OfLoop(time.loop(), List.copyOf(half.stream().filter(each -> each.store == store).toList()), List.copyOf(half)));
+      loops.add(new OfLoop(time.loop(), List.copyOf(half.stream().filter(each -> each.store == store).toList()),
+          List.copyOf(half)));
     return new CounterServer(store, loop, this, loops);
   }
 
   private CounterSurvey survey() {
-    return new CounterSurvey(new CounterSurvey.Environment(loop, this, routes, version, () -> List.of(2L, 3L), server(1)));
+    return new CounterSurvey(
+        new CounterSurvey.Environment(loop, this, routes, version, () -> List.of(2L, 3L), server(1)));
   }
 
   private void sum() {

@@ -72,7 +72,9 @@ class FanOutTest {
       public boolean writes() { return writes; }
 
       @Override
-      public void askStores(KeyRange rest, Consumer<List<KeyRange>> then) { then.accept(gaps == null ? List.of(rest) : gaps); }
+      public void askStores(KeyRange rest, Consumer<List<KeyRange>> then) {
+        then.accept(gaps == null ? List.of(rest) : gaps);
+      }
     }).start(ends::add, ends::add);
   }
 

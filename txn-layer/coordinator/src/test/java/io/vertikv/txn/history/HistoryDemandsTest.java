@@ -35,7 +35,8 @@ class HistoryDemandsTest {
       holds);
 
   private static byte[] demand(long sequence, HistoryScope scope, long fromTs, boolean awaited) {
-    return new DemandMessage(1, sequence, HistoryHold.ofSnapshots(scope, fromTs), 0, awaited, StoresOfRanges.NONE).encode();
+    return new DemandMessage(1, sequence, HistoryHold.ofSnapshots(scope, fromTs), 0, awaited, StoresOfRanges.NONE)
+        .encode();
   }
 
   private void hear(long sequence, HistoryScope scope, long fromTs) {
@@ -53,7 +54,8 @@ class HistoryDemandsTest {
 
   @Test
   void theBytesOfADemandAreThese() {
-    DemandMessage message = new DemandMessage(1, 2, HistoryHold.ofSnapshots(HistoryScope.RAW, 3), 4, true, StoresOfRanges.NONE);
+    DemandMessage message = new DemandMessage(1, 2, HistoryHold.ofSnapshots(HistoryScope.RAW, 3), 4, true,
+        StoresOfRanges.NONE);
     byte[] bytes = message.encode();
     assertEquals("12 01 0000000000000001 0000000000000002 01 0000000000000003 0000000000000004 01".replace(" ", ""),
         HexFormat.of().formatHex(bytes));
@@ -63,11 +65,14 @@ class HistoryDemandsTest {
 
   @Test
   void theBytesOfADemandWithRangesAreThese() {
-    HistoryHold hold = HistoryHold.ofSnapshots(HistoryScope.NONE, HistoryRanges.of(List.of(KeyRange.prefix(new byte[]{5}))), 3);
-    DemandMessage message = new DemandMessage(1, 2, hold, 4, false, new StoresOfRanges(List.of(KeyRange.ALL), List.of(9L)));
+    HistoryHold hold = HistoryHold.ofSnapshots(HistoryScope.NONE,
+        HistoryRanges.of(List.of(KeyRange.prefix(new byte[]{5}))), 3);
+    DemandMessage message = new DemandMessage(1, 2, hold, 4, false,
+        new StoresOfRanges(List.of(KeyRange.ALL), List.of(9L)));
     byte[] bytes = message.encode();
     String head = "12 02 0000000000000001 0000000000000002 00 0000000000000003 0000000000000004 00";
-    assertEquals((head + "01 0105 0106 01 00 00 01 0000000000000009").replace(" ", ""), HexFormat.of().formatHex(bytes));
+    assertEquals((head + "01 0105 0106 01 00 00 01 0000000000000009").replace(" ", ""),
+        HexFormat.of().formatHex(bytes));
     assertEquals(message, DemandMessage.decode(bytes));
     assertThrows(MalformedBytes.class, () -> DemandMessage.decode(Arrays.copyOf(bytes, bytes.length - 1)));
   }

@@ -66,7 +66,8 @@ class OpenChannelsTest {
   @ValueSource(ints = {8, 64})
   void commandsAndStepsForClosedChannelsLeaveInOneFrame(int regions) {
     splitInto(regions);
-    Note[] commands = IntStream.range(0, regions).mapToObj(region -> write(key(region) + ".command")).toArray(Note[]::new);
+    Note[] commands = IntStream.range(0, regions).mapToObj(region -> write(key(region) + ".command"))
+        .toArray(Note[]::new);
     Note[] steps = IntStream.range(0, regions).mapToObj(region -> write(key(region) + ".step")).toArray(Note[]::new);
     for (Note step : steps) cluster.router.steps().submit(step);
     cluster.run(commands);

@@ -36,12 +36,14 @@ public final class RouteCluster {
       views.put(store, view);
       LocalReplica local = new LocalReplica(REGION, store, region, replica, replica, null, view);
       locals.put(store, id -> id == REGION ? local : null);
-      servers.put(store, new OperationServer(new OperationServer.Environment(region, wire, locals.get(store), null, () -> true),
-          Note::decode, new SingleKeys(), config.limits()));
+      servers.put(store,
+          new OperationServer(new OperationServer.Environment(region, wire, locals.get(store), null, () -> true),
+              Note::decode, new SingleKeys(), config.limits()));
     }
     RouteCache cache = new RouteCache();
     cache.put(List.of(new RegionRoute(REGION, KeyRange.ALL, RegionEpoch.FIRST, 0, List.of())));
-    gateway = new RegionRouter(home, wire, locals.get(1L), cache, (_, done) -> done.accept(List.of()), config, new Random(7));
+    gateway = new RegionRouter(home, wire, locals.get(1L), cache, (_, done) -> done.accept(List.of()), config,
+        new Random(7));
   }
 
   public static RouteCluster ledBy(long store) { return ledBy(store, RouteConfig.defaults()); }
@@ -62,7 +64,8 @@ public final class RouteCluster {
   static RouteConfig keeping(int streamsMax, int idleChannelsMax) {
     RouteConfig.Limits usual = RouteConfig.defaults().limits();
     return withLimits(RouteConfig.defaults(),
-        new RouteConfig.Limits(usual.operationsMax(), usual.waitingBytesMax(), usual.windowBytes(), usual.operationBytesMax(),
+        new RouteConfig.Limits(usual.operationsMax(), usual.waitingBytesMax(), usual.windowBytes(),
+            usual.operationBytesMax(),
             usual.outcomeBytesMax(), usual.servedOperationsMax(), usual.servedBytesMax(), streamsMax, idleChannelsMax));
   }
 

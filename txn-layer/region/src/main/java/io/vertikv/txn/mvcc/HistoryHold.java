@@ -15,7 +15,8 @@ public record HistoryHold(Reason reason, HistoryScope scope, HistoryRanges range
   public enum Reason { RETENTION, PLACEMENT, SNAPSHOTS, LEASES }
 
   public static final HistoryHold NO_SNAPSHOTS = ofSnapshots(HistoryScope.NONE, Long.MAX_VALUE);
-  private static final HistoryHold NO_LEASES = new HistoryHold(Reason.LEASES, HistoryScope.NONE, HistoryRanges.NONE, Long.MAX_VALUE, 0);
+  private static final HistoryHold NO_LEASES = new HistoryHold(Reason.LEASES, HistoryScope.NONE, HistoryRanges.NONE,
+      Long.MAX_VALUE, 0);
 
   /** The store's {@code gc.retention}. */
   public static HistoryHold ofRetention(long millis) {
@@ -40,11 +41,15 @@ public record HistoryHold(Reason reason, HistoryScope scope, HistoryRanges range
   /** The leases of one region at this time. Allocates nothing if none of them keeps a snapshot. */
   public static HistoryHold ofLeases(RetentionLeases leases, long nowMillis) {
     long fromTs = leases.snapshotsFrom(nowMillis);
-    return fromTs == Long.MAX_VALUE ? NO_LEASES : new HistoryHold(Reason.LEASES, HistoryScope.ALL, HistoryRanges.NONE, fromTs, 0);
+    return fromTs == Long.MAX_VALUE
+        ? NO_LEASES
+        : new HistoryHold(Reason.LEASES, HistoryScope.ALL, HistoryRanges.NONE, fromTs, 0);
   }
 
   /** True if some writes must keep the versions that they replace, apart from the retention. */
-  public boolean hasKeys() { return scope != HistoryScope.NONE || !ranges.isEmpty(); }
+  public boolean hasKeys() {
+    return scope != HistoryScope.NONE || !ranges.isEmpty();
+  }
 
   /** The least hold that satisfies both. It has the reason of this one. */
   public HistoryHold and(HistoryHold other) {

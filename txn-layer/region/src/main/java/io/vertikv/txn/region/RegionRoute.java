@@ -11,7 +11,8 @@ import java.util.List;
  * @param term the Raft term in which that store leads, which orders the routes of one epoch; 0: not known. Below cluster version 23 no
  *             route has a term, because older programs cannot decode one.
  */
-public record RegionRoute(long region, KeyRange range, RegionEpoch epoch, long leaderStore, List<Long> stores, long term) {
+public record RegionRoute(long region, KeyRange range, RegionEpoch epoch, long leaderStore, List<Long> stores,
+    long term) {
   public RegionRoute {
     stores = List.copyOf(stores);
   }

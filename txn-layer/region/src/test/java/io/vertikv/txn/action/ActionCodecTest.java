@@ -174,7 +174,8 @@ class ActionCodecTest {
   @Test
   void aTimedReadingIsWrittenLikeThis() {
     byte[] step = hex("12 0000000000000003 0000000000000004" + ID_HEX + "0000000000000000 01 01 6b 00");
-    ReadUnits reading = ReadUnits.timed(ID, List.of(ReadUnits.Wanted.first(new byte[]{'k'})), new Participant.ReadMark(3, 4));
+    ReadUnits reading = ReadUnits.timed(ID, List.of(ReadUnits.Wanted.first(new byte[]{'k'})),
+        new Participant.ReadMark(3, 4));
     assertArrayEquals(step, written(reading));
     assertArrayEquals(step, written(read(step)));
 

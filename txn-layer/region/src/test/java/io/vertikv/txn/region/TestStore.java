@@ -81,7 +81,8 @@ public final class TestStore implements AutoCloseable {
     Membership alone = Membership.of(PeerSet.of(PEER));
     PlacementState found = PlacementState.read(engine, ReadTier.DISK);
     oracle = new PlacementGroup(loop, found, (target, entries) -> apply.submit(target, loop, entries));
-    GroupHost oracleHost = new GroupHost(loop, writer, apply, engine, new GroupWire(loop, new NoTransport(loop), OtherStores.alwaysReached()),
+    GroupHost oracleHost = new GroupHost(loop, writer, apply, engine,
+        new GroupWire(loop, new NoTransport(loop), OtherStores.alwaysReached()),
         workers,
         RaftConfig.defaults(), GroupLimits.defaults());
     placementGroup = new RaftGroup(oracleHost, RaftGroup.Identity.alone(ORACLE, PEER),

@@ -22,9 +22,13 @@ final class CachedReplies {
 
   RespReply shards(ClusterMap map) { return reply(new Question(Subcommand.SHARDS, false, ClientView.ANYBODY), map); }
 
-  RespReply nodes(ClusterMap map, boolean overTls, ClientView view) { return reply(new Question(Subcommand.NODES, overTls, view), map); }
+  RespReply nodes(ClusterMap map, boolean overTls, ClientView view) {
+    return reply(new Question(Subcommand.NODES, overTls, view), map);
+  }
 
-  RespReply slots(ClusterMap map, boolean overTls, ClientView view) { return reply(new Question(Subcommand.SLOTS, overTls, view), map); }
+  RespReply slots(ClusterMap map, boolean overTls, ClientView view) {
+    return reply(new Question(Subcommand.SLOTS, overTls, view), map);
+  }
 
   private RespReply reply(Question question, ClusterMap map) {
     Cached cached = replies.get(question);
@@ -41,6 +45,7 @@ final class CachedReplies {
 
   /** The nodes' offsets rise with every write, and only SHARDS shows them. */
   private static boolean isCurrent(ClusterMap cached, ClusterMap now, Subcommand subcommand) {
-    return cached.equals(now) || subcommand != Subcommand.SHARDS && cached.withoutOffsets().equals(now.withoutOffsets());
+    return cached.equals(now)
+        || subcommand != Subcommand.SHARDS && cached.withoutOffsets().equals(now.withoutOffsets());
   }
 }

@@ -55,7 +55,8 @@ public final class ClusterHandlers {
         Map.entry("CLUSTER|REPLICAS", handlers.forReader(ClusterHandlers::replicas)),
         Map.entry("CLUSTER|SHARDS", ofNode((frontEnd, args) -> handlers.replies.shards(map.get()))),
         Map.entry("CLUSTER|SLAVES", handlers.forReader(ClusterHandlers::replicas)),
-        Map.entry("CLUSTER|SLOTS", handlers.forReader((now, overTls, view, _) -> handlers.replies.slots(now, overTls, view))));
+        Map.entry("CLUSTER|SLOTS",
+            handlers.forReader((now, overTls, view, _) -> handlers.replies.slots(now, overTls, view))));
   }
 
   /** A reply that depends on its reader. */
@@ -64,7 +65,8 @@ public final class ClusterHandlers {
   }
 
   private SessionCommand forReader(Description description) {
-    return SessionCommand.of((session, args) -> description.of(map.get(), session.usesTls(), ClientView.of(session), args),
+    return SessionCommand.of(
+        (session, args) -> description.of(map.get(), session.usesTls(), ClientView.of(session), args),
         (frontEnd, tx, args) -> description.of(map.get(), false, ClientView.ANYBODY, args));
   }
 

@@ -68,7 +68,9 @@ final class ChangeRead {
   }
 
   /** Once the reply is full, each region lowers the timestamp for the next, which then reads less. */
-  private int window() { return lowered ? 1 : WINDOW_MAX; }
+  private int window() {
+    return lowered ? 1 : WINDOW_MAX;
+  }
 
   private void take(RespReply share) {
     List<RespReply> items = ((RespReply.Array) share).items();

@@ -152,7 +152,8 @@ final class RegionTour {
     return (succeeded, failed) -> VisitOperation.send(session, new TaskRun(key, asOf, task)).start(visited -> {
       if (visited.value().reply() instanceof RespReply.Failure refusal) failed.accept(refusal);
       else succeeded.accept(visited);
-    }, failure -> failed.accept(failure instanceof RegionFailure.TooOld ? TOO_OLD : RespReply.error(Errors.text(failure))));
+    }, failure -> failed
+        .accept(failure instanceof RegionFailure.TooOld ? TOO_OLD : RespReply.error(Errors.text(failure))));
   }
 
   /** Runs the task on the newest data of all regions, and ignores their replies unless one is an error. */
@@ -174,12 +175,14 @@ final class RegionTour {
   /** For a task that writes and answers 1 or 0. After a merge a region may be visited twice, and the dropped answer may be the 1. */
   LoopPromise<Boolean, RespReply> changesAny(RegionTask task) {
     boolean[] changed = {false};
-    return all(() -> 0, task, () -> WINDOW_MAX, reply -> changed[0] |= ((RespReply.Int) reply).value() != 0, (_, _) -> {})
+    return all(() -> 0, task, () -> WINDOW_MAX, reply -> changed[0] |= ((RespReply.Int) reply).value() != 0,
+        (_, _) -> {})
         .map(_ -> changed[0]);
   }
 
   /** @param arrived receives every reply at once, also one that is dropped */
-  private LoopPromise<Void, RespReply> all(LongSupplier asOf, RegionTask task, IntSupplier windowMax, Consumer<RespReply> arrived,
+  private LoopPromise<Void, RespReply> all(LongSupplier asOf, RegionTask task, IntSupplier windowMax,
+      Consumer<RespReply> arrived,
       BiConsumer<RespReply, KeyRange> each) {
     return FanOut.over(List.of(KeyRange.ALL), session.frontEnd().regionRoutes(), new FanOut.Task<TaskRun, RespReply>() {
       @Override

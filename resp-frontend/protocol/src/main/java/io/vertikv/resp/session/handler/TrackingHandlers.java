@@ -86,7 +86,9 @@ public final class TrackingHandlers {
     Choice choice() { return bcast ? Choice.BCAST : optIn ? Choice.OPTIN : optOut ? Choice.OPTOUT : Choice.ALL; }
 
     /** BCAST without a prefix hears of all keys. */
-    List<Bytes> heardPrefixes() { return bcast && prefixes.isEmpty() ? List.of(Bytes.EMPTY) : prefixes; }
+    List<Bytes> heardPrefixes() {
+      return bcast && prefixes.isEmpty() ? List.of(Bytes.EMPTY) : prefixes;
+    }
   }
 
   /** Whether there is the client to redirect to is found out behind this. */

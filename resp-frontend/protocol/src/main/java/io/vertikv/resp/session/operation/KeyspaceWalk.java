@@ -144,7 +144,9 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
     ReplyMemory memory = session.frontEnd().replyMemory();
     bytes += share;
     memory.use(share);
-    return bytes <= ReplyMemory.SHORT_BYTES || memory.hasRoom() ? null : RespReply.error(memory.refuse(bytes + waitingBytes()).text());
+    return bytes <= ReplyMemory.SHORT_BYTES || memory.hasRoom()
+        ? null
+        : RespReply.error(memory.refuse(bytes + waitingBytes()).text());
   }
 
   private void ended(FanOut.End how) {

@@ -59,7 +59,8 @@ final class ParallelAggregate implements FanOut.Task<Void, RespReply> {
   }
 
   private void begin() {
-    FanOut.over(List.of(range), session.frontEnd().regionRoutes(), this).start(_ -> end(aggregation.reply(null)), this::end);
+    FanOut.over(List.of(range), session.frontEnd().regionRoutes(), this).start(_ -> end(aggregation.reply(null)),
+        this::end);
   }
 
   @Override

@@ -78,7 +78,9 @@ abstract class Shares {
   int window(int taken) { return FanOut.growingWindow(taken, WINDOW_MAX); }
 
   /** See {@link FanOut.Task#askStores}. */
-  void askStores(KeyRange rest, Consumer<List<KeyRange>> gaps) { gaps.accept(List.of(rest)); }
+  void askStores(KeyRange rest, Consumer<List<KeyRange>> gaps) {
+    gaps.accept(List.of(rest));
+  }
 
   /** Regions count what they have written, and a part that splits off begins at zero: only the sum means something. */
   private static class Sum extends Shares {

@@ -13,7 +13,8 @@ public final class VisitOperation<V extends RegionVisit> extends RunOperation<V>
   private final Consumer<FanOut.Answer<V>> answered;
   private final Consumer<RegionFailure> failed;
 
-  private VisitOperation(Session session, V visit, Consumer<FanOut.Answer<V>> answered, Consumer<RegionFailure> failed) {
+  private VisitOperation(Session session, V visit, Consumer<FanOut.Answer<V>> answered,
+      Consumer<RegionFailure> failed) {
     super(session.frontEnd(), session.loop(), visit);
     this.answered = answered;
     this.failed = failed;

@@ -129,11 +129,13 @@ class ClusterHandlersTest {
 
   @Test
   void slotsWithoutALeaderFailTheClusterOnlyForANodeThatIsCutOff() {
-    List<Range> ranges = List.of(new Range(0, 99, ClusterMap.NOBODY, List.of()), new Range(100, 16383, 1, List.of(2L, 3L)));
+    List<Range> ranges = List.of(new Range(0, 99, ClusterMap.NOBODY, List.of()),
+        new Range(100, 16383, 1, List.of(2L, 3L)));
     Node silent = new Node(3, C, "10.0.0.3", 6379, 0, 16379, false, 0, 0, 0, SentinelPorts.NONE);
     String info = ClusterText.info(new ClusterMap(4, 1, List.of(ONE, TWO, silent), ranges));
     assertTrue(info.startsWith("cluster_state:ok\r\n") && info.contains("cluster_slots_fail:100\r\n"), info);
-    assertTrue(ClusterText.info(new ClusterMap(4, 1, List.of(ONE, silent), ranges)).startsWith("cluster_state:fail\r\n"));
+    assertTrue(
+        ClusterText.info(new ClusterMap(4, 1, List.of(ONE, silent), ranges)).startsWith("cluster_state:fail\r\n"));
   }
 
   @Test
@@ -197,10 +199,13 @@ class ClusterHandlersTest {
 
   /** Stores 1, 2 and 3 have served longest in that order, and each leads a third of the slots. */
   private static ClusterMap thirds(long offset) {
-    List<Node> nodes = Stream.of(ONE, TWO, THREE).map(node -> new Node(node.store(), node.id(), node.host(), 6379, 0, 16379, true, offset,
-        5000, node.store(), SentinelPorts.NONE)).toList();
-    return new ClusterMap(4, 1, nodes, List.of(new Range(0, 5460, 2, List.of(1L, 3L)), new Range(5461, 10922, 1, List.of(2L, 3L)),
-        new Range(10923, 16383, 3, List.of(1L, 2L))));
+    List<Node> nodes = Stream.of(ONE, TWO, THREE)
+        .map(node -> new Node(node.store(), node.id(), node.host(), 6379, 0, 16379, true, offset,
+            5000, node.store(), SentinelPorts.NONE))
+        .toList();
+    return new ClusterMap(4, 1, nodes,
+        List.of(new Range(0, 5460, 2, List.of(1L, 3L)), new Range(5461, 10922, 1, List.of(2L, 3L)),
+            new Range(10923, 16383, 3, List.of(1L, 2L))));
   }
 
   /** redis-benchmark 7 uses only the first slot of each line. */
@@ -209,7 +214,8 @@ class ClusterHandlersTest {
     ClusterMap map = thirds(0);
     SlotTable.Editor divided = map.slots().edit();
     divided.set(10923, new SlotTable.Holders(3, List.of(1L, 2L), false));
-    String nodes = ClusterText.nodes(new ClusterMap(4, 1, map.nodes(), divided.done()).shown(), false, ClientView.ANYBODY);
+    String nodes = ClusterText.nodes(new ClusterMap(4, 1, map.nodes(), divided.done()).shown(), false,
+        ClientView.ANYBODY);
     assertEquals(List.of("5461-10922 0", "1 3-5460", "10924-16383 2 10923"),
         nodes.lines().map(line -> line.replaceAll(".* connected ", "")).toList());
   }
@@ -226,8 +232,10 @@ class ClusterHandlersTest {
     assertSame(slots, replies.slots(written, false, ClientView.ANYBODY));
     assertSame(nodes, replies.nodes(written, false, ClientView.ANYBODY));
     assertNotSame(shards, replies.shards(written));
-    assertNotSame(slots, replies.slots(new ClusterMap(4, 1, map.nodes(), oneRegion(2).slots()), false, ClientView.ANYBODY));
-    assertNotSame(nodes, replies.nodes(new ClusterMap(4, 1, map.nodes().subList(0, 2), map.slots()), false, ClientView.ANYBODY));
+    assertNotSame(slots,
+        replies.slots(new ClusterMap(4, 1, map.nodes(), oneRegion(2).slots()), false, ClientView.ANYBODY));
+    assertNotSame(nodes,
+        replies.nodes(new ClusterMap(4, 1, map.nodes().subList(0, 2), map.slots()), false, ClientView.ANYBODY));
   }
 
   @Test

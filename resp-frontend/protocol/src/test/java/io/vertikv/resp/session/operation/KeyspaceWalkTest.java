@@ -229,7 +229,8 @@ class KeyspaceWalkTest {
     regions.interruptAfter(3, () -> regions.put(header("d"), new byte[1]));
     assertEquals(parallel ? 4 : 3, stepsOf("FLUSHALL"));
     assertEquals("+OK\r\n", replies.toString());
-    assertEquals(List.of(false, false, parallel), List.of(regions.has(header("a")), regions.has(header("c")), regions.has(header("d"))));
+    assertEquals(List.of(false, false, parallel),
+        List.of(regions.has(header("a")), regions.has(header("c")), regions.has(header("d"))));
   }
 
   @Test
@@ -259,7 +260,8 @@ class KeyspaceWalkTest {
   @Test
   void aLeaseThatADroppedVisitRemovesIsReported() {
     regions.mergeSecretly(fourRegions());
-    regions.retain(header("a"), new RetentionLease(Bytes.utf8("feed"), Set.of(RetentionLease.Kind.CHANGES), 1, 60_000, 0));
+    regions.retain(header("a"),
+        new RetentionLease(Bytes.utf8("feed"), Set.of(RetentionLease.Kind.CHANGES), 1, 60_000, 0));
     regions.reverseOrder();
     assertEquals(":1\r\n", ask("RETENTION DROP feed"));
     assertEquals(":0\r\n", ask("RETENTION DROP feed"));

@@ -95,7 +95,8 @@ public final class Checks {
       for (SimReplica replica : cluster.scope().related()) {
         HeldLog right = new HeldLog(replica, replica.log().firstIndex(), replica.group().status().lastIndex());
         List<HeldLog> before = byRegion.computeIfAbsent(replica.region(), _ -> new ArrayList<>());
-        for (HeldLog left : before) compare(left.replica, replica, Math.max(left.first, right.first), Math.min(left.last, right.last));
+        for (HeldLog left : before)
+          compare(left.replica, replica, Math.max(left.first, right.first), Math.min(left.last, right.last));
         before.add(right);
       }
     }

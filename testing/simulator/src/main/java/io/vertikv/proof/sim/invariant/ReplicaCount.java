@@ -81,7 +81,8 @@ public record ReplicaCount(SimCluster cluster) {
   private ClusterState record() { return placement().map(PlacementQueries::record).orElse(ClusterState.EMPTY); }
 
   private Optional<PlacementQueries> placement() {
-    return cluster.living().stream().filter(SimNode::up).flatMap(node -> node.store().placement().overview().stream()).findFirst();
+    return cluster.living().stream().filter(SimNode::up).flatMap(node -> node.store().placement().overview().stream())
+        .findFirst();
   }
 
   /** Operators may have given it more. */

@@ -177,7 +177,8 @@ final class FrontSabotage {
 
   /** A key directory whose answers name no earlier change; {@code DirectoryWire} has the format. */
   static RequestDispatcher.RequestHandler withoutEarlierChanges(RequestDispatcher.RequestHandler directory) {
-    return (fromStore, payload, answer) -> directory.asked(fromStore, payload, real -> answer.accept(new byte[]{real[0], 0}));
+    return (fromStore, payload, answer) -> directory.asked(fromStore, payload,
+        real -> answer.accept(new byte[]{real[0], 0}));
   }
 
   /** A key directory that finds every report empty. */

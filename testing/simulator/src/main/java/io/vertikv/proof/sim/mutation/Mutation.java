@@ -453,7 +453,8 @@ public enum Mutation {
   OLDEST_SNAPSHOT_IGNORED(Focus.SNAPSHOTS) {
     @Override
     public RequestDispatcher.RequestHandler historyHandler(RequestDispatcher.RequestHandler handler) {
-      return HistorySabotage.changing(handler, demand -> HistoryHold.ofSnapshots(demand.scope(), demand.ranges(), Long.MAX_VALUE));
+      return HistorySabotage.changing(handler,
+          demand -> HistoryHold.ofSnapshots(demand.scope(), demand.ranges(), Long.MAX_VALUE));
     }
   },
   /** A store keeps no history for the ranges that a demand names. */

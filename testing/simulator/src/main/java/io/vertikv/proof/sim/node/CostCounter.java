@@ -28,7 +28,9 @@ public final class CostCounter implements ReplicaObserver {
   void visited(VisitKind kind, long count) { visits[kind.ordinal()] += count; }
 
   @Override
-  public void visit(StoreLoop loop, List<RegionHost.Hosted> replicas) { visited(VisitKind.VISITED_REPLICAS, replicas.size()); }
+  public void visit(StoreLoop loop, List<RegionHost.Hosted> replicas) {
+    visited(VisitKind.VISITED_REPLICAS, replicas.size());
+  }
 
   @Override
   public void gone(StoreLoop loop, RegionHost.Hosted replica) {}

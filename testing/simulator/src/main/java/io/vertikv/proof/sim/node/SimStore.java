@@ -103,7 +103,9 @@ public final class SimStore {
         node.clock()::nanoTime);
     engine = new SimEngine(this, random, cluster);
     for (int i = cluster.drawLoops(); i > 0; i--) loops.add(newLoop(random));
-    timestampLink = cluster.isSingle() || !cluster.profile().placement().present() ? null : timestampLink(newLoop(random));
+    timestampLink = cluster.isSingle() || !cluster.profile().placement().present()
+        ? null
+        : timestampLink(newLoop(random));
     trace("has " + loops.size() + " loops", 0, 0);
     loop = loops.getFirst();
     background = new PlacementLoop(loop, cluster.profile().backgroundSpeed());
@@ -202,10 +204,12 @@ public final class SimStore {
   public void checkLeaderCounts() {
     if (core.routing() == null) return;
     ReplicaLeaders counted = core.routing().replicas();
-    List<SimReplica> held = replicas.all().stream().filter(each -> core.routing().replicas().find(each.region()) != null).toList();
+    List<SimReplica> held = replicas.all().stream()
+        .filter(each -> core.routing().replicas().find(each.region()) != null).toList();
     long led = held.stream().filter(each -> counted.leaderOf(each.region()) == id()).count();
     SimViolation.check(counted.led() == led, "store %s counts %s leaders, but has %s", id(), counted.led(), led);
-    List<Long> leaderless = held.stream().filter(each -> counted.leaderOf(each.region()) == 0 && !each.group().isEmpty())
+    List<Long> leaderless = held.stream()
+        .filter(each -> counted.leaderOf(each.region()) == 0 && !each.group().isEmpty())
         .map(SimReplica::region).sorted().toList();
     SimViolation.check(counted.leaderless().map(LeaderlessRegion::id).toList().equals(leaderless),
         "store %s does not list its regions without a leader, %s", id(), leaderless);
@@ -229,7 +233,9 @@ public final class SimStore {
   }
 
   /** Those of the front end; the run must have one. */
-  public RouteMap routes() { return core.routing().routes().map(); }
+  public RouteMap routes() {
+    return core.routing().routes().map();
+  }
 
   public SimLoop loop() { return loop; }
 

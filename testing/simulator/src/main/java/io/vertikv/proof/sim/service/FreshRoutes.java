@@ -17,7 +17,8 @@ import java.util.List;
 public final class FreshRoutes {
   /** Long enough for an election of the placement group, and for all regions to report to the new leader. */
   private static final long PATIENCE_NANOS = 10_000 * SimScheduler.MILLI;
-  private static final Comparator<RegionRoute> AGE = Comparator.comparingLong((RegionRoute route) -> route.epoch().version())
+  private static final Comparator<RegionRoute> AGE = Comparator
+      .comparingLong((RegionRoute route) -> route.epoch().version())
       .thenComparingLong(route -> route.epoch().confVersion()).thenComparingLong(RegionRoute::term);
 
   private final SimCluster cluster;
@@ -36,11 +37,13 @@ public final class FreshRoutes {
   /** Throws {@code SimViolation}. */
   public void await() {
     long until = cluster.time().nowNanos() + PATIENCE_NANOS;
-    List<RegionRoute> led = cluster.replicas().stream().filter(replica -> replica.group().leads()).map(FreshRoutes::route).toList();
+    List<RegionRoute> led = cluster.replicas().stream().filter(replica -> replica.group().leads())
+        .map(FreshRoutes::route).toList();
     for (SimNode node : List.copyOf(cluster.living())) {
       for (RegionRoute route : led) {
         while (node.up() && !knows(node, route)) {
-          SimViolation.check(cluster.time().nowNanos() < until, "store %s does not learn %s, and still has %s", node.id(), route,
+          SimViolation.check(cluster.time().nowNanos() < until, "store %s does not learn %s, and still has %s",
+              node.id(), route,
               known(node, route));
           step.run();
         }
@@ -48,9 +51,13 @@ public final class FreshRoutes {
     }
   }
 
-  private static RegionRoute route(SimReplica leader) { return leader.executor().route().inTerm(leader.group().term()); }
+  private static RegionRoute route(SimReplica leader) {
+    return leader.executor().route().inTerm(leader.group().term());
+  }
 
-  private static RegionRoute known(SimNode node, RegionRoute route) { return node.store().routes().find(route.range().start()); }
+  private static RegionRoute known(SimNode node, RegionRoute route) {
+    return node.store().routes().find(route.range().start());
+  }
 
   private static boolean knows(SimNode node, RegionRoute route) {
     RegionRoute known = known(node, route);

@@ -44,8 +44,10 @@ public record CostComparison(SizedCosts baseline, SizedCosts run) {
     List<String> lines = new ArrayList<>();
     for (SizedPhase phase : SHOWN) addTable(phase, lines);
     for (SizedPhase phase : STEADY) {
-      lines.add(String.format(Locale.ROOT, "%s: a request costs %s messages with %d stores, and %s with %d: %s %d times as many",
-          label(phase), figure("%.2f", messages(run, phase)), run.size().stores(), figure("%.2f", messages(baseline, phase)),
+      lines.add(String.format(Locale.ROOT,
+          "%s: a request costs %s messages with %d stores, and %s with %d: %s %d times as many",
+          label(phase), figure("%.2f", messages(run, phase)), run.size().stores(),
+          figure("%.2f", messages(baseline, phase)),
           baseline.size().stores(), holds(phase) ? "at most" : "VIOLATION: more than", GROWTH_MAX));
     }
     return lines;
@@ -54,7 +56,8 @@ public record CostComparison(SizedCosts baseline, SizedCosts run) {
   private void addTable(SizedPhase phase, List<String> lines) {
     boolean steady = STEADY.contains(phase);
     lines.add(String.format(Locale.ROOT, "%s: %,d requests in %.1f virtual seconds, and %,d in %.1f", label(phase),
-        baseline.of(phase).requests(), baseline.of(phase).seconds(), run.of(phase).requests(), run.of(phase).seconds()));
+        baseline.of(phase).requests(), baseline.of(phase).seconds(), run.of(phase).requests(),
+        run.of(phase).seconds()));
     String sizes = FIGURES.formatted(baseline.size().stores() + " stores", run.size().stores() + " stores", "growth");
     lines.add(NAME.formatted("") + TITLE.formatted("for each store and second")
         + (steady ? TITLE.formatted("for each request, above idle") : ""));

@@ -12,7 +12,8 @@ import java.util.function.ToLongFunction;
 record CostRow(String name, ToLongFunction<CostCounts> cost) {
   static List<CostRow> all() {
     List<CostRow> rows = new ArrayList<>();
-    for (TrafficKind kind : TrafficKind.values()) rows.add(new CostRow(label(kind), counts -> counts.messages().get(kind)));
+    for (TrafficKind kind : TrafficKind.values())
+      rows.add(new CostRow(label(kind), counts -> counts.messages().get(kind)));
     rows.add(new CostRow("work messages", CostCounts::workMessages));
     rows.add(new CostRow("all messages", CostCounts::allMessages));
     rows.add(new CostRow("all bytes", CostCounts::allBytes));

@@ -30,7 +30,8 @@ class CostComparisonTest {
   void twiceTheMessagesAreAllowed() {
     CostComparison comparison = new CostComparison(baseline, costs(LARGE, 200, 6, 16));
     assertTrue(comparison.holds());
-    assertEquals("reads and writes: a request costs 16.00 messages with 100 stores, and 8.00 with 5: at most 2 times as many",
+    assertEquals(
+        "reads and writes: a request costs 16.00 messages with 100 stores, and 8.00 with 5: at most 2 times as many",
         comparison.lines().getLast());
   }
 
@@ -57,7 +58,8 @@ class CostComparisonTest {
       for (TrafficKind kind : TrafficKind.values()) messages.put(kind, 0L);
       messages.put(TrafficKind.PROBES, 2L * size.stores() * (size.stores() - 1) + phase.ordinal());
       messages.put(TrafficKind.PLACEMENT, (long) size.stores());
-      messages.put(TrafficKind.OPERATIONS, served * (phase == SizedPhase.READS_ALONE ? messagesOfRead : messagesOfOthers));
+      messages.put(TrafficKind.OPERATIONS,
+          served * (phase == SizedPhase.READS_ALONE ? messagesOfRead : messagesOfOthers));
       Map<VisitKind, Long> visits = new EnumMap<>(VisitKind.class);
       for (VisitKind kind : VisitKind.values()) visits.put(kind, 0L);
       phases.add(new PhaseCosts(phase, SECOND_NANOS, served, 0, 0, new CostCounts(messages, 0, visits)));

@@ -162,9 +162,11 @@ public final class RouteMap {
     // A merged region that is left out may have covered the rest of another route.
     while (!rest.stream().allMatch(route -> keepsRange(route) || replacesNothing(route))) {
       RouteMap next = with(rest);
-      RouteMap uncovered = EMPTY.with(next.changesSince(this).removed().stream().filter(old -> !next.covers(old.range())).toList());
+      RouteMap uncovered = EMPTY
+          .with(next.changesSince(this).removed().stream().filter(old -> !next.covers(old.range())).toList());
       for (RegionRoute route : rest) {
-        if (uncovered.region(route.region()) != null || !uncovered.within(route.range(), 1).isEmpty()) opening.add(route);
+        if (uncovered.region(route.region()) != null || !uncovered.within(route.range(), 1).isEmpty())
+          opening.add(route);
       }
       if (!rest.removeIf(opening::contains)) break;
     }

@@ -73,10 +73,13 @@ final class RouteTree {
     int bits = 0;
     for (int i = 0; i < entries; i++) {
       heads[i] = order.head(routes[i]);
-      if (order == Order.START && i > 0 && Arrays.equals(routes[i - 1].range().end(), routes[i].range().start())) bits |= 1 << (i - 1);
+      if (order == Order.START && i > 0 && Arrays.equals(routes[i - 1].range().end(), routes[i].range().start()))
+        bits |= 1 << (i - 1);
     }
     adjoining = bits;
-    lastEnd = entries == 0 || routes[entries - 1].range().unbounded() ? Long.MAX_VALUE : headOf(routes[entries - 1].range().end());
+    lastEnd = entries == 0 || routes[entries - 1].range().unbounded()
+        ? Long.MAX_VALUE
+        : headOf(routes[entries - 1].range().end());
     children = null;
     offsets = null;
     count = routes.length;

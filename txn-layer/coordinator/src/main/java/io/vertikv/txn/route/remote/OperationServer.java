@@ -84,7 +84,9 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
   public int busyRegions() { return loads.size(); }
 
   /** The number of pairs of a region and a stream whose order is remembered. */
-  public int rememberedOrders() { return orders.count(); }
+  public int rememberedOrders() {
+    return orders.count();
+  }
 
   /** 0 for a payload that is too short, which the home loop then refuses. */
   @Override

@@ -22,7 +22,9 @@ final class StreamOrders {
 
   private record Key(long region, long stream) {
     @Override
-    public boolean equals(Object other) { return other instanceof Key key && region == key.region && stream == key.stream; }
+    public boolean equals(Object other) {
+      return other instanceof Key key && region == key.region && stream == key.stream;
+    }
 
     @Override
     public int hashCode() { return Long.hashCode(region + stream); }

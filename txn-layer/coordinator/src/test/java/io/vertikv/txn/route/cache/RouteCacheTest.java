@@ -129,7 +129,8 @@ class RouteCacheTest {
   void termsAreEncodedOnlyIfARouteHasOne() {
     RegionRoute plain = route(1, "", "m", 2, 5, 3);
     assertEncoded("01 0000000000000001 00 016d 02 05 03 03010203", plain);
-    assertEncoded("8210 0000000000000001 00 016d 02 05 03 03010203 07 0000000000000001 00 016d 02 05 03 03010203 00", plain.inTerm(7),
+    assertEncoded("8210 0000000000000001 00 016d 02 05 03 03010203 07 0000000000000001 00 016d 02 05 03 03010203 00",
+        plain.inTerm(7),
         plain);
   }
 

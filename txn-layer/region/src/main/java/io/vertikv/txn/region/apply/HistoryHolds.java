@@ -74,7 +74,9 @@ public final class HistoryHolds {
    * True if a snapshot of a range may need the history of this region, but not that of its neighbours. The region must not be merged then,
    * because the merged region's history would begin with the neighbour's last write.
    */
-  public boolean holdsRangeIn(KeyRange region) { return unconfirmed.overlaps(region) || combined.ranges().overlaps(region); }
+  public boolean holdsRangeIn(KeyRange region) {
+    return unconfirmed.overlaps(region) || combined.ranges().overlaps(region);
+  }
 
   /**
    * What the leader of this range writes into its next entry.

@@ -152,7 +152,9 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   }
 
   /** Before the group starts. The task runs on the loop whenever operations run, entries are applied, or the role changes. */
-  public void onChange(Runnable task) { onChange = task; }
+  public void onChange(Runnable task) {
+    onChange = task;
+  }
 
   public AppliedReplica applied() { return replica; }
 
@@ -161,7 +163,9 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   public ReplicaMerges merges() { return merges; }
 
   /** A view of the counters, which is to be replaced whenever the replica begins to serve. On the loop. */
-  public CountedReplica newCounters() { return new ReplicaCounters(this, group, engine); }
+  public CountedReplica newCounters() {
+    return new ReplicaCounters(this, group, engine);
+  }
 
   public AppliedReads reads() { return appliedReads; }
 

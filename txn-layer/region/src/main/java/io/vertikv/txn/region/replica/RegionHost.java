@@ -164,7 +164,8 @@ public final class RegionHost {
       Consumer<List<Runnable>> runAll) {
     SortedMap<Long, Hosted> opened = new ConcurrentSkipListMap<>();
     Consumer<Map.Entry<Long, RegionRecord>> open = found -> quarantine.admits(found.getKey(),
-        () -> opened.put(found.getKey(), build(found.getKey(), found.getValue(), replicaFactory::assign, replicaFactory)));
+        () -> opened.put(found.getKey(),
+            build(found.getKey(), found.getValue(), replicaFactory::assign, replicaFactory)));
     runAll.accept(found(shared.engine()).entrySet().stream().gather(Gatherers.windowFixed(OPENED_PER_TASK))
         .<Runnable>map(some -> () -> some.forEach(open)).toList());
     opened.values().forEach(index::add);

@@ -28,7 +28,8 @@ class HistoryRangesTest {
       List<KeyRange> more = ranges();
       KeyRange region = range();
       assertEquals(Stream.concat(some.stream(), more.stream()).anyMatch(region::overlaps),
-          HistoryRanges.of(some).or(HistoryRanges.of(more)).overlaps(region), () -> some + " and " + more + " with " + region);
+          HistoryRanges.of(some).or(HistoryRanges.of(more)).overlaps(region),
+          () -> some + " and " + more + " with " + region);
     }
   }
 }

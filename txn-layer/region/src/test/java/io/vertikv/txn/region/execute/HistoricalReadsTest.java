@@ -265,7 +265,8 @@ class HistoricalReadsTest {
   }
 
   private static ReadUnits timed(String key) {
-    return ReadUnits.timed(new TransactionId(1, 1), List.of(ReadUnits.Wanted.first(bytes(key))), Participant.ReadMark.NONE);
+    return ReadUnits.timed(new TransactionId(1, 1), List.of(ReadUnits.Wanted.first(bytes(key))),
+        Participant.ReadMark.NONE);
   }
 
   private ReadUnits readMarked(String key, Participant.ReadMark mark) {

@@ -343,7 +343,8 @@ class MergeTest {
   void aDemandForTheHistoryOfOneRegionCancelsTheMerge(String key) {
     freeze();
     HistoryHolds holds = stores.store(1).holds();
-    holds.put(HistoryHold.ofSnapshots(HistoryScope.NONE, HistoryRanges.of(List.of(KeyRange.prefix(Bytes.utf8(key).array()))), 1));
+    holds.put(HistoryHold.ofSnapshots(HistoryScope.NONE,
+        HistoryRanges.of(List.of(KeyRange.prefix(Bytes.utf8(key).array()))), 1));
     stores.release(1);
     stores.loop.until(() -> HOLDERS.stream().noneMatch(this::isFrozen));
 
