@@ -8,7 +8,9 @@ import io.vertikv.raft.message.Envelope;
 import io.vertikv.raft.message.SnapshotMark;
 import io.vertikv.raft.ready.LogAppend;
 import io.vertikv.raft.ready.Ready;
-import io.vertikv.raft.support.StoreSupports;
+import io.vertikv.raft.support.StoreSupport;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -29,7 +31,7 @@ final class Host {
   private TestState flushed;
   private IndexRange toApply = IndexRange.EMPTY;
   private RaftNode node;
-  private StoreSupports supports;
+  private final Map<Long, StoreSupport> supports = new HashMap<>();
   private long starts;
 
   Host(long id, RaftConfig config, Membership membership, RandomGenerator random, Safety safety,
@@ -44,7 +46,8 @@ final class Host {
   }
 
   void start(long nowNanos) {
-    supports = new StoreSupports(++starts << 32);
+    starts++;
+    supports.clear();
     open(nowNanos);
   }
 
@@ -53,19 +56,19 @@ final class Host {
     node.retire();
     while (log.unsyncedCount() > 0) log.syncOne();
     toApply = IndexRange.EMPTY;
-    supports.endAbandonedEpochs();
+    supports.values().forEach(StoreSupport::endIfAbandoned);
     open(nowNanos);
   }
 
   /** Each peer has a store of its own, with the peer's id. */
-  StoreSupports supports() {
-    return supports;
+  StoreSupport supportOf(long store) {
+    return supports.computeIfAbsent(store, _ -> new StoreSupport(starts << 32));
   }
 
   private void open(long nowNanos) {
     HardState found = log.hardState();
     RestoredState restored = new RestoredState(found, applied.membership(), applied.last().index(), log);
-    node = new RaftNode(config, id, restored, random, nowNanos, supports::of, safety);
+    node = new RaftNode(config, id, restored, random, nowNanos, this::supportOf, safety);
   }
 
   boolean isUp() { return node != null; }

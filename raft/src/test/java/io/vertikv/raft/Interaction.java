@@ -131,7 +131,7 @@ final class Interaction {
       }
       case "restart" -> restart(host);
       case "reopen" -> host.reopen(nowNanos);
-      case "withdraw" -> host.supports().of(Long.parseLong(args[0])).endEpoch();
+      case "withdraw" -> host.supportOf(Long.parseLong(args[0])).endEpoch();
       case "resign" -> host.node().resign();
       case "log" -> say("%s", host.log.entries().stream().map(Describe::entry).collect(Collectors.joining(", ")));
       case "status" -> status(host);
@@ -213,9 +213,9 @@ final class Interaction {
       for (Host other : hosts.values()) {
         if (asker.id == other.id || !asker.isUp() || !other.isUp() || cuts.contains(asker.id + ">" + other.id))
           continue;
-        long epoch = other.supports().of(asker.id).extend(nowNanos + config.electionTimeoutNanos());
+        long epoch = other.supportOf(asker.id).extend(nowNanos + config.electionTimeoutNanos());
         if (!cuts.contains(other.id + ">" + asker.id))
-          asker.supports().of(other.id).received(epoch, nowNanos + config.leaseNanos());
+          asker.supportOf(other.id).received(epoch, nowNanos + config.leaseNanos());
       }
     }
   }

@@ -45,18 +45,18 @@ final class SimulatedSupport {
   }
 
   private void withdraw(long store) {
-    host.supports().of(store).endEpoch();
+    host.supportOf(store).endEpoch();
     if (host.node().leader() == store) host.node().campaign();
   }
 
   /** A restart of the asking store goes unnoticed here, which is more than a real store has to bear. */
   private void grant(SimulatedSupport asker, long sentNanos) {
     silentRounds.put(asker.host.id, 0);
-    StoreSupport support = host.supports().of(asker.host.id);
+    StoreSupport support = host.supportOf(asker.host.id);
     long epoch = support.extend(simulation.clockOf(host) + config.electionTimeoutNanos());
     network.carry(host.id, asker.host.id, () -> {
       if (asker.equals(simulation.supportOf(asker.host)))
-        asker.host.supports().of(host.id).received(epoch, sentNanos + config.leaseNanos());
+        asker.host.supportOf(host.id).received(epoch, sentNanos + config.leaseNanos());
     });
   }
 }

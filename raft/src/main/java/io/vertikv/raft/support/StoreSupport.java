@@ -23,7 +23,7 @@ public final class StoreSupport {
   private boolean abandoned;
 
   /** @param firstEpoch positive and random, so that a restarted store does not repeat an epoch */
-  StoreSupport(long firstEpoch) {
+  public StoreSupport(long firstEpoch) {
     lastEpoch = firstEpoch - 1;
   }
 
@@ -60,7 +60,8 @@ public final class StoreSupport {
     if (epoch == openEpoch) abandoned = true;
   }
 
-  synchronized void endIfAbandoned() {
+  /** Call it before such a replica is opened again. */
+  public synchronized void endIfAbandoned() {
     if (abandoned) endEpoch();
   }
 

@@ -1,6 +1,5 @@
 package io.vertikv.store.group;
 
-import io.vertikv.raft.support.StoreSupports;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -6,7 +6,6 @@ import io.vertikv.raft.message.Heartbeat;
 import io.vertikv.raft.message.HeartbeatReply;
 import io.vertikv.raft.message.RaftMessage;
 import io.vertikv.raft.support.StoreSupport;
-import io.vertikv.raft.support.StoreSupports;
 import io.vertikv.store.loop.Loop;
 import java.util.List;
 import java.util.Map;

@@ -29,7 +29,6 @@ import io.vertikv.raft.ready.DropReason;
 import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.raft.ready.SnapshotNeed;
 import io.vertikv.raft.ready.SoftState;
-import io.vertikv.raft.support.StoreSupports;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;

@@ -10,7 +10,6 @@ import io.vertikv.raft.message.Heartbeat;
 import io.vertikv.raft.message.HeartbeatReply;
 import io.vertikv.raft.message.RaftMessage;
 import io.vertikv.raft.support.StoreSupport;
-import io.vertikv.raft.support.StoreSupports;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.snapshot.VirtualLoop;

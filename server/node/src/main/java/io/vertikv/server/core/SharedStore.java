@@ -1,10 +1,10 @@
 package io.vertikv.server.core;
 
 import io.vertikv.placement.tso.PlacementState;
-import io.vertikv.raft.support.StoreSupports;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.ApplyMarks;
+import io.vertikv.store.group.StoreSupports;
 import io.vertikv.store.group.member.Tombstones;
 import io.vertikv.store.health.RollbackCheck;
 import io.vertikv.store.health.StoreConditions;

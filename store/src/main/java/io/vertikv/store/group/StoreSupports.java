@@ -1,5 +1,6 @@
-package io.vertikv.raft.support;
+package io.vertikv.store.group;
 
+import io.vertikv.raft.support.StoreSupport;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
