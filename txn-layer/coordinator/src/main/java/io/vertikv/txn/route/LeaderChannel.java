@@ -35,7 +35,6 @@ import java.util.function.Consumer;
 public final class LeaderChannel {
   /** A leader that does not know what became of an earlier sending will hardly know later. */
   private static final int UNKNOWNS_MAX = 3;
-  private static final Runnable NOT_LISTENING = () -> {};
 
   private final ChannelContext context;
   private final Loop loop;
@@ -45,7 +44,7 @@ public final class LeaderChannel {
   private RegionRoute route;
   /** Null: this store has no replica of the region. */
   private LocalReplica replica;
-  private Runnable unlisten = NOT_LISTENING;
+  private Runnable unlisten = () -> {};
   /** Attempts up to this number began before the target was chosen or the range changed, so their refusals say nothing new. */
   private long outdatedAttempt;
   /** The way of unordered operations to {@link #replica}; null until one takes it. */
@@ -131,7 +130,7 @@ public final class LeaderChannel {
     replica = now;
     // A refusal by the former replica says nothing about this one.
     if (now != null) tracker.forget();
-    unlisten = now == null ? NOT_LISTENING : now.leader().listen(loop, this::leaderChanged);
+    unlisten = now == null ? () -> {} : now.leader().listen(loop, this::leaderChanged);
   }
 
   /**
