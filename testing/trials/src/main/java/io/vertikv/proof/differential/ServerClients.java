@@ -7,6 +7,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -46,8 +47,7 @@ final class ServerClients implements AutoCloseable {
         replies.add(walk(pipeline.requests().getFirst(), connection));
         return replies;
       }
-      write(pipeline, connection.socket);
-      if (pipeline.ends()) connection.socket.shutdownOutput();
+      writeUntilClosed(pipeline, connection.socket);
       boolean closes = pipeline.ends() || !pipeline.requests().isEmpty() && pipeline.requests().getLast().closes();
       while (closes || replies.size() < pipeline.requests().size()) replies.add(connection.replies.next());
     } catch (EOFException closed) {
@@ -55,6 +55,10 @@ final class ServerClients implements AutoCloseable {
       end(pipeline.client());
     } catch (SocketTimeoutException silent) {
       replies.add(Value.nothing("no reply"));
+      end(pipeline.client());
+    } catch (SocketException reset) {
+      // Whether a close arrives as a reset depends on how much of the request the server had read by then.
+      replies.add(Value.nothing("closed"));
       end(pipeline.client());
     } catch (IOException broken) {
       replies.add(Value.nothing("broken: " + broken.getMessage()));
@@ -78,6 +82,16 @@ final class ServerClients implements AutoCloseable {
       }
     }
     return new Connection(socket, replies);
+  }
+
+  /** A server may refuse a request and close before the last piece is written. Its replies can still be read. */
+  private static void writeUntilClosed(Pipeline pipeline, Socket socket) throws IOException {
+    try {
+      write(pipeline, socket);
+      if (pipeline.ends()) socket.shutdownOutput();
+    } catch (SocketException closedByServer) {
+      if (socket.isClosed()) throw closedByServer;
+    }
   }
 
   private static void write(Pipeline pipeline, Socket socket) throws IOException {

@@ -16,8 +16,10 @@ import java.util.Arrays;
 record EagerCommits(Transport transport, long self, MutatedReplica.Finder cluster) implements Transport {
   @Override
   public void send(long store, GroupMessage message) {
+    // The heartbeats of stores belong to no replica.
+    MutatedReplica sender = cluster.replica(self, message.group());
     transport.send(store,
-        new GroupMessage(message.group(), message.toPeer(), rewrite(message, cluster.replica(self, message.group()))));
+        sender == null ? message : new GroupMessage(message.group(), message.toPeer(), rewrite(message, sender)));
   }
 
   private static RaftMessage rewrite(GroupMessage message, MutatedReplica leader) {
