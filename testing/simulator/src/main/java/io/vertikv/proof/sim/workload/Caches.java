@@ -46,7 +46,10 @@ final class Caches extends ClientGroup {
     return known && !cached.isEmpty() ? cached.get(random.nextInt(cached.size())) : "cached:" + ++keys;
   }
 
-  /** It asks one thing after the other, and makes another connection when one breaks. */
+  /**
+   * A client that makes another connection when one breaks. If that happens during a rest, two timers run, so the client may send more
+   * commands before the earlier ones are answered.
+   */
   private abstract class Client extends ConnectedClient {
     final ArrayDeque<List<String>> asked = new ArrayDeque<>();
     SimStore store;
@@ -96,7 +99,7 @@ final class Caches extends ClientGroup {
   }
 
   private final class Writer extends Client {
-    private List<String> both;
+    private final IncrementReplies replies = new IncrementReplies(this::acknowledge);
 
     @Override
     void begins() { goesOn(); }
@@ -104,7 +107,7 @@ final class Caches extends ClientGroup {
     /** Two keys at once may lie in two regions. */
     @Override
     void goesOn() {
-      both = List.of(key(true), key(true));
+      List<String> both = List.of(key(true), key(true));
       if (random.nextInt(3) != 0) cached.removeAll(both);
       if (random.nextInt(3) == 0)
         ask(List.of(List.of("MULTI"), List.of("INCR", both.get(0)), List.of("INCR", both.get(1)), List.of("EXEC")));
@@ -112,11 +115,7 @@ final class Caches extends ClientGroup {
     }
 
     @Override
-    void answered(List<String> command, WireReply reply) {
-      if (reply instanceof WireReply.Number(long count)) acknowledge(command.getLast(), count);
-      if (!command.getFirst().equals("EXEC") || !(reply instanceof WireReply.Items(List<WireReply> counts))) return;
-      for (int i = 0; i < counts.size(); i++) acknowledge(both.get(i), ((WireReply.Number) counts.get(i)).value());
-    }
+    void answered(List<String> command, WireReply reply) { replies.answered(command, reply); }
 
     private void acknowledge(String key, long count) {
       writes.acknowledged(key, count, cluster.time().nowNanos());
