@@ -228,7 +228,7 @@ public enum Mutation {
     }
   },
   /** A key directory does not tell a subscriber of the writes that have overtaken its subscription. */
-  OVERTAKEN_SUBSCRIPTIONS_TRUSTED(Focus.STEADY_NODES, CLIENT_CACHES) {
+  OVERTAKEN_SUBSCRIPTIONS_TRUSTED(Focus.LATE_MESSAGES, CLIENT_CACHES) {
     @Override
     public RequestDispatcher.RequestHandler directoryHandler(RequestDispatcher.RequestHandler handler) {
       return FrontSabotage.withoutEarlierChanges(handler);

@@ -16,8 +16,6 @@ public final class SimNetwork {
   private static final long DOUBLE_MILLIS_MAX = 300;
   /** Room for the stores that join during a run, such as a gateway. */
   private static final int JOINING_STORES_MAX = 32;
-  /** One message of so many takes much longer, up to so many times as long as usual. */
-  private static final int TAIL_ONE_OF = 50;
 
   private final SimScheduler time;
   private final RandomGenerator random;
@@ -170,7 +168,7 @@ public final class SimNetwork {
   private long delayNanos() {
     long usual = FaultProfile.DELAY_NANOS_MIN
         + random.nextLong((calm ? healedDelayMicros : profile.delayMicros()) * SimScheduler.MICRO);
-    boolean tail = !calm && random.nextInt(TAIL_ONE_OF) == 0;
+    boolean tail = !calm && random.nextInt(profile.tailOneOf()) == 0;
     return tail ? usual * (2 + random.nextInt(FaultProfile.DELAY_TAIL_MAX - 1)) : usual;
   }
 

@@ -75,6 +75,8 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
   public static final long DELAY_NANOS_MIN = 50 * SimScheduler.MICRO;
   /** A few messages take up to this many times the usual delay. */
   public static final int DELAY_TAIL_MAX = 31;
+  private static final int TAIL_ONE_OF = 50;
+  private static final int FREQUENT_TAIL_ONE_OF = 5;
   /** A page of changes or of a snapshot has a fixed size, which a server's limit on outcomes far exceeds. */
   private static final int PAGE_BYTES_MAX = 8 << 20;
   private static final int SMALL_CHANGE_BYTES_MAX = 200;
@@ -226,7 +228,7 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
   private long drawDelayMicros() {
     if (hasShortTerms()) return USUAL_DELAY_MICROS_MAX;
     boolean fast = swarm.isCopySite() || focus == Focus.ISOLATED_LEADERS || swarm.snapshotsSurvive()
-        || oneIn("delay", 2);
+        || focus == Focus.LATE_MESSAGES || oneIn("delay", 2);
     int usual = has(SLOW_NETWORK) ? 60_000 : has(STORMS) && !front() ? 40_000 : fast ? 500 : USUAL_DELAY_MICROS_MAX;
     if (has(PLACEMENT)) return Math.min(usual, DELAY_TO_ORACLE_MICROS_MAX);
     return onlyTransactions() ? Math.min(usual, DELAY_WITH_RANGES_MICROS_MAX) : usual;
@@ -395,6 +397,11 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
   }
 
   public long delayMicros() { return delayMicros; }
+
+  /** One message of so many takes much longer than usual; see {@link #DELAY_TAIL_MAX}. */
+  public int tailOneOf() {
+    return focus == Focus.LATE_MESSAGES ? FREQUENT_TAIL_ONE_OF : TAIL_ONE_OF;
+  }
 
   /** What is not lost arrives within this time. */
   public long delayNanosMax() {

@@ -62,6 +62,10 @@ public enum Focus {
   STEADY_NODES(Set.of(), Set.of(CRASHES, PARTITIONS, PAUSES, MESSAGE_LOSS, SLOW_NETWORK, FALSE_SUSPICIONS, DEMOTIONS,
       SYNC_FAILURES, WRITE_FAILURES, FULL_LOGS, SimFeature.REORDERING, SimFeature.SLOW_DISKS, SimFeature.ORACLE_OUTAGES,
       SimFeature.OLDER_COPIES)),
+  /** Leaders stay, on a fast network in which many messages are late, so that a chain of messages may overtake a single one. */
+  LATE_MESSAGES(Set.of(SimFeature.REORDERING), Set.of(CRASHES, PARTITIONS, PAUSES, MESSAGE_LOSS, SLOW_NETWORK,
+      FALSE_SUSPICIONS, DEMOTIONS, LEADER_TRANSFERS, LOOP_MOVES, SYNC_FAILURES, WRITE_FAILURES, FULL_LOGS,
+      SimFeature.SLOW_DISKS, SimFeature.FULL_DISKS, SimFeature.OLDER_COPIES)),
   /** Leaders are deposed with entries that their successors commit, and no connection fails. */
   DEPOSED_LEADERS(Set.of(FALSE_SUSPICIONS),
       Set.of(CRASHES, PARTITIONS, PAUSES, MESSAGE_LOSS, SYNC_FAILURES, WRITE_FAILURES, FULL_LOGS, SLOW_NETWORK));
