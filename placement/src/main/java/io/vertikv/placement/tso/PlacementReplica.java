@@ -21,6 +21,6 @@ public interface PlacementReplica {
 
   void tick();
 
-  /** False while the group sleeps. */
+  /** False while the group is idle. */
   boolean wantsTicks();
 }

@@ -74,7 +74,7 @@ public final class NewPeers implements RequestDispatcher.RequestHandler {
    */
   public void tick(Collection<RaftGroup> some, LongPredicate reached) {
     for (RaftGroup group : some) {
-      if (group.sleeps()) continue; // all its peers have all that there is
+      if (group.isIdle()) continue; // all its peers have all that there is
       Region region = group.leads() || group.campaigns() ? regions.of(group.id()) : null;
       if (region == null) continue;
       if (group.campaigns()) askAll(group, region, reached);

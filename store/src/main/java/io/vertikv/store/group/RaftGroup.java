@@ -455,7 +455,7 @@ public final class RaftGroup implements AckTarget {
   }
 
   /** Nothing happens here until somebody has work for the group, or misses its leader. */
-  public boolean sleeps() {
+  public boolean isIdle() {
     return node.isQuiesced();
   }
 

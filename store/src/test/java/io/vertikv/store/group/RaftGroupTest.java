@@ -116,7 +116,7 @@ class RaftGroupTest {
     open(THREE);
     becomeLeader();
     group.tick();
-    assertTrue(group.sleeps());
+    assertTrue(group.isIdle());
     sent.clear();
   }
 
@@ -165,7 +165,7 @@ class RaftGroupTest {
     assertEquals(before, group.turns());
     group.snapshotSent(3, true);
     group.tick();
-    assertTrue(group.sleeps());
+    assertTrue(group.isIdle());
     assertTrue(group.turns() > before);
   }
 
@@ -174,15 +174,15 @@ class RaftGroupTest {
     fallAsleep();
     stores.note(13, false);
     group.liveness().storeLost(13);
-    assertTrue(group.sleeps());
+    assertTrue(group.isIdle());
     assertTrue(sent.isEmpty());
     group.tick();
-    assertTrue(group.sleeps());
+    assertTrue(group.isIdle());
     stores.note(13, true);
     group.liveness().storeFound(13);
-    assertFalse(group.sleeps());
+    assertFalse(group.isIdle());
     group.tick();
-    assertFalse(group.sleeps(), "heartbeats go on until the peer answers");
+    assertFalse(group.isIdle(), "heartbeats go on until the peer answers");
   }
 
   @Test
@@ -195,7 +195,7 @@ class RaftGroupTest {
     step(12, new HeartbeatReply(2, 1, 0, loop.nanoTime(), epoch));
     group.used();
     group.tick();
-    assertTrue(group.sleeps(), "reads do not keep it active");
+    assertTrue(group.isIdle(), "reads do not keep it active");
     loop.run();
     sent.clear();
     loop.advance(19_000);
@@ -212,7 +212,7 @@ class RaftGroupTest {
     becomeLeader();
     group.used();
     group.tick();
-    assertFalse(group.sleeps());
+    assertFalse(group.isIdle());
   }
 
   @Test
@@ -221,9 +221,9 @@ class RaftGroupTest {
     stores.note(13, false);
     step(13, new Quiesce(3, 1, LogMark.ZERO));
     disk();
-    assertTrue(group.sleeps());
+    assertTrue(group.isIdle());
     group.tick();
-    assertFalse(group.sleeps());
+    assertFalse(group.isIdle());
   }
 
   @Test
@@ -245,7 +245,7 @@ class RaftGroupTest {
     lanes.run("apply");
     loop.run();
     group.tick();
-    assertTrue(group.sleeps());
+    assertTrue(group.isIdle());
   }
 
   @Test
@@ -253,7 +253,7 @@ class RaftGroupTest {
     fallAsleep();
     group.liveness().storeLost(13);
     group.liveness().storeLost(12);
-    assertFalse(group.sleeps());
+    assertFalse(group.isIdle());
   }
 
   @Test

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /**
  * Sends canary writes to regions that one loop leads: to those whose last canary failed, to those with writes under way, and to a few of
- * the others in turn, so that most idle regions stay asleep. Only for that loop, except where a method says otherwise.
+ * the others in turn, so that most regions stay idle. Only for that loop, except where a method says otherwise.
  */
 final class LoopCanaries {
   static final int IDLE_REGIONS_MAX = 8;
