@@ -68,7 +68,7 @@ final class RollCalls {
     return roll == null ? Long.MIN_VALUE : roll.answeredCallMillis;
   }
 
-  /** Whether the region's leader has left the region out of a roll call, and nobody has reported it since. */
+  /** Whether the region's leader has left the region out of a roll call, and no store has reported it since. */
   boolean isMissing(RegionEntry region) {
     return region.heardMillis() < answeredCallMillis(region.leader().store());
   }

@@ -271,7 +271,7 @@ public final class RegionTable {
     return region.region.end().length() == 0 ? null : visit(byStart.get(region.region.end()));
   }
 
-  /** The number of ranges that nobody has reported. */
+  /** The number of ranges that no store has reported. */
   public int gaps() {
     if (byStart.isEmpty()) return 1;
     boolean gapAtStart = byStart.firstKey().length() > 0;

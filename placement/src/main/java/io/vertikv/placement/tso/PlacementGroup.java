@@ -184,7 +184,7 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
   @Override
   public void whenAvailable(Runnable task) { waiting.add(task); }
 
-  /** The same for a task of any loop, called on that loop. */
+  /** As {@link #whenAvailable(Runnable)}, for a task of any loop. Call it on that loop. */
   void whenAvailable(Loop caller, Runnable task) {
     if (caller.equals(loop)) {
       whenAvailable(task);
