@@ -42,7 +42,7 @@ public enum Feature {
   /** A store sums up the counters of its regions for DBSIZE and INFO. */
   STORE_COUNTERS(23),
 
-  /** A region declines a share of a flush that does not begin at its start, so several regions may be asked at a time. */
+  /** A share of a flush names the range that it may delete, so several regions may be asked at a time. */
   PARALLEL_FLUSH(23),
 
   /** A sender of operations begins a new attempt whenever it has all answers, so a leader may forget the order of an idle stream. */

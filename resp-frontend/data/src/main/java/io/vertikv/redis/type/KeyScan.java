@@ -89,6 +89,11 @@ public final class KeyScan implements AutoCloseable {
     return new KeyScan(tx, RedisKeys.slot(db, slot));
   }
 
+  /** Headers of a bounded range that lies in the databases. */
+  static KeyScan within(Tx tx, KeyRange range) {
+    return new KeyScan(tx, range);
+  }
+
   /** To the next header, of a living key or a dead one. */
   public boolean next() {
     // Any number of deleted parts may follow the header of a large value.
@@ -128,6 +133,10 @@ public final class KeyScan implements AutoCloseable {
   public byte[] name() { return RedisKeys.keyOf(at).name(); }
 
   public ValueType type() { return header.type(); }
+
+  int db() { return RedisKeys.keyOf(at).db(); }
+
+  long expireAtMillis() { return header.expireAtMillis(); }
 
   public long place() { return (long) RedisKeys.slotOf(at) << 32 | RedisKeys.positionOf(at); }
 

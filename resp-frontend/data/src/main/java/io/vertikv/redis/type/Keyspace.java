@@ -6,7 +6,10 @@ import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Tx;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** The databases as a whole. */
 public final class Keyspace {
@@ -61,16 +64,38 @@ public final class Keyspace {
     return exists ? RedisKeys.slot(db, Integer.parseInt(number)) : new KeyRange(RedisKeys.first(), new byte[0]);
   }
 
-  /** Removes everything of a database. Reminders stay; the sweep drops them. Only where the operation runs alone. */
-  public static void clear(Tx tx, int db) {
-    tx.region().deleteRange(RedisKeys.database(db));
-    resetCounters(tx, db);
-  }
+  /**
+   * Removes what a database has in a range. Reminders stay; the sweep drops them. Only where the operation runs alone.
+   *
+   * @param part begins and ends between keys. The region's keys outside of it are counted one by one, so they should be few.
+   */
+  public static void clear(Tx tx, int db, KeyRange part) { clear(tx, RedisKeys.database(db), part, db, db + 1); }
 
   /** The same for all databases, of which there are {@code count}. */
-  public static void clearAll(Tx tx, int count) {
-    tx.region().deleteRange(RedisKeys.chosenDatabases());
-    for (int db = 0; db < count; db++) resetCounters(tx, db);
+  public static void clearAll(Tx tx, int count, KeyRange part) {
+    clear(tx, RedisKeys.chosenDatabases(), part, 0, count);
+  }
+
+  private static void clear(Tx tx, KeyRange databases, KeyRange part, int firstDb, int endDb) {
+    // Nothing may be read once a range is deleted.
+    Map<Integer, Long> spared = new TreeMap<>();
+    for (KeyRange range : databases.without(List.of(part))) count(tx, range, endDb, spared);
+    KeyRange deleted = databases.intersect(part);
+    if (!deleted.isEmpty()) tx.region().deleteRange(deleted);
+    for (int db = firstDb; db < endDb; db++) resetCounters(tx, db);
+    spared.forEach(tx::count);
+  }
+
+  /** Adds what the region's stored keys in the range contribute to each counter. */
+  private static void count(Tx tx, KeyRange range, int endDb, Map<Integer, Long> counters) {
+    try (KeyScan keys = KeyScan.within(tx, range)) {
+      while (keys.next() && keys.db() < endDb) {
+        counters.merge(KeyEntry.keysCounter(keys.db()), 1L, Long::sum);
+        if (keys.expireAtMillis() == 0) continue;
+        counters.merge(KeyEntry.expiresCounter(keys.db()), 1L, Long::sum);
+        counters.merge(KeyEntry.dueCounter(keys.db()), keys.expireAtMillis(), Long::sum);
+      }
+    }
   }
 
   private static void resetCounters(Tx tx, int db) {

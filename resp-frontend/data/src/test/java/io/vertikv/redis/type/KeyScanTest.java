@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.memory.MemoryTx;
 import io.vertikv.redis.type.string.RedisString;
+import io.vertikv.store.bytes.KeyRange;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -99,7 +100,7 @@ class KeyScanTest {
       assertNotNull(name);
       assertTrue(new String(name, StandardCharsets.US_ASCII).startsWith("{tag}"));
     }
-    Keyspace.clear(tx, 0);
+    Keyspace.clear(tx, 0, KeyRange.ALL);
     set("dead", tx.nowMillis() + 1);
     tx.advance(10);
     assertNull(KeyScan.any(tx, 0, tx.random()));

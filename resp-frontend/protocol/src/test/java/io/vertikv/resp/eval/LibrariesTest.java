@@ -11,6 +11,7 @@ import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.type.DatabaseNumbers;
 import io.vertikv.redis.type.Keyspace;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -88,7 +89,7 @@ class LibrariesTest {
   void theyOutliveAllKeysAndSwapsOfDatabases() {
     StoredLibraries here = new StoredLibraries();
     here.change(tx, Libraries.NONE.with(library("a", "f")));
-    Keyspace.clearAll(tx, 16);
+    Keyspace.clearAll(tx, 16, KeyRange.ALL);
     DatabaseNumbers.swap(tx, 0, 1);
     assertEquals(1, new StoredLibraries().at(tx).functionCount());
     Bytes settled = tx.settings().content();

@@ -35,6 +35,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /** A key space in memory that is cut into regions; what is asked of them travels as bytes. Sends each operation where its keys are. */
@@ -48,6 +49,8 @@ public final class SplitKeyspace implements RegionGateway {
   private final OperationReader reader;
   private final RouteCache routes = new RouteCache();
   private final List<Region> regions = new ArrayList<>();
+  private final TreeMap<byte[], Region> byStart = new TreeMap<>(java.util.Arrays::compareUnsigned);
+  private final List<KeyRange> deletedRanges = new ArrayList<>();
   private final List<RegionOperation> waiting = new ArrayList<>();
   private final List<RegionOperation> toWalk = new ArrayList<>();
   /** Null: nobody runs operations over several regions. */
@@ -62,9 +65,17 @@ public final class SplitKeyspace implements RegionGateway {
 
   public SplitKeyspace(OperationReader reader) {
     this.reader = reader;
-    regions.add(new Region(KeyRange.ALL, 1, 1));
+    add(new Region(KeyRange.ALL, 1, 1));
     routes.put(List.of(regions.getFirst().route()));
   }
+
+  private void add(Region region) {
+    regions.add(region);
+    byStart.put(region.range.start(), region);
+  }
+
+  /** The ranges that regions have deleted so far. */
+  public List<KeyRange> deletedRanges() { return deletedRanges; }
 
   public RouteCache routes() { return routes; }
 
@@ -90,7 +101,7 @@ public final class SplitKeyspace implements RegionGateway {
     old.version++;
     Region split = new Region(new KeyRange(at, old.range.end()), regions.size() + 1, old.version);
     split.settings = old.settings;
-    regions.add(split);
+    add(split);
     old.range = new KeyRange(old.range.start(), at);
   }
 
@@ -100,17 +111,15 @@ public final class SplitKeyspace implements RegionGateway {
     Region left = regions.stream().filter(each -> java.util.Arrays.equals(each.range.end(), at)).findFirst()
         .orElseThrow();
     left.range = new KeyRange(left.range.start(), right.range.end());
-    // An operation may be on its way to the right region.
-    right.range = left.range;
+    for (int i = 0; i < left.counters.length; i++) left.counters[i] += right.counters[i];
     regions.remove(right);
+    byStart.remove(at);
   }
 
   /** Operations that are sent together run from the last to the first. */
   public void reverseOrder() {
     reversed = true;
   }
-
-  public boolean has(byte[] key) { return data.get(key) != null; }
 
   /** Gives a lease to the key's region alone. */
   public void retain(byte[] key, RetentionLease lease) {
@@ -134,10 +143,7 @@ public final class SplitKeyspace implements RegionGateway {
     failing = failure;
   }
 
-  private Region of(byte[] key) {
-    for (Region each : regions) if (each.range.contains(key)) return each;
-    throw new AssertionError("no region");
-  }
+  private Region of(byte[] key) { return byStart.floorEntry(key).getValue(); }
 
   @Override
   public OpenTransaction begin() { return wide.begin(); }
@@ -187,6 +193,8 @@ public final class SplitKeyspace implements RegionGateway {
       Runnable now = interrupting;
       interrupting = null;
       now.run();
+      // The interruption may have split or merged the region.
+      if (its.size() == 1) operation.routingKeys(key -> its.set(0, of(key)));
     }
     if (its.size() > 1 && mayBeWide(operation)) {
       runWide(operation);
@@ -352,7 +360,10 @@ public final class SplitKeyspace implements RegionGateway {
     public Version version(byte[] key) { return data.version(mine(key)); }
 
     @Override
-    public void deleteRange(KeyRange wanted) { data.deleteRange(range.intersect(wanted)); }
+    public void deleteRange(KeyRange wanted) {
+      deletedRanges.add(range.intersect(wanted));
+      data.deleteRange(range.intersect(wanted));
+    }
 
     @Override
     public SharedSettings settings() { return settings; }

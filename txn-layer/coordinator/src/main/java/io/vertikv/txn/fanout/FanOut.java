@@ -25,15 +25,18 @@ import java.util.function.Consumer;
 public final class FanOut<A, F> {
   /** What is asked of the regions, and what becomes of their answers. */
   public interface Task<A, F> {
-    /** Asks the region of the part's first key. The answer may be dropped, and the keys visited again. */
+    /**
+     * Asks the region of the part's first key, when all earlier answers are taken. A task that {@link #writes} gets this call only for
+     * its first part and after a declined visit. Then no other visit is under way, and no key of the part has been covered.
+     */
     LoopPromise<Answer<A>, F> visit(KeyRange part);
 
-    /** As {@link #visit}, while the answer of an earlier part is outstanding and may cover this part too. */
+    /** As {@link #visit}, beside the visits of other parts. The answer may be dropped, and the keys visited again. */
     default LoopPromise<Answer<A>, F> visitAhead(KeyRange part) {
       return visit(part);
     }
 
-    /** True: the region did nothing on a {@link #visitAhead}. The part is visited again if its turn comes. */
+    /** True: the answer of a visit ahead is of no use and has had no effect, so a {@link #visit} of its first key follows. */
     default boolean isDeclined(A answer) {
       return false;
     }
@@ -94,6 +97,7 @@ public final class FanOut<A, F> {
   private static final class Part<A> {
     final Target target;
     final KeyRange range;
+    boolean isAhead = true;
     /** Null while the visit is under way. */
     Answer<A> answer;
 
@@ -114,6 +118,8 @@ public final class FanOut<A, F> {
   private int underWay;
   private int taken;
   private boolean askingStores;
+  /** A write is repeated after a declined visit, and no other visit may start. */
+  private boolean writingAlone;
   private boolean advancing;
   /** Reports the end; null: the fan-out goes on. */
   private Runnable ending;
@@ -151,10 +157,7 @@ public final class FanOut<A, F> {
     advancing = true;
     try {
       while (ending == null && !askingStores) {
-        if (!parts.isEmpty() && parts.getFirst().answer != null) take(parts.removeFirst());
-        else if (!targets.isEmpty() && parts.size() < task.window(taken)) visitNextPart();
-        else if (parts.isEmpty()) endWith(End.COVERED);
-        else break;
+        if (!step()) break;
       }
     } finally {
       advancing = false;
@@ -162,6 +165,38 @@ public final class FanOut<A, F> {
     if (ending == null || reported || underWay > 0 && task.writes()) return;
     reported = true;
     ending.run();
+  }
+
+  /** Returns false if nothing can be done before the next answer. */
+  private boolean step() {
+    Part<A> first = parts.peekFirst();
+    if (first != null && isDeclined(first)) return visitAgain();
+    if (first != null && first.answer != null) take(parts.removeFirst());
+    else if (writingAlone) return false;
+    else if (!targets.isEmpty() && parts.size() < task.window(taken)) visitNextPart();
+    else if (first == null) endWith(End.COVERED);
+    else return false;
+    return true;
+  }
+
+  private boolean isDeclined(Part<A> part) {
+    return part.isAhead && part.answer != null && task.isDeclined(part.answer.value());
+  }
+
+  /** Repeats the first part's visit. A write waits for all other visits, since only their answers tell which keys it must spare. */
+  private boolean visitAgain() {
+    if (task.writes() && underWay > 0) return false;
+    Part<A> declined = parts.removeFirst();
+    writingAlone = task.writes();
+    byte[] end = writingAlone ? endOfUncovered(declined.target) : declined.range.end();
+    parts.addFirst(new Part<>(declined.target, new KeyRange(declined.range.start(), end)));
+    visit(parts.getFirst(), false);
+    return true;
+  }
+
+  private byte[] endOfUncovered(Target target) {
+    for (Part<A> part : parts) if (part.target == target && !isDeclined(part)) return part.range.start();
+    return target.end;
   }
 
   private void endWith(End end) { ending = () -> succeeded.accept(end); }
@@ -177,9 +212,12 @@ public final class FanOut<A, F> {
     visit(parts.getLast());
   }
 
-  private void visit(Part<A> part) {
+  private void visit(Part<A> part) { visit(part, part != parts.getFirst() || task.writes() && taken > 0); }
+
+  private void visit(Part<A> part, boolean ahead) {
     underWay++;
-    LoopPromise<Answer<A>, F> visit = part == parts.getFirst() ? task.visit(part.range) : task.visitAhead(part.range);
+    part.isAhead = ahead;
+    LoopPromise<Answer<A>, F> visit = ahead ? task.visitAhead(part.range) : task.visit(part.range);
     visit.start(answer -> {
       underWay--;
       part.answer = answer;
@@ -194,11 +232,7 @@ public final class FanOut<A, F> {
 
   private void take(Part<A> part) {
     Target target = part.target;
-    if (task.isDeclined(part.answer.value())) {
-      parts.addFirst(new Part<>(target, part.range));
-      visit(parts.getFirst());
-      return;
-    }
+    writingAlone = false;
     byte[] reached = part.answer.end();
     if (target.isGap && !reaches(target.end, reached)) {
       endWith(End.OVERLAPPED);

@@ -19,6 +19,7 @@ import io.vertikv.redis.type.Glob;
 import io.vertikv.redis.type.KeyScan;
 import io.vertikv.redis.type.Keyspace;
 import io.vertikv.redis.type.Slice;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Tx;
 import java.util.List;
 
@@ -46,11 +47,11 @@ public final class KeyspaceCommands {
           .in(Category.KEYSPACE).fast()
           .over(Scope.KEYSPACE)
           .doc(SERVER, "1.0.0", "O(1)", "Counts the keys of the database."),
-      CommandSpec.write("FLUSHDB", -1, Keys.NONE, KeyspaceCommands::flushDatabase)
+      CommandSpec.write("FLUSHDB", -1, Keys.NONE, KeyspaceCommands::flush)
           .in(Category.KEYSPACE, Category.DANGEROUS).over(Scope.KEYSPACE)
           .syntax("[ASYNC | SYNC]").alone()
           .doc(SERVER, "1.0.0", "O(1)", "Removes all keys of the database."),
-      CommandSpec.write("FLUSHALL", -1, Keys.NONE, KeyspaceCommands::flushAll).in(Category.KEYSPACE, Category.DANGEROUS)
+      CommandSpec.write("FLUSHALL", -1, Keys.NONE, KeyspaceCommands::flush).in(Category.KEYSPACE, Category.DANGEROUS)
           .with(Trait.ANY_DATABASE).over(Scope.KEYSPACE)
           .syntax("[ASYNC | SYNC]").alone()
           .doc(SERVER, "1.0.0", "O(1)", "Removes all keys of all databases."));
@@ -123,15 +124,13 @@ public final class KeyspaceCommands {
         : RespReply.bulk(KeyScan.any(tx, args.db(), tx.random()));
   }
 
-  private static RespReply flushDatabase(Tx tx, Args args) {
-    expectFlushMode(args);
-    Keyspace.clear(tx, args.db());
-    return RespReply.OK;
-  }
+  private static RespReply flush(Tx tx, Args args) { return flush(tx, args, KeyRange.ALL); }
 
-  private static RespReply flushAll(Tx tx, Args args) {
+  /** FLUSHDB or FLUSHALL, confined to a range: see {@link Keyspace#clear}. */
+  public static RespReply flush(Tx tx, Args args, KeyRange part) {
     expectFlushMode(args);
-    Keyspace.clearAll(tx, args.databaseCount());
+    if (args.is(0, "FLUSHALL")) Keyspace.clearAll(tx, args.databaseCount(), part);
+    else Keyspace.clear(tx, args.db(), part);
     return RespReply.OK;
   }
 

@@ -13,6 +13,7 @@ import io.vertikv.redis.type.Reminder;
 import io.vertikv.redis.type.SweepBatch;
 import io.vertikv.redis.type.string.RedisString;
 import io.vertikv.redis.type.string.Segments;
+import io.vertikv.store.bytes.KeyRange;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -75,7 +76,7 @@ class ExpirySweepTest {
   void remindersThatOutlivedTheirKeysAreDropped() {
     set("a", 10);
     Key b = set("b", 10);
-    Keyspace.clear(tx, 0);
+    Keyspace.clear(tx, 0, KeyRange.ALL);
     assertEquals(2, tx.orphans().size());
     RedisString.of(tx, b).set(new byte[1], tx.nowMillis() + 500);
     tx.advance(100);
@@ -93,10 +94,10 @@ class ExpirySweepTest {
     set("a", 10);
     Key other = new Key(3, new byte[]{'x'});
     RedisString.of(tx, other).set(new byte[1], 0);
-    Keyspace.clear(tx, 0);
+    Keyspace.clear(tx, 0, KeyRange.ALL);
     assertEquals(0, Keyspace.size(tx, 0));
     assertEquals(1, Keyspace.size(tx, 3));
-    Keyspace.clearAll(tx, 16);
+    Keyspace.clearAll(tx, 16, KeyRange.ALL);
     assertTrue(tx.data().isEmpty());
     assertEquals(0, Keyspace.size(tx, 3));
   }

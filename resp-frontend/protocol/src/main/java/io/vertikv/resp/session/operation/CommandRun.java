@@ -217,6 +217,11 @@ final class CommandRun implements OperationRun, ReplyMeter {
 
   /** For a command on the whole key space: on that part of it which this region has. A command that fails leaves nothing. */
   void runShare(Tx tx, Databases databases, KeyspaceEvents events, long replyBytesMax) {
+    runShare(tx, databases, events, replyBytesMax, route.handler);
+  }
+
+  /** @param handler runs in place of the command's own */
+  void runShare(Tx tx, Databases databases, KeyspaceEvents events, long replyBytesMax, CommandSpec.Handler handler) {
     madeBytesMax = replyBytesMax;
     AccessCounts tally = tx.execution().tally();
     tally.clear();
@@ -233,7 +238,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
       route.checkRole(tx, args);
       reply = route.publishes
           ? events.publish(tx, args)
-          : route.handler.run(tx, args.boundTo(databases).measuredBy(this).heardBy(trail));
+          : handler.run(tx, args.boundTo(databases).measuredBy(this).heardBy(trail));
       replyBytes = RespEncoder.lengthUpTo(reply, replyBytesMax);
       if (replyBytes > replyBytesMax) throw ReplyMemory.tooLong(replyBytesMax);
       if (trail != null) trail.finish();

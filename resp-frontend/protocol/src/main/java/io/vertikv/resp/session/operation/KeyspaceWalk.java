@@ -1,5 +1,6 @@
 package io.vertikv.resp.session.operation;
 
+import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
@@ -65,22 +66,32 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
 
   @Override
   public LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> visit(KeyRange part) {
+    if (someDone && shares.flushesParts()) return flush(part, true);
     long database = someDone ? ShareRun.AS_STORED : settings.number() + 1;
-    return send(part, database);
+    return send(new ShareRun(part.start(), database, share(shares.args)));
   }
 
-  /** A flush that ran twice in a region would delete what was written between the two runs. */
   @Override
   public LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> visitAhead(KeyRange part) {
-    return writes() ? send(part, ShareRun.AS_STORED_AT_START) : visit(part);
+    return shares.flushesParts() ? flush(part, false) : visit(part);
+  }
+
+  /**
+   * A flush deletes no key outside its part, since a second deletion would take what was written after the first. A region that reaches
+   * beyond the part declines at first. The second visit covers as much of it as is not flushed, so the keys that it must count are few.
+   */
+  private LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> flush(KeyRange part, boolean cutsRegion) {
+    return send(ShareRun.flush(new ShareRun.FlushedPart(part, cutsRegion), share(shares.args)))
+        .map(answer -> FanOut.reaches(answer.end(), part.end()) ? new FanOut.Answer<>(answer.value(), part.end()) : answer);
   }
 
   @Override
   public boolean isDeclined(ShareRun run) { return writes() && run.reply().equals(ShareRun.MERGED); }
 
-  private LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> send(KeyRange part, long database) {
-    CommandRun share = new CommandRun(command.route(), shares.args, session.frontEnd().replyMemory());
-    return VisitOperation.send(session, new ShareRun(part.start(), database, share)).map(answer -> {
+  private CommandRun share(Args args) { return new CommandRun(command.route(), args, session.frontEnd().replyMemory()); }
+
+  private LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> send(ShareRun run) {
+    return VisitOperation.send(session, run).map(answer -> {
       arrived(answer.value());
       return answer;
     });

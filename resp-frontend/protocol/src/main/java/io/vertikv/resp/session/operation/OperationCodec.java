@@ -47,7 +47,7 @@ import java.util.function.Function;
  *       24 reported  slow log's threshold in µs + 1 varint, 0: off | an operation, from its version on, whose scripts report; inside 23
  *       28 to 31  ticket, 16 bytes | as 6, for one key: the steps of a blocked client that takes turns ({@link WaitRun.Step})
  *       32 of client  client varint | an operation from its version on; inside 12. The client tracks keys
- *       33 share    from sized | command, whose db is the stored one; only for a region that starts at from
+ *       33 flush    from sized | to sized | cuts the region u8 ({@link ShareRun.FlushedPart}) | command, whose db is the stored one
  * command: db varint | [0 | client sized | user sized] | count varint | argument sized*      with a {@link Caller}
  * watched: key | stored db varint | commit_ts u64 | flags u8: 1 existed, 2 had expired, 4 since varint follows
  * key:     db varint | name sized
@@ -81,7 +81,7 @@ final class OperationCodec {
   static final int USE_TURN = 30;
   static final int PASS_TURN = 31;
   static final int OF_CLIENT = 32;
-  static final int SHARE_AT_START = 33;
+  static final int FLUSH_SHARE = 33;
 
   /** With more arguments, RESP's own bytes could take a command past the limit of an operation. */
   static final int PASSED_ARGUMENTS_MAX = 1024;

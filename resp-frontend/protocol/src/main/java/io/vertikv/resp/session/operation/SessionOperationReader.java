@@ -12,6 +12,7 @@ import io.vertikv.resp.trace.CommandTrace;
 import io.vertikv.resp.trace.TraceContext;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.TransactionId;
@@ -102,7 +103,7 @@ public final class SessionOperationReader implements OperationReader {
       case OperationCodec.WATCH -> new WatchRun(OperationCodec.all(in, OperationCodec::key));
       case OperationCodec.SHARE -> new ShareRun(in.sized(), ShareRun.AS_SAID, command(in));
       case OperationCodec.STORED_SHARE -> new ShareRun(in.sized(), in.varint(), command(in));
-      case OperationCodec.SHARE_AT_START -> new ShareRun(in.sized(), ShareRun.AS_STORED_AT_START, command(in));
+      case OperationCodec.FLUSH_SHARE -> flushShare(in);
       case OperationCodec.PAST_SHARE -> ShareRun.asOf(in.sized(), in.u64(), command(in));
       case OperationCodec.PAGE -> PageRun.readFrom(in, frontEnd.routes());
       case OperationCodec.TIMED_PAGE -> PageRun.readTimed(in, frontEnd.routes());
@@ -133,6 +134,13 @@ public final class SessionOperationReader implements OperationReader {
 
   private CommandRun run(Queued queued) {
     return new CommandRun(queued.route(), queued.args(), frontEnd.replyMemory());
+  }
+
+  private ShareRun flushShare(ByteReader in) {
+    ShareRun.FlushedPart part = new ShareRun.FlushedPart(new KeyRange(in.sized(), in.sized()), in.u8() != 0);
+    CommandRun command = command(in);
+    if (!Shares.isFlush(command.route())) throw new MalformedBytes("not a flush: " + command.route().name);
+    return ShareRun.flush(part, command);
   }
 
   private CommandRun blocking(ByteReader in, long keyPosition) {

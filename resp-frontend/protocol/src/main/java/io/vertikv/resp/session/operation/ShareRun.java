@@ -1,12 +1,14 @@
 package io.vertikv.resp.session.operation;
 
 import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.command.generic.KeyspaceCommands;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.table.BoundCommand.Kind;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.region.RegionOperation.Mode;
@@ -20,34 +22,47 @@ final class ShareRun extends RegionVisit {
   static final long AS_SAID = -1;
   /** The database is the stored one, whatever has been agreed on since. */
   static final long AS_STORED = 0;
-  /** As {@link #AS_STORED}, but only a region that starts at the key runs the command. Another answers {@link #MERGED}. */
-  static final long AS_STORED_AT_START = -2;
 
   /** Of a flush where changes are logged: their readers could not repeat one that goes region by region. Nothing was done here. */
   static final RespReply ONLY_AT_ONCE = RespReply.simple("ATONCE");
-  /** Of a region whose share would repeat an earlier one, because it has taken over the region that was to be asked next. */
+  /** Of a region whose share could repeat another one, because it has taken over a neighbour. Nothing was done here. */
   static final RespReply MERGED = RespReply.simple("MERGED");
+
+  /**
+   * The keys that a share of a flush may delete.
+   *
+   * @param cutsRegion a region with keys outside the range keeps those and deletes the others; false: it answers {@link #MERGED}
+   */
+  record FlushedPart(KeyRange range, boolean cutsRegion) {}
 
   private final CommandRun command;
   private final long database;
   private final long asOf;
+  /** Null: the command runs on all of the region. */
+  private final FlushedPart flushed;
 
   /**
    * @param from     a key that must be in the region
    * @param database one of the constants above, or the stored one by settings of this number less 1, which the region must have
    */
-  ShareRun(byte[] from, long database, CommandRun command) { this(from, database, 0, command); }
+  ShareRun(byte[] from, long database, CommandRun command) { this(from, database, 0, null, command); }
 
-  private ShareRun(byte[] from, long database, long asOf, CommandRun command) {
+  private ShareRun(byte[] from, long database, long asOf, FlushedPart flushed, CommandRun command) {
     super(from);
     this.database = database;
     this.asOf = asOf;
+    this.flushed = flushed;
     this.command = command;
   }
 
   /** @param asOf the timestamp of the state that the command reads; 0: the newest */
   static ShareRun asOf(byte[] from, long asOf, CommandRun command) {
-    return new ShareRun(from, AS_SAID, asOf, command);
+    return new ShareRun(from, AS_SAID, asOf, null, command);
+  }
+
+  /** @param command FLUSHDB or FLUSHALL; its database is the stored one */
+  static ShareRun flush(FlushedPart part, CommandRun command) {
+    return new ShareRun(part.range().start(), AS_STORED, 0, part, command);
   }
 
   @Override
@@ -80,10 +95,17 @@ final class ShareRun extends RegionVisit {
     enter(tx);
     if (command.route().mode == Mode.EXCLUSIVE && tx.region().leases().keep(RetentionLease.Kind.CHANGES))
       command.says(ONLY_AT_ONCE);
-    else if ((database == AS_STORED_AT_START || database == AS_STORED && Shares.addsUp(command.route()))
-        && !Arrays.equals(from(), tx.region().range().start()))
-      command.says(MERGED);
-    else command.runShare(tx, databases, events, replyBytesMax);
+    else if (mayRepeatAnother(tx.region().range())) command.says(MERGED);
+    else if (flushed == null || flushed.range().contains(tx.region().range()))
+      command.runShare(tx, databases, events, replyBytesMax);
+    else
+      command.runShare(tx, databases, events, replyBytesMax,
+          (inRegion, args) -> KeyspaceCommands.flush(inRegion, args, flushed.range()));
+  }
+
+  private boolean mayRepeatAnother(KeyRange region) {
+    if (flushed != null) return !flushed.cutsRegion() && !flushed.range().contains(region);
+    return database == AS_STORED && Shares.addsUp(command.route()) && !Arrays.equals(from(), region.start());
   }
 
   @Override
@@ -93,7 +115,9 @@ final class ShareRun extends RegionVisit {
   void writeTo(ByteWriter out) {
     if (asOf != 0) OperationCodec.begin(OperationCodec.PAST_SHARE, out).sized(from()).u64(asOf);
     else if (database == AS_SAID) OperationCodec.begin(OperationCodec.SHARE, out).sized(from());
-    else if (database == AS_STORED_AT_START) OperationCodec.begin(OperationCodec.SHARE_AT_START, out).sized(from());
+    else if (flushed != null)
+      OperationCodec.begin(OperationCodec.FLUSH_SHARE, out).sized(from()).sized(flushed.range().end())
+          .u8(flushed.cutsRegion() ? 1 : 0);
     else OperationCodec.begin(OperationCodec.STORED_SHARE, out).sized(from()).varint(database);
     command.writeTo(out);
   }

@@ -45,6 +45,8 @@ abstract class Shares {
     return route.scope == Scope.SLOT || route.scope == Scope.KEYSPACE && !route.is(Trait.CHANGES_SETTINGS);
   }
 
+  static boolean isFlush(BoundCommand route) { return route.name.equals("flushall") || route.name.equals("flushdb"); }
+
   /** Whether a share that is taken twice would show in the reply. */
   static boolean addsUp(BoundCommand route) {
     return route.scope == Scope.SLOT || route.name.equals("dbsize") || route.name.equals("keys");
@@ -76,6 +78,11 @@ abstract class Shares {
 
   /** See {@link FanOut.Task#window}. */
   int window(int taken) { return FanOut.growingWindow(taken, WINDOW_MAX); }
+
+  /** True: each share after the first is a {@link ShareRun.FlushedPart}. */
+  boolean flushesParts() {
+    return false;
+  }
 
   /** See {@link FanOut.Task#askStores}. */
   void askStores(KeyRange rest, Consumer<List<KeyRange>> gaps) {
@@ -151,6 +158,9 @@ abstract class Shares {
 
     @Override
     int window(int taken) { return parallel ? super.window(taken) : 1; }
+
+    @Override
+    boolean flushesParts() { return parallel; }
 
     @Override
     boolean take(RespReply share, byte[] end) { return true; }

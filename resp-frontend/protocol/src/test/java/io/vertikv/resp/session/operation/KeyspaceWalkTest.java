@@ -1,6 +1,7 @@
 package io.vertikv.resp.session.operation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.ByteBuf;
@@ -226,11 +227,72 @@ class KeyspaceWalkTest {
     parallelFlush = parallel;
     set("a", "c");
     regions.mergeSecretly(fourRegions());
-    regions.interruptAfter(3, () -> regions.put(header("d"), new byte[1]));
-    assertEquals(parallel ? 4 : 3, stepsOf("FLUSHALL"));
+    assertEquals(parallel ? 5 : 3, stepsOf("FLUSHALL"));
     assertEquals("+OK\r\n", replies.toString());
-    assertEquals(List.of(false, false, parallel),
-        List.of(regions.has(header("a")), regions.has(header("c")), regions.has(header("d"))));
+    assertEquals(3, regions.deletedRanges().size());
+    assertDeletedOnce(RedisKeys.chosenDatabases(), "");
+  }
+
+  private void assertDeletedOnce(KeyRange all, String context) {
+    List<KeyRange> deleted = regions.deletedRanges();
+    assertEquals(List.of(), all.without(deleted), context);
+    for (int i = 0; i < deleted.size(); i++)
+      for (int k = 0; k < i; k++) assertFalse(deleted.get(i).overlaps(deleted.get(k)), context + " " + deleted);
+  }
+
+  /** The key "b" lies in the first region, "c" in the second, and "a" in the third. */
+  @ParameterizedTest
+  @ValueSource(strings = {"FLUSHALL", "FLUSHDB"})
+  void aKeyThatIsSetAfterItsFlushOutlivesAMergeAndIsCounted(String flush) {
+    set("a", "b", "c");
+    byte[] second = RedisKeys.slot(0, 5_000).start();
+    regions.split(second);
+    regions.split(RedisKeys.slot(0, 10_000).start());
+    Session other = frontLoop.open(new Sink());
+    regions.interruptAfter(1, () -> {
+      other.received(Unpooled.wrappedBuffer(Wire.encoded("SET", "b", "new", "NX", "EX", "100")));
+      loop.runAll();
+      regions.mergeSecretly(second);
+    });
+    assertEquals("+OK\r\n+OK\r\n", ask(flush));
+    assertEquals("$3\r\nnew\r\n$-1\r\n$-1\r\n:1\r\n", ask("GET b", "GET c", "GET a", "DBSIZE"));
+    assertTrue(ask("INFO keyspace").contains("db0:keys=1,expires=1,avg_ttl=100000\r\n"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {16, 1_000})
+  void aFlushTakesOneVisitForEachRegionAndTwoMoreForAMerge(int count) {
+    splitInto(count);
+    assertEquals(count, stepsOf("FLUSHDB"));
+    regions.mergeSecretly(RedisKeys.slot(0, 9 * (KeyHash.SLOTS / count)).start());
+    assertEquals(count - 1 + 2, stepsOf("FLUSHDB"));
+  }
+
+  private void splitInto(int count) {
+    for (int i = 1; i < count - 1; i++) regions.splitSecretly(RedisKeys.slot(0, i * (KeyHash.SLOTS / count)).start());
+    regions.split(RedisKeys.slot(0, (count - 1) * (KeyHash.SLOTS / count)).start());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aFlushDeletesEachRangeOnceWhileRegionsSplitAndMerge(boolean reversed) {
+    if (reversed) regions.reverseOrder();
+    splitInto(32);
+    for (int seed = 0; seed < 200; seed++) {
+      regions.deletedRanges().clear();
+      splitOrMergeBeforeEachStep(new Random(seed));
+      assertEquals("+OK\r\n", ask("FLUSHDB"));
+      assertDeletedOnce(RedisKeys.database(0), "seed " + seed);
+    }
+  }
+
+  private void splitOrMergeBeforeEachStep(Random random) {
+    regions.interruptAfter(0, () -> {
+      byte[] at = RedisKeys.slot(0, random.nextInt(1, 64) * 256).start();
+      if (regions.ranges().stream().anyMatch(range -> Arrays.equals(range.start(), at))) regions.mergeSecretly(at);
+      else regions.splitSecretly(at);
+      splitOrMergeBeforeEachStep(random);
+    });
   }
 
   @Test
