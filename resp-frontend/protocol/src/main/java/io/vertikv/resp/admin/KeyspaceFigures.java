@@ -21,6 +21,7 @@ import io.vertikv.txn.fanout.StoreCounters;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.PrimitiveIterator;
 import java.util.function.Consumer;
 
@@ -79,7 +80,17 @@ final class KeyspaceFigures implements FanOut.Task<TaskRun, RegionFailure> {
 
   @Override
   public LoopPromise<FanOut.Answer<TaskRun>, RegionFailure> visit(KeyRange part) {
-    return VisitOperation.send(session, new TaskRun(part.start(), 0, new KeyCounts(keys.length)));
+    return VisitOperation.send(session, countOf(part));
+  }
+
+  private TaskRun countOf(KeyRange part) { return new TaskRun(part.start(), 0, new KeyCounts(keys.length)); }
+
+  @Override
+  public int batchWindow(int taken) { return taken == 0 ? 0 : FanOut.BATCH_MAX; }
+
+  @Override
+  public void readBatch(List<KeyRange> parts, Consumer<Map<Integer, FanOut.Answer<TaskRun>>> then) {
+    VisitOperation.readBatch(session, parts.stream().map(this::countOf).toList(), then);
   }
 
   @Override

@@ -30,10 +30,12 @@ import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /** One event loop's part of the front end: its sessions, its door to the regions, its counters. Only for its loop. */
@@ -232,6 +234,12 @@ public final class FrontLoop {
 
   /** See {@link RegionGateway#readNow}. */
   public boolean readNow(DirectRead read) { return gateway.readNow(read); }
+
+  /** See {@link RegionGateway#readInBatch}. */
+  public void readInBatch(List<? extends RegionOperation> reads, Consumer<BitSet> then) {
+    gateway.readInBatch(reads, then);
+    turn.submitted();
+  }
 
   /** See {@link RegionGateway#ledHere}. */
   public KeyRange ledHere(byte[] key) { return gateway.ledHere(key); }

@@ -33,9 +33,12 @@ import io.vertikv.txn.route.wire.PortableOperation;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** A key space in memory that is cut into regions; what is asked of them travels as bytes. Sends each operation where its keys are. */
@@ -62,6 +65,11 @@ public final class SplitKeyspace implements RegionGateway {
   private int asked;
   private boolean walking;
   private boolean reversed;
+  /** Null: no read is run in a batch. */
+  private Predicate<byte[]> batched;
+  private final List<Runnable> batches = new ArrayList<>();
+  private int roundTrips;
+  private int batchedReads;
 
   public SplitKeyspace(OperationReader reader) {
     this.reader = reader;
@@ -129,6 +137,36 @@ public final class SplitKeyspace implements RegionGateway {
   /** Operations so far; one that walks is many. */
   public int asked() { return asked; }
 
+  /** Batches run the reads of the keys that pass the test, at the next flush. */
+  public void runInBatches(Predicate<byte[]> keys) {
+    batched = keys;
+  }
+
+  /** The flushes so far that have had something to send. */
+  public int roundTrips() { return roundTrips; }
+
+  public int batchedReads() { return batchedReads; }
+
+  @Override
+  public void readInBatch(List<? extends RegionOperation> reads, Consumer<BitSet> then) {
+    BitSet done = new BitSet();
+    if (batched == null) {
+      then.accept(done);
+      return;
+    }
+    batches.add(() -> {
+      for (int i = 0; i < reads.size(); i++) {
+        List<byte[]> keys = new ArrayList<>();
+        reads.get(i).routingKeys(keys::add);
+        if (!batched.test(keys.getFirst())) continue;
+        travel((PortableOperation) reads.get(i), of(keys.getFirst()));
+        done.set(i);
+      }
+      batchedReads += done.cardinality();
+      then.accept(done);
+    });
+  }
+
   public void runWide(CrossRegionExecutor by) { wide = by; }
 
   /** Done before the next operation but so many is run. */
@@ -160,11 +198,15 @@ public final class SplitKeyspace implements RegionGateway {
   @Override
   public void flush() {
     List<RegionOperation> together = List.copyOf(waiting);
+    List<Runnable> sentBatches = List.copyOf(batches);
     waiting.clear();
+    batches.clear();
+    if (!together.isEmpty() || !sentBatches.isEmpty()) roundTrips++;
     for (RegionOperation each : reversed ? together.reversed() : together) {
       if (walking && each.lane() != null) waiting.add(each);
       else send(each);
     }
+    sentBatches.forEach(Runnable::run);
   }
 
   /** There is one connection, and nothing of it passes by. */

@@ -5,8 +5,10 @@ import io.vertikv.store.loop.LoopPromise;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -17,12 +19,19 @@ import java.util.function.Consumer;
  * ended.</b> That is the only rule for splits and merges: the rest of a part whose answer ends early is visited next, and a part that
  * begins inside an earlier answer is dropped. So a task sees what a walk from region to region would see, whatever its window is.
  *
- * <p>After the first answer a task may {@linkplain Task#askStores ask the stores} for the rest. Only the gaps are visited then.
+ * <p>A task that only reads has two ways to ask stores instead of regions. After the first answer it may cover the rest
+ * {@linkplain Task#askStores by their sums}. And it may read thousands of parts {@linkplain Task#readBatch in a batch}, with one request
+ * for each store. Either way the stores may leave gaps, which are visited in the window.
  *
  * @param <A> a region's answer
  * @param <F> a failure
  */
 public final class FanOut<A, F> {
+  /** A batch is cut, encoded and taken within single tasks of the loop. */
+  public static final int BATCH_MAX = 2048;
+  /** Fewer parts are as cheap to visit. */
+  private static final int BATCH_MIN = 4;
+
   /** What is asked of the regions, and what becomes of their answers. */
   public interface Task<A, F> {
     /**
@@ -53,6 +62,18 @@ public final class FanOut<A, F> {
     default int window(int taken) {
       return 1;
     }
+
+    /** As {@link #window}, for parts that are read in batches; 0: none is. A task that writes has no batches. */
+    default int batchWindow(int taken) {
+      return 0;
+    }
+
+    /**
+     * Asks as {@link #visitAhead} does, with one request for each store. It never fails, and its answers are short.
+     *
+     * @param then gets the answers by the indexes of their parts; a part without one is a gap
+     */
+    default void readBatch(List<KeyRange> parts, Consumer<Map<Integer, Answer<A>>> then) { then.accept(Map.of()); }
 
     /** True: the end waits for all visits, so that none takes effect after it. */
     default boolean writes() {
@@ -98,7 +119,10 @@ public final class FanOut<A, F> {
     final Target target;
     final KeyRange range;
     boolean isAhead = true;
-    /** Null while the visit is under way. */
+    /** True: the part has had a visit of its own, and takes a place in the window. */
+    boolean isVisited;
+    boolean isRemoved;
+    /** Null while the part is being asked for, or is a gap. */
     Answer<A> answer;
 
     Part(Target target, KeyRange range) {
@@ -114,6 +138,13 @@ public final class FanOut<A, F> {
   /** The ranges that are not wholly cut yet. */
   private final ArrayDeque<Target> targets = new ArrayDeque<>();
   private final ArrayDeque<Part<A>> parts = new ArrayDeque<>();
+  /** The parts that the last batch has left without an answer, and that are not visited yet; in order. */
+  private final ArrayDeque<Part<A>> batchGaps = new ArrayDeque<>();
+  /** Follows what the stores have covered, so that batches end where answers are long, reads are slow or stores know no batches. */
+  private int batchLimit = BATCH_MAX;
+  private boolean readingBatch;
+  /** The number of parts that take a place in the window. */
+  private int visited;
   /** Includes the visits of dropped parts. */
   private int underWay;
   private int taken;
@@ -171,12 +202,21 @@ public final class FanOut<A, F> {
   private boolean step() {
     Part<A> first = parts.peekFirst();
     if (first != null && isDeclined(first)) return visitAgain();
-    if (first != null && first.answer != null) take(parts.removeFirst());
-    else if (writingAlone) return false;
-    else if (!targets.isEmpty() && parts.size() < task.window(taken)) visitNextPart();
-    else if (first == null) endWith(End.COVERED);
+    if (first != null && first.answer != null) take(removeFirst());
+    else if (first == null && targets.isEmpty()) endWith(End.COVERED);
+    else if (writingAlone || readingBatch || visited >= task.window(taken)) return false;
+    else if (!batchGaps.isEmpty()) visit(batchGaps.removeFirst());
+    else if (!targets.isEmpty() && parts.size() < task.window(taken)) askForNextParts();
     else return false;
     return true;
+  }
+
+  private Part<A> removeFirst() {
+    Part<A> part = parts.removeFirst();
+    part.isRemoved = true;
+    if (part.isVisited) visited--;
+    if (batchGaps.peekFirst() == part) batchGaps.removeFirst();
+    return part;
   }
 
   private boolean isDeclined(Part<A> part) {
@@ -186,7 +226,7 @@ public final class FanOut<A, F> {
   /** Repeats the first part's visit. A write waits for all other visits, since only their answers tell which keys it must spare. */
   private boolean visitAgain() {
     if (task.writes() && underWay > 0) return false;
-    Part<A> declined = parts.removeFirst();
+    Part<A> declined = removeFirst();
     writingAlone = task.writes();
     byte[] end = writingAlone ? endOfUncovered(declined.target) : declined.range.end();
     parts.addFirst(new Part<>(declined.target, new KeyRange(declined.range.start(), end)));
@@ -201,7 +241,33 @@ public final class FanOut<A, F> {
 
   private void endWith(End end) { ending = () -> succeeded.accept(end); }
 
-  private void visitNextPart() {
+  private void askForNextParts() {
+    int room = Math.min(batchLimit, task.batchWindow(taken) - parts.size());
+    if (room < BATCH_MIN) {
+      visit(cutNextPart());
+      return;
+    }
+    List<Part<A>> batch = new ArrayList<>();
+    while (batch.size() < room && !targets.isEmpty()) batch.add(cutNextPart());
+    if (batch.size() < BATCH_MIN) batchGaps.addAll(batch);
+    else read(batch);
+  }
+
+  private void read(List<Part<A>> batch) {
+    readingBatch = true;
+    task.readBatch(batch.stream().map(part -> part.range).toList(), answers -> {
+      readingBatch = false;
+      batchLimit = Math.min(BATCH_MAX, 2 * (answers.size() == batch.size() ? batchLimit : answers.size()));
+      for (int i = 0; i < batch.size(); i++) {
+        Part<A> part = batch.get(i);
+        part.answer = answers.get(i);
+        if (part.answer == null && !part.isRemoved) batchGaps.add(part);
+      }
+      advance();
+    });
+  }
+
+  private Part<A> cutNextPart() {
     Target target = targets.getFirst();
     byte[] from = target.uncut;
     RegionRoute route = routes.find(from);
@@ -209,13 +275,15 @@ public final class FanOut<A, F> {
     if (isLast) targets.removeFirst();
     else target.uncut = route.range().end();
     parts.addLast(new Part<>(target, new KeyRange(from, isLast ? target.end : target.uncut)));
-    visit(parts.getLast());
+    return parts.getLast();
   }
 
   private void visit(Part<A> part) { visit(part, part != parts.getFirst() || task.writes() && taken > 0); }
 
   private void visit(Part<A> part, boolean ahead) {
     underWay++;
+    visited++;
+    part.isVisited = true;
     part.isAhead = ahead;
     LoopPromise<Answer<A>, F> visit = ahead ? task.visitAhead(part.range) : task.visit(part.range);
     visit.start(answer -> {
@@ -244,7 +312,7 @@ public final class FanOut<A, F> {
       return;
     }
     while (!parts.isEmpty() && parts.getFirst().target == target && beginsBefore(parts.getFirst(), reached))
-      parts.removeFirst();
+      removeFirst();
     if (!reaches(reached, target.end)) continueAt(reached, target);
     else if (targets.peekFirst() == target) targets.removeFirst();
   }

@@ -24,6 +24,7 @@ import io.vertikv.txn.route.cache.RouteMap;
 import io.vertikv.txn.route.cache.RouteSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -80,6 +81,8 @@ public final class RegionRouter implements RegionGateway {
   private CrossRegionExecutor wide;
   /** Null: no store is asked for its disk. */
   private StoreSyncs syncs;
+  /** Null: no read is sent in a batch. */
+  private ReadBatchSender batches;
   private RouteMap map = RouteMap.EMPTY;
   private long channelsUpdated;
   /** The channel of the region that is all there is; null: look at the keys. */
@@ -112,6 +115,17 @@ public final class RegionRouter implements RegionGateway {
   /** Before anything is submitted: who knows what is on the disks of all stores. */
   public void askDisks(StoreSyncs of) {
     syncs = of;
+  }
+
+  /** Sets the sender for {@link #readInBatch}. Before anything is submitted. */
+  public void sendBatches(ReadBatchSender sender) {
+    batches = sender;
+  }
+
+  @Override
+  public void readInBatch(List<? extends RegionOperation> reads, Consumer<BitSet> then) {
+    if (batches == null) then.accept(new BitSet());
+    else batches.send(reads, then);
   }
 
   @Override

@@ -10,8 +10,10 @@ import io.vertikv.txn.region.ReplicationWaitHandle;
 import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -25,6 +27,8 @@ final class ReplicationWait implements ReplicationWaitHandle, FanOut.Task<Set<Lo
   /** So long after the time is over leaders may yet tell how many copies there are. */
   private static final long LAST_WORD_MILLIS = 100;
   private static final long AGAIN_MILLIS = 50;
+  /** A batch cannot wait for copies, so it adds a round trip if a write is recent. That pays only where most regions have none. */
+  private static final int BATCHED_REGIONS_MIN = 64;
 
   /** The stores that have all of the data of this key's region. */
   record Holders(byte[] key, Set<Long> stores) {}
@@ -39,6 +43,7 @@ final class ReplicationWait implements ReplicationWaitHandle, FanOut.Task<Set<Lo
   private boolean withdrawn;
   private boolean over;
   private boolean flushes;
+  private boolean batches;
 
   /** @param told once: how many copies there are at least; 0: that is not known */
   ReplicationWait(Loop loop, RegionGateway regions, int wanted, IntConsumer told) {
@@ -50,6 +55,7 @@ final class ReplicationWait implements ReplicationWaitHandle, FanOut.Task<Set<Lo
 
   /** @param known where regions are, for asking all of them at once: it may be wrong */
   void begin(List<KeyRange> ranges, RouteCache known) {
+    batches = ranges.stream().mapToInt(known.map()::countWithin).sum() >= BATCHED_REGIONS_MIN;
     FanOut.over(ranges, known, this).start(_ -> end(least), _ -> end(0));
   }
 
@@ -66,6 +72,26 @@ final class ReplicationWait implements ReplicationWaitHandle, FanOut.Task<Set<Lo
   /** All leaders wait at once, since each must be able to tell its copies when the time is over. */
   @Override
   public int window(int taken) { return Integer.MAX_VALUE; }
+
+  @Override
+  public int batchWindow(int taken) { return batches ? Integer.MAX_VALUE : 0; }
+
+  /** A region with too few copies stays a gap, whose visit waits for them. */
+  @Override
+  public void readBatch(List<KeyRange> ranges, Consumer<Map<Integer, FanOut.Answer<Set<Long>>>> then) {
+    List<ReplicationOperation> looks = ranges.stream().map(range -> new ReplicationOperation(range.start(), 0, _ -> {}))
+        .toList();
+    regions.readInBatch(looks, done -> {
+      if (over) return;
+      Map<Integer, FanOut.Answer<Set<Long>>> answers = new HashMap<>();
+      done.stream().forEach(index -> {
+        ReplicationOperation look = looks.get(index);
+        if (look.stores().size() >= wanted || withdrawn)
+          answers.put(index, new FanOut.Answer<>(look.stores(), look.rangeEnd()));
+      });
+      then.accept(answers);
+    });
+  }
 
   @Override
   public boolean take(Set<Long> stores, KeyRange covered) {

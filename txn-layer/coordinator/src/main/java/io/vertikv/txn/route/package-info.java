@@ -10,6 +10,7 @@
  * does not go to the leader).
  *
  * <p>Several regions: {@link io.vertikv.txn.route.cache.RouteCache} (where they are), {@link io.vertikv.txn.route.RegionRouter} (the
- * door to all of them), {@code OpenChannels} (which regions have a channel), {@code LaneOrder} (who waits for whom of one connection).
+ * door to all of them), {@code OpenChannels} (which regions have a channel), {@code LaneOrder} (who waits for whom of one connection),
+ * {@code ReadBatchSender} and {@code ReadBatchServer} (reads of many regions in one request).
  */
 package io.vertikv.txn.route;

@@ -11,10 +11,13 @@ import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +35,10 @@ class FanOutTest {
   private int windowMax = 4;
   private int stopAt = KEYS;
   private boolean writes;
+  private int batchMax;
+  /** Null: no batch is under way. */
+  private Consumer<IntPredicate> batch;
+  private final List<Integer> batchSizes = new ArrayList<>();
   /** Null: the stores cover nothing. */
   private List<KeyRange> gaps;
 
@@ -69,6 +76,23 @@ class FanOutTest {
       public int window(int taken) { return FanOut.growingWindow(taken, windowMax); }
 
       @Override
+      public int batchWindow(int taken) { return batchMax; }
+
+      @Override
+      public void readBatch(List<KeyRange> parts, Consumer<Map<Integer, FanOut.Answer<Integer>>> then) {
+        batchSizes.add(parts.size());
+        batch = isAnswered -> {
+          Map<Integer, FanOut.Answer<Integer>> answers = new HashMap<>();
+          for (int i = 0; i < parts.size(); i++) {
+            int from = number(parts.get(i).start());
+            if (isAnswered.test(from)) answers.put(i, new FanOut.Answer<>(from, key(starts.higher(from))));
+          }
+          batch = null;
+          then.accept(answers);
+        };
+      }
+
+      @Override
       public boolean writes() { return writes; }
 
       @Override
@@ -97,21 +121,24 @@ class FanOutTest {
 
   @Test
   void eachKeyIsCoveredOnceAndInOrderWhileRegionsSplitAndMergeUnknownToTheRoutes() {
-    for (int seed = 0; seed < 500; seed++) {
+    for (int seed = 0; seed < 1_000; seed++) {
       Random random = new Random(seed);
       regionsOf(1 + random.nextInt(30));
       windowMax = 1 + random.nextInt(12);
+      batchMax = seed % 4 < 2 ? 0 : random.nextInt(40);
+      batch = null;
       covered.clear();
       ends.clear();
       int middle = random.nextInt(1, KEYS);
       if (seed % 2 == 0) start(range(0, KEYS));
       else start(range(0, middle), range(middle, KEYS));
       starts.add(middle);
-      while (!underWay.isEmpty()) {
+      while (!underWay.isEmpty() || batch != null) {
         int key = random.nextInt(1, KEYS);
         if (random.nextInt(3) == 0) starts.add(key);
         else if (starts.ceiling(key) != KEYS && starts.ceiling(key) != middle) starts.remove(starts.ceiling(key));
-        answer(random.nextInt(underWay.size()));
+        if (batch != null && (underWay.isEmpty() || random.nextBoolean())) batch.accept(_ -> random.nextInt(4) > 0);
+        else answer(random.nextInt(underWay.size()));
       }
       assertEquals(keys(0, KEYS), covered, "seed " + seed);
       assertEquals(List.of(FanOut.End.COVERED), ends, "seed " + seed);
@@ -126,6 +153,31 @@ class FanOutTest {
     assertEquals(1, underWay.size());
     // 1, 1, 2, 4, 8, 16, 32, 64, 64 and 8 regions.
     assertEquals(10, answerAll());
+  }
+
+  @Test
+  void theGapsOfABatchAreVisitedInTheWindow() {
+    regionsOf(1);
+    batchMax = KEYS;
+    start(range(0, KEYS));
+    assertEquals(List.of(), underWay);
+    batch.accept(from -> from % 10 != 9);
+    assertEquals(5, answerAll());
+    assertEquals(keys(0, KEYS), covered);
+    assertEquals(List.of(KEYS), batchSizes);
+  }
+
+  @Test
+  void batchesShrinkToWhatTheStoresCoverAndEndWhenThatIsNothing() {
+    regionsOf(1);
+    batchMax = 50;
+    start(range(0, KEYS));
+    batch.accept(from -> from < 10);
+    answerAll();
+    batch.accept(_ -> false);
+    answerAll();
+    assertEquals(keys(0, KEYS), covered);
+    assertEquals(List.of(50, 20), batchSizes);
   }
 
   @Test

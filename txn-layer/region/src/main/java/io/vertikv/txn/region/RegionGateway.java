@@ -1,6 +1,9 @@
 package io.vertikv.txn.region;
 
 import io.vertikv.store.bytes.KeyRange;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
@@ -23,6 +26,14 @@ public interface RegionGateway {
    * @return false: whatever it has found is void, and it is to be submitted
    */
   default boolean readNow(DirectRead read) { return false; }
+
+  /**
+   * Runs reads with one request for each store, and gives them their outcomes through their {@link RegionOperation#codec}. None of them is
+   * completed or failed. Each names one routing key and stands in no lane. Any may be left out, and is then to be submitted.
+   *
+   * @param then gets the indexes of the reads that have an outcome, within a second and perhaps within this call
+   */
+  default void readInBatch(List<? extends RegionOperation> reads, Consumer<BitSet> then) { then.accept(new BitSet()); }
 
   /** The range of the key's region if this store leads it, as far as is known; else null. */
   default KeyRange ledHere(byte[] key) {

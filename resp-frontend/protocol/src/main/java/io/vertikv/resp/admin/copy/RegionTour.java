@@ -22,6 +22,7 @@ import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -40,6 +41,8 @@ final class RegionTour {
           + "snapshot. Start over."));
   static final RespReply OTHER_TIMELINE = RespReply.error(ErrorKind.OTHER_TIMELINE.text());
   private static final int WINDOW_MAX = 64;
+  /** After a longer reply no batch is sent, since a store would read more than its answer can hold. */
+  private static final int BATCHED_REPLY_BYTES_MAX = 1 << 10;
 
   private final Session session;
   private final ReplyPromise answer;
@@ -180,11 +183,13 @@ final class RegionTour {
         .map(_ -> changed[0]);
   }
 
-  /** @param arrived receives every reply at once, also one that is dropped */
+  /** @param arrived receives every reply of a task that writes at once, also one that is dropped */
   private LoopPromise<Void, RespReply> all(LongSupplier asOf, RegionTask task, IntSupplier windowMax,
       Consumer<RespReply> arrived,
       BiConsumer<RespReply, KeyRange> each) {
     return FanOut.over(List.of(KeyRange.ALL), session.frontEnd().regionRoutes(), new FanOut.Task<TaskRun, RespReply>() {
+      private boolean lastReplyIsShort;
+
       @Override
       public LoopPromise<FanOut.Answer<TaskRun>, RespReply> visit(KeyRange part) {
         return RegionTour.this.visit(part.start(), asOf.getAsLong(), task).map(visited -> {
@@ -195,8 +200,20 @@ final class RegionTour {
 
       @Override
       public boolean take(TaskRun visit, KeyRange covered) {
+        lastReplyIsShort = RespEncoder.lengthUpTo(visit.reply(), BATCHED_REPLY_BYTES_MAX) <= BATCHED_REPLY_BYTES_MAX;
         each.accept(visit.reply(), covered);
         return true;
+      }
+
+      @Override
+      public int batchWindow(int taken) {
+        return lastReplyIsShort && !task.writes() && windowMax.getAsInt() > 1 ? FanOut.BATCH_MAX : 0;
+      }
+
+      @Override
+      public void readBatch(List<KeyRange> parts, Consumer<Map<Integer, FanOut.Answer<TaskRun>>> then) {
+        VisitOperation.readBatch(session,
+            parts.stream().map(part -> new TaskRun(part.start(), asOf.getAsLong(), task)).toList(), then);
       }
 
       @Override

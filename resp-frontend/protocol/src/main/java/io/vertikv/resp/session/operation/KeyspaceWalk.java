@@ -12,8 +12,11 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.fanout.FanOut;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
-import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.function.Consumer;
 
 /**
@@ -32,7 +35,9 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
   /** Of the names that were gathered so far; counted among the node's replies. */
   private long bytes;
   /** The answers with names that wait for their turn; counted among the node's replies too. */
-  private final List<ShareRun> waiting = new ArrayList<>();
+  private final PriorityQueue<ShareRun> waiting = new PriorityQueue<>(
+      Comparator.comparing(ShareRun::from, Arrays::compareUnsigned));
+  private long waitingBytes;
   /** The walk has ended, so a late answer is not kept. */
   private boolean released;
   private boolean sharesAreLong;
@@ -73,7 +78,22 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
 
   @Override
   public LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> visitAhead(KeyRange part) {
-    return shares.flushesParts() ? flush(part, false) : visit(part);
+    return shares.flushesParts() ? flush(part, false) : send(shareAhead(part));
+  }
+
+  private ShareRun shareAhead(KeyRange part) {
+    return new ShareRun(part.start(), ShareRun.AS_STORED, share(shares.argsAhead(part.start())));
+  }
+
+  @Override
+  public int batchWindow(int taken) { return !someDone || writes() || sharesAreLong ? 0 : shares.batchWindow(taken); }
+
+  @Override
+  public void readBatch(List<KeyRange> parts, Consumer<Map<Integer, FanOut.Answer<ShareRun>>> then) {
+    VisitOperation.readBatch(session, parts.stream().map(this::shareAhead).toList(), answers -> {
+      answers.values().forEach(answer -> arrived(answer.value()));
+      then.accept(answers);
+    });
   }
 
   /**
@@ -86,7 +106,9 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
   }
 
   @Override
-  public boolean isDeclined(ShareRun run) { return writes() && run.reply().equals(ShareRun.MERGED); }
+  public boolean isDeclined(ShareRun run) {
+    return writes() ? run.reply().equals(ShareRun.MERGED) : !shares.acceptsAhead(run.reply());
+  }
 
   private CommandRun share(Args args) { return new CommandRun(command.route(), args, session.frontEnd().replyMemory()); }
 
@@ -102,22 +124,24 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
     long share = run.command().replyBytes();
     sharesAreLong |= share > ReplyMemory.SHORT_BYTES;
     waiting.add(run);
+    waitingBytes += share;
     session.frontEnd().replyMemory().use(share);
   }
 
-  private long waitingBytes() { return waiting.stream().mapToLong(run -> run.command().replyBytes()).sum(); }
-
   /** Releases the answers that begin before the end: the fan-out has taken or dropped them. */
   private void releaseBefore(byte[] end) {
-    long before = waitingBytes();
-    waiting.removeIf(run -> !FanOut.reaches(run.from(), end));
-    session.frontEnd().replyMemory().use(waitingBytes() - before);
+    while (!waiting.isEmpty() && !FanOut.reaches(waiting.peek().from(), end)) {
+      long share = waiting.remove().command().replyBytes();
+      waitingBytes -= share;
+      session.frontEnd().replyMemory().use(-share);
+    }
   }
 
   private void releaseAll() {
     released = true;
-    session.frontEnd().replyMemory().use(-bytes - waitingBytes());
+    session.frontEnd().replyMemory().use(-bytes - waitingBytes);
     waiting.clear();
+    waitingBytes = 0;
   }
 
   /** An answer takes its memory before it can be refused, so long ones come one at a time. */
@@ -144,7 +168,7 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
     if (reply.equals(ShareRun.ONLY_AT_ONCE) || reply.equals(ShareRun.MERGED)) return reply;
     if (reply instanceof RespReply.Failure) {
       // Where only its own names are in the way, it is of no use to ask again.
-      boolean alone = bytes > 0 && session.frontEnd().replyMemory().bytes() == bytes + waitingBytes();
+      boolean alone = bytes > 0 && session.frontEnd().replyMemory().bytes() == bytes + waitingBytes;
       return alone && run.command().foundNoRoom() ? RespReply.error(Errors.REPLY_EXCEEDS_MEMORY.text()) : reply;
     }
     return reply instanceof RespReply.Array ? takeRoom(run.command().replyBytes()) : null;
@@ -157,7 +181,7 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
     memory.use(share);
     return bytes <= ReplyMemory.SHORT_BYTES || memory.hasRoom()
         ? null
-        : RespReply.error(memory.refuse(bytes + waitingBytes()).text());
+        : RespReply.error(memory.refuse(bytes + waitingBytes).text());
   }
 
   private void ended(FanOut.End how) {

@@ -17,10 +17,13 @@ import java.util.List;
  *
  * <p>The cursor for the next page is the place of the last region's end. Where a region ends within a place, that cursor would
  * lead back to the beginning of it and show keys twice, so the next region finishes the place first, whatever COUNT says.
+ *
+ * <p>As many regions are asked ahead as the page has passed, so the round trips grow with the logarithm of the regions. A region is asked
+ * again in its turn if it has shown too many keys for the page, or has stopped before the page was full.
  */
 final class ScanPage extends Shares {
-  /** One after the other; the connection waits for them. */
-  static final int REGIONS_MAX = 256;
+  /** Of one page; the connection waits for them. */
+  static final int REGIONS_MAX = 1024;
   private static final int REPLY_BYTES_ENOUGH = 1 << 20;
 
   private final Args command;
@@ -52,8 +55,7 @@ final class ScanPage extends Shares {
       bytes += ((RespReply.Bulk) name).length();
     }
     RespReply.Bulk cursor = (RespReply.Bulk) page.getFirst();
-    boolean regionEnded = cursor.length() == 1 && cursor.array()[cursor.offset()] == '0';
-    if (!regionEnded || beyond || FanOut.reaches(end, database.end())) return endPage(cursor);
+    if (!endsRegion(cursor) || beyond || FanOut.reaches(end, database.end())) return endPage(cursor);
     long place = KeyScan.placeOf(end);
     long more = more();
     // Cursor 0 would say that this was all.
@@ -65,19 +67,40 @@ final class ScanPage extends Shares {
   @Override
   RespReply reply() { return RespReply.array(nextCursor, RespReply.array(shown)); }
 
-  /** What a region is asked depends on the answer before. */
+  private static boolean endsRegion(RespReply.Bulk cursor) {
+    return cursor.length() == 1 && cursor.array()[cursor.offset()] == '0';
+  }
+
   @Override
-  int window(int taken) { return 1; }
+  int window(int taken) { return Math.clamp(batchWindow(taken), 1, super.window(taken)); }
+
+  @Override
+  int batchWindow(int taken) { return more() == 0 ? 0 : Math.min(taken, REGIONS_MAX - taken); }
+
+  /** Each region ahead gets only a share of COUNT, since the page may end before any of them. */
+  @Override
+  Args argsAhead(byte[] from) { return from(KeyScan.placeOf(from), Math.clamp(more(), 1, shareOfCount())); }
+
+  @Override
+  boolean acceptsAhead(RespReply share) {
+    if (!(share instanceof RespReply.Array(List<RespReply> page))) return true;
+    int names = ((RespReply.Array) page.getLast()).items().size();
+    long wanted = Math.max(1, scan.count() - shown.size());
+    return names == wanted || names < wanted && (scan.filtered() || endsRegion((RespReply.Bulk) page.getFirst()));
+  }
 
   /**
    * How many keys the next region may look at. Of those that a filter keeps off the page nobody knows how many they were. So each
-   * region may look at less than the one before: 2/2, 2/3, 2/4 of COUNT and so on, which is some eleven times COUNT for all.
+   * region may look at less than the one before: 2/2, 2/3, 2/4 of COUNT and so on. With the regions ahead, that is at most some
+   * thirty times COUNT for all.
    */
   private long more() {
     if (regions >= REGIONS_MAX || bytes > REPLY_BYTES_ENOUGH) return 0;
     long left = Math.max(0, scan.count() - shown.size());
-    return scan.filtered() ? Math.min(left, Math.ceilDiv(2 * scan.count(), regions + 1)) : left;
+    return scan.filtered() ? Math.min(left, shareOfCount()) : left;
   }
+
+  private long shareOfCount() { return Math.ceilDiv(2 * scan.count(), regions + 1); }
 
   private boolean endPage(RespReply cursor) {
     nextCursor = cursor;

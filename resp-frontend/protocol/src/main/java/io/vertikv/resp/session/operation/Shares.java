@@ -79,6 +79,21 @@ abstract class Shares {
   /** See {@link FanOut.Task#window}. */
   int window(int taken) { return FanOut.growingWindow(taken, WINDOW_MAX); }
 
+  /** See {@link FanOut.Task#batchWindow}. Asked only of reads, and after the first share. */
+  int batchWindow(int taken) {
+    return FanOut.BATCH_MAX;
+  }
+
+  /** What the region of a key is asked before the shares of the regions before it are taken. */
+  Args argsAhead(byte[] from) {
+    return args;
+  }
+
+  /** False: the share answers {@link #argsAhead} differently than it would {@link #args}, and is asked for again. */
+  boolean acceptsAhead(RespReply share) {
+    return true;
+  }
+
   /** True: each share after the first is a {@link ShareRun.FlushedPart}. */
   boolean flushesParts() {
     return false;
@@ -146,6 +161,9 @@ abstract class Shares {
 
     @Override
     int window(int taken) { return 1; }
+
+    @Override
+    int batchWindow(int taken) { return 0; }
   }
 
   private static final class All extends Shares {
@@ -206,5 +224,9 @@ abstract class Shares {
 
     @Override
     RespReply reply() { return name; }
+
+    /** The first name ends the walk, so at most half of the reads are wasted. */
+    @Override
+    int batchWindow(int taken) { return taken; }
   }
 }

@@ -1,11 +1,15 @@
 package io.vertikv.resp.session.operation;
 
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.loop.LoopPromise;
 import io.vertikv.txn.fanout.FanOut;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.route.wire.PortableOperation;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** Carries a {@link RegionVisit} to its region. It stands in no lane, so its command must first await the session's earlier commands. */
@@ -23,6 +27,21 @@ public final class VisitOperation<V extends RegionVisit> extends RunOperation<V>
   /** The answer reaches to the region's end. On the session's loop. */
   public static <V extends RegionVisit> LoopPromise<FanOut.Answer<V>, RegionFailure> send(Session session, V visit) {
     return (answered, failed) -> session.frontLoop().submit(new VisitOperation<>(session, visit, answered, failed));
+  }
+
+  /** See {@link FanOut.Task#readBatch}. An error reply stays a gap, since it may be due to the limits for replies between nodes. */
+  public static <V extends RegionVisit> void readBatch(Session session, List<V> visits,
+      Consumer<Map<Integer, FanOut.Answer<V>>> then) {
+    List<VisitOperation<V>> reads = visits.stream().map(visit -> new VisitOperation<>(session, visit, _ -> {}, _ -> {}))
+        .toList();
+    session.frontLoop().readInBatch(reads, done -> {
+      Map<Integer, FanOut.Answer<V>> answers = new HashMap<>();
+      done.stream().forEach(index -> {
+        V visit = visits.get(index);
+        if (!(visit.reply() instanceof RespReply.Failure)) answers.put(index, new FanOut.Answer<>(visit, visit.end()));
+      });
+      then.accept(answers);
+    });
   }
 
   @Override

@@ -39,6 +39,7 @@ import io.vertikv.store.version.Feature;
 import io.vertikv.txn.coordinate.Coordinator;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.coordinate.TransactionCounters;
+import io.vertikv.txn.fanout.FanOut;
 import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.ordered.OrderedKeys;
 import io.vertikv.txn.region.RegionFailure;
@@ -690,6 +691,67 @@ class KeyspaceWalkTest {
     } while (!cursor.equals("0"));
     assertEquals(Set.of("a"), seen);
     assertEquals(Math.ceilDiv(regions.ranges().size(), ScanPage.REGIONS_MAX), calls);
+  }
+
+  private List<String> scanAll(String options) {
+    List<String> pages = new ArrayList<>();
+    String cursor = "0";
+    do {
+      pages.add(ask("SCAN " + cursor + options));
+      cursor = bulks(pages.getLast()).getFirst();
+    } while (!cursor.equals("0"));
+    return pages;
+  }
+
+  private void assertCost(int visitsMax, int roundTripsMax, Runnable commands) {
+    int visits = regions.asked();
+    int roundTrips = regions.roundTrips();
+    commands.run();
+    assertTrue(regions.asked() - visits <= visitsMax, regions.asked() - visits + " visits");
+    assertTrue(regions.roundTrips() - roundTrips <= roundTripsMax, regions.roundTrips() - roundTrips + " round trips");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {100, 10_000})
+  void mostlyEmptyRegionsAreReadInBatches(int count) {
+    set("a");
+    splitInto(count);
+    regions.runInBatches(_ -> true);
+    int batches = Math.ceilDiv(count, FanOut.BATCH_MAX);
+    assertCost(1, 2 + batches, () -> assertEquals("*1\r\n$1\r\na\r\n", ask("KEYS *")));
+    assertCost(1, 2 + batches, () -> assertEquals("*0\r\n", ask("RETENTION LIST")));
+    assertCost(1, 2 + batches, () -> assertEquals(":1\r\n", ask("DBSIZE")));
+    assertCost(1, 2 + batches, () -> assertTrue(ask("INFO keyspace").contains("db0:keys=1,")));
+    // The window doubles, and has at most 32 visits before it turns to batches.
+    assertCost(70, 14 + batches, () -> assertEquals("$1\r\na\r\n", ask("RANDOMKEY")));
+    int pages = Math.ceilDiv(count, ScanPage.REGIONS_MAX);
+    assertCost(70 * pages, 14 * pages, () -> assertEquals(pages, scanAll(" MATCH x*").size()));
+    assertEquals(0, frontEnd.replyMemory().bytes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 10, 100, 1_000})
+  void aScanThatReadsAheadFillsEachPageWithItsCountAndShowsEachKeyOnce(int count) {
+    Set<String> all = new TreeSet<>();
+    for (int i = 0; i < 600; i++) all.add(i % 2 == 0 ? "k" + i : "{" + i % 10 + "}" + i);
+    all.forEach(this::set);
+    splitInto(512);
+    regions.runInBatches(key -> Arrays.hashCode(key) % 5 != 0);
+    List<List<String>> pages = scanAll(" COUNT " + count).stream().map(KeyspaceWalkTest::bulks)
+        .map(page -> page.subList(1, page.size())).toList();
+    assertEquals(List.copyOf(all), pages.stream().flatMap(List::stream).sorted().toList());
+    for (List<String> page : pages.subList(0, pages.size() - 1)) assertEquals(count, page.size());
+    assertEquals(List.copyOf(all), bulks(ask("KEYS *")).stream().sorted().toList());
+    assertTrue(regions.batchedReads() > 0);
+    assertEquals(0, frontEnd.replyMemory().bytes());
+  }
+
+  @Test
+  void writesAreNotSentInBatches() {
+    splitInto(100);
+    regions.runInBatches(_ -> true);
+    assertEquals("+OK\r\n:0\r\n", ask("FLUSHALL", "RETENTION DROP feed"));
+    assertEquals(0, regions.batchedReads());
   }
 
   /** What a filter leaves out is work too. */

@@ -24,12 +24,14 @@ import io.vertikv.txn.route.wire.OperationReader;
 import io.vertikv.txn.route.wire.PortableOperation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
@@ -114,6 +116,11 @@ public final class ServiceOrder {
       return new RegionGateway() {
         @Override
         public void submit(RegionOperation operation) { door.submit(operation); }
+
+        @Override
+        public void readInBatch(List<? extends RegionOperation> reads, Consumer<BitSet> then) {
+          door.readInBatch(reads, then);
+        }
 
         @Override
         public void flush() { door.flush(); }

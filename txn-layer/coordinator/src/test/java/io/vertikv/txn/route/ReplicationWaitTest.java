@@ -1,0 +1,105 @@
+package io.vertikv.txn.route;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.region.RegionEpoch;
+import io.vertikv.txn.fanout.FanOut;
+import io.vertikv.txn.region.RegionGateway;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.region.WaitHandle;
+import io.vertikv.txn.region.WaitingOperation;
+import io.vertikv.txn.route.cache.RouteCache;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Region n has the key n. All regions have three copies, except one that has two. */
+class ReplicationWaitTest implements RegionGateway {
+  private static final int LAGGING = 7;
+
+  private final List<RegionOperation> waiting = new ArrayList<>();
+  private final ArrayDeque<Runnable> batches = new ArrayDeque<>();
+  private final List<Integer> told = new ArrayList<>();
+  private final ReplicationWait wait = new ReplicationWait(new RouteTime().loop(), this, 3, told::add);
+
+  private static byte[] key(int number) { return new ByteWriter().u32(number).toByteArray(); }
+
+  private static int keyOf(RegionOperation operation) {
+    int[] key = new int[1];
+    operation.keys(bytes -> key[0] = new ByteReader(bytes).u32());
+    return key[0];
+  }
+
+  private static void answer(RegionOperation operation, int copies) {
+    ByteWriter outcome = new ByteWriter().u8(1).sized(key(keyOf(operation) + 1));
+    for (int store = 1; store <= copies; store++) outcome.varint(store);
+    operation.codec().recall(outcome.toByteArray());
+  }
+
+  private void begin(int regions) {
+    RouteCache routes = new RouteCache();
+    routes.put(IntStream.range(0, regions)
+        .mapToObj(i -> new RegionRoute(i + 1, new KeyRange(key(i), key(i + 1)), RegionEpoch.FIRST, 1, List.of(1L)))
+        .toList());
+    wait.begin(List.of(new KeyRange(key(0), key(regions))), routes);
+  }
+
+  @Override
+  public void readInBatch(List<? extends RegionOperation> reads, Consumer<BitSet> then) {
+    for (RegionOperation read : reads) answer(read, keyOf(read) == LAGGING ? 2 : 3);
+    BitSet all = new BitSet();
+    all.set(0, reads.size());
+    batches.add(() -> then.accept(all));
+  }
+
+  @Override
+  public WaitHandle await(WaitingOperation operation) {
+    waiting.add(operation);
+    return null;
+  }
+
+  @Override
+  public void submit(RegionOperation operation) { throw new AssertionError("no wait has failed"); }
+
+  @Override
+  public void flush() {}
+
+  @ParameterizedTest
+  @ValueSource(ints = {100, 10_000})
+  void onlyARegionWithTooFewCopiesGetsARequestOfItsOwn(int regions) {
+    begin(regions);
+    int sent = 0;
+    for (; !batches.isEmpty(); sent++) batches.remove().run();
+    assertEquals(Math.ceilDiv(regions, FanOut.BATCH_MAX), sent);
+    assertEquals(List.of(LAGGING), waiting.stream().map(ReplicationWaitTest::keyOf).toList());
+    assertEquals(List.of(), told);
+    answer(waiting.getFirst(), 3);
+    waiting.getFirst().completed();
+    assertEquals(List.of(3), told);
+    assertEquals(regions, wait.holders().size());
+  }
+
+  @Test
+  void fewRegionsWaitAtOnce() {
+    begin(16);
+    assertEquals(16, waiting.size());
+  }
+
+  @Test
+  void aClientThatHasLeftStartsNoWait() {
+    begin(100);
+    wait.leave();
+    batches.remove().run();
+    assertEquals(List.of(), waiting);
+  }
+}
