@@ -19,11 +19,11 @@ class SimulatedCommandsTest {
   /** Sent by other workloads than that of generated commands. {@code SimRunTest} checks that they succeed in its seeds. */
   static final List<String> OF_OTHER_WORKLOADS = names(
       """
-          ACL AUTH BEGIN CHANGES COMMIT CONFIG DBSIZE FCALL FLUSHDB FUNCTION HELLO PSUBSCRIBE PUBLISH RAW.LOCK RELEASE REPLAY RETENTION
-          ROLLBACK SAVEPOINT SNAPSHOT SPUBLISH SSUBSCRIBE STANDBY SUBSCRIBE SWAPDB WAITAOF WATCH""");
+          ACL AUTH BEGIN CHANGES COMMIT CONFIG DBSIZE FCALL FLUSHDB FUNCTION HELLO INFO PSUBSCRIBE PUBLISH RAW.LOCK RELEASE REPLAY
+          RETENTION ROLLBACK SAVEPOINT SNAPSHOT SPUBLISH SSUBSCRIBE STANDBY SUBSCRIBE SWAPDB WAITAOF WATCH""");
   private static final Map<String, List<String>> NOT_SIMULATED = Map.of(
       "they report or change the process, its sockets or its files, which a simulated store lacks", names("""
-          ASKING BGSAVE CLUSTER COMMAND DEBUG INFO LASTSAVE LATENCY LOLWUT MEMORY MODULE PLACEMENT RAW.LEADS ROLE SAVE
+          ASKING BGSAVE CLUSTER COMMAND DEBUG LASTSAVE LATENCY LOLWUT MEMORY MODULE PLACEMENT RAW.LEADS ROLE SAVE
           SENTINEL SHUTDOWN SLOWLOG TIME WAIT"""),
       "they need a connection to a Redis", names("MIGRATE PSYNC REPLCONF REPLICAOF SLAVEOF SYNC"),
       "it would delete the keys of all workloads; FLUSHDB takes the same path", names("FLUSHALL"),

@@ -1,6 +1,7 @@
 package io.vertikv.proof.sim.copy;
 
 import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.node.SimFacts;
 import io.vertikv.proof.sim.node.SimFront;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.redis.command.CommandSpec;
@@ -42,7 +43,7 @@ final class SiteNode implements SimFront.Shell, RedisReplication {
   private final SimStore store;
   private final Mutation mutation;
   private final SimProcess process;
-  private final SiteFacts facts;
+  private final SimFacts facts;
   private final StandbyWatch watch;
   private final StandbyOrders orders;
   private FrontLoop loop;
@@ -51,7 +52,7 @@ final class SiteNode implements SimFront.Shell, RedisReplication {
     this.mutation = mutation;
     this.store = store;
     this.process = process;
-    facts = new SiteFacts(site, store.id());
+    facts = new SimFacts(store, site.name());
     StandbyNode node = new StandbyNode(store.id(), process.inside(this), () -> loop,
         Path.of(System.getProperty("java.io.tmpdir")), () -> {
           throw new IOException("no simulated node has TLS");

@@ -9,6 +9,7 @@ import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.acl.AuditLog;
 import io.vertikv.resp.acl.SharedUsers;
+import io.vertikv.resp.admin.AdminCommands;
 import io.vertikv.resp.admin.ConfigCommands;
 import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.admin.copy.CopyCommands;
@@ -168,7 +169,7 @@ public final class SimFront {
     if (tikv != null) tikv.breakConnections();
   }
 
-  /** The server commands that need no facts of a process. */
+  /** The server commands that need few facts of a process. */
   private final class Administration implements NodeFeature {
     @Override
     public List<CommandSpec> commands(Databases databases) {
@@ -186,6 +187,7 @@ public final class SimFront {
       if (cluster.has(SimFeature.WRITE_FENCE)) all.putAll(StandbyCommands.code(() -> {
         throw new IllegalStateException("no workload sends STANDBY NODES");
       }));
+      all.put("INFO", AdminCommands.all(new SimFacts(store, "node")).get("INFO"));
       // As with sync = interval, so that the other stores are asked to sync.
       all.put("WAITAOF", (session, args) -> ReplicaWait.of(session,
           new ReplicaWait.Requirement(ReplicaWait.Where.DISKS, 1 + args.integer(2), 0, RespReply::integer),

@@ -246,6 +246,8 @@ public final class SimStore {
     return node.engine();
   }
 
+  SimCluster cluster() { return cluster; }
+
   SimTransport transport(Loop at) { return transports.get(at); }
 
   SegmentedLog log() { return storage.log(); }

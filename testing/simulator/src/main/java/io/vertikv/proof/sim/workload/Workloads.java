@@ -31,6 +31,7 @@ import io.vertikv.proof.check.online.ConfigWorkload;
 import io.vertikv.proof.check.online.CopyWorkload;
 import io.vertikv.proof.check.online.FilterWorkload;
 import io.vertikv.proof.check.online.HotCollectionWorkload;
+import io.vertikv.proof.check.online.InfoWorkload;
 import io.vertikv.proof.check.online.JsonWorkload;
 import io.vertikv.proof.check.online.LargeRemovalWorkload;
 import io.vertikv.proof.check.online.LargeValueWorkload;
@@ -102,6 +103,8 @@ public final class Workloads implements SimTraffic {
     online(SNAPSHOTS, "(RAW.)?GET", _ -> new SnapshotWorkload(Workloads::violation, snapshotsMayEnd));
     online(USERS, "ACL", _ -> new UserWorkload(Workloads::violation));
     online(STORED_CONFIG, "CONFIG (REWRITE|UNSET)", _ -> new ConfigWorkload(Workloads::violation));
+    online(SimFeature.INFO, "INFO",
+        _ -> new InfoWorkload(Workloads::violation, cluster.time()::nowNanos, !stallsLoops()));
     online(FILTERS, "EVAL|BF.INSERT", _ -> new FilterWorkload(Workloads::violation));
     online(JSON, "EVAL", _ -> new JsonWorkload(Workloads::violation));
     online(RANGES, "COMMIT",
@@ -121,6 +124,12 @@ public final class Workloads implements SimTraffic {
     online(HOT_COLLECTIONS, "EVAL", _ -> new HotCollectionWorkload(Workloads::violation));
     online(LONG_REPLIES, "HGETALL|DUMP", _ -> new LongReadWorkload(Workloads::violation,
         () -> note("has checked a streamed reply"), FaultProfile.REPLY_BYTES_MAX, cluster.profile().snapshotsMayEnd()));
+  }
+
+  /** True if a fault may keep a node from running its timers. */
+  private boolean stallsLoops() {
+    return Stream.of(SimFeature.PAUSES, SimFeature.STOPPED_NODES, SimFeature.STARVED_NODES, SimFeature.SERVICE_CHECK)
+        .anyMatch(cluster::has);
   }
 
   private ReferenceStore reference() { return cluster.ledger().reference(); }

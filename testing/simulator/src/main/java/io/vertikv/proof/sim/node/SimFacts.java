@@ -1,5 +1,6 @@
-package io.vertikv.proof.sim.copy;
+package io.vertikv.proof.sim.node;
 
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.admin.ServerFacts;
 import io.vertikv.resp.admin.copy.PlacementCommands;
@@ -13,22 +14,24 @@ import java.util.stream.IntStream;
 import org.slf4j.event.Level;
 
 /** What a simulated node tells INFO and STANDBY NODES about its process. Copies need its cluster version and the addresses. */
-record SiteFacts(Site site, long store) implements ServerFacts {
+public record SimFacts(SimStore store, String host) implements ServerFacts {
   private static String id(long store) { return "%040x".formatted(store); }
+
+  private int size() { return store.cluster().nodes().size(); }
 
   @Override
   public int clusterVersion() { return Feature.NEWEST; }
 
   @Override
   public ClusterMap cluster() {
-    return new ClusterMap(1, store, IntStream.rangeClosed(1, site.size())
+    return new ClusterMap(1, store.id(), IntStream.rangeClosed(1, size())
         .mapToObj(
-            each -> new ClusterMap.Node(each, id(each), site.name(), each, 0, 0, true, 0, 0, 0, SentinelPorts.NONE))
+            each -> new ClusterMap.Node(each, id(each), host, each, 0, 0, true, 0, 0, 0, SentinelPorts.NONE))
         .toList(), List.of());
   }
 
   @Override
-  public Identity identity() { return new Identity("simulated", "", id(store), "", store, "", "", 0); }
+  public Identity identity() { return new Identity("simulated", "", id(store.id()), "", store.id(), "", "", 0); }
 
   @Override
   public Memory memory() { return new Memory(1, 1, 1, 0, 0, 1, 1, 1); }
@@ -37,10 +40,10 @@ record SiteFacts(Site site, long store) implements ServerFacts {
   public Processor processor() { return new Processor(0, 0); }
 
   @Override
-  public Storage storage() { return new Storage("", site.syncs() ? "always" : "never", 0); }
+  public Storage storage() { return new Storage("", store.cluster().has(SimFeature.UNSYNCED_WRITES) ? "never" : "always", 0); }
 
   @Override
-  public Replication replication() { return new Replication(store, 0, 0, 0, 0, 0, site.size() / 2 + 1, -1); }
+  public Replication replication() { return new Replication(store.id(), 0, 0, 0, 0, 0, size() / 2 + 1, -1); }
 
   @Override
   public UnixSocket unixSocket() { return new UnixSocket("", 0); }
