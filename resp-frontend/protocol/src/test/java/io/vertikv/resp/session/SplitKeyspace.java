@@ -33,8 +33,12 @@ import io.vertikv.txn.route.wire.PortableOperation;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** A key space in memory that is cut into regions; what is asked of them travels as bytes. Sends each operation where its keys are. */
@@ -48,6 +52,8 @@ public final class SplitKeyspace implements RegionGateway {
   private final OperationReader reader;
   private final RouteCache routes = new RouteCache();
   private final List<Region> regions = new ArrayList<>();
+  private final TreeMap<byte[], Region> byStart = new TreeMap<>(java.util.Arrays::compareUnsigned);
+  private final List<KeyRange> deletedRanges = new ArrayList<>();
   private final List<RegionOperation> waiting = new ArrayList<>();
   private final List<RegionOperation> toWalk = new ArrayList<>();
   /** Null: nobody runs operations over several regions. */
@@ -59,12 +65,25 @@ public final class SplitKeyspace implements RegionGateway {
   private int asked;
   private boolean walking;
   private boolean reversed;
+  /** Null: no read is run in a batch. */
+  private Predicate<byte[]> batched;
+  private final List<Runnable> batches = new ArrayList<>();
+  private int roundTrips;
+  private int batchedReads;
 
   public SplitKeyspace(OperationReader reader) {
     this.reader = reader;
-    regions.add(new Region(KeyRange.ALL, 1, 1));
+    add(new Region(KeyRange.ALL, 1, 1));
     routes.put(List.of(regions.getFirst().route()));
   }
+
+  private void add(Region region) {
+    regions.add(region);
+    byStart.put(region.range.start(), region);
+  }
+
+  /** The ranges that regions have deleted so far. */
+  public List<KeyRange> deletedRanges() { return deletedRanges; }
 
   public RouteCache routes() { return routes; }
 
@@ -90,7 +109,7 @@ public final class SplitKeyspace implements RegionGateway {
     old.version++;
     Region split = new Region(new KeyRange(at, old.range.end()), regions.size() + 1, old.version);
     split.settings = old.settings;
-    regions.add(split);
+    add(split);
     old.range = new KeyRange(old.range.start(), at);
   }
 
@@ -100,17 +119,15 @@ public final class SplitKeyspace implements RegionGateway {
     Region left = regions.stream().filter(each -> java.util.Arrays.equals(each.range.end(), at)).findFirst()
         .orElseThrow();
     left.range = new KeyRange(left.range.start(), right.range.end());
-    // An operation may be on its way to the right region.
-    right.range = left.range;
+    for (int i = 0; i < left.counters.length; i++) left.counters[i] += right.counters[i];
     regions.remove(right);
+    byStart.remove(at);
   }
 
   /** Operations that are sent together run from the last to the first. */
   public void reverseOrder() {
     reversed = true;
   }
-
-  public boolean has(byte[] key) { return data.get(key) != null; }
 
   /** Gives a lease to the key's region alone. */
   public void retain(byte[] key, RetentionLease lease) {
@@ -119,6 +136,36 @@ public final class SplitKeyspace implements RegionGateway {
 
   /** Operations so far; one that walks is many. */
   public int asked() { return asked; }
+
+  /** Batches run the reads of the keys that pass the test, at the next flush. */
+  public void runInBatches(Predicate<byte[]> keys) {
+    batched = keys;
+  }
+
+  /** The flushes so far that have had something to send. */
+  public int roundTrips() { return roundTrips; }
+
+  public int batchedReads() { return batchedReads; }
+
+  @Override
+  public void readInBatch(List<? extends RegionOperation> reads, Consumer<BitSet> then) {
+    BitSet done = new BitSet();
+    if (batched == null) {
+      then.accept(done);
+      return;
+    }
+    batches.add(() -> {
+      for (int i = 0; i < reads.size(); i++) {
+        List<byte[]> keys = new ArrayList<>();
+        reads.get(i).routingKeys(keys::add);
+        if (!batched.test(keys.getFirst())) continue;
+        travel((PortableOperation) reads.get(i), of(keys.getFirst()));
+        done.set(i);
+      }
+      batchedReads += done.cardinality();
+      then.accept(done);
+    });
+  }
 
   public void runWide(CrossRegionExecutor by) { wide = by; }
 
@@ -134,10 +181,7 @@ public final class SplitKeyspace implements RegionGateway {
     failing = failure;
   }
 
-  private Region of(byte[] key) {
-    for (Region each : regions) if (each.range.contains(key)) return each;
-    throw new AssertionError("no region");
-  }
+  private Region of(byte[] key) { return byStart.floorEntry(key).getValue(); }
 
   @Override
   public OpenTransaction begin() { return wide.begin(); }
@@ -154,11 +198,15 @@ public final class SplitKeyspace implements RegionGateway {
   @Override
   public void flush() {
     List<RegionOperation> together = List.copyOf(waiting);
+    List<Runnable> sentBatches = List.copyOf(batches);
     waiting.clear();
+    batches.clear();
+    if (!together.isEmpty() || !sentBatches.isEmpty()) roundTrips++;
     for (RegionOperation each : reversed ? together.reversed() : together) {
       if (walking && each.lane() != null) waiting.add(each);
       else send(each);
     }
+    sentBatches.forEach(Runnable::run);
   }
 
   /** There is one connection, and nothing of it passes by. */
@@ -187,6 +235,8 @@ public final class SplitKeyspace implements RegionGateway {
       Runnable now = interrupting;
       interrupting = null;
       now.run();
+      // The interruption may have split or merged the region.
+      if (its.size() == 1) operation.routingKeys(key -> its.set(0, of(key)));
     }
     if (its.size() > 1 && mayBeWide(operation)) {
       runWide(operation);
@@ -352,7 +402,10 @@ public final class SplitKeyspace implements RegionGateway {
     public Version version(byte[] key) { return data.version(mine(key)); }
 
     @Override
-    public void deleteRange(KeyRange wanted) { data.deleteRange(range.intersect(wanted)); }
+    public void deleteRange(KeyRange wanted) {
+      deletedRanges.add(range.intersect(wanted));
+      data.deleteRange(range.intersect(wanted));
+    }
 
     @Override
     public SharedSettings settings() { return settings; }

@@ -1,5 +1,6 @@
 package io.vertikv.resp.session.operation;
 
+import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
@@ -11,8 +12,11 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.fanout.FanOut;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
-import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.function.Consumer;
 
 /**
@@ -31,7 +35,9 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
   /** Of the names that were gathered so far; counted among the node's replies. */
   private long bytes;
   /** The answers with names that wait for their turn; counted among the node's replies too. */
-  private final List<ShareRun> waiting = new ArrayList<>();
+  private final PriorityQueue<ShareRun> waiting = new PriorityQueue<>(
+      Comparator.comparing(ShareRun::from, Arrays::compareUnsigned));
+  private long waitingBytes;
   /** The walk has ended, so a late answer is not kept. */
   private boolean released;
   private boolean sharesAreLong;
@@ -65,22 +71,49 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
 
   @Override
   public LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> visit(KeyRange part) {
+    if (someDone && shares.flushesParts()) return flush(part, true);
     long database = someDone ? ShareRun.AS_STORED : settings.number() + 1;
-    return send(part, database);
+    return send(new ShareRun(part.start(), database, share(shares.args)));
   }
 
-  /** A flush that ran twice in a region would delete what was written between the two runs. */
   @Override
   public LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> visitAhead(KeyRange part) {
-    return writes() ? send(part, ShareRun.AS_STORED_AT_START) : visit(part);
+    return shares.flushesParts() ? flush(part, false) : send(shareAhead(part));
+  }
+
+  private ShareRun shareAhead(KeyRange part) {
+    return new ShareRun(part.start(), ShareRun.AS_STORED, share(shares.argsAhead(part.start())));
   }
 
   @Override
-  public boolean isDeclined(ShareRun run) { return writes() && run.reply().equals(ShareRun.MERGED); }
+  public int batchWindow(int taken) { return !someDone || writes() || sharesAreLong ? 0 : shares.batchWindow(taken); }
 
-  private LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> send(KeyRange part, long database) {
-    CommandRun share = new CommandRun(command.route(), shares.args, session.frontEnd().replyMemory());
-    return VisitOperation.send(session, new ShareRun(part.start(), database, share)).map(answer -> {
+  @Override
+  public void readBatch(List<KeyRange> parts, Consumer<Map<Integer, FanOut.Answer<ShareRun>>> then) {
+    VisitOperation.readBatch(session, parts.stream().map(this::shareAhead).toList(), answers -> {
+      answers.values().forEach(answer -> arrived(answer.value()));
+      then.accept(answers);
+    });
+  }
+
+  /**
+   * A flush deletes no key outside its part, since a second deletion would take what was written after the first. A region that reaches
+   * beyond the part declines at first. The second visit covers as much of it as is not flushed, so the keys that it must count are few.
+   */
+  private LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> flush(KeyRange part, boolean cutsRegion) {
+    return send(ShareRun.flush(new ShareRun.FlushedPart(part, cutsRegion), share(shares.args)))
+        .map(answer -> FanOut.reaches(answer.end(), part.end()) ? new FanOut.Answer<>(answer.value(), part.end()) : answer);
+  }
+
+  @Override
+  public boolean isDeclined(ShareRun run) {
+    return writes() ? run.reply().equals(ShareRun.MERGED) : !shares.acceptsAhead(run.reply());
+  }
+
+  private CommandRun share(Args args) { return new CommandRun(command.route(), args, session.frontEnd().replyMemory()); }
+
+  private LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> send(ShareRun run) {
+    return VisitOperation.send(session, run).map(answer -> {
       arrived(answer.value());
       return answer;
     });
@@ -91,22 +124,24 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
     long share = run.command().replyBytes();
     sharesAreLong |= share > ReplyMemory.SHORT_BYTES;
     waiting.add(run);
+    waitingBytes += share;
     session.frontEnd().replyMemory().use(share);
   }
 
-  private long waitingBytes() { return waiting.stream().mapToLong(run -> run.command().replyBytes()).sum(); }
-
   /** Releases the answers that begin before the end: the fan-out has taken or dropped them. */
   private void releaseBefore(byte[] end) {
-    long before = waitingBytes();
-    waiting.removeIf(run -> !FanOut.reaches(run.from(), end));
-    session.frontEnd().replyMemory().use(waitingBytes() - before);
+    while (!waiting.isEmpty() && !FanOut.reaches(waiting.peek().from(), end)) {
+      long share = waiting.remove().command().replyBytes();
+      waitingBytes -= share;
+      session.frontEnd().replyMemory().use(-share);
+    }
   }
 
   private void releaseAll() {
     released = true;
-    session.frontEnd().replyMemory().use(-bytes - waitingBytes());
+    session.frontEnd().replyMemory().use(-bytes - waitingBytes);
     waiting.clear();
+    waitingBytes = 0;
   }
 
   /** An answer takes its memory before it can be refused, so long ones come one at a time. */
@@ -133,7 +168,7 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
     if (reply.equals(ShareRun.ONLY_AT_ONCE) || reply.equals(ShareRun.MERGED)) return reply;
     if (reply instanceof RespReply.Failure) {
       // Where only its own names are in the way, it is of no use to ask again.
-      boolean alone = bytes > 0 && session.frontEnd().replyMemory().bytes() == bytes + waitingBytes();
+      boolean alone = bytes > 0 && session.frontEnd().replyMemory().bytes() == bytes + waitingBytes;
       return alone && run.command().foundNoRoom() ? RespReply.error(Errors.REPLY_EXCEEDS_MEMORY.text()) : reply;
     }
     return reply instanceof RespReply.Array ? takeRoom(run.command().replyBytes()) : null;
@@ -146,7 +181,7 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
     memory.use(share);
     return bytes <= ReplyMemory.SHORT_BYTES || memory.hasRoom()
         ? null
-        : RespReply.error(memory.refuse(bytes + waitingBytes()).text());
+        : RespReply.error(memory.refuse(bytes + waitingBytes).text());
   }
 
   private void ended(FanOut.End how) {

@@ -45,6 +45,8 @@ abstract class Shares {
     return route.scope == Scope.SLOT || route.scope == Scope.KEYSPACE && !route.is(Trait.CHANGES_SETTINGS);
   }
 
+  static boolean isFlush(BoundCommand route) { return route.name.equals("flushall") || route.name.equals("flushdb"); }
+
   /** Whether a share that is taken twice would show in the reply. */
   static boolean addsUp(BoundCommand route) {
     return route.scope == Scope.SLOT || route.name.equals("dbsize") || route.name.equals("keys");
@@ -76,6 +78,26 @@ abstract class Shares {
 
   /** See {@link FanOut.Task#window}. */
   int window(int taken) { return FanOut.growingWindow(taken, WINDOW_MAX); }
+
+  /** See {@link FanOut.Task#batchWindow}. Asked only of reads, and after the first share. */
+  int batchWindow(int taken) {
+    return FanOut.BATCH_MAX;
+  }
+
+  /** What the region of a key is asked before the shares of the regions before it are taken. */
+  Args argsAhead(byte[] from) {
+    return args;
+  }
+
+  /** False: the share answers {@link #argsAhead} differently than it would {@link #args}, and is asked for again. */
+  boolean acceptsAhead(RespReply share) {
+    return true;
+  }
+
+  /** True: each share after the first is a {@link ShareRun.FlushedPart}. */
+  boolean flushesParts() {
+    return false;
+  }
 
   /** See {@link FanOut.Task#askStores}. */
   void askStores(KeyRange rest, Consumer<List<KeyRange>> gaps) {
@@ -139,6 +161,9 @@ abstract class Shares {
 
     @Override
     int window(int taken) { return 1; }
+
+    @Override
+    int batchWindow(int taken) { return 0; }
   }
 
   private static final class All extends Shares {
@@ -151,6 +176,9 @@ abstract class Shares {
 
     @Override
     int window(int taken) { return parallel ? super.window(taken) : 1; }
+
+    @Override
+    boolean flushesParts() { return parallel; }
 
     @Override
     boolean take(RespReply share, byte[] end) { return true; }
@@ -196,5 +224,9 @@ abstract class Shares {
 
     @Override
     RespReply reply() { return name; }
+
+    /** The first name ends the walk, so at most half of the reads are wasted. */
+    @Override
+    int batchWindow(int taken) { return taken; }
   }
 }
