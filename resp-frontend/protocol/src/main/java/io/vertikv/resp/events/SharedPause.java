@@ -5,6 +5,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Latch;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
@@ -52,30 +53,38 @@ public final class SharedPause implements RequestDispatcher.RequestHandler {
     removals.share(this);
   }
 
-  /** About once a second, and when a store has connected. */
+  /** About once a second. */
   public void tick() {
     if (ports.leftMillis.getAsLong() > 0) tellAll(() -> {});
   }
 
+  /** There is a new connection with the store, which may have restarted during this node's pause. */
+  public void connected(long store) {
+    long millis = holdMillis();
+    if (millis == 0 || !ports.others.get().contains(store)) return;
+    tell(store, millis, () -> {});
+    ports.transport.flush();
+  }
+
   void announce(Loop caller, Runnable then) { ports.home.execute(() -> tellAll(() -> caller.execute(then))); }
 
+  private long holdMillis() { return Math.min(ports.leftMillis.getAsLong(), HOLD_MILLIS_MAX); }
+
   private void tellAll(Runnable then) {
-    long millis = Math.min(ports.leftMillis.getAsLong(), HOLD_MILLIS_MAX);
+    long millis = holdMillis();
     Latch latch = new Latch(ports.home, then);
     for (long store : ports.others.get()) {
       latch.expect();
-      ports.transport.request(store, request(millis), ports.home.nanoTime() + ANSWER_NANOS,
-          new Transport.ReplyTarget() {
-            @Override
-            public void answered(byte[] empty) { latch.heard(); }
-
-            /** The next tick repeats a pause, and a pause whose end is lost runs out. */
-            @Override
-            public void failed(Transport.RequestFailure failure) { latch.heard(); }
-          });
+      tell(store, millis, latch::heard);
     }
     ports.transport.flush();
     hold(ports.store, millis, latch::heard);
+  }
+
+  /** A failure needs no handling: the next tick repeats a pause, and a pause whose end is lost runs out. */
+  private void tell(long store, long millis, Runnable over) {
+    ports.transport.request(store, request(millis), ports.home.nanoTime() + ANSWER_NANOS,
+        new ReplyCallbacks(_ -> over.run(), _ -> over.run()));
   }
 
   static byte[] request(long millis) {

@@ -187,6 +187,7 @@ public final class SharedRecord<T> implements RequestDispatcher.RequestHandler {
 
   /** There is a new connection with the store, which may have begun anew. */
   public void connected(long store) {
+    readIfInDoubt();
     if (others.replace(store, UNKNOWN) == null) return;
     tell(store, () -> {});
     transport.flush();

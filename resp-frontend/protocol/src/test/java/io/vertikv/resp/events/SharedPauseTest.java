@@ -125,5 +125,14 @@ class SharedPauseTest {
   }
 
   @Test
+  void aRestartedStoreHearsOfAPauseWhenItConnects() {
+    stores[0].pause(5_000);
+    stores[1] = new Store(1);
+    stores[0].shared.connected(1);
+    pass(0);
+    assertTrue(stores[1].removals.isPaused());
+  }
+
+  @Test
   void theBytesOfARequestArePinned() { assertEquals("2101ac02", HexFormat.of().formatHex(SharedPause.request(300))); }
 }

@@ -29,6 +29,8 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
   private final StoreEviction eviction;
   private final StoreRouting routing;
   private final CoreProbe probe;
+  /** The other stores as of the last {@link #tick}, which are those that the features know. */
+  private List<Long> peers = List.of();
 
   /**
    * May block.
@@ -75,6 +77,7 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
   FrontEnd frontEnd() { return frontEnd; }
 
   void tick() {
+    peers = routing.others();
     features.forEach(NodeFeature::tick);
     eviction.tick();
   }
@@ -84,8 +87,9 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
     replicas.forEach(housekeeping::wake);
   }
 
+  /** A tick repeats every request that is not answered yet, so a tick for each connection would cost the square of the stores. */
   void connected(long store) {
-    tick();
+    if (!routing.others().equals(peers)) tick();
     features.forEach(feature -> feature.connected(store));
   }
 

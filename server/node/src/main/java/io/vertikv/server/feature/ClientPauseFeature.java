@@ -25,4 +25,7 @@ final class ClientPauseFeature implements NodeFeature {
 
   @Override
   public void tick() { pause.tick(); }
+
+  @Override
+  public void connected(long store) { pause.connected(store); }
 }

@@ -7,8 +7,10 @@ import io.vertikv.resp.shared.SharedRecord;
 import io.vertikv.resp.shared.StoredConfig;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** CONFIG, and the directives that are stored for all nodes. */
 public final class ConfigFeature implements NodeFeature {
@@ -17,7 +19,7 @@ public final class ConfigFeature implements NodeFeature {
   private FeatureHost host;
   /** Null until {@link #open}. */
   private SharedRecord<StoredConfig> record;
-  private List<Long> reached = List.of();
+  private final Set<Long> reached = new HashSet<>();
 
   public ConfigFeature(ConfigCommands commands) { this.commands = commands; }
 
@@ -51,7 +53,8 @@ public final class ConfigFeature implements NodeFeature {
     List<Long> peers = host.others().get();
     // A node that is lost may have stored a value and told nobody.
     if (!reached.stream().allMatch(host.reaches()::test)) record.doubt();
-    reached = peers.stream().filter(host.reaches()::test).toList();
+    reached.clear();
+    peers.stream().filter(host.reaches()::test).forEach(reached::add);
     record.look(peers);
     renewPassword(() -> {});
   }
@@ -63,6 +66,8 @@ public final class ConfigFeature implements NodeFeature {
 
   @Override
   public void connected(long store) {
-    if (record != null) record.connected(store);
+    if (record == null) return;
+    reached.add(store);
+    record.connected(store);
   }
 }

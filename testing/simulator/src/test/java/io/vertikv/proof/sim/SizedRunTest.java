@@ -83,6 +83,34 @@ class SizedRunTest {
     assertTrue(large.of(SizedPhase.IDLE).counts().messages().get(TrafficKind.HEARTBEATS) > 0, tables);
   }
 
+  @Test
+  void aNewConnectionCostsTheSameAmongMoreStores() {
+    double few = messagesOfAConnection(4);
+    double many = messagesOfAConnection(12);
+    assertTrue(few > 0 && many <= 1.25 * few, many + " messages among 12 stores, and " + few + " among 4");
+  }
+
+  /** One store gets new connections to all others at once, as after a partition. */
+  private static double messagesOfAConnection(int stores) {
+    SimPlan plan = plan(stores, 1, Mutation.NONE);
+    SimRandom random = new SimRandom(plan.seed());
+    SimScheduler time = new SimScheduler(random.of("ties"));
+    SimCluster cluster = new SimCluster(random, time, new SimTrace(time, false), Mutation.NONE, plan.profile());
+    otherMessages(cluster, time, 5_000);
+    long idle = otherMessages(cluster, time, 1_000);
+    SimNode first = cluster.nodes().getFirst();
+    for (SimNode other : cluster.nodes()) if (other.id() != first.id()) first.store().connected(other.id());
+    long connecting = otherMessages(cluster, time, 1_000);
+    cluster.nodes().forEach(node -> node.store().close());
+    return (double) (connecting - idle) / (stores - 1);
+  }
+
+  private static long otherMessages(SimCluster cluster, SimScheduler time, long millis) {
+    long endNanos = time.nowNanos() + millis * SimScheduler.MILLI;
+    while (time.nowNanos() < endNanos) if (time.step()) cluster.look();
+    return cluster.costs().take().messages().get(TrafficKind.OTHER);
+  }
+
   private static SizedCosts costs(int stores, int regions) {
     return new SizedCosts(new ClusterSize(stores, regions), held(plan(stores, regions, Mutation.NONE)).phases());
   }
